@@ -88,6 +88,11 @@ describe('layout', () => {
     expect(missing).toEqual([]);
   });
 
+  it('has every package in the lock file, without which npm ci refuses a fresh clone', () => {
+    const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as { packages: object };
+    expect(Object.keys(boundaries.packages).filter((name) => !(`packages/${name}` in packages))).toEqual([]);
+  });
+
   it('leaves no unfinished marks', () => {
     const mark = new RegExp(
       `\\b(${['TO', 'FIX'].map((start) => `${start}${start === 'TO' ? 'DO' : 'ME'}`).join('|')}|XXX|HACK)\\b|@ts-(?:ignore|expect-error)`,

@@ -9,6 +9,8 @@ import { startControllers } from './manager.ts';
 import { runHostCommand } from './spine/host-commands.ts';
 
 const NAME = 'kube-controller-manager';
+/** More requests at once cost the API server memory, and are answered no sooner. */
+const CONNECTIONS_MAX = 32;
 
 runDaemon({ name: NAME, flags, start });
 
@@ -16,7 +18,7 @@ async function start(given: Flags, host: Host): Promise<void> {
   const { scope, logger, metrics } = host;
   const options = optionsOf(given, readFiles(given));
   const connection = connectionOf(given.kubeconfig);
-  const client = createClient({ ...connection, userAgent: NAME }, metrics);
+  const client = createClient({ ...connection, userAgent: NAME, connectionsMax: CONNECTIONS_MAX }, metrics);
   scope.onClose(() => client.close());
   const health = new Health();
   const leading = metrics.gauge('leader_election_master_status', 'Whether this process leads', ['name']);

@@ -52,6 +52,8 @@ const flags = {
 type Flags = FlagValues<typeof flags>;
 
 const NAME = 'kube-scheduler';
+/** More requests at once cost the API server memory, and are answered no sooner. */
+const CONNECTIONS_MAX = 32;
 
 runDaemon({ name: NAME, flags, start });
 
@@ -59,7 +61,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, scope);
   const connection = connectionOf(settings.kubeconfig);
-  const client = createClient({ ...connection, userAgent: NAME }, metrics);
+  const client = createClient({ ...connection, userAgent: NAME, connectionsMax: CONNECTIONS_MAX }, metrics);
   scope.onClose(() => client.close());
   const informers = new InformerFactory({ client, clock, random, logger, scope });
   const events = new Map(

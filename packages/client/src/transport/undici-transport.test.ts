@@ -39,3 +39,8 @@ test('a stream may pause for as long as it likes', async () => {
   finish();
   expect(String(await whole)).toBe('{"metadata":{}}');
 });
+
+test('a hundred open streams keep no other request waiting', async () => {
+  for (let count = 0; count <= 100; count++)
+    expect((await transport.request({ method: 'GET', path: '/logs' })).status).toBe(200);
+});

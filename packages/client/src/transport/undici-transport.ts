@@ -16,13 +16,12 @@ export interface ServerConnection {
   readonly tlsServerName?: string;
   readonly insecureSkipTlsVerify?: boolean;
   readonly userAgent?: string;
+  /** Sockets to the server, besides the shared ones; further requests wait for one. @default 512 */
+  readonly connectionsMax?: number;
 }
 
-/**
- * Sockets to one server, besides the shared ones. With as many as there were requests, up to 512, 10,000 pods started no sooner, for
- * 12 % more CPU and 150 MB more at the server.
- */
-const CONNECTIONS_MAX = 32;
+/** Each stream has a socket for as long as it lasts: logs that are followed, and watches where there is no HTTP/2. */
+const CONNECTIONS_MAX = 512;
 const CONNECT_TIMEOUT_MS = 10_000;
 /** How long a response may take to begin, and to go on; the server itself answers 504 after 60 s. */
 const HEADERS_TIMEOUT_MS = 65_000;
@@ -36,7 +35,7 @@ const KEEP_ALIVE_MS = 30_000;
 export function undiciTransport(connection: ServerConnection, answerMsMax = HEADERS_TIMEOUT_MS): Transport {
   const tls = tlsOptions(connection);
   const agent = new Agent({
-    connections: CONNECTIONS_MAX,
+    connections: connection.connectionsMax ?? CONNECTIONS_MAX,
     allowH2: false,
     pipelining: 1,
     headersTimeout: answerMsMax,

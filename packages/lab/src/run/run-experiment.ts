@@ -206,7 +206,8 @@ class Run {
         await this.#command(step);
         break;
       case 'crowd': {
-        const transport = undiciTransport(await this.#options.cluster.connection());
+        const connection = await this.#options.cluster.connection();
+        const transport = undiciTransport({ ...connection, connectionsMax: step.request.clients });
         const crowd = new Crowd(transport, step.request, clock);
         this.#crowds.set(step.as ?? '', crowd);
         crowd.start();
