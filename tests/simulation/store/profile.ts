@@ -23,6 +23,9 @@ export interface Profile {
   readonly clockDrift: number;
   /** Largest latency of an ordinary disk write. */
   readonly diskMs: number;
+  /** Nothing that is promised may rest on these. */
+  readonly preVote: boolean;
+  readonly checkQuorum: boolean;
 }
 
 const faultWeights: Readonly<Record<FaultKind, number>> = {
@@ -84,6 +87,8 @@ export function drawProfile(random: Random): Profile {
     return chosen;
   };
   const isBad = random.next() < 0.3;
+  // Later digits of the same throw, which have no say in how long the run is.
+  const percentile = Math.floor(dice * 10_000) % 100;
   return {
     seconds: dice < 0.8 ? 8 : dice < 0.95 ? 30 : 120,
     founders: one([3, 3, 3, 3, 3, 1, 2, 4, 5, 5]),
@@ -103,5 +108,8 @@ export function drawProfile(random: Random): Profile {
     keptEntries: one([0, 5, 20, 100]),
     clockDrift: random.next() < 0.5 ? CLOCK_RATE_MAX - 1 : 0,
     diskMs: one([0.2, 1, 1, 5]),
+    // Each is off alone in 2 % of the runs, and both in 2 %.
+    preVote: percentile >= 4,
+    checkQuorum: percentile < 2 || percentile >= 6,
   };
 }

@@ -15,6 +15,8 @@ const calm: Partial<Profile> = {
   diskMs: 0.2,
   valueBytes: 0,
   snapshotCount: 10_000,
+  preVote: true,
+  checkQuorum: true,
 };
 
 /** A cluster that is left alone but for what the scenario does. */

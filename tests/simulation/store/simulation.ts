@@ -64,12 +64,12 @@ export class StoreSimulation {
     const { keys, valueBytes, requests } = profile;
     this.clients = new Clients({ ...parts, history, leases: this.#leases, keys, valueBytes, mix: requests });
     const founders = Array.from({ length: profile.founders }, (_, i) => (i + 1) as NodeId);
-    const { snapshotCount, keptEntries, clockDrift } = profile;
+    const { snapshotCount, keptEntries, clockDrift, preVote, checkQuorum } = profile;
     const world = {
       ...parts,
       network: this.network,
       founders,
-      options: { snapshotCount, keptEntries, quotaBytes: 2 ** 30 },
+      options: { snapshotCount, keptEntries, preVote, checkQuorum, quotaBytes: 2 ** 30 },
       diskMs: () => this.#diskMs(),
       clockRate: () => Math.min(CLOCK_RATE_MAX, 1 + (2 * random.next() - 1) * clockDrift),
     };

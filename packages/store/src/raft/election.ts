@@ -23,7 +23,7 @@ export function tickElection(state: RaftState): void {
   }
   const ours = state.lostLeader !== NOBODY || gathered(state) ? turnTicks(state) : state.electionTimeout;
   if (state.role === 'follower' ? state.electionElapsed >= ours : state.electionElapsed >= state.electionTimeout) {
-    campaign(state, 'preVote');
+    campaign(state, state.config.preVote ? 'preVote' : 'vote');
   } else if (state.role !== 'follower') askForVotes(state);
 }
 
@@ -56,7 +56,7 @@ export function connectionChanged(state: RaftState, peer: NodeId, up: boolean): 
     else if (gathered(state) && turnTicks(state) === 0) campaign(state, 'preVote');
     return;
   }
-  if (peer !== state.leader || state.role !== 'follower') return;
+  if (peer !== state.leader || state.role !== 'follower' || !mayHurry(state)) return;
   state.lostLeader = peer;
   state.electionElapsed = 0;
   const asked = state.deferredPreVote;
@@ -65,10 +65,15 @@ export function connectionChanged(state: RaftState, peer: NodeId, up: boolean): 
   else if (isVoter(state) && turnTicks(state) === 0) campaign(state, 'preVote');
 }
 
+/** Asking before the timer says so is harmless only where it opens no term, and a live leader's followers ignore it. */
+function mayHurry({ config }: RaftState): boolean {
+  return config.preVote && config.checkQuorum;
+}
+
 /** Members of a cluster that is just starting have found each other: waiting for a leader's sign would be in vain. */
 function gathered(state: RaftState): boolean {
   const { coldStart, leader, configuration, connected, config } = state;
-  if (!coldStart || leader !== NOBODY || !isVoter(state)) return false;
+  if (!coldStart || leader !== NOBODY || !isVoter(state) || !mayHurry(state)) return false;
   return hasQuorum(configuration, (id) => id === config.id || connected.has(id));
 }
 
@@ -140,7 +145,8 @@ export function onVoteRequest(state: RaftState, message: MessageOf<'preVote' | '
     const term = granted ? message.term : state.term;
     sendEarly(state, { ...head, term, kind: 'preVoteReply', granted });
     // It cannot win with a log like that, but we can: nobody need wait for our timer.
-    if (!isUpToDate && state.role === 'follower' && isVoter(state) && !hasLiveLeader(state)) campaign(state, 'preVote');
+    const isWaiting = state.role === 'follower' && isVoter(state) && !hasLiveLeader(state);
+    if (!isUpToDate && isWaiting && mayHurry(state)) campaign(state, 'preVote');
     return;
   }
   if (granted) {

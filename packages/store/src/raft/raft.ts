@@ -250,7 +250,7 @@ export class Raft {
     if (state.electionElapsed >= state.config.electionTicks) {
       state.electionElapsed = 0;
       state.transferee = NOBODY;
-      checkQuorum(state);
+      if (state.config.checkQuorum) checkQuorum(state);
       if (this.role !== 'leader') return;
     }
     if (state.heartbeatElapsed >= state.config.heartbeatTicks) broadcastHeartbeat(state);
@@ -262,7 +262,7 @@ export class Raft {
     state.coldStart = false;
     if (message.term > state.term) {
       const asksForVote = message.kind === 'preVote' || message.kind === 'vote';
-      if (asksForVote && !message.transfer && hasLiveLeader(state)) {
+      if (asksForVote && !message.transfer && state.config.checkQuorum && hasLiveLeader(state)) {
         if (message.kind === 'preVote') {
           state.deferredPreVote = message;
           state.deferredTicks = 0;

@@ -26,7 +26,10 @@ export class Script {
     const member = Number(first);
     switch (name) {
       case 'members':
-        this.#cluster = new TestCluster(words.map(Number));
+        this.#cluster = new TestCluster(words.map(Number).filter(Number.isInteger), [], {
+          preVote: !words.includes('no-pre-vote'),
+          checkQuorum: !words.includes('no-check-quorum'),
+        });
         return [];
       case 'lead':
         return this.#lead(member);
@@ -68,7 +71,11 @@ export class Script {
       case 'cut':
         for (const word of words) cluster.cut.add(Number(word) as NodeId);
         return [];
+      case 'deaf':
+        cluster.deaf.add(id);
+        return [];
       case 'heal':
+        cluster.deaf.clear();
         cluster.cut.clear();
         return [];
       case 'up':

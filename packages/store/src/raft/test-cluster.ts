@@ -10,6 +10,7 @@ import {
   NOBODY,
   type NodeId,
   type Output,
+  type RaftConfig,
   raftDefaults,
   type SnapshotMeta,
   type Term,
@@ -33,12 +34,16 @@ export class TestCluster {
   readonly applied = new Map<NodeId, Entry[]>();
   readonly trace: string[] = [];
   readonly cut = new Set<NodeId>();
+  /** Are heard, but hear nobody. */
+  readonly deaf = new Set<NodeId>();
   readonly slowDisk = new Set<NodeId>();
   readonly reads: string[] = [];
   wires: Message[] = [];
   #held = new Map<NodeId, Output[]>();
+  readonly #config: Partial<RaftConfig>;
 
-  constructor(ids: readonly number[], electionTimeouts: readonly number[] = []) {
+  constructor(ids: readonly number[], electionTimeouts: readonly number[] = [], config: Partial<RaftConfig> = {}) {
+    this.#config = config;
     const voters = ids as NodeId[];
     for (const id of voters) {
       this.join(id, voters);
@@ -59,7 +64,8 @@ export class TestCluster {
     const random = () => (electionTimeout - 10) / 10;
     this.#held.set(id, []);
     this.applied.set(id, []);
-    this.members.set(id, new Raft({ ...raftDefaults, id, random }, { ...disk, entries: [...disk.entries] }));
+    const config = { ...raftDefaults, ...this.#config, id, random };
+    this.members.set(id, new Raft(config, { ...disk, entries: [...disk.entries] }));
     this.turn(id);
   }
 
@@ -111,7 +117,7 @@ export class TestCluster {
     this.wires = [];
     for (const message of messages) {
       if (this.cut.has(message.from) || this.cut.has(message.to) || !this.members.has(message.to)) continue;
-      this.input(message.to, { kind: 'message', message });
+      if (!this.deaf.has(message.to)) this.input(message.to, { kind: 'message', message });
     }
   }
 

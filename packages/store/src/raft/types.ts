@@ -118,6 +118,13 @@ export interface RaftConfig {
   readonly electionTicks: number;
   /** Ticks between a leader's heartbeats. Must be well below `electionTicks`. @default 1 */
   readonly heartbeatTicks: number;
+  /** Ask before opening a term (thesis §9.6). Off, a member that was cut off deposes a healthy leader. @default true */
+  readonly preVote: boolean;
+  /**
+   * A leader that no quorum answers steps down, and who hears a leader ignores candidates (thesis §6.2, §4.2.3).
+   * Off, a leader that is heard but hears nobody blocks all writes. @default true
+   */
+  readonly checkQuorum: boolean;
   /** Entry bytes per append message. A single larger entry still goes, alone. @default 1 MiB */
   readonly appendBytesMax: number;
   /** Unanswered append messages per follower, in count and bytes; beyond it the leader waits. @default 256, 16 MiB */
@@ -136,6 +143,8 @@ export interface RaftConfig {
 export const raftDefaults = {
   electionTicks: 10,
   heartbeatTicks: 1,
+  preVote: true,
+  checkQuorum: true,
   appendBytesMax: 1 << 20,
   inflightMessagesMax: 256,
   inflightBytesMax: 16 << 20,

@@ -1,9 +1,9 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
-import type { NodeId } from '../raft/types.ts';
+import type { NodeId, RaftConfig } from '../raft/types.ts';
 import type { Disk } from '../wal/disk.ts';
 import type { Peers } from './peers.ts';
 
-export interface ReplicaOptions {
+export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuorum'> {
   readonly clusterId: number;
   readonly memberId: NodeId;
   /** One tick. @default 100 */
@@ -21,6 +21,8 @@ export interface ReplicaOptions {
 export const replicaDefaults = {
   heartbeatMs: 100,
   electionMs: 1000,
+  preVote: true,
+  checkQuorum: true,
   quotaBytes: 2 * 1024 ** 3,
   snapshotCount: 10_000,
   keptEntries: 5_000,

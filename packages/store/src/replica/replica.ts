@@ -119,6 +119,8 @@ export class Replica {
       applyBytesMax: APPLY_BYTES_MAX,
       id: memberId,
       electionTicks,
+      preVote: options.preVote,
+      checkQuorum: options.checkQuorum,
       random: () => random.next(),
     };
     this.#raft = new Raft(config, recovered.persisted);

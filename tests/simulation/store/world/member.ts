@@ -19,7 +19,7 @@ export interface World {
   readonly random: Random;
   readonly trace: Trace;
   readonly founders: readonly NodeId[];
-  readonly options: Pick<ReplicaOptions, 'snapshotCount' | 'keptEntries' | 'quotaBytes'>;
+  readonly options: Pick<ReplicaOptions, 'snapshotCount' | 'keptEntries' | 'preVote' | 'checkQuorum' | 'quotaBytes'>;
   /** Latency of a durable write, anew each time. */
   readonly diskMs: () => number;
   readonly clockRate: () => number;
