@@ -73,7 +73,7 @@ function suffixOf(letters: string, power: string): { format: QuantityFormat; exp
 export function formatQuantity({ nano, format }: Quantity): string {
   if (nano === 0n) return '0';
   const small = nano > -1024n * nanosPerUnit && nano < 1024n * nanosPerUnit;
-  if (format === 'binarySI' && !small) return formatBinary(nano);
+  if (format === 'binarySI' && !small && nano % nanosPerUnit === 0n) return formatBinary(nano);
   let exponent = -9;
   let mantissa = nano;
   while (exponent < 18 && mantissa % 1000n === 0n) {
@@ -85,7 +85,7 @@ export function formatQuantity({ nano, format }: Quantity): string {
 }
 
 function formatBinary(nano: bigint): string {
-  let mantissa = divideUp(nano, nanosPerUnit);
+  let mantissa = nano / nanosPerUnit;
   let index = 0;
   while (index < binarySuffixes.length - 1 && mantissa % 1024n === 0n) {
     mantissa /= 1024n;
