@@ -1,6 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import { PassThrough } from 'node:stream';
+import { text as textOf } from 'node:stream/consumers';
+import { Exec, KubeConfig, type V1Status } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventually } from '../harness/eventually.ts';
 import { officialKubectl } from '../harness/official-kubectl.ts';
@@ -45,7 +48,7 @@ async function portForward(pod: string, port: number, environment: Record<string
   throw new Error(`kubectl forwards nothing: ${complaints}`);
 }
 
-describe.each(ways)('streams of the official kubectl over %s', (_way, environment) => {
+describe.each(ways)('streams of the official kubectl over %s', (way, environment) => {
   let pod: string;
 
   beforeAll(async () => {
@@ -83,6 +86,17 @@ describe.each(ways)('streams of the official kubectl over %s', (_way, environmen
     expect(stderr).toContain('all is said');
     expect(stderr).toContain('command terminated with exit code 7');
   });
+
+  if (way === 'a WebSocket') {
+    it('runs commands for the official JavaScript client too', async () => {
+      const config = new KubeConfig();
+      config.loadFromFile(cluster.kubeconfig);
+      const out = new PassThrough();
+      const ended = Promise.withResolvers<V1Status>();
+      await new Exec(config).exec(namespace, pod, '', ['node', '-p', '6 * 7'], out, null, null, false, ended.resolve);
+      expect([(await ended.promise).status, await textOf(out)]).toEqual(['Success', '42\n']);
+    });
+  }
 
   it('runs commands of any length that a shell takes', async () => {
     const command = ['node', '-p', 'process.argv[1].length', 'x'.repeat(100_000)];

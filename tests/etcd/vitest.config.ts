@@ -1,18 +1,22 @@
 import { defineConfig } from 'vitest/config';
 import { repository } from '../harness/repository.ts';
 
+// Not by vitest's `env`: the cluster that clients share is started in this process, not in a worker.
+process.env.WHERRY_TEST_ETCD = 'true';
+
 /** `npm run test:etcd`: tests of other rings again, with clusters that keep their objects in Debian's etcd. */
 export default defineConfig({
   root: repository,
   test: {
     include: ['tests/integration/**/*.test.ts', 'tests/clients/**/*.test.ts'],
-    // About the processes and doors of our own store.
+    // About the processes and doors of our own store, or on an etcd in `npm test` already.
     exclude: [
       'tests/integration/store-*.test.ts',
-      'tests/integration/etcd-answers.test.ts',
+      'tests/integration/etcd-*.test.ts',
       'tests/integration/etcdctl.test.ts',
+      'tests/integration/official-apiserver.test.ts',
     ],
-    env: { WHERRY_TEST_ETCD: 'true' },
+    globalSetup: 'tests/clients/global-setup.ts',
     pool: 'forks',
     fileParallelism: false,
     testTimeout: 180_000,

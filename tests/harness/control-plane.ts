@@ -3,9 +3,10 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { renderKubeconfig } from '@wherry/pki';
+import { onEtcd } from './cluster.ts';
 import { eventually } from './eventually.ts';
 import { KubectlUser } from './kubectl-user.ts';
-import { etcdFlags } from './real-etcd.ts';
+import { etcdFlags, realEtcd } from './real-etcd.ts';
 import { repository } from './repository.ts';
 import { freePorts, StoreProcesses, UNDER_PARENT } from './store-processes.ts';
 
@@ -20,8 +21,8 @@ export class ControlPlane extends KubectlUser {
 
   /** @param flags of the API server */
   static async start(flags: readonly string[]): Promise<ControlPlane> {
-    const store = await StoreProcesses.make(1);
-    store.startAll();
+    const store = await (onEtcd ? realEtcd(1) : StoreProcesses.make(1));
+    if (!onEtcd) store.startAll();
     const [port = 0] = await freePorts(1);
     const plane = new ControlPlane(store, port);
     plane.#spawn('apiserver', [...plane.#serverFlags(port), ...flags]);
