@@ -20,6 +20,7 @@ export function examine(
   pair: Pair | undefined,
   issuer: string | undefined,
   nowMs: number,
+  marginMs = RENEW_BEFORE_END_MS,
 ): Verdict {
   if (pair === undefined) return { fits: false, reason: 'missing' };
   let certificate: X509Certificate;
@@ -32,7 +33,7 @@ export function examine(
   }
   const endMs = Date.parse(certificate.validTo);
   if (endMs <= nowMs) return { fits: false, reason: `expired ${certificate.validTo}` };
-  if (endMs - nowMs < RENEW_BEFORE_END_MS) return { fits: false, reason: `ends soon (${certificate.validTo})` };
+  if (endMs - nowMs < marginMs) return { fits: false, reason: `ends soon (${certificate.validTo})` };
   if (issuer !== undefined && !isSignedBy(certificate, issuer))
     return { fits: false, reason: 'signed by another authority' };
   if (!sameSubject(certificate, wish)) return { fits: false, reason: 'other subject' };

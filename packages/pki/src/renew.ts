@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readPair, writePair } from './tree.ts';
+import { readPair, writePair } from './files.ts';
 import { type AuthorityName, authorities, type CertificateWish } from './wish.ts';
 
 export interface Listed {

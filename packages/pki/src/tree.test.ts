@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { examine } from './examine.ts';
+import { readPair } from './files.ts';
 import { tokenAlgorithm, tokenKeyId } from './signed-token.ts';
-import { ensureTree, readPair } from './tree.ts';
+import { ensureTree } from './tree.ts';
 import { type CertificateWish, controlPlaneWishes, nodeWishes, storeWishes } from './wish.ts';
 
 const nowMs = Date.parse('2026-03-01T12:00:00Z');

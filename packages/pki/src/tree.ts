@@ -1,7 +1,7 @@
-import { randomUUID } from 'node:crypto';
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { examine, type Pair } from './examine.ts';
+import { join } from 'node:path';
+import { examine, type Pair, RENEW_BEFORE_END_MS } from './examine.ts';
+import { readIfThere, readPair, writePair, writeWhole } from './files.ts';
+import { followRotation } from './rotation.ts';
 import { type AuthorityName, authorities, type CertificateWish } from './wish.ts';
 
 export interface Made {
@@ -20,6 +20,8 @@ export async function ensureTree(
   wishes: readonly CertificateWish[],
   nowMs: number,
 ): Promise<readonly Made[]> {
+  // An authority that is being replaced may serve to its last day.
+  const marginMs = (await followRotation(folder)) ? 0 : RENEW_BEFORE_END_MS;
   const made: Made[] = [];
   const issuers = new Map<AuthorityName, Pair>();
   // The library that signs takes a while to load, and most starts have nothing to sign.
@@ -28,9 +30,9 @@ export async function ensureTree(
     ...authorities.map(async (wish) => {
       const name = wish.name as AuthorityName;
       const found = await readPair(folder, name);
-      const verdict = examine(wish, found, undefined, nowMs);
+      const verdict = examine(wish, found, undefined, nowMs, marginMs);
       if (!verdict.fits && found !== undefined)
-        throw new Error(`Cannot use ${join(folder, name)}.crt: ${verdict.reason}`);
+        throw new Error(`Cannot use ${join(folder, name)}.crt: ${verdict.reason} (see docs/certificates.md)`);
       const pair = found ?? (await (await signer()).issue(wish, undefined, nowMs));
       issuers.set(name, pair);
       if (verdict.fits) return;
@@ -54,15 +56,6 @@ export async function ensureTree(
   return made;
 }
 
-/** @returns undefined when there is neither certificate nor key; half a pair is reported as unreadable by `examine` */
-export async function readPair(folder: string, name: string): Promise<Pair | undefined> {
-  const [cert, key] = await Promise.all([
-    readIfThere(join(folder, `${name}.crt`)),
-    readIfThere(join(folder, `${name}.key`)),
-  ]);
-  return cert === undefined && key === undefined ? undefined : { cert: cert ?? '', key: key ?? '' };
-}
-
 async function ensureSigningKeys(
   folder: string,
   made: Made[],
@@ -76,26 +69,4 @@ async function ensureSigningKeys(
   await writeWhole(join(folder, 'sa.key'), keys.key, 0o600);
   await writeWhole(join(folder, 'sa.pub'), keys.pub, 0o644);
   made.push({ name: 'sa', reason: 'missing' });
-}
-
-export async function writePair(folder: string, name: string, pair: Pair): Promise<void> {
-  await writeWhole(join(folder, `${name}.key`), pair.key, 0o600);
-  await writeWhole(join(folder, `${name}.crt`), pair.cert, 0o644);
-}
-
-/** A reader sees the old file or the new one, never half of one. */
-export async function writeWhole(path: string, text: string, mode: number): Promise<void> {
-  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-  const draft = `${path}.${randomUUID()}`;
-  await writeFile(draft, text, { mode });
-  await rename(draft, path);
-}
-
-async function readIfThere(path: string): Promise<string | undefined> {
-  try {
-    return await readFile(path, 'utf8');
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
-    throw error;
-  }
 }

@@ -120,6 +120,12 @@ const schema: JSONSchemaType<
     profile: { type: 'string', enum: ['upstream', 'fast'] },
     faultInjection: { type: 'boolean', nullable: true },
     verticalPodAutoscaler: { type: 'boolean', nullable: true },
+    extraFlags: {
+      type: 'object',
+      nullable: true,
+      additionalProperties: { type: 'object', additionalProperties: { type: 'string' }, required: [] },
+      required: [],
+    },
     ports,
     subnet,
     ipv6: {

@@ -1,5 +1,6 @@
 import { Failure } from '../failure.ts';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
+import type { ExtraFlagChanges, ExtraFlags } from './extra-flags.ts';
 import { nodeAddress, type Subnet } from './subnet.ts';
 
 export type Runtime = 'docker' | 'hollow';
@@ -35,6 +36,8 @@ export interface ClusterConfig {
   readonly faultInjection?: boolean;
   /** Whether pods get their requests by what they use; see docs/vertical-pod-autoscaling.md. */
   readonly verticalPodAutoscaler?: boolean;
+  /** They override those that `up` derives. */
+  readonly extraFlags?: ExtraFlags;
   readonly ports: Ports;
   /** Addresses of the cluster's own, for its virtual nodes and several API servers; absent without either. */
   readonly subnet?: Subnet;
@@ -112,7 +115,7 @@ export const usualPorts: Ports = {
 };
 
 /** `up`'s flags; what is not given stays as it was, or takes its default on the first `up`. */
-export interface UpFlags extends EtcdFlags {
+export interface UpFlags extends EtcdFlags, ExtraFlagChanges {
   readonly stores?: number;
   readonly apiservers?: number;
   readonly schedulers?: number;

@@ -15,6 +15,7 @@ import {
   wideClusterCidr,
 } from './config.ts';
 import { chooseEtcd } from './external-etcd.ts';
+import { changeExtraFlags } from './extra-flags.ts';
 import { hasIpv6 } from './ipv6.ts';
 import { choosePorts, type PortWishes } from './ports.ts';
 import {
@@ -49,6 +50,7 @@ export async function configure(
   const count = (of: 'stores' | 'apiservers' | 'schedulers' | 'controllerManagers'): number =>
     flags[of] ?? recorded?.[of] ?? 1;
   const etcd = chooseEtcd(flags, recorded, known.held);
+  const extraFlags = changeExtraFlags(recorded?.extraFlags, flags);
   const counts = {
     stores: count('stores'),
     apiservers: count('apiservers'),
@@ -105,6 +107,7 @@ export async function configure(
     profile: flags.profile ?? recorded?.profile ?? 'upstream',
     ...((flags.enableFaultInjection ?? recorded?.faultInjection) === true ? { faultInjection: true } : {}),
     ...(verticalPodAutoscaler ? { verticalPodAutoscaler } : {}),
+    ...(extraFlags === undefined ? {} : { extraFlags }),
     ports,
     ...(subnet === undefined ? {} : { subnet }),
     ...(ipv6 === undefined ? {} : { ipv6 }),

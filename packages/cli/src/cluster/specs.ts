@@ -9,6 +9,7 @@ import {
   nodeNetworks,
   serviceCidrsOf,
 } from './config.ts';
+import { withExtraFlags } from './extra-flags.ts';
 import { hollowSpecs } from './hollow-nodes.ts';
 import type { HostPlace } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
@@ -32,7 +33,7 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
     ...verticalPodAutoscaler(config, layout),
     ...nodeSpecs(config, layout, host),
     ...hollowSpecs(config, layout),
-  ];
+  ].map((spec) => withExtraFlags(spec, config.extraFlags));
   if (config.faultInjection !== true) return specs;
   return specs.map((spec) => {
     const flag = `--enable-fault-injection=${faultSocket(layout, spec.name)}`;

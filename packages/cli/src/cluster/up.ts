@@ -6,8 +6,10 @@ import { writeWhole } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { daemonProgram } from '../daemons/start.ts';
+import type { DaemonSpec } from '../daemons/spec.ts';
+import { daemonProgram, lastWords } from '../daemons/start.ts';
 import { endOrphans } from '../daemons/stop.ts';
+import { tryFlags } from '../daemons/try-flags.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { type EngineOutcome, ensureEngine } from '../engine/provider.ts';
 import { Failure } from '../failure.ts';
@@ -18,6 +20,7 @@ import { auditPolicy } from './audit-policy.ts';
 import { readCheckedConfig } from './checked-config.ts';
 import { type ClusterConfig, nodeNames, nodeNetworks, type UpFlags } from './config.ts';
 import { configure } from './configure.ts';
+import { changedKinds } from './extra-flags.ts';
 import { hollowNodeNames } from './hollow-nodes.ts';
 import { ensureHollowRights, removeSurplusNodes, waitForHollowNodes } from './hollow-objects.ts';
 import { hostPlace } from './host-place.ts';
@@ -86,13 +89,40 @@ class Start {
     const known = { held, random: this.#context.random };
     const config = await configure(this.#layout.name, flags, recorded, known, () => this.#findEngine());
     await checkApiserverPort(this.#layout, config);
+    const changed = await this.#tryExtraFlags(config, flags);
+    // Taken back last, when the configuration is the old one again.
+    if (changed.length > 0 && recorded !== undefined && held.size > 0)
+      this.#undo.add("the daemons' flags", () => this.#startAsRecorded());
     await this.#record(config, recorded);
     const actions = await this.#start(config);
     const names = nodeNames(config);
     const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
     await this.#hollowNodes(config);
     const unhealthy = await waitForHealth(this.#context, this.#layout);
+    const broken = changed.find(({ name }) => unhealthy.includes(name))?.name;
+    if (broken !== undefined)
+      throw new Failure(`${broken} does not work with its new flags: ${await lastWords(this.#layout, broken)}`);
     return { config, nodes, actions, unhealthy };
+  }
+
+  /** Finds mistyped flags before anything is stopped. @returns the daemons whose flags the user changes */
+  async #tryExtraFlags(config: ClusterConfig, flags: UpFlags): Promise<readonly DaemonSpec[]> {
+    const kinds = changedKinds(flags);
+    const specs = daemonSpecs(config, this.#layout, hostPlace(this.#context));
+    for (const kind of kinds) {
+      const first = specs.find((spec) => spec.kind === kind);
+      if (first !== undefined) await tryFlags(this.#context, first);
+      else if (config.extraFlags?.[kind] !== undefined)
+        throw new Failure(`Cannot give flags to a ${kind}: cluster "${config.name}" has none`);
+    }
+    return specs.filter(({ kind }) => kinds.includes(kind));
+  }
+
+  /** Also after Ctrl-C; and what it starts stays, whatever comes of the rest. */
+  async #startAsRecorded(): Promise<void> {
+    this.#progress.note('going back to the flags that the daemons had before');
+    const context = { ...this.#context, signal: new AbortController().signal };
+    await new Start(context, this.#layout, this.#progress, new Undo()).run({});
   }
 
   async #record(config: ClusterConfig, recorded: ClusterConfig | undefined): Promise<void> {

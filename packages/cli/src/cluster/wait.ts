@@ -58,7 +58,7 @@ export async function waitForNodes(
 }
 
 /**
- * Waits until every daemon says that it is well.
+ * Waits until every daemon says that it is well, or has ended.
  * @returns those that did not within a time limit: the cluster serves without them, and who uses it should know
  */
 export async function waitForHealth(context: Context, layout: ClusterLayout): Promise<readonly string[]> {
@@ -66,7 +66,8 @@ export async function waitForHealth(context: Context, layout: ClusterLayout): Pr
   for (;;) {
     const statuses = await daemonStatuses(observeDaemons(layout));
     const unhealthy = statuses.filter(({ healthy }) => !healthy).map(({ name }) => name);
-    if (unhealthy.length === 0 || context.clock.monotonicMs() > deadlineMs) return unhealthy;
+    const isSettled = statuses.every(({ healthy, pid }) => healthy || pid === 0);
+    if (isSettled || context.clock.monotonicMs() > deadlineMs) return unhealthy;
     await context.clock.sleep(POLL_MS, context.signal);
   }
 }
@@ -91,10 +92,12 @@ interface Wait {
   readonly needed: (spec: DaemonSpec) => boolean;
   readonly msMax: number;
   readonly what: string;
+  readonly everyMs?: number;
 }
 
-async function waitUntil(
-  { context, layout, needed, msMax, what }: Wait,
+/** @throws Failure with the last detail, when time is over or a needed daemon has ended */
+export async function waitUntil(
+  { context, layout, needed, msMax, what, everyMs = POLL_MS }: Wait,
   check: () => Promise<{ readonly done: boolean; readonly detail: string }>,
 ): Promise<void> {
   const deadlineMs = context.clock.monotonicMs() + msMax;
@@ -115,6 +118,6 @@ async function waitUntil(
       }
     }
     if (context.clock.monotonicMs() > deadlineMs) throw new Failure(`Waited ${msMax / 1000} s for ${what}: ${reason}`);
-    await context.clock.sleep(POLL_MS, context.signal);
+    await context.clock.sleep(everyMs, context.signal);
   }
 }

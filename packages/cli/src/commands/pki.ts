@@ -1,17 +1,18 @@
 import { parseDuration } from '@wherry/daemon';
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CommandDefinition } from '../context.ts';
 import type { PlaceOptions } from '../pki-commands/folder.ts';
 import type { InitOptions } from '../pki-commands/init.ts';
 import type { KubeconfigOptions } from '../pki-commands/kubeconfig.ts';
 import type { NodeOptions } from '../pki-commands/node.ts';
 import type { RenewOptions } from '../pki-commands/renew.ts';
+import type { RotateOptions } from '../pki-commands/rotate.ts';
 import type { MemberOptions } from '../pki-commands/store.ts';
-import { clusterOption } from './options.ts';
+import { clusterCommand, clusterOption } from './options.ts';
 
 const several = (value: string, before: readonly string[]): readonly string[] => [...before, value];
 
-/** `wherry pki …`: certificates for clusters that are put together by hand. */
+/** `wherry pki …`: certificates for clusters that are put together by hand, and their renewal. */
 export const pkiCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('pki').description('make certificates and kubeconfigs');
   withPlace(group.command('init'))
@@ -52,6 +53,12 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .option('--validity <duration>', 'how long they last', parseValidity, 365 * 86_400_000)
     .action(async (names: readonly string[], flags: RenewOptions) =>
       (await import('../pki-commands/renew.ts')).renewCertificates(context, names, flags),
+    );
+  clusterCommand(group, 'rotate-ca', 'replace the authorities of a cluster of "wherry up": docs/certificates.md')
+    .addOption(new Option('--until <phase>', 'stop after this phase').choices(['trust', 'reissue']))
+    .option('--force', 'also when nodes have joined from other hosts; they have to join again')
+    .action(async (flags: RotateOptions) =>
+      (await import('../pki-commands/rotate.ts')).rotateAuthorities(context, flags),
     );
 };
 

@@ -1,10 +1,11 @@
 import { Option } from 'commander';
 import type { UpFlags } from '../cluster/config.ts';
+import { extraFlagOptions } from '../cluster/extra-flags.ts';
 import type { CommandDefinition } from '../context.ts';
 import { type ClusterFlag, clusterCommand, parseCount, parsePort } from './options.ts';
 
 export const upCommand: CommandDefinition = (parent, context) => {
-  clusterCommand(parent, 'up', 'start a cluster on this machine, or resume it')
+  const command = clusterCommand(parent, 'up', 'start a cluster on this machine, or resume it')
     .option('--nodes <count>', 'virtual nodes; 0 starts a control plane alone, without Docker (default: 3)', parseCount)
     .option('--hollow-nodes <count>', 'simulated nodes beside them, in one process (default: 0)', parseCount)
     .option('--stores <count>', 'members of the store: 1, 3 or 5, for good (default: 1)', parseCount)
@@ -39,6 +40,9 @@ export const upCommand: CommandDefinition = (parent, context) => {
       const { runUp } = await import('../cluster/run-up.ts');
       await runUp(context, flags.name, flags);
     });
+  const collect = (change: string, before: readonly string[] = []) => [...before, change];
+  for (const { option, kind } of extraFlagOptions)
+    command.option(`--${option} <flag=value>`, `a flag for each ${kind}, see below`, collect);
 };
 
 const profiles = `
@@ -47,6 +51,10 @@ Profiles:
             a dead scheduler or controller-manager is replaced by a standby after 15 s.
   fast      For tests and for watching: NotReady after 4 s (checked every 0.5 s), evicted after 2 s more,
             node leases renewed every second, node status every second; standbys take over after 6 s.
+
+Flags for daemons:
+  --etcd-arg pre-vote=false  gives one, in place of a generated one of that name; it is kept. May be repeated.
+  --etcd-arg pre-vote-       takes it back. Name files by absolute paths.
 
 A second "wherry up" is harmless: it starts what does not run, restarts what changed, and leaves the rest alone.
 Flags that are not given stay as they were.`;

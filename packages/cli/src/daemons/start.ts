@@ -107,7 +107,7 @@ function messageOf(line: string): string {
 }
 
 /** Ours without WHERRY_…: those are flags to a daemon, and meant for one that is started by hand. */
-function daemonEnvironment(context: Context): NodeJS.ProcessEnv {
+export function daemonEnvironment(context: Context): NodeJS.ProcessEnv {
   const given = Object.entries(context.environment).filter(([name]) => !name.startsWith('WHERRY_'));
   return { ...daemonSettings, ...Object.fromEntries(given) };
 }

@@ -5,7 +5,7 @@ import { Failure } from '../failure.ts';
 import { connectionOf, runWherry } from './lab-cluster.ts';
 
 /** Commands about what a cluster of ours consists of. */
-const OWN = /^(store|daemon|node|up|down)\b/;
+const OWN = /^(store|daemon|node|pki|up|down)\b/;
 
 /** Whether an experiment asks for nothing but what any Kubernetes has an API for. */
 export const worksAnywhere = ({ steps }: Experiment): boolean =>

@@ -43,6 +43,7 @@ export interface Daemon<S extends FlagSpec> {
 
 const commonFlags = {
   v: { kind: 'integer', default: 2, min: 0, max: 10, help: 'log verbosity; 4 and more logs debug lines' },
+  'check-flags': { kind: 'boolean', default: false, help: 'only say what is wrong with the other flags, and end' },
   'enable-fault-injection': {
     kind: 'string',
     optional: true,
@@ -62,6 +63,7 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
     return;
   }
   const flags = parseOrExit(spec, argv, daemon.name);
+  if (flags['check-flags'] === true) process.exit(0);
   const level: LogLevel = Number(flags['v']) >= 4 ? 'debug' : 'info';
   const logger = createLogger(daemon.name, level);
   const crash = (error: unknown, what: string): never => {

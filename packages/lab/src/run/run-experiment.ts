@@ -1,5 +1,5 @@
 import { type ApiObject, isNotFound, type Pod, type Resource, resources, StatusError } from '@wherry/api';
-import { type ApiClient, createClient, undiciTransport } from '@wherry/client';
+import { type ApiClient, undiciTransport } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
 import { podProblems } from '../checks/pod-rules.ts';
 import { WatchHistory } from '../checks/watch-history.ts';
@@ -14,6 +14,7 @@ import { Recorder } from '../record/recorder.ts';
 import { isSo, locate, type Surroundings } from './conditions.ts';
 import { describeFault, describeStep } from './describe.ts';
 import { judge } from './judge.ts';
+import { lastingClient } from './lasting-client.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, podSpans } from './spans.ts';
 import { filledIn, wordsOf } from './words.ts';
@@ -49,7 +50,7 @@ export interface RunOptions {
 
 /** Carries an experiment out on a cluster that is well, while it is used and watched. */
 export async function runExperiment(experiment: Experiment, options: RunOptions): Promise<RunResult> {
-  const client = createClient(await options.cluster.connection());
+  const client = await lastingClient(options.cluster, options.clock);
   try {
     return await new Run(experiment, options, client).whole();
   } finally {

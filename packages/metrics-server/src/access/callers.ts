@@ -46,7 +46,10 @@ function asList(value: string | readonly string[] | undefined): readonly string[
 
 /** The connection has checked that one of the authorities signed it; this tells which. */
 function isSignedBy(certificate: Buffer, authority: string): boolean {
-  return new X509Certificate(certificate).verify(new X509Certificate(authority).publicKey);
+  const signed = new X509Certificate(certificate);
+  // There are two while one is being replaced.
+  const signers = authority.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  return signers.some((signer) => signed.verify(new X509Certificate(signer).publicKey));
 }
 
 function spokenFor({ headersDistinct: headers }: IncomingMessage, proxy: FrontProxy): Caller | undefined {

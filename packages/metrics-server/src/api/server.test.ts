@@ -61,7 +61,8 @@ beforeAll(async () => {
   server.trust({
     clients: clients.cert,
     frontProxy: {
-      authority: proxies.cert,
+      // As while it is being replaced: the one that signed is not the first.
+      authority: `${(await testAuthority('successor')).cert}\n${proxies.cert}`,
       allowedNames: ['front-proxy-client'],
       userHeaders: ['X-Remote-User'],
       groupHeaders: ['X-Remote-Group'],
