@@ -1,5 +1,5 @@
 // Requests and limits as the numbers that the kernel's control groups take.
-import { type Container, milliValue, type Pod, quantityToNumber } from '@wherry/api';
+import { type Container, milliValue, type Pod, quantityValue } from '@wherry/api';
 import { oomScoreAdjust } from './qos.ts';
 
 export interface CgroupNumbers {
@@ -55,7 +55,7 @@ export function cgroupNumbers(pod: Pod, container: Container, memoryCapacityByte
     cpuShares: cpuShares(cpuRequest),
     cpuQuotaMicros: cpuQuotaMicros(cpuLimit ?? 0),
     cpuPeriodMicros: periodMicros,
-    memoryBytes: memory === undefined ? 0 : Math.floor(quantityToNumber(memory)),
+    memoryBytes: memory === undefined ? 0 : quantityValue(memory),
     oomScoreAdj: oomScoreAdjust(pod, container, memoryCapacityBytes),
   };
 }

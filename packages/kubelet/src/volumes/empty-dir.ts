@@ -1,5 +1,5 @@
 import { chmod, chown, mkdir, rename, stat } from 'node:fs/promises';
-import { type Container, type EmptyDirVolumeSource, type Pod, quantityToNumber } from '@wherry/api';
+import { type Container, type EmptyDirVolumeSource, type Pod, quantityValue } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
 import { VolumeError } from '../plan/volume-payload.ts';
 import { mountsBelow, mountTmpfs } from './mounts.ts';
@@ -26,7 +26,7 @@ export async function emptyDir(
     // A node that was restarted has the directory, and has lost what was mounted there.
     if ((await mountsBelow(path)).includes(path)) return;
     await mkdir(path, { recursive: true });
-    const limit = sizeLimit === undefined ? 0 : quantityToNumber(sizeLimit);
+    const limit = sizeLimit === undefined ? 0 : quantityValue(sizeLimit);
     await mountTmpfs(run, path, memoryBytes(pod, limit, allocatableBytes));
     await open(path, mode, group);
   } else if (!(await exists(path))) {
@@ -64,5 +64,5 @@ export function memoryBytes(pod: Pod, limitBytes: number, allocatableBytes: numb
 
 function memoryLimit({ resources }: Container): number {
   const limit = resources?.limits?.['memory'];
-  return limit === undefined ? 0 : quantityToNumber(limit);
+  return limit === undefined ? 0 : quantityValue(limit);
 }

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { compareQuantities, type Pod, quantityToNumber, type SecretReference } from '@wherry/api';
+import { compareQuantities, type Pod, quantityValue, type SecretReference } from '@wherry/api';
 import type { RunCommand } from '../../host/commands.ts';
 import {
   type CsiSource,
@@ -123,7 +123,7 @@ export class CsiVolumes {
         volumePath: spell(path),
         stagingTargetPath: (await driver.can('stage')) ? spell(this.#stagingPath(data)) : '',
         volumeCapability: capabilityOf(source),
-        capacityRange: { requiredBytes: quantityToNumber(size) },
+        capacityRange: { requiredBytes: quantityValue(size) },
       }),
     );
     await this.#options.objects.resized(claim, size);
