@@ -96,8 +96,3 @@ export class Engine {
     await ended;
   }
 }
-
-/** Whether the engine answered with this HTTP status. */
-export function hasStatus(error: unknown, status: number): boolean {
-  return error instanceof Error && 'statusCode' in error && error.statusCode === status;
-}

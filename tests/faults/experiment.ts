@@ -4,20 +4,27 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Event, type Pod, type PodList, resources, type Service } from '@wherry/api';
 import { type ApiClient, createClient, loadKubeconfig } from '@wherry/client';
 import { systemClock } from '@wherry/daemon';
-import { differences, NumberedWriter, podProblems, schedulingProblems, WatchHistory } from '@wherry/lab';
+import {
+  ContainerObserver,
+  differences,
+  NumberedWriter,
+  overlaps,
+  podProblems,
+  schedulingProblems,
+  WatchHistory,
+} from '@wherry/lab';
+import Docker from 'dockerode';
 import { clientOf } from '../harness/acknowledged-writer.ts';
 import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
-import { ContainerObserver } from './checks/container-observer.ts';
 import { converged } from './checks/convergence.ts';
-import { overlaps } from './checks/runs.ts';
 import { Engine } from './engine.ts';
 import { Daemons } from './inject/daemons.ts';
 import { type Injected, Injector } from './inject/injector.ts';
 import { Supervisor } from './inject/supervisor.ts';
 import { type ClientPlace, ServiceClients } from './load/service-clients.ts';
 import { identitySet, namespace, workload } from './load/workload.ts';
-import { clusterHome, clusterName, INSIDE } from './place.ts';
+import { clusterHome, clusterName, engineSocket, INSIDE } from './place.ts';
 import { describeFault, type Fault, type FaultTarget } from './plan/fault.ts';
 
 /** What became of one fault. */
@@ -53,7 +60,10 @@ export class Experiment {
   serviceAddress = '';
   readonly #log: (text: string) => void;
   readonly #injector: Injector;
-  readonly #observer = new ContainerObserver(namespace);
+  readonly #observer = new ContainerObserver(
+    { docker: new Docker({ socketPath: engineSocket }), label: `io.kubernetes.pod.namespace=${namespace}` },
+    systemClock,
+  );
   readonly #clients: ApiClient[] = [];
   readonly #podHistories: WatchHistory<Pod>[] = [];
   readonly #eventHistories: WatchHistory<Event>[] = [];

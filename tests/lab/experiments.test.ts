@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -30,4 +30,49 @@ test.each([
   expect(code, `${stdout}\n${stderr}`).toBe(0);
   const page = /^Report: (.*)$/m.exec(stdout)?.[1] ?? '';
   expect(readFileSync(page, 'utf8')).toContain(`"experiment":"${name}"`);
+});
+
+/** Runs an experiment of somebody's own. */
+function runOwn(name: string, experiment: object, ...flags: readonly string[]) {
+  const file = join(home, `${name}.yaml`);
+  writeFileSync(file, JSON.stringify({ title: name, learn: 'Nothing.', expect: [], ...experiment }));
+  return wherry('lab', 'run', file, '--profile', 'fast', ...flags);
+}
+
+test('one seed is one plan', async () => {
+  const wait = { wait: ['1ms', '500ms'] };
+  const steps = [wait, { fault: 'pause', target: 'scheduler', for: '1m', as: 'paused' }, wait, { mend: 'paused' }];
+  const planOf = async (seed: string) =>
+    (await runOwn('seeded', { steps }, '--seed', seed)).stdout.match(/^ {2}✓ .*(?= \()/gm);
+  const plan = await planOf('1');
+  expect(plan).toHaveLength(steps.length);
+  expect(await planOf('1')).toEqual(plan);
+  expect(await planOf('2')).not.toEqual(plan);
+});
+
+test("a pod deleted by force behind its kubelet's back is caught running twice, and serving after its end", async () => {
+  const pod = (name: string, nodeName: string) => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels: { app: name, lab: 'forced' } },
+    spec: { nodeName, containers: [{ name: 'web', image: 'wherry/echo:1' }] },
+  });
+  const steps = [
+    { apply: [pod('web', 'node-1'), pod('db', 'node-1')] },
+    { until: { pods: 'lab=forced', ready: 2 } },
+    { run: 'expose pod web --type NodePort --port 8080' },
+    { traffic: 'default/web', as: 'users' },
+    { until: { traffic: 'users', is: 'answered' } },
+    { fault: 'pause', target: 'node-1', for: '2m' },
+    { run: 'delete pod web db --force --grace-period 0' },
+    { apply: [pod('db', 'node-2')] },
+    { until: { pods: 'app=db', ready: 1 } },
+    { wait: '4s' },
+  ];
+  const { code, stdout } = await runOwn('forced', { cluster: { nodes: 2 }, steps });
+  expect(stdout.match(/✗ .*/g), stdout).toEqual([
+    '✗ two pods of one name never run at once',
+    '✗ no request reaches a pod after its grace period',
+  ]);
+  expect(code).toBe(2);
 });

@@ -18,6 +18,9 @@ steps:
     as: back
   - wait: 3s
     as: later
+  - holds: { event: '^store.*: (candidate|leader) in term', happened: false }
+    for: 100ms
+    note: nobody began a new term
 expect:
   - what: longest time without an acknowledged write while it is away
     measure: pause

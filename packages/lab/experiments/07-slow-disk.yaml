@@ -1,25 +1,81 @@
-title: The store's disk becomes slow
+title: The store's disks become slow
 learn: |
-  Every write waits until it is on a majority of the disks. A disk that takes 300 ms makes each write take at least as long;
-  nothing is lost, and nobody is replaced. What suffers is everything that must write in time, first of all the leases of
-  schedulers and controllers. A store belongs on a fast disk of its own.
+  Every write waits until it is on a majority of the disks, so it takes at least as long as they do: here 10 ms, 100 ms, then a second.
+  An etcd whose disk takes that long misses heartbeats, and leaders change. This store sends them without waiting for the disk, so its
+  leader stays.
+
+  What suffers in both is everything that must write in time. With disks that take longer than a lease may take to be renewed, the
+  scheduler gives up leading, though nothing is wrong with it. A store belongs on a fast disk of its own.
+cluster: { stores: 3 }
 steps:
+  - until: { leader: scheduler }
   - wait: [1s, 2s]
   - fault: slow-disk
     target: store
-    delay: 300ms
-    for: 60s
+    delay: 10ms
+    for: 5m
     as: slow
-  - wait: 6s
-    as: measured
+  - holds: { leader: store, other: false }
+    for: 6s
+    as: slow-measured
   - mend: slow
+  - fault: slow-disk
+    target: store
+    delay: 100ms
+    for: 5m
+    as: slower
+  - holds: { leader: store, other: false }
+    for: 6s
+    as: slower-measured
+  - mend: slower
+  - fault: slow-disk
+    target: store
+    delay: 1s
+    for: 5m
+    as: slowest
+  - holds: { leader: store, other: false }
+    for: 6s
+    as: slowest-measured
+  - mend: slowest
+  - fault: slow-disk
+    target: store
+    delay: 12s
+    for: 5m
+    as: stuck
+  - until: { event: '^scheduler.*: starting anew', happened: true }
+    as: resigned
+  - mend: stuck
   - until: { writes: acknowledged }
+  - until: { leader: scheduler }
 expect:
-  - what: longest time without an acknowledged write
+  - what: longest time without an acknowledged write, at 10 ms for each sync
     measure: pause
     from: slow
-    to: measured
-    atLeast: 250ms
-    atMost: 5s
-    upstream: write latency follows the disk's; above 10 ms etcd warns
+    to: slow-measured
+    atLeast: 10ms
+    atMost: 2s
+    upstream: a sync should take less than 10 ms
     source: https://etcd.io/docs/v3.5/faq/
+  - what: longest time without an acknowledged write, at 100 ms for each sync
+    measure: pause
+    from: slower
+    to: slower-measured
+    atLeast: 100ms
+    atMost: 2s
+    upstream: write latency follows the disk's
+    source: https://etcd.io/docs/v3.5/faq/
+  - what: longest time without an acknowledged write, at 1 s for each sync
+    measure: pause
+    from: slowest
+    to: slowest-measured
+    atLeast: 1s
+    atMost: 5s
+    upstream: missed heartbeats, timeouts, and the loss of the leader
+    source: https://etcd.io/docs/v3.5/faq/
+  - what: until the scheduler gives up its lease, at 12 s for each sync
+    from: stuck
+    to: resigned
+    atLeast: { upstream: 5s, fast: 1s }
+    atMost: { upstream: 20s, fast: 12s }
+    upstream: after the renew deadline of 10 s
+    source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-scheduler/

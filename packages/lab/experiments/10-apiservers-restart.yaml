@@ -2,7 +2,7 @@ title: All API servers restart, one after the other
 learn: |
   An upgrade restarts API servers in turn. Clients with a watch notice that their connection ended, connect to the other server, and
   go on from the last change that they know; bookmarks keep even idle watchers up to date. Nobody has to read everything again.
-cluster: { apiservers: 2 }
+cluster: { apiservers: 2, schedulers: 3 }
 steps:
   - until: { endpoints: default/kubernetes, count: 2 }
   - wait: [1s, 2s]
@@ -19,6 +19,11 @@ steps:
   - until: { daemon: apiserver-2, state: running }
   - wait: 5s
     as: both
+  - until: { event: watch resumed, happened: true }
+    within: 90s
+    note: schedulers and controllers hold some hundred watches
+  - holds: { event: listing again, happened: false }
+    for: 1s
 expect:
   - what: longest time without an acknowledged write
     measure: pause

@@ -23,6 +23,10 @@ steps:
                   readinessProbe: { httpGet: { path: /, port: 8080 } }
   - until: { pods: app=lab-web, ready: 4 }
     within: 90s
+  - run: expose deployment lab-web --type NodePort --port 80 --target-port 8080
+  - traffic: default/lab-web
+    as: users
+  - until: { traffic: users, is: answered }
   - wait: [1s, 2s]
   - fault: kill-node
     target: node-2
@@ -31,13 +35,18 @@ steps:
   - until: { node: node-2, ready: false }
     within: { upstream: 80s, fast: 20s }
     as: noticed
+    note: until now, each request that is sent its way is lost
   - until: { pods: app=lab-web, ready: 4, notOnNode: node-2 }
     within: { upstream: 360s, fast: 60s }
     as: replaced
+  - until: { traffic: users, is: answered }
+  - run: get pods -l app=lab-web
+    says: Terminating
   - mend: died
     note: the node comes back, its old pods are gone for good
   - until: { node: node-2, ready: true }
-  - delete: deployments/lab-web
+  - mend: users
+  - run: delete deployment,service lab-web
   - until: { pods: app=lab-web, ready: 0 }
 expect:
   - what: until the node counts as NotReady

@@ -4,7 +4,8 @@ learn: |
   where nobody can reach them. That is harmless for a web server and would not be for a database, which is why a pod of a
   StatefulSet is not replaced: two with one name could both write.
 
-  When the cable is back, the kubelet hears that its pods were deleted, and ends them.
+  When the cable is back, the kubelet hears that its pods were deleted, and ends them. If it never comes back, somebody has to
+  switch the machine off and say so, by the taint out-of-service.
 cluster: { nodes: 2 }
 steps:
   - apply:
@@ -23,6 +24,7 @@ steps:
                 - maxSkew: 1
                   topologyKey: kubernetes.io/hostname
                   whenUnsatisfiable: DoNotSchedule
+                  nodeTaintsPolicy: Honor
                   labelSelector: { matchLabels: { app: lab-db } }
               containers: [{ name: db, image: "wherry/echo:1" }]
   - until: { pods: app=lab-db, ready: 2 }
@@ -34,15 +36,35 @@ steps:
   - until: { node: node-2, ready: false }
     within: { upstream: 80s, fast: 20s }
     as: noticed
-  - wait: 15s
+  - until: { run: get pods -l app=lab-db, says: Terminating }
+    within: { upstream: 360s, fast: 30s }
   - holds: { pods: app=lab-db, ready: 1 }
-    for: 5s
-    note: its pod is not replaced
+    for: 10s
+    note: its pod is evicted, and not replaced
   - mend: unplugged
     as: back
   - until: { pods: app=lab-db, ready: 2 }
     within: 90s
     as: whole
+  - until: { run: 'get node node-2 -o jsonpath=[{.spec.taints}]', says: '\[\]' }
+  - run: delete pod lab-db-1
+    note: one pod on each node again
+  - until: { pods: app=lab-db, ready: 2 }
+  - until: { pods: app=lab-db, ready: 1, onNode: node-2 }
+  - fault: kill-node
+    target: node-2
+    for: 15m
+    as: switched-off
+    note: the other way out; somebody makes sure that the machine is off
+  - until: { node: node-2, ready: false }
+    within: { upstream: 80s, fast: 20s }
+  - run: taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+    as: declared
+  - until: { pods: app=lab-db, ready: 2, notOnNode: node-2 }
+    within: 90s
+    as: moved
+  - mend: switched-off
+  - run: taint node node-2 node.kubernetes.io/out-of-service-
   - delete: statefulsets/lab-db
   - until: { pods: app=lab-db, ready: 0 }
 expect:
@@ -59,3 +81,9 @@ expect:
     atMost: 60s
     upstream: the kubelet ends the old pod first; then it is made anew
     source: https://kubernetes.io/docs/tasks/run-application/force-delete-stateful-set-pod/
+  - what: from the taint out-of-service until the pod runs elsewhere
+    from: declared
+    to: moved
+    atMost: 60s
+    upstream: its pods are deleted by force, and made anew on other nodes
+    source: https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/

@@ -1,16 +1,16 @@
-title: Two of three nodes fall silent at once
+title: Three of four nodes fall silent at once
 learn: |
   One silent node is probably broken. When most of them are silent, the fault is more likely between them and the control plane, and
   moving everything to the few that are left would break those as well. In a small cluster evictions stop altogether once more than
-  55 % of a zone are not ready.
-cluster: { nodes: 3 }
+  55 % of a zone, and more than two nodes, are not ready. Whoever was found silent before that may still lose its pods.
+cluster: { nodes: 4 }
 steps:
   - apply:
       - apiVersion: apps/v1
         kind: Deployment
         metadata: { name: lab-spread }
         spec:
-          replicas: 3
+          replicas: 4
           selector: { matchLabels: { app: lab-spread } }
           template:
             metadata: { labels: { app: lab-spread } }
@@ -21,23 +21,23 @@ steps:
                   whenUnsatisfiable: DoNotSchedule
                   labelSelector: { matchLabels: { app: lab-spread } }
               containers: [{ name: web, image: "wherry/echo:1" }]
-  - until: { pods: app=lab-spread, ready: 3 }
+  - until: { pods: app=lab-spread, ready: 4 }
     within: 120s
   - fault: unplug
-    target: node-2,node-3
+    target: node-2,node-3,node-4
     for: 20m
     as: silent
   - until: { node: node-2, ready: false }
     within: { upstream: 80s, fast: 20s }
-  - until: { node: node-3, ready: false }
+  - until: { node: node-4, ready: false }
     within: { upstream: 80s, fast: 20s }
     as: noticed
-  - holds: { pods: app=lab-spread, ready: 1 }
-    for: 15s
-    note: nobody is evicted, so nobody is replaced
+  - holds: { run: get pods -l app=lab-spread, says: '(Running[^]*){3}' }
+    for: { upstream: 340s, fast: 30s }
+    note: one node after the other would have lost its pod by now
   - mend: silent
     as: back
-  - until: { pods: app=lab-spread, ready: 3 }
+  - until: { pods: app=lab-spread, ready: 4 }
     within: 90s
     as: whole
   - delete: deployments/lab-spread
@@ -46,5 +46,5 @@ expect:
     from: back
     to: whole
     atMost: 60s
-    upstream: the pods were never deleted; they are ready as soon as their kubelets say so
+    upstream: pods that were not evicted are ready as soon as their kubelets say so
     source: https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction

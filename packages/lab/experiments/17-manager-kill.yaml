@@ -16,6 +16,8 @@ steps:
         kind: Namespace
         metadata: { name: made-meanwhile }
     note: its service account is made by a controller, so not yet
+  - holds: { object: serviceaccounts/made-meanwhile/default, exists: false }
+    for: { upstream: 8s, fast: 1s }
   - until: { leader: controller-manager, other: true }
     as: led
   - until: { object: serviceaccounts/made-meanwhile/default, exists: true }

@@ -10,14 +10,23 @@ steps:
     target: [controller-manager-leader, apiserver]
     for: 120s
     as: cut
+  - until: { event: '^controller-manager.*: starting anew', happened: true }
+    as: resigned
   - until: { leader: controller-manager, other: true }
     as: led
   - mend: cut
 expect:
+  - what: until the leader gives up
+    from: cut
+    to: resigned
+    atLeast: { upstream: 7s, fast: 2s }
+    atMost: { upstream: 14s, fast: 8s }
+    upstream: after 10 s (renew deadline)
+    source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
   - what: until the standby leads
     from: cut
     to: led
     atLeast: { upstream: 10s, fast: 2s }
     atMost: { upstream: 22s, fast: 12s }
-    upstream: the leader gives up after 10 s (renew deadline), the lease runs out after 15 s
+    upstream: the lease runs out after 15 s
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/

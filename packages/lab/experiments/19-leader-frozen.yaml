@@ -16,8 +16,8 @@ steps:
   - wait: 3s
   - mend: frozen
     as: awake
-  - wait: 3s
-  - until: { leader: scheduler }
+  - until: { event: '^scheduler.*: starting anew', happened: true }
+  - until: { leader: scheduler, other: true }
     as: one
     note: only one leads in the end
 expect:

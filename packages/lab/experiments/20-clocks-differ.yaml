@@ -11,7 +11,7 @@ steps:
     skew: 1h
     for: 60s
     as: skewed
-  - holds: { leader: scheduler }
+  - holds: { leader: scheduler, other: false }
     for: 8s
     note: nothing happens
   - mend: skewed

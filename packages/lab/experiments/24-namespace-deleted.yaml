@@ -2,7 +2,7 @@ title: A namespace with fifty Services is deleted
 learn: |
   Deleting a namespace deletes everything in it: first the pods, then the rest. The namespace itself stays as Terminating until
   nothing is left, because of its finalizer. There is no way back from a deletion; what was deleted by mistake comes back from a
-  backup only (see docs/store.md).
+  backup only (the experiment backup-restored does that).
 steps:
   - apply:
       - { apiVersion: v1, kind: Namespace, metadata: { name: lab-doomed } }
@@ -15,11 +15,21 @@ steps:
     times: 50
   - apply:
       - apiVersion: v1
+        kind: Pod
+        metadata: { name: slow, namespace: lab-doomed, finalizers: [example.com/by-hand] }
+        spec: { schedulingGates: [{ name: example.com/never }], containers: [{ name: web, image: "wherry/echo:1" }] }
+      - apiVersion: v1
         kind: ConfigMap
         metadata: { name: kept, namespace: lab-doomed, finalizers: [example.com/by-hand] }
-    note: a finalizer that nobody takes away holds it, and with it the namespace
+    note: a finalizer that nobody takes away holds its object, and with it the namespace
   - wait: 1s
   - delete: namespaces/lab-doomed
+  - until: { run: get pod slow -n lab-doomed, says: Terminating }
+  - holds: { object: services/lab-doomed/service-50, exists: true }
+    for: 2s
+    note: pods go first, so that none runs on without its network policies
+  - run: >-
+      patch pod slow -n lab-doomed --type merge -p '{"metadata":{"finalizers":null}}'
     as: deleted
   - until: { object: services/lab-doomed/service-50, exists: false }
     as: emptied
@@ -32,7 +42,7 @@ steps:
   - until: { object: namespaces/lab-doomed, exists: false }
     as: gone
 expect:
-  - what: until its Services are gone
+  - what: from the last pod's end until its Services are gone
     from: deleted
     to: emptied
     atMost: 30s

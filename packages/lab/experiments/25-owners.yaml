@@ -1,7 +1,8 @@
 title: An owner is deleted, with and without what it owns
 learn: |
   Objects name their owners. When an owner goes, the garbage collector deletes what it owned, unless it was told to leave orphans.
-  In the foreground the owner waits until everything below it is gone.
+  In the foreground the owner waits until everything below it is gone; in the background it goes at once. An object whose
+  owner does not exist is garbage from its first moment.
 cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-owner --image wherry/echo:1 --replicas 2
@@ -14,14 +15,44 @@ steps:
   - run: create deployment lab-owner --image wherry/echo:1 --replicas 2
     note: a Deployment of the same name adopts them
   - until: { pods: app=lab-owner, ready: 2 }
-  - run: delete deployment lab-owner --cascade=foreground
+  - until: { run: 'get replicasets -l app=lab-owner -o jsonpath={..ownerReferences}', says: Deployment }
+  - run: delete deployment lab-owner --cascade=foreground --wait=false
     as: deleted
-  - until: { pods: app=lab-owner, ready: 0 }
+  - holds: { object: deployments/lab-owner, exists: true }
+    for: 2s
+    note: its pods take five seconds to end
+  - until: { object: deployments/lab-owner, exists: false }
     as: gone
+  - run: get pods -l app=lab-owner
+    says: No resources
+  - run: create deployment lab-owner --image wherry/echo:1 --replicas 2
+  - until: { pods: app=lab-owner, ready: 2 }
+  - wait: 2s
+  - run: delete deployment lab-owner --cascade=background
+  - run: get pods -l app=lab-owner
+    says: lab-owner-
+    note: the owner is gone, its pods are not yet
+  - until: { run: get pods -l app=lab-owner, says: No resources }
+  - apply:
+      - apiVersion: v1
+        kind: ConfigMap
+        metadata:
+          name: lab-ownerless
+          ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: lab-nobody, uid: 00000000-0000-0000-0000-000000000000 }]
+    as: made
+  - until: { object: configmaps/lab-ownerless, exists: false }
+    as: collected
 expect:
-  - what: from the deletion until no pod is ready
+  - what: from a deletion in the foreground until the owner is gone
     from: deleted
     to: gone
+    atLeast: 2s
     atMost: 45s
     upstream: dependents first, then the owner
+    source: https://kubernetes.io/docs/concepts/architecture/garbage-collection/
+  - what: until an object without its owner is gone
+    from: made
+    to: collected
+    atMost: 10s
+    upstream: as soon as the garbage collector has looked for the owner
     source: https://kubernetes.io/docs/concepts/architecture/garbage-collection/

@@ -1,8 +1,11 @@
-title: Somebody changes the label by which pods are counted
+title: One field is wrong in a label, a selector or an owner
 learn: |
   Controllers know their pods by labels. Take the label away, and the pods still run, but belong to nobody: the ReplicaSet counts
   too few and makes new ones. The old ones get no traffic, are never updated, and stay until somebody deletes them. Pods can also
   be taken out of service on purpose this way, to look at them in peace.
+
+  One wrong letter in a Service's selector, and it has no endpoints while all pods are well. One wrong owner, and the garbage collector
+  deletes a healthy pod. (In a template it makes pods without end: the experiment endless-pods.)
 cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-label --image wherry/echo:1 --replicas 2
@@ -15,7 +18,24 @@ steps:
   - holds: { pods: app=nobody, ready: 2 }
     for: 5s
     note: nobody ends the old ones
-  - run: delete deployment lab-label
+  - run: expose deployment lab-label --type NodePort --port 80 --target-port 8080
+  - traffic: default/lab-label
+    as: users
+  - until: { traffic: users, is: answered }
+  - run: >-
+      patch service lab-label -p '{"spec":{"selector":{"app":"lab-labek"}}}'
+    as: misspelt
+  - until: { endpoints: default/lab-label, count: 0 }
+  - until: { traffic: users, is: failing }
+    as: unreachable
+  - run: get pods -l app=nobody -o name
+    says: pod/(\S+)
+    remember: pod
+  - run: >-
+      patch pod {{pod}} --type merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"apps/v1","kind":"ReplicaSet","name":"lab-label","uid":"0"}]}}'
+  - until: { pods: app=nobody, ready: 1 }
+  - mend: users
+  - run: delete deployment,service lab-label
   - run: delete pods -l app=nobody
 expect:
   - what: until the Deployment has two pods again
@@ -24,3 +44,9 @@ expect:
     atMost: 45s
     upstream: at once; released pods are replaced
     source: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#isolating-pods-from-a-replicaset
+  - what: from a wrong selector until requests fail
+    from: misspelt
+    to: unreachable
+    atMost: 10s
+    upstream: endpoints follow the selector at once
+    source: https://kubernetes.io/docs/concepts/services-networking/service/

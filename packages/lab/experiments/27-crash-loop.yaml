@@ -1,7 +1,10 @@
-title: A container ends as soon as it starts
+title: A container crashes, fails its probes, or runs out of memory
 learn: |
-  The kubelet starts it again, and waits longer each time: 10 seconds, 20, 40, up to five minutes. That protects the node, and gives
+  When a container ends, the kubelet starts it again, and waits longer each time: 10 seconds, 20, 40, up to five minutes. That protects the node, and gives
   whatever the container needs time to come. After ten minutes without a crash the count begins anew.
+
+  A failed liveness probe and a memory limit end a container too, with the same waits. A failed readiness probe ends nothing: the pod
+  only gets no traffic.
 cluster: { nodes: 1 }
 steps:
   - apply:
@@ -9,13 +12,37 @@ steps:
         kind: Pod
         metadata: { name: lab-crash }
         spec: { containers: [{ name: crash, image: "wherry/echo:1", command: [/there/is/none] }] }
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: lab-unready, labels: { app: lab-unready } }
+        spec: { containers: [{ name: web, image: "wherry/echo:1", readinessProbe: { tcpSocket: { port: 1 }, periodSeconds: 1 } }] }
+      - { apiVersion: v1, kind: Service, metadata: { name: lab-unready }, spec: { selector: { app: lab-unready }, ports: [{ port: 8080 }] } }
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: lab-unhealthy }
+        spec: { containers: [{ name: web, image: "wherry/echo:1", livenessProbe: { tcpSocket: { port: 1 }, periodSeconds: 1 } }] }
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: lab-greedy }
+        spec:
+          containers:
+            - name: web
+              image: wherry/echo:1
+              command: [/bin/node, -e, "for (const all = []; all.length < 500; ) all.push(Buffer.alloc(1e6, 1))"]
+              resources: { limits: { memory: 64Mi } }
   - run: wait pod/lab-crash --for=jsonpath={.status.containerStatuses[0].restartCount}=1 --timeout=60s
     as: first
   - run: wait pod/lab-crash --for=jsonpath={.status.containerStatuses[0].restartCount}=2 --timeout=60s
     as: second
   - run: wait pod/lab-crash --for=jsonpath={.status.containerStatuses[0].restartCount}=3 --timeout=90s
     as: third
-  - run: delete pod lab-crash
+  - run: get pod lab-unready
+    says: 0/1 +Running +0
+    note: never restarted
+  - until: { endpoints: default/lab-unready, count: 0 }
+  - until: { run: 'get pod lab-unhealthy -o jsonpath={..restartCount}', says: '^[1-9]' }
+  - until: { run: 'get pod lab-greedy -o jsonpath={..terminated.reason}', says: OOMKilled }
+  - run: delete pod/lab-crash pod/lab-unready service/lab-unready pod/lab-unhealthy pod/lab-greedy
 expect:
   - what: from the first restart to the second
     from: first

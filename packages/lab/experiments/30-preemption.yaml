@@ -1,38 +1,66 @@
 title: Something important needs the place of something that is not
 learn: |
   Pods have priorities. When a pod fits nowhere, the scheduler looks for a node on which it would fit if less important pods were not
-  there, and deletes these. They end gracefully, and are made anew where there is room; here there is none, so they wait.
-cluster: { nodes: 1 }
+  there, and deletes these. They end gracefully and are made anew, and then do the same to those below them: one new pod moves
+  others on nodes that it never asked for. The least important one is left waiting.
+cluster: { nodes: 2 }
 steps:
   - apply:
-      - { apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: { name: lab-important }, value: 1000 }
+      - { apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: { name: lab-high }, value: 1000 }
+      - { apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: { name: lab-middle }, value: 100 }
       - apiVersion: apps/v1
         kind: Deployment
-        metadata: { name: lab-usual }
+        metadata: { name: lab-low }
         spec:
-          replicas: 1
-          selector: { matchLabels: { app: lab-usual } }
+          selector: { matchLabels: { app: lab-low } }
           template:
-            metadata: { labels: { app: lab-usual } }
-            spec: { containers: [{ name: web, image: "wherry/echo:1", ports: [{ containerPort: 8080, hostPort: 18080 }] }] }
+            metadata: { labels: { app: lab-low } }
+            spec:
+              nodeSelector: { kubernetes.io/hostname: node-2 }
+              containers: [{ name: web, image: "wherry/echo:1", ports: [{ containerPort: 8080, hostPort: 18080 }] }]
     note: a port of the node is a place that only one can have
-  - until: { pods: app=lab-usual, ready: 1 }
+  - until: { pods: app=lab-low, ready: 1 }
     within: 90s
+  - apply:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: lab-middle }
+        spec:
+          selector: { matchLabels: { app: lab-middle } }
+          template:
+            metadata: { labels: { app: lab-middle } }
+            spec:
+              priorityClassName: lab-middle
+              affinity:
+                nodeAffinity:
+                  requiredDuringSchedulingIgnoredDuringExecution:
+                    nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node-1, node-2] }] }]
+              containers: [{ name: web, image: "wherry/echo:1", ports: [{ containerPort: 8080, hostPort: 18080 }] }]
+  - until: { pods: app=lab-middle, ready: 1, onNode: node-1 }
   - wait: 3s
   - apply:
-      - apiVersion: v1
-        kind: Pod
-        metadata: { name: lab-important, labels: { app: lab-important } }
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: lab-high }
         spec:
-          priorityClassName: lab-important
-          containers: [{ name: web, image: "wherry/echo:1", ports: [{ containerPort: 8080, hostPort: 18080 }] }]
+          selector: { matchLabels: { app: lab-high } }
+          template:
+            metadata: { labels: { app: lab-high } }
+            spec:
+              priorityClassName: lab-high
+              nodeSelector: { kubernetes.io/hostname: node-1 }
+              containers: [{ name: web, image: "wherry/echo:1", ports: [{ containerPort: 8080, hostPort: 18080 }] }]
     as: wanted
-  - until: { pods: app=lab-important, ready: 1 }
+  - until: { pods: app=lab-high, ready: 1 }
     within: 90s
     as: placed
-  - holds: { pods: app=lab-usual, ready: 0 }
+  - until: { pods: app=lab-middle, ready: 1, onNode: node-2 }
+    within: 90s
+    note: the one that had to go has sent another away
+  - holds: { pods: app=lab-low, ready: 0 }
     for: 3s
-  - run: delete pod/lab-important deployment/lab-usual priorityclass/lab-important
+  - run: delete deployment lab-low lab-middle lab-high
+  - run: delete priorityclass lab-middle lab-high
 expect:
   - what: until the important pod is ready
     from: wanted

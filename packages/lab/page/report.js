@@ -1,5 +1,6 @@
 // Draws one run, after timeline.js.
-const run = { own: ['writes', 'lab'], spans: [], ...JSON.parse(document.getElementById('run').textContent) };
+const run = JSON.parse(document.getElementById('run').textContent);
+run.own = ['writes', ...(run.traffic === undefined ? [] : ['traffic']), 'lab'];
 const root = document.getElementById('report');
 const timeline = new Timeline(run);
 const since = (atMs) => timeline.since(atMs);
@@ -27,16 +28,21 @@ function expectations() {
     ),
   );
   const header = ['What', 'Here', 'Expected', 'Upstream'].map((name) => make('th', {}, name));
-  return [make('h2', {}, 'Expected and observed'), make('table', {}, make('tr', {}, ...header), ...rows)];
+  return [make('h2', {}, 'Expected and observed'), make('table', {}, make('tr', {}, ...header), ...rows), load()];
+}
+
+function load() {
+  const count = (what, { acknowledgedMs, failedMs }) => `${what}: ${acknowledgedMs.length} answered, ${failedMs.length} failed. `;
+  return make('p', { class: 'soft' }, count('Writes to the API', run.writes), run.traffic && count('Requests to the application', run.traffic));
 }
 
 function invariants() {
-  const items = run.invariants.map(({ what, problems }) =>
+  const items = run.invariants.map(({ what, problems, unchecked }) =>
     make(
       'li',
-      {},
-      verdict(problems.length === 0, '✓ ', '✗ '),
-      what,
+      unchecked === undefined ? {} : { class: 'soft' },
+      unchecked === undefined ? verdict(problems.length === 0, '✓ ', '✗ ') : '– ',
+      unchecked === undefined ? what : `${what} (not checked: ${unchecked})`,
       ...(problems.length === 0 ? [] : [make('ul', {}, ...problems.slice(0, 20).map((text) => make('li', {}, text)))]),
     ),
   );
@@ -62,7 +68,7 @@ function again() {
   return [
     make('h2', {}, 'Run it again'),
     make('p', {}, make('code', {}, run.command)),
-    make('p', { class: 'soft' }, `Seed ${run.seed}, Node.js ${run.node}, ${run.events.length} events.`),
+    make('p', { class: 'soft' }, `Seed ${run.seed}, API server ${run.server}, Node.js ${run.node}, ${run.events.length} events.`),
   ];
 }
 

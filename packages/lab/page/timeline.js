@@ -23,6 +23,7 @@ const kinds = {
   leader: ['Leaders', '#d97706'],
   request: ['Requests from outside', '#0e9aa7'],
   plan: ['Decisions', '#1f5fbf'],
+  watch: ['Lists and watches', '#c2529b'],
   life: ['Starts and ends', '#1a7f4b'],
   problem: ['Warnings', '#e0685e'],
   other: ['Everything else', '#94a0b0'],
@@ -155,8 +156,10 @@ class Timeline {
     pen.clip();
     this.spans(pen, colour);
     this.outages(pen, colour('--bad'));
-    this.ticks(pen, this.run.writes.acknowledgedMs, colour('--good'));
-    this.ticks(pen, this.run.writes.failedMs, colour('--bad'));
+    for (const lane of ['writes', 'traffic']) {
+      this.ticks(pen, lane, this.run[lane]?.acknowledgedMs ?? [], colour('--good'));
+      this.ticks(pen, lane, this.run[lane]?.failedMs ?? [], colour('--bad'));
+    }
     this.dots(pen);
     this.chain(pen, colour('--accent'));
     pen.restore();
@@ -202,14 +205,15 @@ class Timeline {
     }
   }
 
-  ticks(pen, times, colour) {
+  ticks(pen, lane, times, colour) {
+    const y = AXIS + this.lanes.indexOf(lane) * LANE;
     pen.fillStyle = colour;
     let last = -1;
     for (const atMs of times) {
       const x = Math.round(this.x(atMs - this.run.startedMs));
       if (x === last) continue;
       last = x;
-      pen.fillRect(x, AXIS + 5, 1, LANE - 10);
+      pen.fillRect(x, y + 5, 1, LANE - 10);
     }
   }
 

@@ -1,5 +1,7 @@
 import type { ServerConnection } from '@wherry/client';
 import type { Fault } from '@wherry/daemon';
+import type { Containers } from './checks/container-observer.ts';
+import type { StoreHash } from './checks/store-hashes.ts';
 
 /** A process of the cluster, as the lab sees it. */
 export interface Member {
@@ -46,6 +48,10 @@ export interface LabCluster {
   command(words: readonly string[]): Promise<{ readonly code: number; readonly output: string }>;
   /** An administrator's way to the API. */
   connection(): Promise<ServerConnection>;
+  /** Of the store's members that answer, all at one revision. */
+  readonly storeHashes?: () => Promise<readonly StoreHash[]>;
+  /** Those of all pods, where one engine has them. */
+  containers?(): Containers | undefined;
   /** Path of the logs of each daemon that ever ran, API servers' audit logs among them. */
   logs(): Promise<readonly { readonly member: string; readonly path: string }[]>;
 }

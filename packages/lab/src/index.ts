@@ -1,4 +1,7 @@
+export { ContainerObserver } from './checks/container-observer.ts';
 export { podProblems, schedulingProblems } from './checks/pod-rules.ts';
+export { overlaps } from './checks/runs.ts';
+export type { StoreHash } from './checks/store-hashes.ts';
 export { differences, WatchHistory } from './checks/watch-history.ts';
 export type { LabCluster, Member } from './cluster.ts';
 export type { Experiment } from './experiments/experiment.ts';

@@ -24,11 +24,11 @@ export const daemonCommands: CommandDefinition = (parent, context) => {
         ...(tail === undefined ? {} : { tail }),
       });
     });
-  clusterCommand(
-    group,
-    'kill <daemon>',
-    'end a daemon as a crash would (SIGKILL); nothing starts it again by itself',
-  ).action(async (daemon: string, flags: ClusterFlag) => (await actions()).kill(context, flags.name, daemon));
+  clusterCommand(group, 'kill <daemon>', 'end a daemon as a crash would (SIGKILL); nothing starts it again by itself')
+    .option('--lose-data', 'a member of the store loses its disk, too: its directory is set aside')
+    .action(async (daemon: string, flags: ClusterFlag & { readonly loseData?: true }) =>
+      (await actions()).kill(context, flags.name, daemon, flags.loseData),
+    );
   clusterCommand(
     group,
     'pause <daemon>',

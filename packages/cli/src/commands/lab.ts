@@ -50,7 +50,10 @@ export const labCommands: CommandDefinition = (parent, context) => {
   group
     .command('report [run]')
     .description('tell where the report of a run is; of the latest one without a name')
-    .action(async (run: string | undefined) => (await actions()).report(context, run));
+    .option('--open', 'show it in a browser')
+    .action(async (run: string | undefined, flags: { readonly open?: true }) =>
+      (await actions()).report(context, run, flags.open === true),
+    );
   group
     .command('compare <run> <run>')
     .description('set the figures of two runs side by side')

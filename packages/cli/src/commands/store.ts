@@ -19,6 +19,9 @@ export const storeCommands: CommandDefinition = (parent, context) => {
   withOutput(reached(group.command('status')))
     .description("show each member's own view: who leads, revision, log, size, alarms")
     .action(async (flags: ConnectionFlags & OutputFlag) => (await actions()).showStatus(context, flags, flags.output));
+  reached(group.command('hashkv'))
+    .description("show each member's hash of its history, all at one revision: they must be equal")
+    .action(async (flags: ConnectionFlags) => (await import('../store-commands/hashes.ts')).showHashes(context, flags));
   reached(group.command('move-leader <member>'))
     .description('hand leadership to a member, named or given by its id')
     .action(async (member: string, flags: ConnectionFlags) => (await actions()).moveLeader(context, flags, member));

@@ -4,6 +4,7 @@ import { withLock } from '../cluster/lock.ts';
 import type { Context } from '../context.ts';
 import { Failure } from '../failure.ts';
 import { knownSpecs, requireKnown } from '../joining/joined-node.ts';
+import { setAsideData } from '../store-commands/places.ts';
 import { table } from '../terminal/table.ts';
 import { signalProcess } from './process-identity.ts';
 import { type ObservedDaemon, observeDaemons } from './records.ts';
@@ -24,10 +25,13 @@ export async function list(context: Context, cluster: string): Promise<void> {
   context.terminal.out(table(['NAME', 'KIND', 'PID', 'STATE', 'STARTED'], rows));
 }
 
-export async function kill(context: Context, cluster: string, name: string): Promise<void> {
+export async function kill(context: Context, cluster: string, name: string, loseData = false): Promise<void> {
   const daemon = living(context, cluster, name);
+  const { spec } = daemon.record;
+  if (loseData && spec.kind !== 'store') throw new Failure(`${spec.name} has no data to lose: only stores have`);
   await killDaemon(context, daemon);
-  context.terminal.out(`${daemon.record.spec.name} killed`);
+  const aside = loseData ? await setAsideData(context, cluster, spec.name) : undefined;
+  context.terminal.out(`${spec.name} killed${aside === undefined ? '' : `; what it had is in ${aside}`}`);
 }
 
 export async function pause(context: Context, cluster: string, name: string): Promise<void> {

@@ -13,7 +13,9 @@ export const worksAnywhere = ({ steps }: Experiment): boolean =>
     if (step.kind === 'run') return !OWN.test(step.command);
     if (step.kind !== 'until' && step.kind !== 'holds') return step.kind !== 'fault';
     const { condition } = step;
-    return 'run' in condition ? !OWN.test(condition.run) : !('daemon' in condition || 'leader' in condition);
+    return 'run' in condition
+      ? !OWN.test(condition.run)
+      : !('daemon' in condition || 'leader' in condition || 'event' in condition);
   });
 
 const refuse = (): never => {

@@ -1,6 +1,9 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { formatDuration } from '@wherry/daemon';
 import { describeStep, experimentSchema } from '@wherry/lab';
 import type { Context } from '../context.ts';
+import { Failure } from '../failure.ts';
 import { table } from '../terminal/table.ts';
 import { allExperiments, findExperiment } from './experiments.ts';
 import { allRuns, findRun } from './runs.ts';
@@ -34,8 +37,16 @@ export function show(context: Context, name: string): void {
   for (const { what, upstream } of expect) out(`  ${what}: ${upstream}`);
 }
 
-export function report(context: Context, run: string | undefined): void {
-  context.terminal.out(findRun(context, run).page);
+export async function report(context: Context, run: string | undefined, open: boolean): Promise<void> {
+  const { page } = findRun(context, run);
+  context.terminal.out(page);
+  if (!open) return;
+  const browser = context.environment['BROWSER'] || (context.platform === 'darwin' ? 'open' : 'xdg-open');
+  const child = spawn(browser, [page], { detached: true, stdio: 'ignore' });
+  await once(child, 'spawn').catch((cause: unknown) => {
+    throw new Failure(`Cannot start "${browser}": open the file by hand, or name a browser in $BROWSER`, { cause });
+  });
+  child.unref();
 }
 
 export function compare(context: Context, one: string, other: string): void {

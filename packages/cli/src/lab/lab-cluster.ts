@@ -5,6 +5,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { loadKubeconfig, type ServerConnection } from '@wherry/client';
 import type { LabCluster, Member } from '@wherry/lab';
+import { nodeNetwork } from '../cluster/config.ts';
 import { hostPlace } from '../cluster/host-place.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
@@ -18,9 +19,13 @@ import { signalProcess } from '../daemons/process-identity.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { restartDaemon } from '../daemons/restart.ts';
 import { killDaemon } from '../daemons/stop.ts';
+import { dockerAt } from '../engine/docker.ts';
+import { dockerHost } from '../engine/provider.ts';
 import { knownSpecs } from '../joining/joined-node.ts';
 import { killNode, startNode } from '../nodes/actions.ts';
 import { plugNode } from '../nodes/cable.ts';
+import { clusterLabel } from '../nodes/network.ts';
+import { askHashes } from '../store-commands/hashes.ts';
 import { injectFault, withdrawFault } from './fault-door.ts';
 
 /** Of a command's output the end is kept. */
@@ -59,6 +64,9 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     withdraw: (member, id) => withdrawFault(faultSocket(layout, member), id),
     command: (words) => runWherry(context, words, { WHERRY_CLUSTER: name, KUBECONFIG: layout.kubeconfig }),
     connection: async () => connectionOf(layout.kubeconfig),
+    storeHashes: async () => (await askHashes(context, { name })).filter((answer) => 'hash' in answer),
+    containers: () =>
+      nodeNetwork(requireConfig(layout)) && { docker: dockerAt(dockerHost(context)), label: `${clusterLabel}=${name}` },
     logs: async () => logsOf(layout),
   };
 }

@@ -169,8 +169,9 @@ function tell({ terminal }: Context, { expectations, invariants }: RunResult): v
     const observed = observedMs === undefined ? 'never' : formatDuration(observedMs);
     terminal.out(`${held ? '✓' : '✗'} ${what}: ${observed} (${wanted}; upstream: ${upstream})`);
   }
-  for (const { what, problems } of invariants) {
-    terminal.out(`${problems.length === 0 ? '✓' : '✗'} ${what}`);
+  for (const { what, problems, unchecked } of invariants) {
+    if (unchecked !== undefined) terminal.out(`- ${what} (not checked: ${unchecked})`);
+    else terminal.out(`${problems.length === 0 ? '✓' : '✗'} ${what}`);
     for (const problem of problems.slice(0, 10)) terminal.out(`    ${problem}`);
   }
 }

@@ -36,15 +36,23 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
   const { clock, random, logger, resource } = options;
   let backoffMs = BACKOFF_MS_MIN;
   let needsList = true;
+  let isLost = false;
+  const tell = (what: string) => {
+    isLost = false;
+    logger.info({ resource: resource.resource, resourceVersion: String(options.cache.resourceVersion) }, what);
+  };
   while (!signal.aborted) {
     const startedMs = clock.monotonicMs();
     try {
       if (needsList) {
         await list(options, signal);
+        tell('listed, watching');
         backoffMs = BACKOFF_MS_MIN;
       }
       needsList = false;
-      await watch(options, signal);
+      await watch(options, signal, () => {
+        if (isLost) tell('watch resumed');
+      });
       // A stream that ends at once, again and again, must not turn into a busy loop.
       if (clock.monotonicMs() - startedMs > STABLE_MS_MIN) {
         backoffMs = BACKOFF_MS_MIN;
@@ -56,6 +64,7 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
         logger.info({ resource: resource.resource }, 'watch expired, listing again');
         needsList = true;
       } else {
+        isLost = true;
         logger.warn({ resource: resource.resource, reason: describe(error), backoffMs }, 'list or watch failed');
       }
     }
@@ -91,7 +100,11 @@ async function list<T extends ApiObject>(options: ReflectorOptions<T>, signal: A
   cache.replace(items, resourceVersion ?? '');
 }
 
-async function watch<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
+async function watch<T extends ApiObject>(
+  options: ReflectorOptions<T>,
+  signal: AbortSignal,
+  onEvent: () => void,
+): Promise<void> {
   const { client, resource, cache, random } = options;
   const events = client.watch(resource, {
     ...selection(options),
@@ -101,6 +114,7 @@ async function watch<T extends ApiObject>(options: ReflectorOptions<T>, signal: 
     timeoutSeconds: Math.floor(jitter(random, WATCH_SECONDS_MIN, 1)),
   });
   for await (const { type, object } of events) {
+    onEvent();
     switch (type) {
       case 'ADDED':
       case 'MODIFIED':

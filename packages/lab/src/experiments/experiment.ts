@@ -15,7 +15,7 @@ export interface ClusterWish {
 export type Condition =
   /** A write was acknowledged after the step began; or none has been for two seconds. */
   | { readonly writes: 'acknowledged' | 'stopped' }
-  /** Somebody leads; `other`: not who led when the latest fault was made. */
+  /** Somebody leads; `other`: whether it is another than when the latest fault was made. */
   | { readonly leader: string; readonly other?: boolean }
   | { readonly daemon: string; readonly state: 'running' | 'paused' | 'gone' }
   | { readonly node: string; readonly ready: boolean }
@@ -32,6 +32,10 @@ export type Condition =
   | { readonly object: string; readonly exists: boolean }
   /** A command of `wherry` prints something that matches this regular expression, however it ends. */
   | { readonly run: string; readonly says: string }
+  /** Of the traffic that a step made, the last twenty requests were all answered, or not. */
+  | { readonly traffic: string; readonly is: 'answered' | 'failing' }
+  /** Whether, since the run began, there was an event whose `daemon: text` matches this regular expression. */
+  | { readonly event: string; readonly happened: boolean }
   /** A client of the crowd that a step made has got such an answer, to its end. */
   | { readonly crowd: string; readonly answered: number };
 
@@ -59,10 +63,12 @@ export type Step = { readonly as?: string; readonly note?: string } & (
     }
   /** Clients that stay until this is mended. */
   | { readonly kind: 'crowd'; readonly request: CrowdRequest }
+  /** Requests to the node port of a Service (`namespace/name`), until this is mended. */
+  | { readonly kind: 'traffic'; readonly service: string }
   | { readonly kind: 'delete'; readonly object: string }
   | { readonly kind: 'until'; readonly condition: Condition; readonly withinMs: ProfileTime }
   /** It has to stay so. */
-  | { readonly kind: 'holds'; readonly condition: Condition; readonly forMs: number }
+  | { readonly kind: 'holds'; readonly condition: Condition; readonly forMs: ProfileTime }
 );
 
 /** A time between two moments, beside what upstream documents. */

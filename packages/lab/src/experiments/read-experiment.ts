@@ -8,6 +8,8 @@ import { lineOf } from './place.ts';
 import { experimentSchema } from './schema.ts';
 
 const WITHIN_MS = 60_000;
+/** One for all files: it compiles the schema when it first sees it, which takes 50 ms. */
+const ajv = new Ajv2020({ allErrors: true, strict: false });
 
 type Duration = string | { readonly upstream: string; readonly fast: string };
 
@@ -18,7 +20,7 @@ interface WrittenStep {
   readonly wait?: string | readonly [string, string];
   readonly fault?: FaultName;
   readonly target?: string | readonly string[];
-  readonly for?: string;
+  readonly for?: Duration;
   readonly delay?: string;
   readonly jitter?: string;
   readonly percent?: number;
@@ -37,6 +39,7 @@ interface WrittenStep {
   readonly crowd?: number;
   readonly request?: string;
   readonly slowly?: boolean;
+  readonly traffic?: string;
   readonly delete?: string;
   readonly until?: Condition;
   readonly within?: Duration;
@@ -108,7 +111,6 @@ function checked(name: string, text: string): Written {
     throw new BadExperiment(`${name}: ${yamlProblem(error)}`, { cause: error });
   }
   if (documents.length !== 1) throw new BadExperiment(`${name}: a file holds one experiment, not ${documents.length}`);
-  const ajv = new Ajv2020({ allErrors: true, strict: false });
   if (ajv.validate(experimentSchema, documents[0])) return documents[0] as Written;
   throw new BadExperiment(mistakes(name, text, ajv.errors ?? []).join('\n'));
 }
@@ -139,7 +141,9 @@ const common = ({ as, note }: WrittenStep) => ({
 
 /** @throws SyntaxError */
 function checkPatterns({ says, until, holds }: WrittenStep): void {
-  for (const condition of [until, holds]) if (condition !== undefined && 'says' in condition) RegExp(condition.says);
+  const condition = until ?? holds;
+  if (condition !== undefined && 'says' in condition) RegExp(condition.says);
+  if (condition !== undefined && 'event' in condition) RegExp(condition.event);
   if (says !== undefined) RegExp(says);
 }
 
@@ -162,12 +166,13 @@ function stepOf(step: WrittenStep) {
     const request = { clients: step.crowd, path: step.request ?? '/', slowly: step.slowly === true };
     return { kind: 'crowd', request } as const;
   }
+  if (step.traffic !== undefined) return { kind: 'traffic', service: step.traffic } as const;
   if (step.delete !== undefined) return { kind: 'delete', object: step.delete } as const;
   if (step.until !== undefined) {
     const withinMs = step.within === undefined ? WITHIN_MS : timeOf(step.within);
     return { kind: 'until', condition: step.until, withinMs } as const;
   }
-  return { kind: 'holds', condition: step.holds as Condition, forMs: msOf(step.for ?? '0s') } as const;
+  return { kind: 'holds', condition: step.holds as Condition, forMs: timeOf(step.for ?? '0s') } as const;
 }
 
 function repeated(objects: readonly ApiObject[], { times = 1, padding = 0 }: WrittenStep): readonly ApiObject[] {
@@ -177,6 +182,7 @@ function repeated(objects: readonly ApiObject[], { times = 1, padding = 0 }: Wri
 
 function requestOf(step: WrittenStep, kind: FaultName): FaultRequest {
   const { target = [], delay, jitter, percent, skew, rate, oneWay, field } = step;
+  if (typeof step.for === 'object') throw new Error('a fault lasts as long in every profile: "mend" ends it earlier');
   const request: FaultRequest = {
     kind,
     targets: typeof target === 'string' ? [target] : target,

@@ -15,6 +15,7 @@ const byProfile = {
 const name = { type: 'string', minLength: 1 } as const;
 const count = { type: 'integer', minimum: 0, maximum: 1000 } as const;
 const several = { type: 'integer', minimum: 1, maximum: 9 } as const;
+const service = { type: 'string', pattern: '^[^/]+/[^/]+$' } as const;
 const flag = { type: 'boolean' } as const;
 
 const shape = (properties: object, required: readonly string[]) => ({
@@ -31,9 +32,11 @@ const condition = {
     shape({ daemon: name, state: { enum: ['running', 'paused', 'gone'] } }, ['daemon', 'state']),
     shape({ node: name, ready: flag }, ['node', 'ready']),
     shape({ pods: name, ready: count, namespace: name, onNode: name, notOnNode: name }, ['pods', 'ready']),
-    shape({ endpoints: { type: 'string', pattern: '^[^/]+/[^/]+$' }, count }, ['endpoints', 'count']),
+    shape({ endpoints: service, count }, ['endpoints', 'count']),
     shape({ object: { type: 'string', pattern: '^[^/]+/[^/]+(/[^/]+)?$' }, exists: flag }, ['object', 'exists']),
     shape({ run: name, says: name }, ['run', 'says']),
+    shape({ traffic: name, is: { enum: ['answered', 'failing'] } }, ['traffic', 'is']),
+    shape({ event: name, happened: flag }, ['event', 'happened']),
     shape({ crowd: name, answered: { type: 'integer', minimum: 100, maximum: 599 } }, ['crowd', 'answered']),
   ],
 };
@@ -46,7 +49,7 @@ const step = {
     wait: { oneOf: [duration, { type: 'array', items: duration, minItems: 2, maxItems: 2 }] },
     fault: { enum: Object.keys(faultNames) },
     target: { oneOf: [name, { type: 'array', items: name, minItems: 1, maxItems: 2 }] },
-    for: duration,
+    for: byProfile,
     delay: duration,
     jitter: duration,
     percent: { type: 'number', minimum: 0, maximum: 100 },
@@ -67,16 +70,17 @@ const step = {
     crowd: { type: 'integer', minimum: 1, maximum: 1000 },
     request: { type: 'string', pattern: '^/' },
     slowly: flag,
+    traffic: service,
     delete: { type: 'string', pattern: '^[^/]+/[^/]+(/[^/]+)?$' },
     until: condition,
     within: byProfile,
     holds: condition,
   },
   additionalProperties: false,
-  oneOf: ['wait', 'fault', 'mend', 'apply', 'run', 'crowd', 'delete', 'until', 'holds'].map((kind) => ({
+  oneOf: ['wait', 'fault', 'mend', 'apply', 'run', 'crowd', 'traffic', 'delete', 'until', 'holds'].map((kind) => ({
     required: [kind],
   })),
-  dependentRequired: { fault: ['target', 'for'], holds: ['for'], crowd: ['request', 'as'] },
+  dependentRequired: { fault: ['target', 'for'], holds: ['for'], crowd: ['request', 'as'], traffic: ['as'] },
 };
 
 /** JSON Schema of an experiment's file; `wherry lab schema` prints it for editors. */

@@ -11,6 +11,12 @@ interface Numbers {
   toMs: number;
 }
 
+/** An object that is being written; its numbers go on changing. */
+interface Written {
+  readonly name: string;
+  readonly numbers: Readonly<Pick<Numbers, 'acknowledged' | 'asked'>>;
+}
+
 /** A span of time whose writes may be gone. */
 export interface Forgotten {
   readonly fromMs: number;
@@ -42,6 +48,7 @@ export class NumberedWriter {
   readonly #failTimesMs: number[] = [];
   readonly #failures = new Map<string, number>();
   readonly #problems: { readonly name: string; readonly text: string }[] = [];
+  #latest: Written | undefined;
   #done: Promise<unknown> | undefined;
 
   constructor(options: WriterOptions) {
@@ -50,6 +57,11 @@ export class NumberedWriter {
 
   get acknowledged(): number {
     return this.#ackTimesMs.length;
+  }
+
+  /** The object of the last acknowledged write. */
+  get latest(): Written | undefined {
+    return this.#latest;
   }
 
   /** When writes were acknowledged, in order. */
@@ -104,11 +116,12 @@ export class NumberedWriter {
         : [{ name, text: `${name} has ${number}, acknowledged was ${acknowledged}, asked for ${asked}` }];
     });
     return [...this.#problems, ...found]
-      .filter(({ name }) => forgotten === undefined || !this.#touches(name, forgotten))
+      .filter(({ name }) => forgotten === undefined || !this.touches(name, forgotten))
       .map(({ text }) => text);
   }
 
-  #touches(name: string, { fromMs, toMs }: Forgotten): boolean {
+  /** Whether an object was written in this span of time. */
+  touches(name: string, { fromMs, toMs }: Forgotten): boolean {
     const numbers = this.#objects.get(name);
     return numbers !== undefined && numbers.fromMs <= toMs && numbers.toMs >= fromMs;
   }
@@ -145,6 +158,7 @@ export class NumberedWriter {
       const written = await write(client, AbortSignal.timeout(ANSWER_MS_MAX));
       this.#ackTimesMs.push(this.#options.clock.now());
       this.#took(name, numbers, written);
+      this.#latest = { name, numbers };
       return written;
     } catch (error) {
       const message = (error instanceof Error ? error.message : String(error)).replace(/writer-\d+-\d+/g, 'writer-…');
@@ -182,4 +196,4 @@ export class NumberedWriter {
   }
 }
 
-const numberOf = ({ data }: ConfigMap): number => Number(data?.['number'] ?? Number.NaN);
+export const numberOf = ({ data }: ConfigMap): number => Number(data?.['number'] ?? Number.NaN);

@@ -20,24 +20,25 @@ export interface AuditEvent {
 
 const REVISION = 'wherry.io/resource-version';
 
-/** @returns undefined for what is no audit event, or changed nothing */
+/** @returns undefined for what is no audit event */
 export function eventOfAudit(lane: string, entry: AuditEvent): TimelineEvent | undefined {
   const { objectRef, responseStatus, annotations, stageTimestamp = '' } = entry;
   const atMs = Date.parse(stageTimestamp);
   if (entry.apiVersion !== 'audit.k8s.io/v1' || objectRef === undefined || Number.isNaN(atMs)) return undefined;
   const code = responseStatus?.code ?? 0;
-  if (code < 200 || code > 299) return undefined;
   const revision = annotations?.[REVISION];
   const user = entry.impersonatedUser?.username ?? entry.user?.username ?? 'somebody';
   // "kubectl/v1.32.0 (linux/amd64) …"
   const [program = ''] = (entry.userAgent ?? '').split(/[/ ]/);
   const { resource, subresource, namespace, name } = objectRef;
   const object = [resource, namespace, name, subresource].filter((part) => part !== undefined).join('/');
+  const text = `${user} (${program}): ${entry.verb} ${object}`;
+  if (code < 200 || code > 299) return { atMs, lane, kind: 'request', text: `${text}, answered with ${code}` };
   return {
     atMs,
     lane,
     kind: 'request',
-    text: `${user} (${program}): ${entry.verb} ${object}`,
+    text,
     objects: [[resource, namespace, name].filter((part) => part !== undefined).join('/')],
     ...(revision === undefined ? {} : { wrote: [revision] }),
   };

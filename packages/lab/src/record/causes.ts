@@ -34,7 +34,7 @@ export class Writers {
  * Revisions tell, never times: clocks differ, and what comes later need not come of what was before.
  */
 export function withCauses(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
-  const ordered = events.toSorted((a, b) => a.atMs - b.atMs);
+  const ordered = events.toSorted((a, b) => a.atMs - b.atMs || (a.monotonicUs ?? 0) - (b.monotonicUs ?? 0));
   const writers = new Writers();
   for (const [index, event] of ordered.entries()) writers.note(index, event);
   return ordered.map((event, index) => {

@@ -7,6 +7,8 @@ export type EventKind =
   | 'plan'
   /** Somebody from outside changed something. */
   | 'request'
+  /** A daemon listed a resource, or lost or resumed its watch. */
+  | 'watch'
   /** A process begins or ends. */
   | 'life'
   | 'problem'
@@ -15,6 +17,8 @@ export type EventKind =
 /** One thing that happened, on the lane of who tells it. */
 export interface TimelineEvent {
   readonly atMs: number;
+  /** By the monotonic clock of its daemon's machine: orders the events of one millisecond. */
+  readonly monotonicUs?: number;
   /** A daemon's name, or `lab`. */
   readonly lane: string;
   readonly kind: EventKind;

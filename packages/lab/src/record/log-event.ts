@@ -5,6 +5,7 @@ import type { EventKind, TimelineEvent } from './event.ts';
 /** A line of a daemon's log, as far as it matters here. */
 interface LogLine {
   readonly time?: string;
+  readonly monotonicUs?: number;
   readonly level?: number;
   readonly msg?: string;
   readonly plan?: PlanRecord;
@@ -12,7 +13,7 @@ interface LogLine {
 }
 
 const WARNING = 40;
-const plain = new Set(['time', 'level', 'msg', 'component', 'plan', 'err']);
+const plain = new Set(['time', 'monotonicUs', 'level', 'msg', 'component', 'plan', 'err']);
 const kinds: Readonly<Record<string, EventKind>> = {
   'leader changed': 'leader',
   'became leader': 'leader',
@@ -23,6 +24,9 @@ const kinds: Readonly<Record<string, EventKind>> = {
   stopping: 'life',
   stopped: 'life',
   'kubelet started': 'life',
+  'listed, watching': 'watch',
+  'watch resumed': 'watch',
+  'watch expired, listing again': 'watch',
   'fault begins': 'fault',
 };
 const TEXT_MAX = 300;
@@ -34,12 +38,13 @@ export function eventOfLog(lane: string, line: string): TimelineEvent | undefine
   if (entry.time === undefined) return eventOfAudit(lane, entry as AuditEvent);
   const atMs = Date.parse(entry.time);
   if (Number.isNaN(atMs)) return undefined;
-  if (entry.plan !== undefined) return { atMs, lane, ...planEvent(entry.plan) };
+  const when = { atMs, ...(entry.monotonicUs === undefined ? {} : { monotonicUs: entry.monotonicUs }) };
+  if (entry.plan !== undefined) return { ...when, lane, ...planEvent(entry.plan) };
   const { msg = '', level = 0 } = entry;
   const details = detailsOf(entry);
   const kind = kinds[msg] ?? (level >= WARNING ? 'problem' : 'other');
   const text = kind === 'leader' && entry['role'] !== undefined ? `${entry['role']} in term ${entry['term']}` : msg;
-  return { atMs, lane, kind, text, ...(details.length === 0 ? {} : { details }) };
+  return { ...when, lane, kind, text, ...(details.length === 0 ? {} : { details }) };
 }
 
 function parsed(line: string): LogLine | undefined {

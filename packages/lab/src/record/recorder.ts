@@ -19,6 +19,11 @@ export class Recorder {
     for (const { path } of await this.#cluster.logs()) this.#from.set(path, (await stat(path)).size);
   }
 
+  /** What daemons have said since `start`, one log after the other. */
+  async told(): Promise<readonly TimelineEvent[]> {
+    return readLogs(await this.#cluster.logs(), this.#from);
+  }
+
   /**
    * Everything since `start`, in order, joined to its causes; with `own` events of the lab.
    * @param isOwn whether an event is only the lab's own use of the cluster
@@ -27,7 +32,7 @@ export class Recorder {
     own: readonly TimelineEvent[],
     isOwn: (event: TimelineEvent) => boolean,
   ): Promise<readonly TimelineEvent[]> {
-    const told = await readLogs(await this.#cluster.logs(), this.#from);
+    const told = await this.told();
     const events = [...own, ...told.filter((event) => !isOwn(event))];
     if (events.length > EVENTS_MAX) {
       const atMs = events[EVENTS_MAX]?.atMs ?? 0;

@@ -3,6 +3,8 @@ import type { ApiClient } from '@wherry/client';
 import type { LabCluster } from '../cluster.ts';
 import type { Condition } from '../experiments/experiment.ts';
 import type { Crowd } from '../load/crowd.ts';
+import type { Traffic } from '../load/traffic.ts';
+import type { TimelineEvent } from '../record/event.ts';
 import { filledIn, wordsOf } from './words.ts';
 
 /** So long without an acknowledged write, writes have stopped. */
@@ -18,6 +20,9 @@ export interface Surroundings {
   /** Who led, by kind, when the latest fault was made. */
   readonly ledBefore: ReadonlyMap<string, string>;
   readonly crowds: ReadonlyMap<string, Pick<Crowd, 'answered' | 'summary'>>;
+  readonly traffic: ReadonlyMap<string, Pick<Traffic, 'recentFailures'>>;
+  /** What daemons have told since the run began. */
+  readonly events: () => Promise<readonly TimelineEvent[]>;
   readonly remembered: ReadonlyMap<string, string>;
 }
 
@@ -32,8 +37,8 @@ export async function isSo(condition: Condition, sinceMs: number, around: Surrou
   }
   if ('leader' in condition) {
     const leaders = (await cluster.members()).filter(({ kind, leader }) => kind === condition.leader && leader);
-    const before = condition.other === true ? around.ledBefore.get(condition.leader) : undefined;
-    return (leaders.length === 1 && leaders[0]?.name !== before) || `${names(leaders)} lead`;
+    const isOther = leaders[0]?.name !== around.ledBefore.get(condition.leader);
+    return (leaders.length === 1 && isOther === (condition.other ?? isOther)) || `${names(leaders)} lead`;
   }
   if ('daemon' in condition) {
     const found = (await cluster.members()).find(({ name }) => name === condition.daemon);
@@ -69,6 +74,18 @@ export async function isSo(condition: Condition, sinceMs: number, around: Surrou
   if ('run' in condition) {
     const { output } = await cluster.command(wordsOf(filledIn(condition.run, around.remembered)));
     return new RegExp(condition.says).test(output) || `it says: ${output.trim().slice(-500)}`;
+  }
+  if ('traffic' in condition) {
+    const failures = around.traffic.get(condition.traffic)?.recentFailures;
+    if (failures === undefined) return `there is no traffic "${condition.traffic}" yet`;
+    return (failures === 0) === (condition.is === 'answered') || `${failures} of the last requests failed`;
+  }
+  if ('event' in condition) {
+    const pattern = new RegExp(condition.event);
+    const found = (await around.events())
+      .map(({ lane, text }) => `${lane}: ${text}`)
+      .find((line) => pattern.test(line));
+    return (found !== undefined) === condition.happened || (found ?? 'nobody has told of that');
   }
   if ('crowd' in condition) {
     const crowd = around.crowds.get(condition.crowd);

@@ -1,5 +1,5 @@
 import { formatDuration } from '@wherry/daemon';
-import type { Condition, Step } from '../experiments/experiment.ts';
+import { type Condition, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
 
 /** A step in a few words, for the terminal and the report. */
@@ -21,12 +21,14 @@ export function describeStep(step: Step): string {
       const { clients, path, slowly } = step.request;
       return `${clients} ${clients === 1 ? 'client asks' : 'clients ask'} for ${path}${slowly ? ', and hardly listen' : ''}`;
     }
+    case 'traffic':
+      return `send requests to Service ${step.service}`;
     case 'delete':
       return `delete ${step.object}`;
     case 'until':
       return `until ${describeCondition(step.condition)}`;
     case 'holds':
-      return `for ${formatDuration(step.forMs)}: ${describeCondition(step.condition)}`;
+      return `for ${formatDuration(timeFor(step.forMs, 'upstream'))}: ${describeCondition(step.condition)}`;
   }
 }
 
@@ -50,7 +52,12 @@ export function describeFault({ kind, targets, ...rest }: FaultRequest): string 
 
 function describeCondition(condition: Condition): string {
   if ('writes' in condition) return `writes are ${condition.writes}`;
-  if ('leader' in condition) return `${condition.other === true ? 'another' : 'a'} ${condition.leader} leads`;
+  if ('leader' in condition) {
+    const which = condition.other ? 'another' : 'the same';
+    return `${condition.other === undefined ? 'a' : which} ${condition.leader} leads`;
+  }
+  if ('traffic' in condition) return `requests are ${condition.is}`;
+  if ('event' in condition) return `${condition.happened ? 'a' : 'no'} daemon has told of "${condition.event}"`;
   if ('daemon' in condition) return `${condition.daemon} is ${condition.state}`;
   if ('node' in condition) return `${condition.node} is ${condition.ready ? 'Ready' : 'NotReady'}`;
   if ('pods' in condition) {

@@ -15,7 +15,7 @@ const moments = new Map([
   ['killed', 1000],
   ['back', 1500],
 ]);
-const well: Seen = { events: [], longestPauseMs: () => 40, writer: [], watch: [], pods: [] };
+const well: Seen = { longestPauseMs: () => 40, invariants: [] };
 const judged = (
   change: Partial<Expectation> = {},
   profile: 'upstream' | 'fast' = 'upstream',
@@ -38,13 +38,6 @@ test('a moment that never came holds nothing', () => {
   expect(first).not.toHaveProperty('observedMs');
 });
 
-test('two leaders in one term are found, and so is whatever the others found', () => {
-  const leader = (lane: string, term: number) =>
-    ({ atMs: 0, lane, kind: 'leader', text: `leader in term ${term}` }) as const;
-  expect(judged({}, 'upstream', { events: [leader('store-1', 1), leader('store-2', 2)] }).held).toBe(true);
-  const { held, invariants } = judged({}, 'upstream', { events: [leader('store-1', 2), leader('store-2', 2)] });
-  expect(held).toBe(false);
-  expect(invariants.flatMap(({ problems }) => problems)).toEqual(['store-1 and store-2 both led in term 2']);
-  for (const found of ['writer', 'watch', 'pods'])
-    expect(judged({}, 'upstream', { [found]: ['a loss'] }).held).toBe(false);
+test('a broken invariant fails a run whose times were right', () => {
+  expect(judged({}, 'upstream', { invariants: [{ what: 'no loss', problems: ['a loss'] }] }).held).toBe(false);
 });

@@ -1,15 +1,11 @@
 import { formatDuration } from '@wherry/daemon';
 import { type Expectation, type Experiment, timeFor } from '../experiments/experiment.ts';
-import type { TimelineEvent } from '../record/event.ts';
 import type { ExpectationResult, InvariantResult, RunResult } from './result.ts';
 
 /** What a run has seen. */
 export interface Seen {
-  readonly events: readonly TimelineEvent[];
   readonly longestPauseMs: (fromMs: number, toMs: number) => number;
-  readonly writer: readonly string[];
-  readonly watch: readonly string[];
-  readonly pods: readonly string[];
+  readonly invariants: readonly InvariantResult[];
 }
 
 /** Holds what was seen to what was expected, and to what must always be so. */
@@ -20,12 +16,7 @@ export function judge(
   seen: Seen,
 ): Pick<RunResult, 'expectations' | 'invariants' | 'held'> {
   const expectations = expect.map((each) => expectation(each, profile, moments, seen));
-  const invariants: readonly InvariantResult[] = [
-    { what: 'no acknowledged write is lost, and nothing read goes back', problems: seen.writer },
-    { what: 'one leader of the store in each term', problems: severalLeaders(seen.events) },
-    { what: 'a watcher sees all changes in their order', problems: seen.watch },
-    { what: 'a pod runs on one node, and a name is one pod', problems: seen.pods },
-  ];
+  const { invariants } = seen;
   const held = expectations.every((each) => each.held) && invariants.every(({ problems }) => problems.length === 0);
   return { expectations, invariants, held };
 }
@@ -47,17 +38,4 @@ function expectation(
   if (fromMs === undefined || toMs === undefined) return { ...told, held: false };
   const observedMs = Math.round(measure === 'pause' ? seen.longestPauseMs(fromMs, toMs) : toMs - fromMs);
   return { ...told, observedMs, held: observedMs >= least && observedMs <= most };
-}
-
-function severalLeaders(events: readonly TimelineEvent[]): readonly string[] {
-  const leaders = new Map<string, string>();
-  const problems: string[] = [];
-  for (const { lane, kind, text } of events) {
-    const term = kind === 'leader' ? /^leader in term (\d+)$/.exec(text)?.[1] : undefined;
-    if (term === undefined) continue;
-    const known = leaders.get(term);
-    if (known !== undefined && known !== lane) problems.push(`${known} and ${lane} both led in term ${term}`);
-    leaders.set(term, lane);
-  }
-  return problems;
 }

@@ -10,14 +10,18 @@ export interface RunResult {
   readonly seed: number;
   /** How to run it again. */
   readonly command: string;
+  /** Versions of Node.js, and of the API server. */
   readonly node: string;
+  readonly server: string;
   /** Milliseconds since the Unix epoch, as all times here. */
   readonly startedMs: number;
   readonly endedMs: number;
   readonly steps: readonly StepResult[];
   readonly expectations: readonly ExpectationResult[];
   readonly invariants: readonly InvariantResult[];
-  readonly writes: { readonly acknowledgedMs: readonly number[]; readonly failedMs: readonly number[] };
+  readonly writes: Outcomes;
+  /** Requests to an application, where the experiment sends some. */
+  readonly traffic?: Outcomes;
   /** Who was broken, and from when to when. */
   readonly outages: readonly Outage[];
   /** Who led, and what pods were. */
@@ -27,6 +31,11 @@ export interface RunResult {
   readonly events: readonly TimelineEvent[];
   /** Whether all that was expected, and all that must always be so, was so. */
   readonly held: boolean;
+}
+
+interface Outcomes {
+  readonly acknowledgedMs: readonly number[];
+  readonly failedMs: readonly number[];
 }
 
 export interface StepResult {
@@ -69,4 +78,6 @@ export interface ExpectationResult {
 export interface InvariantResult {
   readonly what: string;
   readonly problems: readonly string[];
+  /** Why this run could not look at it. */
+  readonly unchecked?: string;
 }

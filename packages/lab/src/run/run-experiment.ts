@@ -1,25 +1,24 @@
-import { type ApiObject, isNotFound, type Pod, type Resource, resources, StatusError } from '@wherry/api';
-import { type ApiClient, createClient, undiciTransport } from '@wherry/client';
+import { type ApiObject, isNotFound, type Resource, resources, StatusError } from '@wherry/api';
+import { type ApiClient, createClient, readBody, undiciTransport } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
-import { podProblems } from '../checks/pod-rules.ts';
-import { WatchHistory } from '../checks/watch-history.ts';
 import type { LabCluster } from '../cluster.ts';
 import { type Experiment, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { Crowd } from '../load/crowd.ts';
-import { type Forgotten, NumberedWriter } from '../load/numbered-writer.ts';
+import type { Forgotten } from '../load/numbered-writer.ts';
+import { nodePortUrl, Traffic } from '../load/traffic.ts';
 import type { DoneStep } from '../perform.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { Recorder } from '../record/recorder.ts';
 import { isSo, locate, type Surroundings } from './conditions.ts';
 import { describeFault, describeStep } from './describe.ts';
 import { judge } from './judge.ts';
+import { planSteps } from './plan-steps.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, podSpans } from './spans.ts';
+import { NAMESPACE, Witnesses } from './witnesses.ts';
 import { filledIn, wordsOf } from './words.ts';
 
-/** Where the lab's own writes go. */
-const NAMESPACE = 'wherry-lab';
 const LOOK_MS = 50;
 const WARM_WRITES = 20;
 const READY_MS_MAX = 60_000;
@@ -61,16 +60,18 @@ class Run {
   readonly #experiment: Experiment;
   readonly #options: RunOptions;
   readonly #client: ApiClient;
-  readonly #writer: NumberedWriter;
-  readonly #pods: WatchHistory<Pod>;
+  readonly #witnesses: Witnesses;
+  readonly #recorder: Recorder;
   readonly #moments = new Map<string, number>();
   /** Faults in force, by the name of their step. */
   readonly #faults = new Map<string, string>();
   readonly #crowds = new Map<string, Crowd>();
+  /** Also what has ended: its requests are judged in the end. */
+  readonly #traffic = new Map<string, Traffic>();
   /** What commands printed and steps may use. */
   readonly #remembered: Map<string, string>;
-  /** By their faults' ids; a fault that is in force has no end yet. */
-  readonly #outages = new Map<string, Omit<Outage, 'toMs'> & { toMs?: number }>();
+  /** By their faults' ids; a fault that is mended ends before its time. */
+  readonly #outages = new Map<string, Omit<Outage, 'toMs'> & { toMs: number }>();
   #lanes: readonly string[] = [];
   readonly #ledBefore = new Map<string, string>();
   readonly #steps: StepResult[] = [];
@@ -81,42 +82,31 @@ class Run {
     this.#client = client;
     const { clock, cluster } = options;
     this.#remembered = new Map([['folder', cluster.folder]]);
-    this.#writer = new NumberedWriter({ client, clock, namespace: NAMESPACE, everyMs: 20 });
-    this.#pods = new WatchHistory(
-      'the watcher of pods',
-      client,
-      resources.pods,
-      clock,
-      experiment.forgets !== undefined,
-    );
+    this.#witnesses = new Witnesses(cluster, client, clock, experiment.forgets !== undefined);
+    this.#recorder = new Recorder(cluster);
   }
 
   async whole(): Promise<RunResult> {
-    const { cluster, clock } = this.#options;
+    const { clock } = this.#options;
     await this.#makeNamespace();
-    await this.#pods.start();
-    this.#writer.start();
-    const recorder = new Recorder(cluster);
+    const server = await versionOf(this.#client);
+    await this.#witnesses.start();
     try {
-      await this.#until(async () => this.#writer.acknowledged >= WARM_WRITES || 'no writes yet', READY_MS_MAX);
-      await recorder.start();
+      await this.#until(
+        async () => this.#witnesses.writer.acknowledged >= WARM_WRITES || 'no writes yet',
+        READY_MS_MAX,
+      );
+      await this.#recorder.start();
       const startedMs = clock.now();
       await this.#allSteps();
       await this.#mendAll();
       await this.#until(() => this.#isWellAgain(), AFTER_MS_MAX).catch((error: Error) =>
         this.#keep('everybody writes again', clock.now(), error.message),
       );
-      await this.#writer.stop();
-      await this.#pods.stop();
-      const events = await recorder.stop(this.#steps.map(eventOf), isOwnWrite);
-      const checks = {
-        writer: await this.#writer.problems(this.#forgotten()),
-        watch: this.#pods.problems,
-        pods: podProblems(this.#pods.events),
-      };
-      return this.#result(startedMs, events, checks);
+      await this.#witnesses.stop();
+      return await this.#result(startedMs, server);
     } finally {
-      await Promise.all([this.#writer.stop(), this.#pods.stop()]);
+      await this.#witnesses.stop();
       await this.#mendAll();
       // Of a cluster that stays; one that cannot answer any more has nothing to clean.
       await this.#client.delete(resources.namespaces, NAMESPACE).catch(() => undefined);
@@ -130,31 +120,35 @@ class Run {
     return fromMs === undefined || toMs === undefined ? undefined : { fromMs, toMs };
   }
 
-  #result(
-    startedMs: number,
-    events: readonly TimelineEvent[],
-    checks: { readonly writer: readonly string[]; readonly watch: readonly string[]; readonly pods: readonly string[] },
-  ): RunResult {
+  async #result(startedMs: number, server: string): Promise<RunResult> {
     const { profile, seed, command, node, clock } = this.#options;
     const { name, title, learn } = this.#experiment;
+    const { writer, pods } = this.#witnesses;
+    const endedMs = clock.now();
+    const events = await this.#recorder.stop(this.#steps.map(eventOf), isOwnWrite);
+    const visits = [...this.#traffic.values()].flatMap((traffic) => traffic.visits);
     const judged = judge(this.#experiment, profile, this.#moments, {
-      events,
-      longestPauseMs: (fromMs, toMs) => this.#writer.longestGapMs(fromMs, toMs),
-      ...checks,
+      longestPauseMs: (fromMs, toMs) => writer.longestGapMs(fromMs, toMs),
+      invariants: await this.#witnesses.invariants(events, visits, this.#forgotten()),
     });
     const since = (times: readonly number[]) => times.filter((time) => time >= startedMs);
-    const writes = { acknowledgedMs: since(this.#writer.acknowledgedMs), failedMs: since(this.#writer.failedMs) };
+    const sent = (answered: boolean) =>
+      visits.filter(({ answer }) => (answer !== undefined) === answered).map(({ sentMs }) => sentMs);
+    const load = {
+      writes: { acknowledgedMs: since(writer.acknowledgedMs), failedMs: since(writer.failedMs) },
+      ...(visits.length === 0 ? {} : { traffic: { acknowledgedMs: sent(true), failedMs: sent(false) } }),
+    };
     const held = this.#steps.every(({ problem }) => problem === undefined) && judged.held;
-    const run = { experiment: name, title, learn, profile, seed, command, node, startedMs, endedMs: clock.now() };
-    const outages = [...this.#outages.values()].map((outage) => ({ toMs: clock.now(), ...outage }));
-    const own = this.#pods.events.filter(({ object }) => object.metadata?.namespace !== 'kube-system');
+    const run = { experiment: name, title, learn, profile, seed, command, node, server, startedMs, endedMs };
+    const outages = [...this.#outages.values()];
+    const own = pods.events.filter(({ object }) => object.metadata?.namespace !== 'kube-system');
     const spans = [...leaderSpans(events, outages, run.endedMs), ...podSpans(own, startedMs, run.endedMs)];
-    return { ...run, steps: this.#steps, ...judged, writes, outages, spans, lanes: this.#lanes, events, held };
+    return { ...run, steps: this.#steps, ...judged, ...load, outages, spans, lanes: this.#lanes, events, held };
   }
 
   /** A step that does not come to be ends the experiment: what follows would mean something else. */
   async #allSteps(): Promise<void> {
-    for (const step of this.#experiment.steps) {
+    for (const step of planSteps(this.#experiment.steps, this.#options.profile, this.#options.random)) {
       const startedMs = this.#options.clock.now();
       try {
         await this.#do(step, startedMs);
@@ -181,11 +175,11 @@ class Run {
   }
 
   async #do(step: Step, startedMs: number): Promise<void> {
-    const { clock, random, signal, profile } = this.#options;
+    const { clock, signal, profile } = this.#options;
     let atMs: number | undefined;
     switch (step.kind) {
       case 'wait':
-        await clock.sleep(step.fromMs + random.next() * (step.toMs - step.fromMs), signal);
+        await clock.sleep(step.fromMs, signal);
         break;
       case 'fault': {
         await this.#rememberLeaders();
@@ -193,7 +187,12 @@ class Run {
         const { id, steps } = await this.#options.faults.begin(step.request);
         this.#faults.set(step.as ?? id, id);
         const members = steps.flatMap((done) => this.#brokenBy(done));
-        this.#outages.set(id, { what: describeFault(step.request), members, fromMs: atMs });
+        this.#outages.set(id, {
+          what: describeFault(step.request),
+          members,
+          fromMs: atMs,
+          toMs: atMs + step.request.forMs,
+        });
         break;
       }
       case 'mend':
@@ -213,6 +212,10 @@ class Run {
         crowd.start();
         break;
       }
+      case 'traffic':
+        if (this.#traffic.has(step.as ?? '')) throw new Error(`there is traffic called "${step.as}" already`);
+        this.#traffic.set(step.as ?? '', new Traffic(await nodePortUrl(this.#client, step.service), clock));
+        break;
       case 'delete': {
         const { resource, name, ...where } = locate(step.object);
         await this.#client.delete(resource, name, where);
@@ -222,7 +225,7 @@ class Run {
         await this.#until(() => isSo(step.condition, startedMs, this.#around()), timeFor(step.withinMs, profile));
         break;
       case 'holds': {
-        const endMs = startedMs + step.forMs;
+        const endMs = startedMs + timeFor(step.forMs, profile);
         for (; clock.now() < endMs; await clock.sleep(LOOK_MS, signal)) {
           const answer = await isSo(step.condition, startedMs, this.#around());
           if (answer !== true) throw new Error(`after ${clock.now() - startedMs} ms ${answer}`);
@@ -243,10 +246,12 @@ class Run {
   #around(): Surroundings {
     return {
       crowds: this.#crowds,
+      traffic: this.#traffic,
+      events: () => this.#recorder.told(),
       remembered: this.#remembered,
       cluster: this.#options.cluster,
       client: this.#client,
-      lastWriteMs: () => this.#writer.acknowledgedMs.at(-1) ?? 0,
+      lastWriteMs: () => this.#witnesses.writer.acknowledgedMs.at(-1) ?? 0,
       nowMs: () => this.#options.clock.now(),
       ledBefore: this.#ledBefore,
     };
@@ -314,6 +319,7 @@ class Run {
   }
 
   async #mend(name: string): Promise<void> {
+    if (this.#traffic.has(name)) return this.#traffic.get(name)?.stop();
     const crowd = this.#crowds.get(name);
     if (crowd !== undefined) {
       this.#crowds.delete(name);
@@ -325,12 +331,18 @@ class Run {
     await this.#options.faults.end(id);
     this.#faults.delete(name);
     const outage = this.#outages.get(id);
-    if (outage !== undefined) outage.toMs = this.#options.clock.now();
+    if (outage !== undefined) outage.toMs = Math.min(outage.toMs, this.#options.clock.now());
   }
 
   async #mendAll(): Promise<void> {
-    for (const name of [...this.#crowds.keys(), ...this.#faults.keys()]) await this.#mend(name);
+    for (const name of [...this.#traffic.keys(), ...this.#crowds.keys(), ...this.#faults.keys()])
+      await this.#mend(name);
   }
+}
+
+async function versionOf(client: ApiClient): Promise<string> {
+  const body = await readBody(await client.raw({ method: 'GET', path: '/version' }));
+  return (JSON.parse(String(body)) as { readonly gitVersion: string }).gitVersion;
 }
 
 function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {

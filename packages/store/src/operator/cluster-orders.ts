@@ -5,6 +5,8 @@ import {
   alarmAnswer,
   alarmRequest,
   empty,
+  hashAnswer,
+  hashRequest,
   type MemberMessage,
   memberAdded,
   memberAddRequest,
@@ -72,24 +74,44 @@ export async function compact(client: GrpcChannel, wanted: number | undefined): 
   return { revision };
 }
 
-/** Each endpoint's own view; one that does not answer says why. */
+/** Each endpoint's own view. */
 export async function statusOfAll(clients: readonly GrpcChannel[]): Promise<object> {
-  const members = await Promise.all(
+  const members = await askEach(clients, async (client) => {
+    const [status, list] = await Promise.all([
+      client.unary('Maintenance/Status', nothing, {}, statusAnswer),
+      client.unary('Cluster/MemberList', memberListRequest, { linearizable: false }, membersAnswer),
+    ]);
+    const own = list.members.find(({ clientUrls }) => clientUrls.includes(client.url));
+    return { member: own?.name ?? '', ...status, leader: status.leader === own?.id };
+  });
+  return { members };
+}
+
+/** Each endpoint's hash at the last revision that all have, so that they can be compared while writes go on. */
+export async function hashOfAll(clients: readonly GrpcChannel[]): Promise<object> {
+  const statuses = await askEach(clients, (client) => client.unary('Maintenance/Status', nothing, {}, statusAnswer));
+  const revisions = statuses.flatMap((status) => ('error' in status ? [] : [status.revision]));
+  if (revisions.length === 0) return { members: statuses };
+  const revision = Math.min(...revisions);
+  const members = await askEach(clients, async (client) => {
+    const { hash, compactRevision } = await client.unary('Maintenance/HashKV', hashRequest, { revision }, hashAnswer);
+    return { hash, compactRevision, revision };
+  });
+  return { members };
+}
+
+/** An endpoint that does not answer says why. */
+function askEach<T extends object>(clients: readonly GrpcChannel[], ask: (client: GrpcChannel) => Promise<T>) {
+  return Promise.all(
     clients.map(async (client) => {
       try {
-        const [status, list] = await Promise.all([
-          client.unary('Maintenance/Status', nothing, {}, statusAnswer),
-          client.unary('Cluster/MemberList', memberListRequest, { linearizable: false }, membersAnswer),
-        ]);
-        const own = list.members.find(({ clientUrls }) => clientUrls.includes(client.url));
-        return { endpoint: client.url, member: own?.name ?? '', ...status, leader: status.leader === own?.id };
+        return { endpoint: client.url, ...(await ask(client)) };
       } catch (error) {
         if (!(error instanceof CallFailed)) throw error;
         return { endpoint: client.url, error: error.message };
       }
     }),
   );
-  return { members };
 }
 
 /** Only the member that leads can hand leadership over: it is looked for. */

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { GrpcChannel } from '../client/etcd/channel.ts';
 import { foundCluster, parseInitialCluster } from '../server/identity.ts';
 import { BackupFile } from './backup-file.ts';
-import { alarms, askLeader, changeMembers, compact, moveLeader, statusOfAll } from './cluster-orders.ts';
+import { alarms, askLeader, changeMembers, compact, hashOfAll, moveLeader, statusOfAll } from './cluster-orders.ts';
 import type { Connection, Order, OrderOf } from './orders.ts';
 import { inspectMember, recoverAlone } from './recover.ts';
 import { restoreMember } from './restore.ts';
@@ -39,6 +39,8 @@ async function carryOut(order: Order): Promise<object> {
       return recoverAlone(order);
     case 'status':
       return withClients(order.connection, statusOfAll);
+    case 'hashKv':
+      return withClients(order.connection, hashOfAll);
     case 'snapshotSave':
       return withClients(order.connection, (clients) => saveSnapshot(clients, order.file));
     case 'moveLeader':

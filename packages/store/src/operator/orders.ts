@@ -14,7 +14,7 @@ export interface RestoredMember {
 
 /** What an operator can have done. The command line passes it as JSON, and gets JSON back. */
 export type Order =
-  | { readonly kind: 'status'; readonly connection: Connection }
+  | { readonly kind: 'status' | 'hashKv'; readonly connection: Connection }
   | { readonly kind: 'memberList'; readonly connection: Connection }
   | {
       readonly kind: 'memberAdd';

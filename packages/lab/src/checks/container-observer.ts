@@ -1,8 +1,6 @@
 import type { Readable } from 'node:stream';
-import { setTimeout as sleep } from 'node:timers/promises';
-import Docker from 'dockerode';
-import { hasStatus } from '../engine.ts';
-import { engineSocket } from '../place.ts';
+import { type Clock, pause } from '@wherry/daemon';
+import type Docker from 'dockerode';
 import type { ContainerRun } from './runs.ts';
 
 const podNameLabel = 'io.kubernetes.pod.name';
@@ -10,6 +8,13 @@ const podNamespaceLabel = 'io.kubernetes.pod.namespace';
 const podUidLabel = 'io.kubernetes.pod.uid';
 const containerLabel = 'io.kubernetes.container.name';
 const RECONNECT_MS = 200;
+
+/** Some of an engine's containers. */
+export interface Containers {
+  readonly docker: Docker;
+  /** `name=value`, which they all have. */
+  readonly label: string;
+}
 
 interface Running {
   readonly id: string;
@@ -30,14 +35,17 @@ interface EngineEvent {
  * starts; what ended meanwhile is read from the container afterwards.
  */
 export class ContainerObserver {
-  readonly docker = new Docker({ socketPath: engineSocket });
-  readonly #namespace: string;
+  readonly docker: Docker;
+  readonly #label: string;
+  readonly #clock: Clock;
   readonly #runs = new Map<string, Running>();
   readonly #stop = new AbortController();
   #done: Promise<void> | undefined;
 
-  constructor(namespace: string) {
-    this.#namespace = namespace;
+  constructor({ docker, label }: Containers, clock: Clock) {
+    this.docker = docker;
+    this.#label = label;
+    this.#clock = clock;
   }
 
   start(): void {
@@ -61,21 +69,21 @@ export class ContainerObserver {
       } catch {
         // The engine is away: that is what is being tried.
       }
-      await sleep(RECONNECT_MS);
+      await pause(this.#clock, RECONNECT_MS, this.#stop.signal);
     }
   }
 
   /** First the stream, then the present: nothing falls between. */
   async #follow(): Promise<void> {
-    const label = [`${podNamespaceLabel}=${this.#namespace}`];
+    const label = [this.#label, containerLabel];
     const stream = (await this.docker.getEvents({ filters: { type: ['container'], label } })) as Readable;
     const onAbort = (): void => void stream.destroy();
     this.#stop.signal.addEventListener('abort', onAbort);
     try {
-      const catchUp = this.#catchUp(label);
+      this.#stop.signal.throwIfAborted();
+      await this.#catchUp(label);
       let pending = '';
       for await (const chunk of stream.setEncoding('utf8')) {
-        await catchUp;
         const lines = (pending + chunk).split('\n');
         pending = lines.pop() ?? '';
         for (const line of lines) if (line !== '') this.#take(JSON.parse(line) as EngineEvent);
@@ -115,11 +123,11 @@ export class ContainerObserver {
         if (!State.Running) this.#ended(Id, Date.parse(State.FinishedAt));
       } catch (error) {
         // Removed between the two questions.
-        if (!hasStatus(error, 404)) throw error;
+        if ((error as { readonly statusCode?: number }).statusCode !== 404) throw error;
         ids.delete(Id);
       }
     }
     // Removed while the engine could not be heard: it had ended by now.
-    for (const run of this.#runs.values()) if (!ids.has(run.id)) run.endedMs ??= Date.now();
+    for (const run of this.#runs.values()) if (!ids.has(run.id)) run.endedMs ??= this.#clock.now();
   }
 }

@@ -1,0 +1,15 @@
+import type { TimelineEvent } from '../record/event.ts';
+
+/** Terms in which two members of the store said that they lead. */
+export function severalLeaders(events: readonly TimelineEvent[]): readonly string[] {
+  const leaders = new Map<string, string>();
+  const problems: string[] = [];
+  for (const { lane, kind, text } of events) {
+    const term = kind === 'leader' ? /^leader in term (\d+)$/.exec(text)?.[1] : undefined;
+    if (term === undefined) continue;
+    const known = leaders.get(term);
+    if (known !== undefined && known !== lane) problems.push(`${known} and ${lane} both led in term ${term}`);
+    leaders.set(term, lane);
+  }
+  return problems;
+}

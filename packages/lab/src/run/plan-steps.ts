@@ -1,0 +1,12 @@
+import type { Random } from '@wherry/daemon';
+import { type Step, timeFor } from '../experiments/experiment.ts';
+
+/** Settles what an experiment leaves open before anything happens: one seed is one plan, whatever the cluster does. */
+export function planSteps(steps: readonly Step[], profile: 'upstream' | 'fast', random: Random): readonly Step[] {
+  return steps.map((step) => {
+    if (step.kind === 'holds') return { ...step, forMs: timeFor(step.forMs, profile) };
+    if (step.kind !== 'wait') return step;
+    const ms = Math.round(step.fromMs + random.next() * (step.toMs - step.fromMs));
+    return { ...step, fromMs: ms, toMs: ms };
+  });
+}
