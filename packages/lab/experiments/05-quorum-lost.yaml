@@ -43,6 +43,8 @@ steps:
     says: store-3 .*?(https://\S+)
     remember: third
   - run: daemon kill store-2 --lose-data
+  - until: { writes: acknowledged }
+    note: two are still a majority
     as: doomed
   - run: daemon kill store-3 --lose-data
   - until: { run: store recover --yes, says: store-1 runs alone }

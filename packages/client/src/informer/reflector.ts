@@ -37,8 +37,8 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
   let backoffMs = BACKOFF_MS_MIN;
   let needsList = true;
   let isLost = false;
-  const tell = (what: string) => {
-    isLost = false;
+  const tell = (what: 'listed, watching' | 'watch lost' | 'watch resumed') => {
+    isLost = what === 'watch lost';
     logger.info({ resource: resource.resource, resourceVersion: String(options.cache.resourceVersion) }, what);
   };
   while (!signal.aborted) {
@@ -53,6 +53,8 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
       await watch(options, signal, () => {
         if (isLost) tell('watch resumed');
       });
+      if (signal.aborted) return;
+      if (!isLost && clock.monotonicMs() - startedMs < WATCH_SECONDS_MIN * 1000) tell('watch lost');
       // A stream that ends at once, again and again, must not turn into a busy loop.
       if (clock.monotonicMs() - startedMs > STABLE_MS_MIN) {
         backoffMs = BACKOFF_MS_MIN;

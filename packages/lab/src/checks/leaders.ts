@@ -1,15 +1,16 @@
 import type { TimelineEvent } from '../record/event.ts';
 
-/** Terms in which two members of the store said that they lead. */
+/** Terms in which two members of the store said that they lead. A recovered store is a new cluster, and counts anew. */
 export function severalLeaders(events: readonly TimelineEvent[]): readonly string[] {
   const leaders = new Map<string, string>();
   const problems: string[] = [];
-  for (const { lane, kind, text } of events) {
+  for (const { lane, kind, text, details = [] } of events) {
     const term = kind === 'leader' ? /^leader in term (\d+)$/.exec(text)?.[1] : undefined;
     if (term === undefined) continue;
-    const known = leaders.get(term);
+    const key = `${term} of ${details.find((line) => line.startsWith('cluster: '))}`;
+    const known = leaders.get(key);
     if (known !== undefined && known !== lane) problems.push(`${known} and ${lane} both led in term ${term}`);
-    leaders.set(term, lane);
+    leaders.set(key, lane);
   }
   return problems;
 }

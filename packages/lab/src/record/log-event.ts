@@ -25,6 +25,7 @@ const kinds: Readonly<Record<string, EventKind>> = {
   stopped: 'life',
   'kubelet started': 'life',
   'listed, watching': 'watch',
+  'watch lost': 'watch',
   'watch resumed': 'watch',
   'watch expired, listing again': 'watch',
   'fault begins': 'fault',

@@ -355,7 +355,8 @@ export class Replica {
     if (leader === known.leader && term === known.term && leading === known.leading) return;
     this.#known = { leader, term, leading };
     if (leader !== NOBODY && leader !== known.leader) this.counts.leaderChanges++;
-    this.#parts.logger.info({ leader, term, role: this.#raft.role }, 'leader changed');
+    const cluster = this.options.clusterId.toString(16);
+    this.#parts.logger.info({ cluster, leader, term, role: this.#raft.role }, 'leader changed');
     if (known.leader !== NOBODY) {
       this.counts.failedProposals += this.#proposals.size;
       this.#refuseAll('leaderChanged');
