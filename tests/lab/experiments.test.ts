@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type RunResult, storyOf } from '@wherry/lab';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
@@ -14,6 +15,8 @@ afterAll(async () => {
   await wherry('engine', 'stop');
   rmSync(home, { recursive: true, force: true });
 });
+
+const results = new Map<string, RunResult>();
 
 test.each([
   'leader-kill',
@@ -30,6 +33,20 @@ test.each([
   expect(code, `${stdout}\n${stderr}`).toBe(0);
   const page = /^Report: (.*)$/m.exec(stdout)?.[1] ?? '';
   expect(readFileSync(page, 'utf8')).toContain(`"experiment":"${name}"`);
+  results.set(name, JSON.parse(readFileSync(join(page, '../run.json'), 'utf8')));
+});
+
+test("the record leads from a new pod's start back to the node that fell silent", () => {
+  const events = results.get('node-dies')?.events ?? [];
+  const starts = events.filter(({ lane, kind }) => lane === 'kubelet-node-1' && kind === 'plan');
+  const actors = starts.map((start) =>
+    storyOf(events, start)
+      .map(({ text }) => text.split(' ')[0])
+      .join(' '),
+  );
+  expect(actors.join('\n')).toContain(
+    'kubelet scheduler replicaset-controller taint-eviction-controller node-lifecycle-controller',
+  );
 });
 
 /** Runs an experiment of somebody's own. */

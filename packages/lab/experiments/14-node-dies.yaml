@@ -20,7 +20,7 @@ steps:
               containers:
                 - name: web
                   image: wherry/echo:1
-                  readinessProbe: { httpGet: { path: /, port: 8080 } }
+                  readinessProbe: { httpGet: { path: /, port: 8080 }, periodSeconds: 2 }
   - until: { pods: app=lab-web, ready: 4 }
     within: 90s
   - run: expose deployment lab-web --type NodePort --port 80 --target-port 8080

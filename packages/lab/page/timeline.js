@@ -17,6 +17,11 @@ function time(ms) {
   return Math.abs(ms) < 60_000 ? `${(ms / 1000).toFixed(2)} s` : `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`;
 }
 
+/** Without its middle: the names of pods differ at their end. */
+function shortened(name, length) {
+  return name.length <= length ? name : `${name.slice(0, length - 6)}…${name.slice(-5)}`;
+}
+
 const kinds = {
   step: ['Steps', '#8b5cf6'],
   fault: ['Faults', '#c0362c'],
@@ -32,6 +37,8 @@ const LANE = 24;
 const AXIS = 24;
 /** Below this distance in pixels a click means an event. */
 const NEAR = 12;
+/** Causes that are shown of one event. */
+const STORY_MAX = 20;
 
 /** A canvas, not elements: 100,000 events stay fluid, for each pixel of a lane is painted at most once per kind. */
 class Timeline {
@@ -60,9 +67,10 @@ class Timeline {
     return `+${time(Math.max(0, atMs - this.run.startedMs))}`;
   }
 
-  /** What has the longest story behind it, to show that there are stories. */
+  /** The story in which most daemons have a part, to show that there are stories. */
   mostTelling() {
-    const stories = this.run.events.map((_, index) => this.causesOf(index).length);
+    const { events } = this.run;
+    const stories = events.map((_, index) => new Set(this.causesOf(index).map((each) => events[each].lane)).size);
     const longest = stories.reduce((a, b) => Math.max(a, b), 0);
     return longest > 1 ? stories.lastIndexOf(longest) : undefined;
   }
@@ -148,7 +156,7 @@ class Timeline {
       pen.fillStyle = colour('--line');
       pen.fillRect(0, y, width, 1);
       pen.fillStyle = colour('--ink');
-      pen.fillText(lane, 8, y + LANE / 2, this.left - 16);
+      pen.fillText(shortened(lane, (this.left - 16) / 6), 8, y + LANE / 2, this.left - 16);
     }
     pen.save();
     pen.beginPath();
@@ -251,7 +259,7 @@ class Timeline {
 
   causesOf(index) {
     const chain = [];
-    for (let next = index; next !== undefined && !chain.includes(next); next = this.run.events[next].cause) chain.push(next);
+    for (let next = index; next !== undefined && chain.length < STORY_MAX && !chain.includes(next); next = this.run.events[next].cause) chain.push(next);
     return chain;
   }
 

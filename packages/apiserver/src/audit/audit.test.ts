@@ -83,7 +83,16 @@ test('an event tells who did what to which object, and the revision that came of
       responseObject: { metadata: { name } },
       annotations: { 'wherry.io/resource-version': made.json['metadata']?.['resourceVersion'] },
     },
-    { level: 'Metadata', verb: 'delete', objectRef: { name } },
+    {
+      level: 'Metadata',
+      verb: 'delete',
+      objectRef: { name },
+      annotations: {
+        'wherry.io/resource-version': expect.toSatisfy(
+          (removal) => Number(removal) > Number(made.json['metadata']?.['resourceVersion']),
+        ),
+      },
+    },
   ]);
   expect(events[1]).not.toHaveProperty('requestObject');
 });

@@ -22,7 +22,7 @@ import { type Propagation, planDeletion } from './deletion-plan.ts';
 import type { Change, Updated } from './object-store.ts';
 import { parseNumber } from './options.ts';
 import { prepared, ruledObject } from './recoding.ts';
-import { entryResponse, writtenBy } from './render.ts';
+import { entryResponse } from './render.ts';
 
 const deleteOptionsKind = { group: '', version: 'v1', kind: 'DeleteOptions' };
 
@@ -72,9 +72,16 @@ export async function remove(from: StoredRequest): Promise<ApiResponse> {
   const deletion = await readDeletion(from);
   warnOfOrphans(from, deletion);
   const result = await removeObject(from, stored.namespaced ? info.namespace : '', info.name, deletion);
+  const response = await answerTo(from, result);
+  if (result.kind !== 'removed' || result.revision === undefined || response.kind !== 'bytes') return response;
+  return { ...response, written: { name: info.name, revision: result.revision } };
+}
+
+async function answerTo(from: StoredRequest, result: Updated): Promise<ApiResponse> {
+  const { stored } = from;
   if (result.kind === 'removed' && stored.strategy.gracefulDeletion !== undefined && from.how.form === 'object') {
     const last = lastMoment(result.entry.object(), rfc3339(from.registry.clock.now()));
-    return { ...valueResponse(200, last, from.how), written: writtenBy(result.entry) };
+    return valueResponse(200, last, from.how);
   }
   if (result.kind !== 'removed' || answersObject[stored.group]?.has(stored.resource) === true) {
     return entryResponse(from, 200, result.entry);

@@ -31,7 +31,8 @@ export type Change =
 
 export type Updated =
   | { readonly kind: 'written' | 'created' | 'unchanged'; readonly entry: Entry }
-  | { readonly kind: 'removed'; readonly entry: Entry };
+  /** `revision`: of the removal itself, as watchers see it; a dry run has none. */
+  | { readonly kind: 'removed'; readonly entry: Entry; readonly revision?: number };
 
 export interface UpdateOptions {
   readonly dryRun: boolean;
@@ -206,7 +207,9 @@ export class ObjectStore {
       return { updated: { kind: 'removed', entry } };
     }
     const outcome = await this.#attempt(stored, current.key, () => this.#storage.delete(current.key, current.revision));
-    return outcome.done ? { updated: { kind: 'removed', entry } } : { current: decoded(stored, outcome.current) };
+    return outcome.done
+      ? { updated: { kind: 'removed', entry, revision: outcome.revision } }
+      : { current: decoded(stored, outcome.current) };
   }
 
   /** @param known what is taken for the present object: nothing need be decoded if it is */

@@ -6,6 +6,8 @@ export interface PlanRecord {
   readonly key: string;
   /** Every object the decision rests on, with the version that was read. */
   readonly inputs: readonly { readonly key: string; readonly resourceVersion: string | undefined }[];
+  /** Versions in the watch events that asked for this look, in their order; none when a timer did. */
+  readonly wokenBy?: readonly string[] | undefined;
   readonly why: string;
   /** What was done; the version is the one the write returned. */
   readonly actions: readonly {

@@ -20,6 +20,9 @@ export class Keyed {
   readonly logger: Logger;
   readonly #context: ControllerContext;
   readonly #name: string;
+  /** Versions of the changes for which keys wait in the queue, and for which they are being looked at. */
+  readonly #waiting = new Map<string, string[]>();
+  readonly #woken = new Map<string, readonly string[]>();
 
   constructor(context: ControllerContext, name: string, backoff: BackoffLimits = {}) {
     this.#context = context;
@@ -35,9 +38,17 @@ export class Keyed {
     keysOf: (change: Change<T>) => Iterable<string | undefined>,
   ): void {
     const stop = informer.onChange((change) => {
-      for (const key of keysOf(change)) if (key !== undefined) this.queue.add(key);
+      for (const key of keysOf(change)) if (key !== undefined) this.wake(key, change.object);
     });
     this.#context.scope.onClose(stop);
+  }
+
+  /** Queues a key because an object has changed; its plan is logged with that cause. */
+  wake(key: string, changed: ApiObject | undefined): void {
+    const version = changed?.metadata?.resourceVersion;
+    const versions = this.#waiting.get(key) ?? [];
+    if (version !== undefined && versions.length < LOGGED_WAKES_MAX) this.#waiting.set(key, [...versions, version]);
+    this.queue.add(key);
   }
 
   /** Queues each object's own key. */
@@ -64,24 +75,41 @@ export class Keyed {
         scope,
         logger: this.logger,
         metrics: { queues, clock },
-        reconcile: async (key, workerSignal) => (this.own.settled(key) ? reconcile(key, workerSignal) : undefined),
+        reconcile: async (key, workerSignal) => {
+          if (!this.own.settled(key)) return undefined;
+          this.#woken.set(key, this.#waiting.get(key) ?? []);
+          this.#waiting.delete(key);
+          try {
+            return await reconcile(key, workerSignal);
+          } finally {
+            this.#woken.delete(key);
+          }
+        },
       });
     });
   }
 
-  /** Logs a plan that was carried out. */
-  acted(key: string, inputs: readonly ApiObject[], why: string, actions: PlanRecord['actions']): void {
+  /** Logs a plan that was carried out. @param queuedAs its key in the queue, where that is not for people */
+  acted(key: string, inputs: readonly ApiObject[], why: string, actions: PlanRecord['actions'], queuedAs = key): void {
     if (actions.length === 0) return;
     const versions = inputs.slice(0, LOGGED_INPUTS_MAX).map((input) => ({
       key: objectKey(input),
       resourceVersion: input.metadata?.resourceVersion,
     }));
-    logPlan(this.logger, { controller: this.#name, key, inputs: versions, why, actions });
+    logPlan(this.logger, {
+      controller: this.#name,
+      key,
+      inputs: versions,
+      wokenBy: this.#woken.get(queuedAs),
+      why,
+      actions,
+    });
   }
 }
 
 /** A plan of a very large set would otherwise make very long lines; the owner always comes first. */
 const LOGGED_INPUTS_MAX = 100;
+const LOGGED_WAKES_MAX = 8;
 
 /** An informer of any kind, where only its readiness matters. */
 export function anyCache<T extends ApiObject>(informer: Informer<T>): Informer<ApiObject> {

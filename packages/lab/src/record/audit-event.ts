@@ -34,12 +34,15 @@ export function eventOfAudit(lane: string, entry: AuditEvent): TimelineEvent | u
   const object = [resource, namespace, name, subresource].filter((part) => part !== undefined).join('/');
   const text = `${user} (${program}): ${entry.verb} ${object}`;
   if (code < 200 || code > 299) return { atMs, lane, kind: 'request', text: `${text}, answered with ${code}` };
+  const key = [resource, namespace, name].filter((part) => part !== undefined).join('/');
+  const act = subresource === 'binding' ? 'bind' : entry.verb;
   return {
     atMs,
     lane,
     kind: 'request',
     text,
-    objects: [[resource, namespace, name].filter((part) => part !== undefined).join('/')],
+    objects: [key],
+    ...(act === 'bind' || act === 'delete' ? { acts: [`${act} ${key}`] } : {}),
     ...(revision === undefined ? {} : { wrote: [revision] }),
   };
 }

@@ -15,19 +15,31 @@ export function storyOf(events: readonly TimelineEvent[], last: TimelineEvent): 
 
 /** Who wrote which revision, as far as it is known. */
 export class Writers {
-  readonly #events = new Map<string, number>();
+  readonly #events = new Map<string, { readonly index: number; readonly actor: string }>();
 
-  /** @param index of the event that wrote them */
-  note(index: number, { wrote = [] }: TimelineEvent): void {
-    for (const revision of wrote) this.#events.set(revision, index);
+  /** A write that changed nothing names its object's revision too, so the first to name one has made it. */
+  note(index: number, event: TimelineEvent): void {
+    for (const revision of event.wrote ?? []) {
+      if (!this.#events.has(revision)) this.#events.set(revision, { index, actor: actorOf(event) });
+    }
   }
 
-  /** Index of what led to an event: of all that it rests on, what was written last. */
-  causeOf(index: number, { read = [] }: TimelineEvent): number | undefined {
-    const known = read.filter((revision) => this.#events.has(revision) && this.#events.get(revision) !== index);
-    return this.#events.get(known.reduce((a, b) => (BigInt(b) > BigInt(a) ? b : a), known[0] ?? ''));
+  /**
+   * Index of what led to an event: the first write of somebody else's that woke it. Where there is none, of all that it
+   * rests on what was written last.
+   */
+  causeOf(index: number, event: TimelineEvent): number | undefined {
+    const { read = [], wokenBy = [] } = event;
+    const writersOf = (revisions: readonly string[]) => revisions.flatMap((each) => this.#events.get(each) ?? []);
+    const waker = writersOf(wokenBy).find(({ actor }) => actor !== actorOf(event));
+    if (waker !== undefined) return waker.index;
+    const newestFirst = read.toSorted((a, b) => Number(b) - Number(a));
+    return writersOf(newestFirst).find((writer) => writer.index !== index)?.index;
   }
 }
+
+/** A controller and its key, or a user. */
+const actorOf = ({ text }: TimelineEvent): string => text.slice(0, text.indexOf(': '));
 
 /**
  * Puts events in order and joins each decision to the write that led to it.

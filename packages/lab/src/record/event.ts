@@ -30,6 +30,10 @@ export interface TimelineEvent {
   readonly wrote?: readonly string[];
   /** Whose they are: `resource/namespace/name`. */
   readonly objects?: readonly string[];
+  /** Revisions whose watch events made a controller look, in their order. */
+  readonly wokenBy?: readonly string[];
+  /** Writes whose answers name no revision: `delete pods/default/a`, `bind pods/default/a`. */
+  readonly acts?: readonly string[];
   /** Index of the event that led to this one, by revisions and never by time. */
   readonly cause?: number;
 }

@@ -3,6 +3,7 @@ import type { Clock } from '@wherry/daemon';
 import { pause } from '@wherry/daemon';
 import type { TimelineEvent } from './event.ts';
 import { eventOfLog } from './log-event.ts';
+import { withoutOwnRequests } from './own-requests.ts';
 import type { LogPlace } from './read-logs.ts';
 
 const LOOK_MS = 200;
@@ -27,7 +28,7 @@ export async function* followLogs(
         if (event !== undefined) events.push(event);
       }
     }
-    yield* events.sort((a, b) => a.atMs - b.atMs);
+    yield* withoutOwnRequests(events).toSorted((a, b) => a.atMs - b.atMs);
   }
 }
 

@@ -58,14 +58,20 @@ function parsed(line: string): LogLine | undefined {
   }
 }
 
-function planEvent({ controller, key, inputs, why, actions }: PlanRecord) {
+function planEvent({ controller, key, inputs, wokenBy, why, actions }: PlanRecord) {
   const done = actions.map(({ verb, key: of, resourceVersion }) =>
     resourceVersion === undefined ? `${verb} ${of}` : `${verb} ${of} → ${resourceVersion}`,
   );
   const seen = inputs.map(({ key: of, resourceVersion }) => `saw ${of} at ${resourceVersion ?? 'no version'}`);
   const known = (version: string | undefined): version is string => version !== undefined;
+  // Verbs may say how: `delete-background`.
+  const acts = actions.flatMap(({ verb, key: of, resourceVersion }) =>
+    known(resourceVersion) ? [] : [`${verb.split('-')[0]} ${of}`],
+  );
   return {
     kind: 'plan',
+    ...(wokenBy === undefined ? {} : { wokenBy }),
+    ...(acts.length === 0 ? {} : { acts }),
     text: `${controller} ${key}: ${why}`.slice(0, TEXT_MAX),
     details: [...done, ...seen],
     read: inputs.map(({ resourceVersion }) => resourceVersion).filter(known),

@@ -1,6 +1,7 @@
 import { open } from 'node:fs/promises';
 import type { TimelineEvent } from './event.ts';
 import { eventOfLog } from './log-event.ts';
+import { withoutOwnRequests } from './own-requests.ts';
 
 /** Of each log its end is read. */
 const LOG_BYTES_MAX = 64 << 20;
@@ -27,14 +28,6 @@ export async function readLogs(
     }
   }
   return withoutOwnRequests(events);
-}
-
-/** A daemon's decision says more than the request that carries it out. */
-function withoutOwnRequests(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
-  const planned = new Set(events.flatMap(({ kind, wrote = [] }) => (kind === 'plan' ? wrote : [])));
-  return events.filter(
-    ({ kind, wrote = [] }) => kind !== 'request' || !wrote.some((revision) => planned.has(revision)),
-  );
 }
 
 /** A log that was set aside meanwhile is shorter than before: it is read from its beginning. */

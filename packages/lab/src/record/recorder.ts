@@ -10,13 +10,21 @@ const EVENTS_MAX = 200_000;
 export class Recorder {
   readonly #cluster: LabCluster;
   readonly #from = new Map<string, number>();
+  /** Who led already at the start. */
+  readonly #leaders: TimelineEvent[] = [];
 
   constructor(cluster: LabCluster) {
     this.#cluster = cluster;
   }
 
-  async start(): Promise<void> {
-    for (const { path } of await this.#cluster.logs()) this.#from.set(path, (await stat(path)).size);
+  async start(nowMs: number): Promise<void> {
+    const logs = await this.#cluster.logs();
+    for (const { path } of logs) this.#from.set(path, (await stat(path)).size);
+    for (const { name } of (await this.#cluster.members()).filter(({ leader }) => leader)) {
+      const past = await readLogs(logs.filter(({ member }) => member === name));
+      const elected = past.findLast(({ kind, atMs }) => kind === 'leader' && atMs < nowMs);
+      if (elected !== undefined) this.#leaders.push({ ...elected, atMs: nowMs });
+    }
   }
 
   /** What daemons have said since `start`, one log after the other. */
@@ -33,7 +41,7 @@ export class Recorder {
     isOwn: (event: TimelineEvent) => boolean,
   ): Promise<readonly TimelineEvent[]> {
     const told = await this.told();
-    const events = [...own, ...told.filter((event) => !isOwn(event))];
+    const events = [...this.#leaders, ...own, ...told.filter((event) => !isOwn(event))];
     if (events.length > EVENTS_MAX) {
       const atMs = events[EVENTS_MAX]?.atMs ?? 0;
       events.length = EVENTS_MAX;

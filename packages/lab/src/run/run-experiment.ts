@@ -96,8 +96,8 @@ class Run {
         async () => this.#witnesses.writer.acknowledged >= WARM_WRITES || 'no writes yet',
         READY_MS_MAX,
       );
-      await this.#recorder.start();
       const startedMs = clock.now();
+      await this.#recorder.start(startedMs);
       await this.#allSteps();
       await this.#mendAll();
       await this.#until(() => this.#isWellAgain(), AFTER_MS_MAX).catch((error: Error) =>

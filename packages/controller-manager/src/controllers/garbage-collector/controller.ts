@@ -76,7 +76,7 @@ class GarbageCollector {
       this.#followed.add(key);
       const cache = caches.of(resource);
       const stop = cache.onChange(({ kind, object }) => {
-        this.#enqueue(kind === 'deleted' ? this.#forget(object) : this.#graph.upsert(resource, object));
+        this.#enqueue(kind === 'deleted' ? this.#forget(object) : this.#graph.upsert(resource, object), object);
       });
       scope.onClose(stop);
       waits.push(cache.synced(signal));
@@ -91,8 +91,8 @@ class GarbageCollector {
     return this.#graph.remove(uid);
   }
 
-  #enqueue({ judge: judged, orphan }: Affected): void {
-    for (const uid of judged) this.#judging.queue.add(uid);
+  #enqueue({ judge: judged, orphan }: Affected, changed?: ApiObject): void {
+    for (const uid of judged) this.#judging.wake(uid, changed);
     for (const uid of orphan) this.#orphaning.queue.add(uid);
   }
 
@@ -287,7 +287,7 @@ class GarbageCollector {
         ...(node.resourceVersion && { resourceVersion: node.resourceVersion }),
       },
     };
-    this.#judging.acted(keyOf(node), [input], why, [action]);
+    this.#judging.acted(keyOf(node), [input], why, [action], uid);
   }
 }
 
