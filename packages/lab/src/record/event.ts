@@ -7,6 +7,8 @@ export type EventKind =
   | 'plan'
   /** Somebody from outside changed something. */
   | 'request'
+  /** A daemon listed a resource, or lost or resumed its watch. */
+  | 'watch'
   /** A process begins or ends. */
   | 'life'
   | 'problem'
@@ -15,6 +17,8 @@ export type EventKind =
 /** One thing that happened, on the lane of who tells it. */
 export interface TimelineEvent {
   readonly atMs: number;
+  /** By the monotonic clock of its daemon's machine: orders the events of one millisecond. */
+  readonly monotonicUs?: number;
   /** A daemon's name, or `lab`. */
   readonly lane: string;
   readonly kind: EventKind;
@@ -26,6 +30,10 @@ export interface TimelineEvent {
   readonly wrote?: readonly string[];
   /** Whose they are: `resource/namespace/name`. */
   readonly objects?: readonly string[];
+  /** Revisions whose watch events made a controller look, in their order. */
+  readonly wokenBy?: readonly string[];
+  /** Writes whose answers name no revision: `delete pods/default/a`, `bind pods/default/a`. */
+  readonly acts?: readonly string[];
   /** Index of the event that led to this one, by revisions and never by time. */
   readonly cause?: number;
 }
