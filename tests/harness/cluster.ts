@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ensureBusybox } from './debian.ts';
 import { KubectlUser } from './kubectl-user.ts';
 import { etcdFlags, realEtcd } from './real-etcd.ts';
 import { repository } from './repository.ts';
@@ -40,6 +41,7 @@ export class Cluster extends KubectlUser {
     mkdirSync(this.home, { recursive: true });
     await this.down();
     const { nodes, port } = this.#options;
+    if (nodes > 0) await ensureBusybox();
     const flags = await this.#flags();
     return this.wherryOk(['up', '--nodes', String(nodes), '--port', String(port), ...flags], { timeoutMs: 300_000 });
   }

@@ -38,3 +38,6 @@ function sourceParts(): string[] {
   const parts = '/etc/apt/sources.list.d';
   return existsSync(parts) ? readdirSync(parts).map((name) => join(parts, name)) : [];
 }
+
+/** A shell for containers: the sample images have one where the machine has busybox, and other images are nothing else. */
+export const ensureBusybox = (): Promise<void> => ensureProgram('busybox', 'busybox-static');

@@ -1,6 +1,7 @@
 import { cpSync, mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { ensureBusybox } from '../harness/debian.ts';
 import { eventually } from '../harness/eventually.ts';
 import { KubectlUser } from '../harness/kubectl-user.ts';
 import { repository } from '../harness/repository.ts';
@@ -61,6 +62,7 @@ export class HostsCluster extends KubectlUser {
   }
 
   async build(): Promise<void> {
+    await ensureBusybox();
     // Brings what the machine lacks (Docker, control groups); its engine is not used.
     await this.#wherry(['engine', 'start']);
     await removeEverything(folder);

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { ensureImages, type ImageEngine } from '@wherry/images';
 import type Docker from 'dockerode';
+import { ensureBusybox } from '../../harness/debian.ts';
 
 /** Busybox alone: a workload that costs nothing, so that what is measured is the way to it. */
 export const sleeper = {
@@ -14,6 +15,7 @@ const BUSYBOX = '/bin/busybox';
 
 /** Loads the bench's image into an engine that may have no registry in reach. */
 export async function loadSleeper(docker: Docker): Promise<void> {
+  await ensureBusybox();
   const content = await readFile(BUSYBOX);
   await ensureImages(docker as ImageEngine, [
     {

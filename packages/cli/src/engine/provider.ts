@@ -3,7 +3,7 @@ import { runProgram } from '../daemons/run-program.ts';
 import { Failure } from '../failure.ts';
 import { decideEngine } from './decide.ts';
 import { dockerAt, engineVersion, usualDockerHost } from './docker.ts';
-import { readHostFacts } from './host-facts.ts';
+import { findProgram, readHostFacts } from './host-facts.ts';
 import { runtimeName, startEngine } from './start-engine.ts';
 
 export interface Engine {
@@ -35,8 +35,11 @@ export async function ensureEngine(context: Context, say: (what: string) => void
   const decision = decideEngine(facts, { host, answers: version !== undefined });
   if (decision.kind === 'unavailable') return decision;
   if (decision.install.length > 0) {
-    say(`installing ${decision.install.join(', ')}`);
-    await install(context, decision.install);
+    // Nodes do without it, but the sample images would have no shell.
+    const shell = findProgram('busybox', context.environment['PATH']) === undefined ? ['busybox-static'] : [];
+    const packages = [...decision.install, ...shell];
+    say(`installing ${packages.join(', ')}`);
+    await install(context, packages);
   }
   if (version !== undefined) {
     if (facts.missingCapabilities.includes('SYS_RESOURCE') && !(await usesWrapper(host))) {

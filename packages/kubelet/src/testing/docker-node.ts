@@ -18,9 +18,10 @@ export const busybox = 'wherry-test/busybox:1';
 async function makeBusybox(): Promise<void> {
   const docker = new Docker();
   if ((await docker.listImages({ filters: { reference: [busybox] } })).length > 0) return;
-  const archive = 'set -e; d=$(mktemp -d); cp "$(command -v busybox)" "$d/busybox"; tar -C "$d" -c busybox; rm -r "$d"';
+  // Looked for before the pipe, which would hide its absence behind an empty image.
+  const archive = 'set -e; path=$(command -v busybox); tar -C "$(dirname "$path")" -ch busybox';
   const change = '--change \'ENTRYPOINT ["/busybox"]\'';
-  await runCommand('sh', ['-c', `(${archive}) | docker import ${change} - ${busybox}`]);
+  await runCommand('sh', ['-c', `${archive} | docker import ${change} - ${busybox}`]);
 }
 
 /** What the library knows of the engine's place: $DOCKER_HOST, or where engines usually are. Its types do not tell. */
