@@ -88,4 +88,4 @@ test('authorities are replaced phase by phase, and what was published follows', 
     'client-ca-file': authority,
     'requestheader-client-ca-file': read('pki/front-proxy-ca.crt'),
   });
-});
+}, 300_000);

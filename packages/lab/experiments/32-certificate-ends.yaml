@@ -19,13 +19,11 @@ steps:
   - run: get pod lab-steady -o jsonpath={.status.containerStatuses[0].containerID}
     remember: container
 
-  - run: pki renew clients/scheduler --validity 20s
+  - run: pki renew clients/scheduler --validity 10s
   - run: daemon kill scheduler-1
   - run: daemon start scheduler-1
-  - until: { leader: scheduler }
   - until: { run: pki expiration, says: clients/scheduler .*expired }
-  - until: { run: daemon list, says: scheduler-1 .*(gone|exited|unhealthy) }
-    within: { upstream: 60s, fast: 30s }
+  - until: { run: daemon logs scheduler-1 --tail 20, says: Unauthorized }
   - run: up
     note: it makes a new one, and restarts whose it is
     as: cured
@@ -49,10 +47,14 @@ steps:
     note: whoever is connected already notices nothing
   - run: up
 
-  - run: config view -o jsonpath={.clusters[0].cluster.server}
+  - run: config view
+    says: 'server: (\S+)'
     remember: server
   - run: pki rotate-ca --until trust
     as: trusted
+  - run: exec lab-steady -- node -p "fs.readFileSync('/var/run/secrets/kubernetes.io/serviceaccount/ca.crt', 'utf8')"
+    says: (BEGIN CERTIFICATE[^]*){2}
+    note: the running pod has been given both authorities
   - run: pki kubeconfig admin --server {{server}} --file {{folder}}/lab-old.kubeconfig
     note: it trusts both authorities, and has a certificate of the old one
   - run: pki rotate-ca --until reissue

@@ -4,7 +4,7 @@ import { signalProcess } from '../daemons/process-identity.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import { daemonProgram, desiredDaemon, startDaemon } from '../daemons/start.ts';
-import { stopDaemon, stopDaemons } from '../daemons/stop.ts';
+import { inStoppingOrder, stopDaemon, stopDaemons } from '../daemons/stop.ts';
 import type { ClusterLayout } from './layout.ts';
 import type { AnchorPids } from './start-nodes.ts';
 import { together } from './together.ts';
@@ -29,7 +29,8 @@ export async function startDaemons(
   const actions = planDaemons(desired, observed);
   // What one leaves another may want: a balancer takes the port that the only API server had.
   const replaced = actions.filter((action) => action.kind === 'replace');
-  await together(replaced.map((action) => stopDaemon(context, action.running)));
+  for (const group of inStoppingOrder(replaced.map(({ running }) => running)))
+    await together(group.map((daemon) => stopDaemon(context, daemon)));
   await together(actions.map((action) => perform(context, layout, action, undo)));
   return actions;
 }

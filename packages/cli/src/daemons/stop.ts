@@ -27,6 +27,11 @@ const phases: readonly (readonly DaemonKind[])[] = [
   ['store'],
 ];
 
+/** Groups whose members may end at the same time. */
+export function inStoppingOrder(daemons: readonly ObservedDaemon[]): readonly (readonly ObservedDaemon[])[] {
+  return phases.map((kinds) => daemons.filter((daemon) => kinds.includes(daemon.record.spec.kind)));
+}
+
 /** Ends daemons in order and forgets them. @returns names of those that had to be killed */
 export async function stopDaemons(
   context: Context,
@@ -34,8 +39,7 @@ export async function stopDaemons(
   daemons: readonly ObservedDaemon[],
 ): Promise<readonly string[]> {
   const killed: string[] = [];
-  for (const kinds of phases) {
-    const now = daemons.filter((daemon) => kinds.includes(daemon.record.spec.kind));
+  for (const now of inStoppingOrder(daemons)) {
     await Promise.all(
       now.map(async (daemon) => {
         if (!(await stopDaemon(context, daemon))) killed.push(daemon.record.spec.name);

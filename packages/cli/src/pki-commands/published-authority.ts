@@ -39,11 +39,10 @@ async function namespaceBehind(client: ApiClient, authority: string, signal: Abo
   return namespaces.items.map(({ metadata }) => metadata?.name).find((name) => published.get(name) !== authority);
 }
 
-/** No API tells what is in a volume; but where a kubelet keeps them is upstream's layout. */
+/** No API tells what is in a volume, so this looks where kubelets keep those with tokens. Hollow and joined nodes have none here. */
 function isBehind(layout: ClusterLayout, { metadata, spec }: Pod, authority: string): boolean {
   const volume = spec?.volumes?.find(({ name }) => name.startsWith('kube-api-access-'));
   if (volume === undefined || metadata?.deletionTimestamp !== undefined) return false;
-  const pod = join(layout.data, spec?.nodeName ?? '', 'pods', metadata?.uid ?? '');
-  const file = join(pod, 'volumes/kubernetes.io~projected', volume.name, 'ca.crt');
+  const file = join(layout.data, spec?.nodeName ?? '', 'memory', metadata?.uid ?? '', volume.name, 'ca.crt');
   return existsSync(file) && readFileSync(file, 'utf8') !== authority;
 }

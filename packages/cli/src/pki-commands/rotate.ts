@@ -8,6 +8,8 @@ import { requireConfig } from '../cluster/stored-config.ts';
 import { up } from '../cluster/up.ts';
 import { adminClient } from '../cluster/wait.ts';
 import type { Context } from '../context.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { stopDaemons } from '../daemons/stop.ts';
 import { Failure } from '../failure.ts';
 import { Progress } from '../terminal/progress.ts';
 import { waitForPublishedAuthority } from './published-authority.ts';
@@ -52,6 +54,9 @@ export async function rotateAuthorities(context: Context, options: RotateOptions
 /** `up` writes the phase's files, and restarts whoever reads one that changed. */
 async function carryOut(context: Context, layout: ClusterLayout, phase: RotationPhase): Promise<void> {
   const progress = new Progress(context.terminal, context.clock);
+  // While the API answers it can hand its lease back; and nobody takes nodes for dead that cannot report meanwhile.
+  const managers = observeDaemons(layout).filter(({ record }) => record.spec.kind === 'controller-manager');
+  await stopDaemons(context, layout, managers);
   const { unhealthy } = await up(context, layout, {}, progress);
   if (unhealthy.length > 0) throw new Failure(`${unhealthy.join(', ')} not healthy`);
   // Pods must know the new authority before the API server shows a certificate of it; they may forget the old one later.
