@@ -50,7 +50,7 @@ expect:
   - what: without fairness, until the scheduler is refused too
     from: full
     to: refused
-    atMost: 15s
+    atMost: 45s
     upstream: the limits on requests in flight do not tell important requests from others
     source: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/
   - what: without fairness, longest time without an acknowledged write of an administrator

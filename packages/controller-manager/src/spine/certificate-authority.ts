@@ -96,7 +96,8 @@ export class CertificateAuthority {
     const names = alternativeNames(request);
     const extensions: x509.Extension[] = [
       new x509.BasicConstraintsExtension(false, undefined, true),
-      new x509.KeyUsagesExtension(flags, true),
+      // One without any usage makes the certificate invalid (RFC 5280, 4.2.1.3).
+      ...(flags === 0 ? [] : [new x509.KeyUsagesExtension(flags, true)]),
       ...(extended.length > 0 ? [new x509.ExtendedKeyUsageExtension(extended)] : []),
       await x509.AuthorityKeyIdentifierExtension.create(this.#certificate.publicKey),
       ...(names === undefined ? [] : [names]),
