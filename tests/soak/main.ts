@@ -10,9 +10,11 @@ import { holdingsOf, leaks } from './holdings.ts';
 const WARM_ROUNDS = MORTALS.length;
 /** What is deleted last is still being cleaned up, and garbage is collected when there is nothing else to do. */
 const SETTLE_MS = 60_000;
+/** By default the store keeps up to 15,000 entries of its log in memory: more than a whole run writes, so it would never be full. */
+const SHORT_LOG = ['--etcd-arg', 'snapshot-count=500', '--etcd-arg', 'snapshot-catchup-entries=500'];
 
 const { values } = parseArgs({ options: { minutes: { type: 'string', default: '20' } } });
-const cluster = new Cluster({ name: 'soak', nodes: 2, port: 36_561, flags: ['--runtime', 'docker'] });
+const cluster = new Cluster({ name: 'soak', nodes: 2, port: 36_561, flags: ['--runtime', 'docker', ...SHORT_LOG] });
 const say = (text: string) => process.stdout.write(`${new Date().toISOString().slice(11, 19)} ${text}\n`);
 
 try {

@@ -49,6 +49,12 @@ const flags = {
   'check-quorum': { kind: 'boolean', default: replicaDefaults.checkQuorum, help: 'step down without a majority' },
   'quota-backend-bytes': { kind: 'integer', default: 0, min: 0, help: 'most bytes of state; 0: 2 GiB' },
   'snapshot-count': { kind: 'integer', default: replicaDefaults.snapshotCount, min: 1, help: 'entries per snapshot' },
+  'snapshot-catchup-entries': {
+    kind: 'integer',
+    default: replicaDefaults.keptEntries,
+    min: 0,
+    help: 'entries kept in memory behind a snapshot, for slow followers',
+  },
   'listen-metrics-urls': { kind: 'list', default: [], help: 'where /metrics, /health and /readyz are served (http)' },
 } as const satisfies FlagSpec;
 
@@ -89,6 +95,7 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
       preVote: values['pre-vote'],
       checkQuorum: values['check-quorum'],
       quotaBytes: values['quota-backend-bytes'] === 0 ? replicaDefaults.quotaBytes : values['quota-backend-bytes'],
+      keptEntries: values['snapshot-catchup-entries'],
       snapshotCount: values['snapshot-count'],
     },
     {

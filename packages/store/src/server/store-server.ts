@@ -29,7 +29,10 @@ const ELECTIONS_WITHOUT_LEADER_MAX = 3;
 
 export interface StoreServerOptions
   extends ClusterFlags,
-    Pick<ReplicaOptions, 'heartbeatMs' | 'electionMs' | 'preVote' | 'checkQuorum' | 'quotaBytes' | 'snapshotCount'> {
+    Pick<
+      ReplicaOptions,
+      'heartbeatMs' | 'electionMs' | 'preVote' | 'checkQuorum' | 'quotaBytes' | 'snapshotCount' | 'keptEntries'
+    > {
   readonly listenClientUrls: readonly string[];
   readonly advertiseClientUrls: readonly string[];
   readonly listenPeerUrl: string;
@@ -94,9 +97,18 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const { identity } = recovered;
     const peers = await openPeers(options, recovered, parts);
     opened.push(() => peers.close());
-    const { heartbeatMs, electionMs, preVote, checkQuorum, quotaBytes, snapshotCount } = options;
+    const { heartbeatMs, electionMs, preVote, checkQuorum, quotaBytes, snapshotCount, keptEntries } = options;
     const memberId = identity.memberId as NodeId;
-    const limits = { ...replicaDefaults, heartbeatMs, electionMs, preVote, checkQuorum, quotaBytes, snapshotCount };
+    const limits = {
+      ...replicaDefaults,
+      heartbeatMs,
+      electionMs,
+      preVote,
+      checkQuorum,
+      quotaBytes,
+      snapshotCount,
+      keptEntries,
+    };
     const replica = Replica.resume(
       { clusterId: identity.clusterId, memberId, ...limits },
       { disk, peers, clock, random, logger, onFatal },
