@@ -5,7 +5,7 @@ import { describers, withoutEvents } from '../../describers/index.ts';
 import { Outline } from '../../describers/outline.ts';
 import type { DiscoveredResource } from '../../kube/discovery.ts';
 import { scopeOf } from '../../kube/edit-objects.ts';
-import { lastMs, seenText } from '../../kube/event-times.ts';
+import { seenText } from '../../kube/event-times.ts';
 import { Problems } from '../../kube/problems.ts';
 import { parseSelection } from '../../kube/selection.ts';
 import { type Session, withSession } from '../../kube/session.ts';
@@ -96,7 +96,8 @@ async function eventsAbout(
     ...scopeOf(metadata?.namespace),
     fieldSelector: fields.join(','),
   });
-  return items.toSorted((a, b) => lastMs(a) - lastMs(b));
+  // By this field alone, as kubectl: the scheduler's events have none, and come first.
+  return items.toSorted((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? ''));
 }
 
 function describeEvents(outline: Outline, events: readonly Event[], nowMs: number): void {
