@@ -87,6 +87,12 @@ export class ComposeCluster extends KubectlUser {
     });
   }
 
+  /** `wherry fault …` on this cluster. */
+  fault(...words: readonly string[]): Promise<string> {
+    const environment = { WHERRY_HOME: this.home };
+    return succeed('sh', [join(repository, 'wherry'), 'fault', ...words, `--compose=${PROJECT}`], { environment });
+  }
+
   /** What each service said last, for a test that failed. */
   async lastWords(): Promise<string> {
     return `${await this.compose(['ps'])}\n${await this.compose(['logs', '--no-color', '--tail', '15'])}`;

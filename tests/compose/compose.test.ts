@@ -2,6 +2,7 @@ import type { ConfigMap, Deployment, Endpoints, Lease, Pod } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { echoPods, everyPodAnswers, fetchInPod, fetchText, isReady } from '../docker/echo-app.ts';
 import { eventually } from '../harness/eventually.ts';
+import { echoRequestsIn, PINGS, pingLine } from '../harness/pings.ts';
 import { ComposeCluster } from './compose-cluster.ts';
 
 const cluster = new ComposeCluster();
@@ -132,6 +133,73 @@ describe('the cluster of docker-compose.yml', () => {
     await cluster.inside('worker-1', 'docker version');
     expect(await containers()).toEqual(before);
     await nodesReady();
+  });
+
+  describe('wherry fault --compose', () => {
+    const begin = (...words: readonly string[]) => cluster.fault('add', ...words, '--for', '10m');
+    const endAll = () => cluster.fault('clear', '--all');
+    const echoRequests = async (service: string) => echoRequestsIn(await cluster.inside(service, 'cat /proc/net/snmp'));
+    /** How many of a worker's pings arrive, answered or not. */
+    async function arriving(from: string, to: string): Promise<number> {
+      const before = await echoRequests(to);
+      await cluster.inside(from, pingLine(to));
+      return (await echoRequests(to)) - before;
+    }
+    afterEach(endAll);
+
+    it('cuts the store’s leader off: another leads, and the old one follows afterwards', async () => {
+      const stores = ['store-1', 'store-2', 'store-3'];
+      const whose = async (metric: string) => {
+        const all = await Promise.all(
+          stores.map((store) => cluster.inside(store, 'busybox wget -qO- 127.0.0.1:2381/metrics')),
+        );
+        return stores.filter((_, index) => all[index]?.includes(`\netcd_server_${metric} 1`));
+      };
+      const [old] = await whose('is_leader');
+      await begin('cut', 'store-leader', 'store-followers');
+      await eventually('only the others have a leader', async () =>
+        expect(await whose('has_leader')).toEqual(stores.filter((store) => store !== old)),
+      );
+      await endAll();
+      await eventually('all have one', async () => expect(await whose('has_leader')).toEqual(stores));
+    });
+
+    it('cuts one way', async () => {
+      await begin('cut', 'worker-2', 'worker-3', '--one-way');
+      expect(await arriving('worker-2', 'worker-3')).toBe(0);
+      expect(await arriving('worker-3', 'worker-2')).toBe(PINGS);
+      await endAll();
+      expect(await arriving('worker-2', 'worker-3')).toBe(PINGS);
+    });
+
+    it('drops some packets, and unplugs; each fault ends alone', async () => {
+      await begin('drop', 'worker-2', 'worker-3', '--percent', '50');
+      const [cable = ''] = (await begin('unplug', 'worker-3')).split(':');
+      expect(await arriving('worker-2', 'worker-3')).toBe(0);
+      expect(await arriving('worker-3', 'worker-1')).toBe(0);
+      await cluster.fault('clear', cable);
+      expect([0, PINGS]).not.toContain(await arriving('worker-2', 'worker-3'));
+      await endAll();
+      expect(await arriving('worker-2', 'worker-3')).toBe(PINGS);
+      expect(await cluster.inside('worker-3', 'nft list tables')).not.toContain('wherry-fault');
+    });
+
+    it('pauses the scheduler that has the lease', async () => {
+      const lease = await cluster.get<Lease>(['lease', 'kube-scheduler', '-n', 'kube-system']);
+      const leader = lease.spec?.holderIdentity?.split('_')[0] ?? '';
+      await begin('pause', 'scheduler-leader');
+      await expect(cluster.inside(leader, 'true')).rejects.toThrow('is paused');
+      await endAll();
+      await eventually('it goes on', () => cluster.inside(leader, 'true'));
+    });
+
+    it('kills a node, which is back by itself when the time is over', async () => {
+      await cluster.inside('worker-3', 'touch /run/before');
+      await cluster.fault('add', 'kill-node', 'worker-3', '--for', '1s');
+      await eventually('it is over', async () => expect(await cluster.fault('list')).toContain('No faults'));
+      expect(await cluster.inside('worker-3', 'ls /run')).not.toContain('before');
+      await serves(5);
+    });
   });
 
   it('works on without a store, an API server, the leading scheduler and the leading controller manager', async () => {

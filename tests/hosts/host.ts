@@ -103,6 +103,22 @@ export class Host {
     return run(program, command, { environment: this.#environment, timeoutMs: 120_000 });
   }
 
+  /** Runs a program on this host. */
+  async run(...command: readonly string[]): Promise<string> {
+    const [enter = '', ...rest] = [...onHost(this.place), ...command];
+    return (await succeed(enter, rest, { environment: this.#environment })).trim();
+  }
+
+  /** `wherry fault …` on this host. */
+  fault(...words: readonly string[]): Promise<string> {
+    return this.run('sh', join(repository, 'wherry'), 'fault', ...words, '--host');
+  }
+
+  /** The process that ends this host's faults. @throws while there is none */
+  keeperPid(): number {
+    return JSON.parse(readFileSync(join(this.#home, '.faults/host/faults.lock'), 'utf8')).pid;
+  }
+
   /** What a daemon wrote that `wherry join` started. */
   joinedLog(daemon: 'kubelet' | 'proxy'): string {
     return readFileSync(join(this.#joined, 'logs', `${daemon}-${this.place.name}.jsonl`), 'utf8');
@@ -110,16 +126,12 @@ export class Host {
 
   /** What a node leaves on its host: containers, its own tables of the firewall, and routes to other nodes' pods. */
   async traces(): Promise<{ readonly containers: string; readonly tables: string; readonly routes: string }> {
-    const here = async (program: string, ...args: readonly string[]): Promise<string> => {
-      const [enter = '', ...rest] = [...onHost(this.place), program, ...args];
-      return (await succeed(enter, rest)).trim();
-    };
     return {
-      containers: await here('docker', '-H', this.#socket, 'ps', '-aq'),
-      tables: await here('nft', 'list', 'tables'),
+      containers: await this.run('docker', '-H', this.#socket, 'ps', '-aq'),
+      tables: await this.run('nft', 'list', 'tables'),
       routes:
-        (await here('ip', '-4', 'route', 'show', 'proto', '87')) +
-        (await here('ip', '-6', 'route', 'show', 'proto', '87')),
+        (await this.run('ip', '-4', 'route', 'show', 'proto', '87')) +
+        (await this.run('ip', '-6', 'route', 'show', 'proto', '87')),
     };
   }
 

@@ -2,7 +2,10 @@ import type { NodeList, Service } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { deployEcho, echoPods, everyPodAnswers, fetchInPod, fetchText, isReady } from '../docker/echo-app.ts';
 import { AcknowledgedWriter, clientOf } from '../harness/acknowledged-writer.ts';
+import { ensureProgram } from '../harness/debian.ts';
 import { eventually } from '../harness/eventually.ts';
+import { echoRequestsIn, PINGS, pingLine } from '../harness/pings.ts';
+import type { Host } from './host.ts';
 import { HostsCluster, joinArguments } from './hosts-cluster.ts';
 import { setCable } from './lan.ts';
 
@@ -207,6 +210,64 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     });
     const nodePort = service.spec?.ports?.[0]?.nodePort;
     await eventually('its NodePort answers', () => fetchText(`http://${back.place.address}:${nodePort}/`));
+  });
+
+  describe('wherry fault --host', () => {
+    const begin = (...words: readonly string[]) => cluster.host(1).fault('add', ...words, '--for', '10m');
+    const endAll = () => cluster.host(1).fault('clear', '--all');
+    const storesAnswer = (...wanted: readonly boolean[]) =>
+      eventually(`stores answer: ${wanted}`, async () => {
+        const ask = (host: Host) => host.run('timeout', '2', 'busybox', 'wget', '-qO-', '127.0.0.1:2381/health');
+        const answers = await Promise.allSettled(cluster.hosts.map(ask));
+        expect(answers.map(({ status }) => status === 'fulfilled')).toEqual(wanted);
+      });
+    /** How many pings arrive, answered or not. */
+    async function arriving(from: Host, to: Host): Promise<number> {
+      const echoRequests = async () => echoRequestsIn(await to.run('cat', '/proc/net/snmp'));
+      const before = await echoRequests();
+      await from.run('sh', '-c', pingLine(to.place.address));
+      return (await echoRequests()) - before;
+    }
+    beforeAll(() => ensureProgram('busybox', 'busybox'));
+    afterEach(endAll);
+
+    it.each(['pause', 'kill'])('%s: the store of this host, and of no other, is away until the end', async (kind) => {
+      await begin(kind, 'store');
+      await storesAnswer(true, false, true);
+      await endAll();
+      await storesAnswer(true, true, true);
+    });
+
+    it('cuts one way, and drops some of what comes the other way', async () => {
+      const [here, other] = [cluster.host(1), cluster.host(2)];
+      await begin('cut', 'host', other.place.address, '--one-way');
+      expect([await arriving(here, other), await arriving(other, here)]).toEqual([0, PINGS]);
+      await begin('drop', other.place.address, 'host', '--one-way', '--percent', '50');
+      expect([0, PINGS]).not.toContain(await arriving(other, here));
+      await endAll();
+      expect([await arriving(here, other), await arriving(other, here)]).toEqual([PINGS, PINGS]);
+    });
+
+    it('ends a cut in time even without its keeper, which tidies up afterwards', async () => {
+      const [here, { ipv6 }] = [cluster.host(1), cluster.host(2).place];
+      const ping = () => here.run('busybox', 'ping', '-c1', '-W1', ipv6);
+      await begin('cut', 'host', '192.0.2.1');
+      const keeper = await eventually('somebody keeps faults', () => here.keeperPid());
+      process.kill(keeper, 'SIGSTOP');
+      try {
+        // On a busy machine it may be over before it was seen.
+        await eventually('the cut bites', async () => {
+          await here.fault('add', 'cut', 'host', ipv6, '--for', '3s');
+          await expect(ping()).rejects.toThrow();
+        });
+        await eventually('the kernel has ended it', ping);
+      } finally {
+        process.kill(keeper, 'SIGCONT');
+      }
+      await eventually('its table is gone', async () =>
+        expect(await here.run('nft', 'list', 'ruleset', 'inet')).not.toContain(`${ipv6} drop`),
+      );
+    });
   });
 
   it('renews the certificate of the host that joined, and kubelet and proxy go on with the new one', async () => {

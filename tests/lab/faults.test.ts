@@ -1,11 +1,13 @@
 import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ConfigMap, resources } from '@wherry/api';
 import { type ApiClient, createClient } from '@wherry/client';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { Cluster } from '../harness/cluster.ts';
-import { eventually } from '../harness/eventually.ts';
+import { eventually, holds } from '../harness/eventually.ts';
 import { repository } from '../harness/repository.ts';
+import { succeed } from '../harness/run.ts';
 
 const cluster = new Cluster({
   name: 'lab-faults',
@@ -24,6 +26,7 @@ beforeAll(async () => {
   client = createClient(cluster.credentials());
   await client.create(resources.configmaps, { metadata: { name: 'first', namespace } });
 });
+afterEach(() => end('--all'));
 afterAll(async () => {
   await client?.close();
   await cluster.down();
@@ -37,6 +40,7 @@ const begin = async (...words: readonly string[]): Promise<string> => {
 const end = (id: string) => cluster.wherryOk(['fault', 'clear', id, ...named]);
 const write = (): Promise<ConfigMap> =>
   client.create(resources.configmaps, { metadata: { name: `made-${count++}`, namespace } });
+const aheadMs = async () => Date.parse((await write()).metadata?.creationTimestamp ?? '') - Date.now();
 const stateOf = async (name: string) => {
   const line = (await cluster.wherryOk(['daemon', 'list'])).split('\n').find((each) => each.startsWith(`${name} `));
   return /\b(running|paused|gone)\b/.exec(line ?? '')?.[1];
@@ -50,16 +54,20 @@ async function tookMs(work: () => Promise<unknown>): Promise<number> {
 
 test.each([
   ['delay', 'apiserver', 'store', '--delay', `${DELAY_MS}ms`],
+  ['delay', 'store', 'apiserver', '--one-way', '--delay', `${DELAY_MS}ms`, '--jitter', '200ms'],
   ['slow-disk', 'store', '--delay', `${DELAY_MS}ms`],
-])('%s makes writes slow, and only while it lasts', async (...words) => {
+])('%s %s makes writes slow, and only while it lasts', async (...words) => {
   const id = await begin(...words);
   expect(await tookMs(write)).toBeGreaterThanOrEqual(DELAY_MS);
   await end(id);
   await eventually('writes are quick again', async () => expect(await tookMs(write)).toBeLessThan(DELAY_MS));
 });
 
-test('cut: nothing is written until the link is whole', async () => {
-  const id = await begin('cut', 'apiserver', 'store');
+test.each([
+  ['cut'],
+  ['drop', '--percent', '100'],
+])('%s: nothing is written until the link is whole', async (...words) => {
+  const id = await begin(...words, 'apiserver', 'store');
   const written = write().then(
     () => 'written',
     () => 'refused',
@@ -70,9 +78,29 @@ test('cut: nothing is written until the link is whole', async () => {
   await eventually('writes go on', async () => expect((await write()).metadata?.uid).toBeDefined());
 });
 
+test('cut one way: the store takes a write, and its answer waits', async () => {
+  const log = join(cluster.home, cluster.name, 'data');
+  const id = await begin('cut', 'store', 'apiserver', '--one-way');
+  const answered = vi.fn();
+  const written = client
+    .create(resources.configmaps, { metadata: { name: 'unanswered', namespace } })
+    .then(answered, () => undefined);
+  await eventually('it is on the disk', () => succeed('grep', ['-rq', `${namespace}/unanswered`, log]));
+  await holds(() => expect(answered).not.toHaveBeenCalled(), DELAY_MS);
+  await end(id);
+  await written;
+  await eventually('writes go on', write);
+});
+
+test('clock: at five times the rate an API server gains time, and is set right afterwards', async () => {
+  const id = await begin('clock', 'apiserver', '--rate', '5');
+  await eventually('it is ahead', async () => expect(await aheadMs()).toBeGreaterThan(3000));
+  await end(id);
+  expect(await aheadMs()).toBeLessThan(1000);
+});
+
 test('clock: an API server an hour ahead dates objects so', async () => {
   const id = await begin('clock', 'apiserver', '--skew', '1h');
-  const aheadMs = async () => Date.parse((await write()).metadata?.creationTimestamp ?? '') - Date.now();
   expect(await aheadMs()).toBeGreaterThan(3_500_000);
   await end(id);
   expect(await aheadMs()).toBeLessThan(1000);
@@ -104,6 +132,12 @@ test('drop-watches: streams end, and begin again afterwards', async () => {
   expect(await open).toBe('ended');
   expect(await watch()).toBe('ended');
   await end(id);
+  let later: ConfigMap | undefined;
+  for await (const event of client.watch(resources.configmaps, { namespace })) {
+    later ??= await write();
+    if (event.object.metadata?.uid === later.metadata?.uid) return;
+  }
+  expect.fail('a watch ended after the fault');
 });
 
 test('corrupt-field: the store has what nobody wrote, until it is written again', async () => {
@@ -133,6 +167,30 @@ test.each([
     const found = await client.get(resources.configmaps, metadata?.name ?? '', { namespace });
     expect(found.metadata?.uid).toBe(metadata?.uid);
   });
+});
+
+test('full-disk: the store raises its alarm, and takes as much as before when there is room again', async () => {
+  const fill = async (times: number) => {
+    const large = { metadata: { generateName: 'large-', namespace }, data: { text: 'x'.repeat(900_000) } };
+    for (let i = 0; i < times; i++) await client.create(resources.configmaps, large);
+  };
+  // Past the first, small file of its log.
+  await fill(2);
+  const id = await begin('full-disk', 'store');
+  await expect(fill(60)).rejects.toThrow('database space exceeded');
+  await end(id);
+  await eventually('the alarm can be lifted', async () => {
+    await cluster.wherryOk(['store', 'alarm', 'disarm', ...named]);
+    await fill(20);
+  });
+});
+
+test('kill: daemons stay dead until the end, which several may ask for at once', async () => {
+  const states = async () => [await stateOf('scheduler-1'), await stateOf('scheduler-2')];
+  const ids = [await begin('kill', 'scheduler-1'), await begin('kill', 'scheduler-2')];
+  expect(await states()).toEqual(['gone', 'gone']);
+  await Promise.all(ids.map(end));
+  expect(await states()).toEqual(['running', 'running']);
 });
 
 test('move: a store comes back with all that it had, at another address', async () => {
@@ -174,4 +232,30 @@ test('what a daemon cannot be told is refused with the way out', async () => {
   const other = await cluster.wherry(['fault', 'add', 'slow-disk', 'apiserver', '--delay', '1s', ...named]);
   expect(other.stderr).toContain('kube-apiserver has no disk to break: it has link, clock, cache, watch');
   expect(other.code).toBe(1);
+});
+
+test('an engine that wherry did not start is not killed', async () => {
+  const { code, stderr } = await cluster.wherry(['fault', 'add', 'kill', 'docker', ...named]);
+  expect(stderr).toContain('none runs there that wherry itself started');
+  expect(code).toBe(1);
+});
+
+test('a fault can be ended inside a daemon that stands still', async () => {
+  const id = await begin('clock', 'apiserver', '--skew', '1h', '--for', '10m');
+  const paused = await begin('pause', 'apiserver');
+  await end(id);
+  await end(paused);
+  await eventually('its clock is right', async () => expect(await aheadMs()).toBeLessThan(1000));
+});
+
+// The last one: what it did to the only store stays.
+test('corrupt-disk: a store works on, and finds the damage at its next start', async () => {
+  await write();
+  await end(await begin('corrupt-disk', 'store'));
+  // Damage at the very end would pass for a torn write.
+  await write();
+  await end(await begin('kill', 'store'));
+  const log = join(cluster.home, cluster.name, 'logs/store-1.jsonl');
+  await eventually('it says so', () => expect(readFileSync(log, 'utf8')).toContain('is corrupt at byte'));
+  await eventually('it has ended', async () => expect(await stateOf('store-1')).toBe('gone'));
 });

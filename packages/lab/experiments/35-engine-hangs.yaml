@@ -2,7 +2,7 @@ title: A node's container engine hangs
 learn: |
   Containers run without the engine that started them, but nobody can start, stop or look at them any more. The kubelet cannot say
   how its pods are, and after a while tells that the node is not ready. When the engine answers again, the kubelet finds all
-  containers as they were, and restarts none.
+  containers as they were, and restarts none. For an engine that crashes and is started again, see engine-dies.
 cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-engine --image wherry/echo:1 --replicas 2

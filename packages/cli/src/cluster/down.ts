@@ -2,10 +2,11 @@ import { existsSync } from 'node:fs';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { endOrphans, stopDaemons } from '../daemons/stop.ts';
+import { reviveEngine } from '../engine/crash.ts';
 import { dockerAt, engineVersion } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { Failure } from '../failure.ts';
-import { forgetAllFaults } from '../lab/fault-records.ts';
+import { forgetAllFaults, readFaults } from '../lab/fault-records.ts';
 import { removeContainersAndNetwork, stopContainers } from '../nodes/containers.ts';
 import { removeControlGroups } from '../nodes/control-groups.ts';
 import { ownsNetwork } from '../nodes/network.ts';
@@ -43,6 +44,9 @@ export async function down(
     },
     () => (daemons.length === 0 ? undefined : `${daemons.length} daemons stopped`),
   );
+  // The one fault that would outlast its cluster: the engine is the whole machine's.
+  const broken = readFaults(layout).flatMap(({ steps }) => steps);
+  if (broken.some(({ step }) => step.act === 'killEngine')) await reviveEngine(context);
   await forgetAllFaults(layout);
   const config = safeConfig(layout);
   if (config !== undefined) await removeServerAddresses(context, config);

@@ -1,27 +1,27 @@
-import { mkdir, open, readFile, rm, rmdir } from 'node:fs/promises';
+import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdir, rm, rmdir } from 'node:fs/promises';
 import { identify, type ProcessIdentity, stateOf } from '../daemons/process-identity.ts';
 import { Failure, hasCode } from '../failure.ts';
 import type { ClusterLayout } from './layout.ts';
 
+type Lockable = Pick<ClusterLayout, 'name' | 'folder' | 'lock'>;
+
+/** Another command is in the way; later it will not be. */
+export class Locked extends Failure {}
+
 /**
  * Runs `work` while no other command changes the same cluster. A lock whose process is gone is taken over.
- * @throws Failure when another command holds it
+ * @throws Locked when another command holds it
  */
-export async function withLock<T>(layout: ClusterLayout, pid: number, work: () => Promise<T>): Promise<T> {
+export async function withLock<T>(layout: Lockable, pid: number, work: () => Promise<T>): Promise<T> {
   await mkdir(layout.folder, { recursive: true, mode: 0o700 });
-  await acquire(layout, pid);
+  acquire(layout, pid);
   try {
     return await work();
   } finally {
     await rm(layout.lock, { force: true });
     await removeIfEmpty(layout.folder);
   }
-}
-
-/** Whether nobody holds it now; somebody may a moment later. */
-export async function isLockFree(layout: Pick<ClusterLayout, 'lock'>): Promise<boolean> {
-  const holder = await readHolder(layout.lock);
-  return holder === undefined || stateOf(holder) === 'gone';
 }
 
 /** A command that was refused leaves no folder of a cluster that never was. */
@@ -33,33 +33,43 @@ async function removeIfEmpty(folder: string): Promise<void> {
   }
 }
 
-async function acquire(layout: ClusterLayout, pid: number): Promise<void> {
+function acquire(layout: Lockable, pid: number): void {
   for (let attempt = 0; attempt < 3; attempt++) {
-    try {
-      const file = await open(layout.lock, 'wx', 0o600);
-      await file.writeFile(JSON.stringify(identify(pid)));
-      await file.close();
-      return;
-    } catch (error) {
-      if (!hasCode(error, 'EEXIST')) throw error;
-    }
-    const holder = await readHolder(layout.lock);
-    if (holder !== undefined && stateOf(holder) !== 'gone') {
-      throw new Failure(
+    if (create(layout.lock, pid)) return;
+    const holder = readHolder(layout.lock);
+    // Nothing is to be removed then: what is there a moment later is somebody's.
+    if (holder === 'given back') continue;
+    if (holder !== 'damaged' && stateOf(holder) !== 'gone') {
+      throw new Locked(
         `Another command (process ${holder.pid}) is changing cluster "${layout.name}": wait until it has finished`,
       );
     }
-    await rm(layout.lock, { force: true });
+    rmSync(layout.lock, { force: true });
   }
-  throw new Failure(`Cannot lock cluster "${layout.name}": remove ${layout.lock} if no other wherry runs`);
+  throw new Locked(`Cannot lock cluster "${layout.name}": remove ${layout.lock} if no other wherry runs`);
 }
 
-/** @returns undefined when the file is gone already, or was left half written by a process that was killed */
-async function readHolder(path: string): Promise<ProcessIdentity | undefined> {
+/** With its holder in it from the first moment: an empty one would be taken over. @returns false when there is one */
+function create(path: string, pid: number): boolean {
+  const draft = `${path}.${pid}`;
+  writeFileSync(draft, JSON.stringify(identify(pid)), { mode: 0o600 });
   try {
-    return JSON.parse(await readFile(path, 'utf8'));
+    linkSync(draft, path);
+    return true;
   } catch (error) {
-    if (hasCode(error, 'ENOENT') || error instanceof SyntaxError) return undefined;
+    if (hasCode(error, 'EEXIST')) return false;
+    throw error;
+  } finally {
+    rmSync(draft, { force: true });
+  }
+}
+
+function readHolder(path: string): ProcessIdentity | 'given back' | 'damaged' {
+  try {
+    return JSON.parse(readFileSync(path, 'utf8'));
+  } catch (error) {
+    if (hasCode(error, 'ENOENT')) return 'given back';
+    if (error instanceof SyntaxError) return 'damaged';
     throw error;
   }
 }

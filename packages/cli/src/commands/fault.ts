@@ -1,9 +1,16 @@
+import { type Command, type CommandOptions, Option } from 'commander';
 import type { CommandDefinition } from '../context.ts';
 import { Failure } from '../failure.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
+/** Where: in the cluster of `--name`, unless one of these is given. */
+export interface SiteFlags extends ClusterFlag {
+  readonly compose?: string | true;
+  readonly host?: true;
+}
+
 /** As they were typed. */
-export interface AddFlags extends ClusterFlag {
+export interface AddFlags extends SiteFlags {
   readonly for: string;
   readonly delay?: string;
   readonly jitter?: string;
@@ -18,7 +25,7 @@ export interface AddFlags extends ClusterFlag {
 export const faultCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('fault').description('break parts of a running cluster, and mend them');
   const actions = () => import('../lab/fault-actions.ts');
-  clusterCommand(group, 'add <kind> <targets...>', 'make something fail for a while; "wherry fault kinds" tells what')
+  siteCommand(group, 'add <kind> <targets...>', 'make something fail for a while; "wherry fault kinds" tells what')
     .option('--for <duration>', 'how long; then it ends by itself', '60s')
     .option('--delay <duration>', 'how much longer things take')
     .option('--jitter <duration>', 'up to so much more, at random')
@@ -30,25 +37,33 @@ export const faultCommands: CommandDefinition = (parent, context) => {
     .addHelpText('after', targets)
     .action(async (kind: string, targets: string[], flags: AddFlags) => {
       const { addFault, parseRequest } = await actions();
-      await addFault(context, flags.name, parseRequest(kind, targets, flags));
+      await addFault(context, flags, parseRequest(kind, targets, flags));
     });
   group
     .command('kinds')
     .description('list what can fail')
     .action(async () => (await actions()).listKinds(context));
-  clusterCommand(group, 'list', 'list the faults in force').action(async (flags: ClusterFlag) =>
-    (await actions()).listFaults(context, flags.name),
+  siteCommand(group, 'list', 'list the faults in force').action(async (flags: SiteFlags) =>
+    (await actions()).listFaults(context, flags),
   );
-  clusterCommand(group, 'clear [id]', 'end a fault, or all of them with --all')
+  siteCommand(group, 'clear [id]', 'end a fault, or all of them with --all')
     .option('--all', 'every fault, whoever made it')
-    .action(async (id: string | undefined, { name, all }: ClusterFlag & { readonly all?: true }) => {
+    .action(async (id: string | undefined, { all, ...flags }: SiteFlags & { readonly all?: true }) => {
       if (id === undefined && all === undefined) throw new Failure('Name a fault, or end all with --all');
-      await (await actions()).clearFaults(context, name, id ?? { all: true });
+      await (await actions()).clearFaults(context, flags, id ?? { all: true });
     });
-  clusterCommand(group, 'keep', 'end faults when their time is over', { hidden: true }).action(
-    async (flags: ClusterFlag) => (await actions()).keep(context, flags.name),
+  siteCommand(group, 'keep', 'end faults when their time is over', { hidden: true }).action(async (flags: SiteFlags) =>
+    (await actions()).keep(context, flags),
   );
 };
+
+function siteCommand(group: Command, usage: string, description: string, options: CommandOptions = {}): Command {
+  return clusterCommand(group, usage, description, options)
+    .option('--compose [project]', "in the cluster of docker-compose instead (default: this repository's project)")
+    .addOption(
+      new Option('--host', 'on this host instead, whose daemons were started one by one').conflicts('compose'),
+    );
+}
 
 const targets = `
 Targets:
@@ -58,10 +73,15 @@ Targets:
   store-leader, store-followers     by what they are at that moment, store-follower being one of them; also of
                                     schedulers and controller-managers
   a,b                               several of these
-  docker                            as the second target of cut, delay and drop: a kubelet's engine
+  docker                            as the second target of cut, delay and drop: a kubelet's engine; of kill: the
+                                    engine itself, if wherry started it
+  worker-1, balancer                with --compose: a service
+  host, 192.0.2.12                  with --host: the two ends of cut and drop
 
 Examples:
   wherry fault add pause scheduler-leader --for 20s
   wherry fault add cut store-leader store-followers --for 30s
   wherry fault add delay apiserver store --delay 200ms --jitter 50ms
-  wherry fault add cut kubelet-node-1 docker`;
+  wherry fault add cut kubelet-node-1 docker
+  wherry fault add unplug worker-2 --compose
+  wherry fault add cut host 192.0.2.12,192.0.2.13 --host`;

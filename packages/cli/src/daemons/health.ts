@@ -33,11 +33,14 @@ async function isHealthy(probe: Probe): Promise<boolean> {
   return (await askProbe(probe, '/healthz'))?.status === 200;
 }
 
-async function isLeader(probe: Probe): Promise<boolean> {
+export async function isLeader(probe: Probe): Promise<boolean> {
   if (probe.leaderMetric === undefined) return false;
   const answer = await askProbe(probe, '/metrics');
-  return answer !== undefined && new RegExp(`^${probe.leaderMetric}(\\{[^}]*\\})? 1$`, 'm').test(answer.body);
+  return answer !== undefined && saysLeader(probe, answer.body);
 }
+
+export const saysLeader = ({ leaderMetric }: Probe, metrics: string): boolean =>
+  new RegExp(`^${leaderMetric}(\\{[^}]*\\})? 1$`, 'm').test(metrics);
 
 interface Answer {
   readonly status: number;

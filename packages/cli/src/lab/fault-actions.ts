@@ -1,14 +1,17 @@
 import { formatDuration, parseDuration } from '@wherry/daemon';
 import { checkRequest, describeFault, type FaultRequest, faultNames, isFaultName } from '@wherry/lab';
-import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
-import type { AddFlags } from '../commands/fault.ts';
+import { clusterLayout } from '../cluster/layout.ts';
+import type { AddFlags, SiteFlags } from '../commands/fault.ts';
 import type { Context } from '../context.ts';
 import { Failure } from '../failure.ts';
 import { requireKnown } from '../joining/joined-node.ts';
 import { table } from '../terminal/table.ts';
-import { beginFault, endFault, keepFaults } from './fault-desk.ts';
+import { beginFault, endAllFaults, endFault, keepFaults } from './fault-desk.ts';
 import { readFaults } from './fault-records.ts';
-import { labCluster } from './lab-cluster.ts';
+import { composeSite } from './sites/compose.ts';
+import { hostSite } from './sites/host.ts';
+import { ownSite } from './sites/own.ts';
+import type { FaultSite } from './sites/site.ts';
 import { spoken } from './spoken.ts';
 
 const FAULT_MS_MAX = 3_600_000;
@@ -36,13 +39,13 @@ export function parseRequest(kind: string, targets: readonly string[], flags: Ad
   return request;
 }
 
-export async function addFault(context: Context, name: string, request: FaultRequest): Promise<void> {
-  const layout = known(context, name);
+export async function addFault(context: Context, flags: SiteFlags, request: FaultRequest): Promise<void> {
+  const site = siteOf(context, flags);
   const owner = { name: 'wherry fault add', bound: false };
-  const record = await beginFault(context, layout, labCluster(context, layout), request, owner);
+  const record = await beginFault(context, site, request, owner);
   const ends = formatDuration(request.forMs);
   context.terminal.out(
-    `${record.id}: ${describeFault(record.request)}; ends in ${ends}, or with "wherry fault clear ${record.id}"`,
+    `${record.id}: ${describeFault(record.request)}; ends in ${ends}, or with "wherry fault clear ${record.id} ${site.flag}"`,
   );
 }
 
@@ -51,8 +54,8 @@ export function listKinds({ terminal }: Context): void {
   terminal.out(table(['KIND', 'WHAT HAPPENS'], rows));
 }
 
-export function listFaults(context: Context, name: string): void {
-  const faults = readFaults(known(context, name));
+export function listFaults(context: Context, flags: SiteFlags): void {
+  const faults = readFaults(siteOf(context, flags));
   if (faults.length === 0) {
     context.terminal.out('No faults');
     return;
@@ -67,28 +70,27 @@ export function listFaults(context: Context, name: string): void {
 
 export async function clearFaults(
   context: Context,
-  name: string,
+  flags: SiteFlags,
   which: { readonly all: true } | string,
 ): Promise<void> {
-  const layout = known(context, name);
-  const id = typeof which === 'string' ? which : undefined;
-  const faults = readFaults(layout).filter((fault) => id === undefined || fault.id === id);
-  if (id !== undefined && faults.length === 0) throw new Failure(`There is no fault "${id}": see "wherry fault list"`);
-  for (const fault of faults) {
-    await endFault(layout, labCluster(context, layout), fault);
-    context.terminal.out(`${fault.id} ended`);
+  const site = siteOf(context, flags);
+  const tell = (id: string) => context.terminal.out(`${id} ended`);
+  if (typeof which !== 'string') return endAllFaults(context, site, tell);
+  if (!readFaults(site).some(({ id }) => id === which)) {
+    throw new Failure(`There is no fault "${which}": see "wherry fault list ${site.flag}"`);
   }
+  await endFault(context, site, which);
+  tell(which);
 }
 
-export async function keep(context: Context, name: string): Promise<void> {
-  const layout = clusterLayout(context.home, name);
-  await keepFaults(context, layout, labCluster(context, layout));
-}
+export const keep = (context: Context, flags: SiteFlags): Promise<void> => keepFaults(context, siteOf(context, flags));
 
-function known(context: Context, name: string): ClusterLayout {
+function siteOf(context: Context, { name, compose, host }: SiteFlags): FaultSite {
+  if (host !== undefined) return hostSite(context);
+  if (compose !== undefined) return composeSite(context, compose === true ? undefined : compose);
   const layout = clusterLayout(context.home, name);
   requireKnown(layout);
-  return layout;
+  return ownSite(context, layout);
 }
 
 function duration(flag: string, text: string): number {

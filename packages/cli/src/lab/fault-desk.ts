@@ -1,15 +1,19 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { randomSuffix } from '@wherry/daemon';
-import { type DoneStep, type FaultRequest, type LabCluster, perform, planFault, undo } from '@wherry/lab';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import { isLockFree, withLock } from '../cluster/lock.ts';
+import { type DoneStep, type FaultRequest, perform, undo } from '@wherry/lab';
+import { Locked, withLock } from '../cluster/lock.ts';
 import type { Context } from '../context.ts';
 import { identify, stateOf } from '../daemons/process-identity.ts';
+import { describeError, Failure } from '../failure.ts';
 import { type FaultRecord, forgetFault, readFaults, writeFault } from './fault-records.ts';
-import { spoken } from './spoken.ts';
+import type { FaultSite } from './sites/site.ts';
 
 const LOOK_MS = 200;
+/** What could not be ended the keeper leaves alone for so long; others get their turn meanwhile. */
+const RETRY_MS = 1000;
+/** So long one who ends a fault waits for other commands. */
+const LOCKED_MS_MAX = 120_000;
 
 export interface FaultOwner {
   readonly name: string;
@@ -18,23 +22,21 @@ export interface FaultOwner {
 }
 
 /**
- * Makes a fault, and sees to its end: a process of its own undoes it when its time is over or its owner has died. Steps that
- * cannot be done are undone again with the others.
- * @returns its id
+ * Makes a fault, and sees to its end: a process of its own undoes it when its time is over or its owner has died. When a step
+ * cannot be done, the others are undone.
  */
 export async function beginFault(
   context: Context,
-  layout: ClusterLayout,
-  cluster: LabCluster,
+  site: FaultSite,
   request: FaultRequest,
   owner: FaultOwner,
 ): Promise<FaultRecord> {
-  const members = await cluster.members();
-  const plan = spoken(() => planFault(request, members));
+  const id = randomSuffix(context.random);
+  const plan = await site.plan(request, id);
   const now = context.clock.now();
   const ownerProcess = owner.bound ? identify(context.pid) : undefined;
   const record: FaultRecord = {
-    id: randomSuffix(context.random),
+    id,
     request,
     owner: owner.name,
     ...(ownerProcess === undefined ? {} : { ownerProcess }),
@@ -42,65 +44,119 @@ export async function beginFault(
     endsAt: now + request.forMs,
     steps: plan.map((step) => ({ step })),
   };
-  await writeFault(layout, record);
-  startKeeper(context, layout);
-  const steps: DoneStep[] = [];
   try {
-    for (const step of plan) steps.push(await perform(cluster, step, `${owner.name} (${record.id})`, request.forMs));
+    return await alone(context, site, `fault-${id}`, async () => {
+      await writeFault(site, record);
+      startKeeper(context, site);
+      return performAll(site, record);
+    });
   } catch (error) {
-    await endFault(layout, cluster, { ...record, steps });
+    await endFault(context, site, id);
     throw error;
   }
-  const done = { ...record, steps };
-  // Whoever kept it may have ended it, and gone, before all of it was there.
-  const wasEnded = !readFaults(layout).some(({ id }) => id === record.id);
-  await writeFault(layout, done);
-  if (wasEnded) startKeeper(context, layout);
-  return done;
 }
 
-/** Undoes a fault. What cannot be undone now keeps its record, so that it can be tried again. */
-export async function endFault(layout: ClusterLayout, cluster: LabCluster, record: FaultRecord): Promise<void> {
-  const failures: unknown[] = [];
-  // One after the other: only one command at a time may start daemons.
-  for (const step of [...record.steps].reverse()) {
+async function performAll(site: FaultSite, record: FaultRecord): Promise<FaultRecord> {
+  const steps: DoneStep[] = [];
+  for (const { step } of record.steps) {
     try {
-      await undo(cluster, step);
+      steps.push(await perform(site.parts, step, `${record.owner} (${record.id})`, record.request.forMs));
     } catch (error) {
-      failures.push(error);
+      // It may be half done. It is tried just once: mostly what kept it from being done keeps it from being undone.
+      await undo(site.parts, { step }).catch(() => undefined);
+      await writeFault(site, { ...record, steps });
+      throw error;
     }
+    await writeFault(site, { ...record, steps: [...steps, ...record.steps.slice(steps.length)] });
   }
-  if (failures.length > 0) throw new AggregateError(failures, `Cannot end fault ${record.id}: ${failures.join('; ')}`);
-  await forgetFault(layout, record.id);
+  return { ...record, steps };
 }
 
-/** The keeper's work: ends what is over, until there is nothing left to keep. One keeps for all. */
-export async function keepFaults(context: Context, layout: ClusterLayout, cluster: LabCluster): Promise<void> {
-  const own = { ...layout, lock: join(layout.folder, 'faults.lock') };
-  // What was made while the lock was given back is there at the second look: its own keeper may have found it taken.
-  while (readFaults(layout).length > 0) {
-    if (!(await isLockFree(own))) return;
-    await withLock(own, context.pid, () => endInTime(context, layout, cluster));
-  }
-}
-
-async function endInTime(context: Context, layout: ClusterLayout, cluster: LabCluster): Promise<void> {
-  for (let records = readFaults(layout); records.length > 0; records = readFaults(layout)) {
-    for (const record of records) {
-      const isOrphan = record.ownerProcess !== undefined && stateOf(record.ownerProcess) === 'gone';
-      if (isOrphan || context.clock.now() >= record.endsAt) {
-        // Another command may be changing the cluster just now: the next look tries again.
-        await endFault(layout, cluster, record).catch((error: Error) => context.terminal.err(error.message));
-      }
+/**
+ * Undoes a fault, unless somebody else has. Waits for whoever works on it, or on its cluster.
+ * @throws Failure when it cannot be undone now; it keeps its record, so that it can be tried again
+ */
+export async function endFault(context: Context, site: FaultSite, id: string): Promise<void> {
+  const deadlineMs = context.clock.monotonicMs() + LOCKED_MS_MAX;
+  for (;;) {
+    try {
+      return await endNow(context, site, id);
+    } catch (error) {
+      if (!(error instanceof Locked) || context.clock.monotonicMs() > deadlineMs) throw error;
     }
     await context.clock.sleep(LOOK_MS, context.signal);
   }
 }
 
+/**
+ * Ends all that can be ended, the latest first. What fails has a second turn, for it may need what another fault had taken
+ * away: a kubelet cannot start without its engine.
+ * @throws Failure that names those that are left
+ */
+export async function endAllFaults(context: Context, site: FaultSite, onEnded: (id: string) => void): Promise<void> {
+  const turn = async (): Promise<readonly string[]> => {
+    const problems: string[] = [];
+    for (const { id } of readFaults(site).toReversed()) {
+      await endFault(context, site, id).then(
+        () => onEnded(id),
+        (error: unknown) => problems.push(describeError(error)),
+      );
+    }
+    return problems;
+  };
+  if ((await turn()).length === 0) return;
+  const problems = await turn();
+  if (problems.length > 0) throw new Failure(problems.join('\n'));
+}
+
+/** @throws Locked when nothing but another command is in the way */
+function endNow(context: Context, site: FaultSite, id: string): Promise<void> {
+  return alone(context, site, `fault-${id}`, async () => {
+    // Read only now: somebody may have ended it meanwhile, or taken the cluster down.
+    const steps = readFaults(site).find((fault) => fault.id === id)?.steps ?? [];
+    const failures: unknown[] = [];
+    // One after the other: only one command at a time may start daemons.
+    for (const step of steps.toReversed()) await undo(site.parts, step).catch((error: unknown) => failures.push(error));
+    if (failures.length === 0) return forgetFault(site, id);
+    const message = `Cannot end fault ${id}: ${failures.map(describeError).join('; ')}`;
+    throw failures.every((failure) => failure instanceof Locked) ? new Locked(message) : new Failure(message);
+  });
+}
+
+/** The keeper's work: ends what is over, until there is nothing left to keep. One keeps for all. */
+export async function keepFaults(context: Context, site: FaultSite): Promise<void> {
+  try {
+    // What was made while the lock was given back is there at the second look: its own keeper may have found it taken.
+    while (readFaults(site).length > 0) await alone(context, site, 'faults', () => endInTime(context, site));
+  } catch (error) {
+    if (!(error instanceof Locked)) throw error;
+  }
+}
+
+async function endInTime(context: Context, site: FaultSite): Promise<void> {
+  for (let records = readFaults(site); records.length > 0; records = readFaults(site)) {
+    let restMs = LOOK_MS;
+    for (const { id, ownerProcess, endsAt } of records.toReversed()) {
+      const isOrphan = ownerProcess !== undefined && stateOf(ownerProcess) === 'gone';
+      if (!isOrphan && context.clock.now() < endsAt) continue;
+      await endNow(context, site, id).catch((error: unknown) => {
+        context.terminal.err(describeError(error));
+        restMs = RETRY_MS;
+      });
+    }
+    await context.clock.sleep(restMs, context.signal);
+  }
+}
+
+/** @throws Locked when somebody else has the lock of that name */
+function alone<T>(context: Context, { name, folder }: FaultSite, lock: string, work: () => Promise<T>): Promise<T> {
+  return withLock({ name, folder, lock: join(folder, `${lock}.lock`) }, context.pid, work);
+}
+
 /** It outlives this process, whatever happens to it. */
-function startKeeper(context: Context, layout: ClusterLayout): void {
+function startKeeper(context: Context, site: FaultSite): void {
   const launch = join(context.root, 'packages/cli/src/launch.ts');
-  const child = spawn(context.node, [launch, 'fault', 'keep', '--name', layout.name], {
+  const child = spawn(context.node, [launch, 'fault', 'keep', site.flag], {
     detached: true,
     stdio: 'ignore',
     env: { ...context.environment, WHERRY_HOME: context.home },

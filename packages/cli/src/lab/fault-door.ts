@@ -26,12 +26,12 @@ export async function injectFault(
   return body.id;
 }
 
-/** Ends a fault; one whose daemon has died has ended with it. */
+/** Ends a fault; one whose daemon has died has ended with it, and a daemon that stands still reads this when it goes on. */
 export async function withdrawFault(socket: string, id: string): Promise<void> {
   try {
     await ask(socket, 'DELETE', `/faults/${id}`);
   } catch (error) {
-    if (!hasCode(error, 'ENOENT') && !hasCode(error, 'ECONNREFUSED') && !hasCode(error, 'ECONNRESET')) throw error;
+    if (!['ENOENT', 'ECONNREFUSED', 'ECONNRESET', 'ABORT_ERR'].some((code) => hasCode(error, code))) throw error;
   }
 }
 

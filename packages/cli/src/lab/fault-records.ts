@@ -3,7 +3,6 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DoneStep, FaultRequest } from '@wherry/lab';
 import { writeWhole } from '@wherry/pki';
-import type { ClusterLayout } from '../cluster/layout.ts';
 import type { ProcessIdentity } from '../daemons/process-identity.ts';
 import { hasCode } from '../failure.ts';
 
@@ -22,27 +21,32 @@ export interface FaultRecord {
   readonly steps: readonly DoneStep[];
 }
 
-const folderOf = (layout: ClusterLayout): string => join(layout.folder, 'faults');
-const fileOf = (layout: ClusterLayout, id: string): string => join(folderOf(layout), `${id}.json`);
-
-export async function writeFault(layout: ClusterLayout, record: FaultRecord): Promise<void> {
-  await mkdir(folderOf(layout), { recursive: true, mode: 0o700 });
-  await writeWhole(fileOf(layout, record.id), JSON.stringify(record), 0o600);
+/** A cluster's layout, or another site of faults. */
+interface Place {
+  readonly folder: string;
 }
 
-export async function forgetFault(layout: ClusterLayout, id: string): Promise<void> {
-  await rm(fileOf(layout, id), { force: true });
+const folderOf = (place: Place): string => join(place.folder, 'faults');
+const fileOf = (place: Place, id: string): string => join(folderOf(place), `${id}.json`);
+
+export async function writeFault(place: Place, record: FaultRecord): Promise<void> {
+  await mkdir(folderOf(place), { recursive: true, mode: 0o700 });
+  await writeWhole(fileOf(place, record.id), JSON.stringify(record), 0o600);
+}
+
+export async function forgetFault(place: Place, id: string): Promise<void> {
+  await rm(fileOf(place, id), { force: true });
 }
 
 /** Of a cluster that is down: there is nothing left to undo, and whoever keeps its faults must not start its daemons again. */
-export async function forgetAllFaults(layout: ClusterLayout): Promise<void> {
-  await rm(folderOf(layout), { recursive: true, force: true });
+export async function forgetAllFaults(place: Place): Promise<void> {
+  await rm(folderOf(place), { recursive: true, force: true });
 }
 
 /** Oldest first. */
-export function readFaults(layout: ClusterLayout): readonly FaultRecord[] {
-  return namesIn(folderOf(layout))
-    .map((name) => readRecord(join(folderOf(layout), name)))
+export function readFaults(place: Place): readonly FaultRecord[] {
+  return namesIn(folderOf(place))
+    .map((name) => readRecord(join(folderOf(place), name)))
     .filter((record) => record !== undefined)
     .sort((a, b) => a.startedAt - b.startedAt);
 }

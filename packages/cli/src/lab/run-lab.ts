@@ -4,6 +4,7 @@ import { formatDuration, seededRandom } from '@wherry/daemon';
 import {
   type Experiment,
   type Faults,
+  killsEngine,
   type LabCluster,
   type RunResult,
   runExperiment,
@@ -15,13 +16,14 @@ import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { requireConfig } from '../cluster/stored-config.ts';
 import type { RunFlags } from '../commands/lab.ts';
 import type { Context } from '../context.ts';
+import { requireOwnEngine } from '../engine/crash.ts';
 import { Failure } from '../failure.ts';
 import { findExperiment } from './experiments.ts';
 import { beginFault, endFault } from './fault-desk.ts';
-import { readFaults } from './fault-records.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
 import { labCluster } from './lab-cluster.ts';
 import { keepRun } from './runs.ts';
+import { ownSite } from './sites/own.ts';
 
 /** Not everything went as expected. */
 const UNEXPECTED = 2;
@@ -59,6 +61,8 @@ async function runHere(context: Context, experiment: Experiment, run: Wanted): P
   const { profile } = requireConfig(layout);
   const where = flags.cluster === undefined ? `--profile ${profile}` : `--cluster ${flags.cluster}`;
   try {
+    // Not before the cluster is up, which may have started the engine.
+    if (experiment.steps.some((step) => step.kind === 'fault' && killsEngine(step.request))) requireOwnEngine(context);
     await carryOut(context, experiment, run, {
       cluster: labCluster(context, layout),
       faults: faultsOf(context, layout, experiment),
@@ -118,13 +122,10 @@ function checkCluster(layout: ClusterLayout, { cluster: wish }: Experiment): voi
 }
 
 function faultsOf(context: Context, layout: ClusterLayout, experiment: Experiment): Faults {
-  const cluster = labCluster(context, layout);
+  const site = ownSite(context, layout);
   return {
-    begin: (request) => beginFault(context, layout, cluster, request, { name: `lab ${experiment.name}`, bound: true }),
-    async end(id) {
-      const record = readFaults(layout).find((fault) => fault.id === id);
-      if (record !== undefined) await endFault(layout, cluster, record);
-    },
+    begin: (request) => beginFault(context, site, request, { name: `lab ${experiment.name}`, bound: true }),
+    end: (id) => endFault(context, site, id),
   };
 }
 

@@ -11,6 +11,8 @@ import { anchorPid } from './anchors.ts';
  */
 export async function plugNode(context: Context, cluster: string, node: string, connected: boolean): Promise<void> {
   const pid = await anchorPid(dockerAt(dockerHost(context)), cluster, node);
+  // A node that has died meanwhile gets a new cable when it starts.
+  if (pid === undefined && connected) return;
   if (pid === undefined) throw new Failure(`Node ${node} is not running: start it with "wherry node start ${node}"`);
   const run = (command: string, ...args: string[]) => runProgram(command, args, context);
   const inside = await run('nsenter', `--net=/proc/${pid}/ns/net`, '--', 'ip', '-o', 'link', 'show', 'eth0');

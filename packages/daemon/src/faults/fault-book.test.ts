@@ -74,6 +74,42 @@ test('a delay holds for each piece, and nothing overtakes', async () => {
   expect(seen).toEqual([0, 1, 2, 3, 4]);
 });
 
+/** How long each of some pieces takes, sent one after the other. */
+async function tookMs(clock: VirtualClock, lane: Lane): Promise<readonly number[]> {
+  const times: number[] = [];
+  for (let i = 0; i < 200; i++) {
+    const sentMs = clock.monotonicMs();
+    lane.pass(1, () => times.push(clock.monotonicMs() - sentMs));
+    await clock.advance(5000);
+  }
+  return times;
+}
+
+test.each([
+  ['jitter', { effect: 'delay', delayMs: 0, jitterMs: 200 }, 0.5],
+  ['drop', { effect: 'drop', percent: 25 }, 0.25],
+] as const)('%s holds up its share of the pieces, and none afterwards', async (_name, effect, share) => {
+  const { clock, book } = world();
+  const lane = new Lane(book, 'a:1', 'out', clock, seededRandom(2));
+  const id = book.add({ ...cut, ...effect }, 'a test', 3_600_000);
+  const times = await tookMs(clock, lane);
+  expect(Math.abs(times.filter((ms) => ms > 100).length / times.length - share)).toBeLessThan(0.1);
+  book.clear(id);
+  expect(new Set(await tookMs(clock, lane))).toEqual(new Set([0]));
+});
+
+test('what waits for a fault goes on when that ends, and holds up nothing after it', () => {
+  const { clock, book } = world();
+  const lane = new Lane(book, 'a:1', 'out', clock, seededRandom(2));
+  const seen: string[] = [];
+  const id = book.add({ ...cut, effect: 'drop', percent: 100 }, 'a test', 10_000);
+  lane.pass(1, () => seen.push('lost'));
+  expect(seen).toEqual([]);
+  book.clear(id);
+  lane.pass(1, () => seen.push('later'));
+  expect(seen).toEqual(['lost', 'later']);
+});
+
 test.each([
   [{ kind: 'wind' }, 'A fault\'s kind must be link, clock, disk, cache, watch or field, not "wind"'],
   [{ kind: 'link', peers: [], effect: 'cut' }, '"peers" must be 1 to 100 addresses'],

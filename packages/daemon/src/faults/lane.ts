@@ -21,7 +21,6 @@ export class Lane {
   readonly #random: Random;
   readonly #stop: () => void;
   #queue: Waiting[] = [];
-  #lastDueMs = 0;
   #timer: Timer | undefined;
   /** Of what waits. */
   sizeBytes = 0;
@@ -36,8 +35,7 @@ export class Lane {
   }
 
   pass(sizeBytes: number, run: () => void): void {
-    const dueMs = Math.max(this.#lastDueMs, this.#clock.monotonicMs() + this.#delayMs());
-    this.#lastDueMs = dueMs;
+    const dueMs = this.#clock.monotonicMs() + this.#delayMs();
     this.sizeBytes += sizeBytes;
     this.#queue.push({ dueMs, sizeBytes, run });
     this.#pump();
@@ -52,7 +50,7 @@ export class Lane {
   #delayMs(): number {
     let sumMs = 0;
     for (const fault of this.#book.on(this.#peer, this.#direction)) {
-      if (fault.effect === 'delay') sumMs += fault.delayMs + this.#random.next() * fault.jitterMs;
+      if (fault.effect === 'delay') sumMs += fault.delayMs + Math.round(this.#random.next() * fault.jitterMs);
       if (fault.effect === 'drop')
         while (this.#random.next() * 100 < fault.percent && sumMs < 60_000) sumMs += RESEND_MS;
     }
@@ -63,9 +61,11 @@ export class Lane {
     this.#timer?.cancel();
     this.#timer = undefined;
     while (this.#queue[0] !== undefined) {
-      if (this.#book.on(this.#peer, this.#direction).some(({ effect }) => effect === 'cut')) return;
+      const faults = this.#book.on(this.#peer, this.#direction);
+      if (faults.some(({ effect }) => effect === 'cut')) return;
       const waitMs = this.#queue[0].dueMs - this.#clock.monotonicMs();
-      if (waitMs > 0) {
+      // A wait ends with the faults that it came from.
+      if (waitMs > 0 && faults.length > 0) {
         this.#timer = this.#clock.setTimer(waitMs, () => this.#pump());
         return;
       }

@@ -1,21 +1,24 @@
 import type { Fault } from '@wherry/daemon';
 import type { Member } from '../cluster.ts';
+import type { PacketLoss } from './packet-loss.ts';
 import { checkRequest, type FaultRequest, readField } from './request.ts';
-import { select } from './select.ts';
+import { running, select } from './select.ts';
 
 /** One thing to do, and how it is undone. Written to a file before it is done, so that a crash leaves no fault behind. */
 export type FaultStep =
-  | { readonly act: 'kill' | 'pause' | 'move'; readonly member: string }
+  | { readonly act: 'kill' | 'pause' | 'move' | 'killEngine'; readonly member: string }
   | { readonly act: 'killNode' | 'unplug'; readonly node: string }
+  | { readonly act: 'lose'; readonly member: string; readonly loss: PacketLoss }
   | { readonly act: 'inject'; readonly member: string; readonly fault: Fault };
 
-/** Of the Docker engine, for links of kubelets. */
+/** Of the Docker engine, which can be killed, or be the far end of a kubelet's link. */
 const DOCKER = 'docker';
 const DOCKER_SOCKET = '/var/run/docker.sock';
 
 /** What has to be done for a fault to be there. @throws Error when the cluster has no such thing */
 export function planFault(request: FaultRequest, members: readonly Member[]): readonly FaultStep[] {
   checkRequest(request);
+  if (killsEngine(request)) return [{ act: 'killEngine', member: DOCKER }];
   const [first = '', second = ''] = request.targets;
   const { delayMs = 0 } = request;
   switch (request.kind) {
@@ -60,11 +63,7 @@ export function planFault(request: FaultRequest, members: readonly Member[]): re
   }
 }
 
-function running(members: readonly Member[], target: string): readonly Member[] {
-  const found = select(members, target).filter(({ state }) => state === 'running');
-  if (found.length === 0) throw new Error(`"${target}" does not run`);
-  return found;
-}
+export const killsEngine = ({ kind, targets }: FaultRequest): boolean => kind === 'kill' && targets[0] === DOCKER;
 
 const injected = (members: readonly Member[], target: string, fault: Fault): readonly FaultStep[] =>
   running(members, target).map(({ name }) => ({ act: 'inject', member: name, fault }));

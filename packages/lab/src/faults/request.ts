@@ -27,7 +27,7 @@ interface Described {
 
 /** Every fault, in the order of `wherry fault kinds`. */
 export const faultNames = {
-  kill: { what: 'a daemon dies, and is started again at the end', targets: 1 },
+  kill: { what: 'a daemon or the Docker engine dies, and is started again at the end', targets: 1 },
   move: { what: 'a member of the store dies, and comes back at another address at the end', targets: 1 },
   pause: { what: 'a daemon stands still, with its connections open', targets: 1 },
   'kill-node': { what: 'a node loses its power: kubelet, proxy and all containers', targets: 1 },

@@ -10,6 +10,13 @@ export function select(members: readonly Member[], target: string): readonly Mem
   return [...new Set(found)];
 }
 
+/** Those of them that run. @throws Error when none does */
+export function running(members: readonly Member[], target: string): readonly Member[] {
+  const found = select(members, target).filter(({ state }) => state === 'running');
+  if (found.length === 0) throw new Error(`"${target}" does not run`);
+  return found;
+}
+
 function named(members: readonly Member[], name: string): readonly Member[] {
   const role = /^(.+)-(leader|followers?)$/.exec(name);
   const found = members.filter((member) => {

@@ -41,11 +41,14 @@ test('a torn write leaves half of itself', async () => {
   await file.close();
 });
 
-test('corruption changes what was written last', async () => {
+test('corruption changes what was written last, and nothing after its end', async () => {
   const file = await disk.open('log');
   await file.writeDurably(Buffer.from('abcd'), 0);
-  begin('corrupt');
+  const id = begin('corrupt');
   await expect.poll(async () => String(await disk.read('log'))).toBe('abbd');
+  book.clear(id);
+  await file.writeDurably(Buffer.from('efgh'), 4);
+  expect(String(await disk.read('log'))).toBe('abbdefgh');
   await file.close();
 });
 

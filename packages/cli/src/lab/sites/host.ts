@@ -1,0 +1,95 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { open, readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Member, planOnHost } from '@wherry/lab';
+import { writeWhole } from '@wherry/pki';
+import type { Context } from '../../context.ts';
+import { isLeader } from '../../daemons/health.ts';
+import { signalProcess, stateOf } from '../../daemons/process-identity.ts';
+import { runProgram } from '../../daemons/run-program.ts';
+import { killProcess } from '../../daemons/stop.ts';
+import { findProgram } from '../../engine/host-facts.ts';
+import { Failure } from '../../failure.ts';
+import { spoken } from '../spoken.ts';
+import { type HostDaemon, hostDaemons } from './host-daemons.ts';
+import { leaderProbes } from './leader-probes.ts';
+import { type FaultSite, outsideFolder } from './site.ts';
+
+/** This machine as one of docs/three-hosts.md: its daemons go by their kinds. */
+export function hostSite(context: Context): FaultSite {
+  if (context.platform !== 'linux') throw new Failure(`--host needs Linux, and this is ${context.platform}`);
+  const folder = outsideFolder(context, 'host');
+  const signal = async (kind: string, signal: NodeJS.Signals) => {
+    for (const daemon of ofKind(kind)) signalProcess(daemon.process, signal);
+  };
+  return {
+    name: 'this host',
+    folder,
+    flag: '--host',
+    parts: {
+      kill: (kind) => kill(context, folder, kind),
+      start: (kind) => start(context, folder, kind),
+      pause: (kind) => signal(kind, 'SIGSTOP'),
+      resume: (kind) => signal(kind, 'SIGCONT'),
+      async nft(_host, script) {
+        const nft = findProgram('nft', context.environment['PATH']);
+        if (nft === undefined || context.userId !== 0) throw new Failure('Links are broken by root, with nftables');
+        await runProgram(nft, [script], context);
+      },
+    },
+    async plan(request, id) {
+      const members = await Promise.all(hostDaemons().map(memberOf));
+      const steps = spoken(() => planOnHost(request, members, id));
+      const twice = steps.some((step) => 'member' in step && ofKind(step.member).length > 1);
+      if (twice) throw new Failure(`Cannot tell who "${request.targets[0]}" is: several of one kind run on this host`);
+      return steps;
+    },
+  };
+}
+
+const ofKind = (kind: string): readonly HostDaemon[] => hostDaemons().filter((daemon) => daemon.kind === kind);
+const killedFile = (folder: string, kind: string): string => join(folder, `${kind}.json`);
+
+async function memberOf({ kind, process }: HostDaemon): Promise<Member> {
+  const probe = leaderProbes[kind];
+  const state = stateOf(process);
+  const leader = state === 'running' && probe !== undefined && (await isLeader(probe));
+  return { name: kind, kind, addresses: [], state, leader };
+}
+
+async function kill(context: Context, folder: string, kind: string): Promise<void> {
+  const [daemon] = ofKind(kind);
+  if (daemon === undefined) return;
+  await writeWhole(killedFile(folder, kind), JSON.stringify(daemon), 0o600);
+  await killProcess(context, daemon.process);
+  // Or it would be back in two seconds.
+  if (daemon.unit !== undefined) await runProgram('systemctl', ['stop', daemon.unit], context);
+}
+
+async function start(context: Context, folder: string, kind: string): Promise<void> {
+  const file = killedFile(folder, kind);
+  if (!existsSync(file)) return;
+  const daemon: HostDaemon = JSON.parse(await readFile(file, 'utf8'));
+  if (daemon.unit !== undefined) await runProgram('systemctl', ['start', daemon.unit], context);
+  else if (ofKind(kind).length === 0) await startAsBefore(daemon, daemon.log ?? join(folder, `${kind}.log`));
+  await rm(file, { force: true });
+}
+
+async function startAsBefore({ command, environment, folder }: HostDaemon, logPath: string): Promise<void> {
+  const [program = '', ...args] = command;
+  const log = await open(logPath, 'a', 0o600);
+  try {
+    const child = spawn(program, args, {
+      cwd: folder,
+      env: environment,
+      detached: true,
+      stdio: ['ignore', log.fd, log.fd],
+    });
+    await once(child, 'spawn');
+    child.unref();
+  } finally {
+    await log.close();
+  }
+}

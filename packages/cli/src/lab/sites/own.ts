@@ -1,0 +1,28 @@
+import { killsEngine, planFault } from '@wherry/lab';
+import type { ClusterLayout } from '../../cluster/layout.ts';
+import { withLock } from '../../cluster/lock.ts';
+import type { Context } from '../../context.ts';
+import { killEngine, requireOwnEngine, reviveEngine } from '../../engine/crash.ts';
+import { labCluster } from '../lab-cluster.ts';
+import { spoken } from '../spoken.ts';
+import type { FaultSite } from './site.ts';
+
+/** What `wherry up` or `wherry join` started. */
+export function ownSite(context: Context, layout: ClusterLayout): FaultSite {
+  const cluster = labCluster(context, layout);
+  return {
+    name: layout.name,
+    folder: layout.folder,
+    flag: `--name=${layout.name}`,
+    parts: {
+      ...cluster,
+      killEngine: () => killEngine(context),
+      startEngine: () => withLock(layout, context.pid, () => reviveEngine(context)),
+    },
+    async plan(request) {
+      if (killsEngine(request)) requireOwnEngine(context);
+      const members = await cluster.members();
+      return spoken(() => planFault(request, members));
+    },
+  };
+}

@@ -1,0 +1,50 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { eventually } from '../harness/eventually.ts';
+import { OwnMachine } from './own-machine.ts';
+
+const machine = new OwnMachine();
+const begin = (...words: readonly string[]) => machine.wherry('fault', 'add', ...words, '--for', '10m');
+const endAll = () => machine.wherry('fault', 'clear', '--all');
+const nodeIsReady = (status: string) =>
+  machine.wherry('wait', 'node/node-1', `--for=condition=Ready=${status}`, '--timeout=90s');
+const containers = () => machine.run('docker', 'ps', '-q', '--filter', 'label=io.kubernetes.pod.name=witness');
+
+beforeAll(async () => {
+  await machine.start();
+  await machine.wherry('up', '--nodes', '1', '--profile', 'fast');
+  await machine.wherry('run', 'witness', '--image', 'wherry/echo:1');
+  await machine.wherry('wait', 'pod/witness', '--for=condition=Ready', '--timeout=90s');
+}, 300_000);
+afterAll(() => machine.remove());
+
+test('unplug: a node is silent while its containers run on', async () => {
+  const before = await containers();
+  await begin('unplug', 'node-1');
+  await nodeIsReady('Unknown');
+  expect(await containers()).toBe(before);
+  await endAll();
+  await nodeIsReady('True');
+});
+
+test('engine-dies goes as expected, and the engine has no container twice', async () => {
+  const before = await containers();
+  expect(before).not.toBe('');
+  await machine.wherry('lab', 'run', 'engine-dies', '--cluster', machine.clusterName);
+  expect(await containers()).toBe(before);
+});
+
+test('kill-node: nothing runs until the power is back; a cable that was pulled before is no obstacle', async () => {
+  const [cable = ''] = (await begin('unplug', 'node-1')).split(':');
+  await begin('kill-node', 'node-1');
+  expect(await containers()).toBe('');
+  await machine.wherry('fault', 'clear', cable);
+  await endAll();
+  await eventually('the pod runs again', async () => expect(await containers()).not.toBe(''));
+});
+
+test('a cluster that is taken down leaves no dead engine behind', async () => {
+  await begin('kill', 'docker');
+  await expect(containers()).rejects.toThrow('docker.sock');
+  await machine.wherry('down');
+  expect(await containers()).toBe('');
+});

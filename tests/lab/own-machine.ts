@@ -1,0 +1,73 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ensureProgram } from '../harness/debian.ts';
+import { repository } from '../harness/repository.ts';
+import { succeed } from '../harness/run.ts';
+
+const NAME = 'lab-nodes';
+const folder = join(tmpdir(), `wherry-test-${NAME}`);
+
+/** Its first process: takes orphans' remains away, and ends, with all others, when the test's end of the pipe closes. */
+const init = `
+mount -t tmpfs tmpfs /run
+mkdir -p /var/lib/docker
+mount --bind "$0/docker" /var/lib/docker
+ip link set lo up
+echo ready
+cat
+exit`;
+
+/** Network, processes, /run and /var/lib/docker of its own: wherry starts "the machine's" engine there, and may kill it. */
+export class OwnMachine {
+  readonly clusterName = NAME;
+  #holder: ChildProcess | undefined;
+
+  async start(): Promise<void> {
+    // There is no way out from inside.
+    const programs = {
+      dockerd: 'docker.io',
+      ip: 'iproute2',
+      nft: 'nftables',
+      conntrack: 'conntrack',
+      iptables: 'iptables',
+    };
+    for (const [program, name] of Object.entries(programs)) await ensureProgram(program, name);
+    rmSync(folder, { recursive: true, force: true });
+    mkdirSync(join(folder, 'docker'), { recursive: true });
+    const own = ['--net', '--pid', '--fork', '--mount-proc'];
+    const holder = spawn('unshare', [...own, 'sh', '-ec', init, folder], { stdio: ['pipe', 'pipe', 'inherit'] });
+    await once(holder.stdout, 'data');
+    this.#holder = holder;
+  }
+
+  run(...command: readonly string[]): Promise<string> {
+    const spaces = `/proc/${this.#holder?.pid}/ns`;
+    const enter = [`--net=${spaces}/net`, `--mount=${spaces}/mnt`, `--pid=${spaces}/pid_for_children`];
+    const environment = {
+      WHERRY_HOME: folder,
+      WHERRY_CLUSTER: NAME,
+      KUBECONFIG: join(folder, NAME, 'kubeconfig'),
+      DOCKER_HOST: undefined,
+    };
+    return succeed('nsenter', [...enter, '--', ...command], { environment, timeoutMs: 220_000 });
+  }
+
+  wherry(...args: readonly string[]): Promise<string> {
+    return this.run('sh', join(repository, 'wherry'), ...args);
+  }
+
+  async remove(): Promise<void> {
+    if (this.#holder === undefined) return;
+    try {
+      // Control groups are the real machine's.
+      await this.wherry('down', '--delete');
+    } finally {
+      this.#holder.stdin?.end();
+      await once(this.#holder, 'exit');
+      rmSync(folder, { recursive: true, force: true });
+    }
+  }
+}
