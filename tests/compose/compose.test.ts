@@ -198,7 +198,7 @@ describe('the cluster of docker-compose.yml', () => {
       await cluster.fault('add', 'kill-node', 'worker-3', '--for', '1s');
       await eventually('it is over', async () => expect(await cluster.fault('list')).toContain('No faults'));
       expect(await cluster.inside('worker-3', 'ls /run')).not.toContain('before');
-      await serves(5);
+      await eventually('its engine and its pods have started', () => serves(5), { timeoutMs: 300_000 });
     });
   });
 
