@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Node } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
 import { writeWhole } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
@@ -38,7 +39,7 @@ import { writeConfig } from './stored-config.ts';
 import { together } from './together.ts';
 import { Undo } from './undo.ts';
 import { ensureVerticalPodAutoscaler, removeAutoscalerWebhook } from './vertical-pod-autoscaler-objects.ts';
-import { adminClient, waitForApi, waitForHealth, waitForNodes } from './wait.ts';
+import { adminClient, untilDone, waitForApi, waitForHealth, waitForNodes } from './wait.ts';
 
 export interface UpResult {
   readonly config: ClusterConfig;
@@ -224,18 +225,22 @@ class Start {
         () => waitForApi(this.#context, this.#layout, client),
         () => `API server answers at https://127.0.0.1:${config.ports.apiserver}`,
       );
-      const info = await this.#clusterInfo(config);
-      await ensureAddons(client, info, this.#context.signal);
-      const hasMetrics = daemonSpecs(config, this.#layout, hostPlace(this.#context)).some(
-        ({ kind }) => kind === 'metrics-server',
-      );
-      await ensureMetricsApi(client, hasMetrics ? info.authority : undefined, this.#context.signal);
-      if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(client, this.#context.signal);
-      else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, this.#context.signal);
-      await ensureHollowRights(client, config, this.#context.signal);
+      await untilDone(this.#context, this.#layout, 'the add-ons', () => this.#addons(client, config));
     } finally {
       await client.close();
     }
+  }
+
+  async #addons(client: ApiClient, config: ClusterConfig): Promise<void> {
+    const info = await this.#clusterInfo(config);
+    await ensureAddons(client, info, this.#context.signal);
+    const hasMetrics = daemonSpecs(config, this.#layout, hostPlace(this.#context)).some(
+      ({ kind }) => kind === 'metrics-server',
+    );
+    await ensureMetricsApi(client, hasMetrics ? info.authority : undefined, this.#context.signal);
+    if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(client, this.#context.signal);
+    else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, this.#context.signal);
+    await ensureHollowRights(client, config, this.#context.signal);
   }
 
   /** What hosts that join are told; a machine without a network can only be joined by itself. */

@@ -31,6 +31,19 @@ export async function waitForApi(context: Context, layout: ClusterLayout, client
   });
 }
 
+/** Does what may be done twice until it has worked: a balancer may still cut connections to servers that have just started. */
+export function untilDone(
+  context: Context,
+  layout: ClusterLayout,
+  what: string,
+  work: () => Promise<void>,
+): Promise<void> {
+  return waitUntil({ context, layout, needed: isServer, msMax: API_MS_MAX, everyMs: 500, what }, async () => {
+    await work();
+    return { done: true, detail: '' };
+  });
+}
+
 /** Waits until these nodes are registered and Ready. @returns the nodes */
 export async function waitForNodes(
   context: Context,
