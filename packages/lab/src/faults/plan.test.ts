@@ -20,7 +20,8 @@ const members = [
   member('kubelet-node-1', 'kubelet', { node: 'node-1' }),
   member('proxy-node-1', 'proxy', { node: 'node-1' }),
 ];
-const plan = (request: Omit<FaultRequest, 'forMs'>) => planFault({ forMs: 1000, ...request }, members);
+const plan = (request: Omit<FaultRequest, 'forMs'>) =>
+  planFault({ forMs: 1000, ...request }, members, '/run/other.sock');
 
 test('processes are found by name, kind, node and role', () => {
   const named = (target: string) =>
@@ -63,7 +64,7 @@ test('one way is what the first says: out on its own connections, in on those of
 test('a node is unplugged once, and its kubelet can lose its engine', () => {
   expect(plan({ kind: 'unplug', targets: ['node-1'] })).toEqual([{ act: 'unplug', node: 'node-1' }]);
   expect(plan({ kind: 'cut', targets: ['kubelet-node-1', 'docker'] })).toMatchObject([
-    { act: 'inject', member: 'kubelet-node-1', fault: { peers: ['/var/run/docker.sock'] } },
+    { act: 'inject', member: 'kubelet-node-1', fault: { peers: ['/run/other.sock'] } },
   ]);
 });
 

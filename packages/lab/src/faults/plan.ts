@@ -13,10 +13,13 @@ export type FaultStep =
 
 /** Of the Docker engine, which can be killed, or be the far end of a kubelet's link. */
 const DOCKER = 'docker';
-const DOCKER_SOCKET = '/var/run/docker.sock';
 
 /** What has to be done for a fault to be there. @throws Error when the cluster has no such thing */
-export function planFault(request: FaultRequest, members: readonly Member[]): readonly FaultStep[] {
+export function planFault(
+  request: FaultRequest,
+  members: readonly Member[],
+  engineSocket: string,
+): readonly FaultStep[] {
   checkRequest(request);
   if (killsEngine(request)) return [{ act: 'killEngine', member: DOCKER }];
   const [first = '', second = ''] = request.targets;
@@ -41,6 +44,13 @@ export function planFault(request: FaultRequest, members: readonly Member[]): re
     case 'cut':
     case 'delay':
     case 'drop':
+      if (second === DOCKER)
+        return injected(members, first, {
+          kind: 'link',
+          peers: [engineSocket],
+          directions: ['in', 'out'],
+          ...effectOf(request),
+        });
       return links(request, members, first, second);
     case 'slow-disk':
       return injected(members, first, { kind: 'disk', effect: 'slow', delayMs });
@@ -74,10 +84,6 @@ const injected = (members: readonly Member[], target: string, fault: Fault): rea
  */
 function links(request: FaultRequest, members: readonly Member[], from: string, to: string): readonly FaultStep[] {
   const senders = running(members, from);
-  if (to === DOCKER) {
-    const fault: Fault = { kind: 'link', peers: [DOCKER_SOCKET], directions: ['in', 'out'], ...effectOf(request) };
-    return senders.map(({ name }) => ({ act: 'inject', member: name, fault }));
-  }
   const receivers = select(members, to).filter((member) => !senders.includes(member));
   if (receivers.length === 0) throw new Error(`There is nobody in "${to}" beside "${from}"`);
   const side = (ends: readonly Member[], others: readonly Member[], one: 'in' | 'out'): readonly FaultStep[] => {

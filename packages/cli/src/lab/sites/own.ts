@@ -3,6 +3,7 @@ import type { ClusterLayout } from '../../cluster/layout.ts';
 import { withLock } from '../../cluster/lock.ts';
 import type { Context } from '../../context.ts';
 import { killEngine, requireOwnEngine, reviveEngine } from '../../engine/crash.ts';
+import { dockerHost } from '../../engine/provider.ts';
 import { labCluster } from '../lab-cluster.ts';
 import { spoken } from '../spoken.ts';
 import type { FaultSite } from './site.ts';
@@ -22,7 +23,7 @@ export function ownSite(context: Context, layout: ClusterLayout): FaultSite {
     async plan(request) {
       if (killsEngine(request)) requireOwnEngine(context);
       const members = await cluster.members();
-      return spoken(() => planFault(request, members));
+      return spoken(() => planFault(request, members, dockerHost(context).replace('unix://', '')));
     },
   };
 }
