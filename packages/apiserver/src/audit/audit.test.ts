@@ -139,3 +139,26 @@ test('a full log is set aside, and no more of them are kept than asked for', asy
   expect([await countIn(last), await countIn(aside), more]).toEqual([3, 2, []]);
   await rm(folder, { recursive: true });
 });
+
+test('an eviction is written down with the revision at which its pod began to end', async () => {
+  const events: object[] = [];
+  const auditor = new Auditor(
+    { rules: [{ level: 'Metadata', verbs: ['create'] }] },
+    { write: (event) => events.push(event) },
+    systemClock,
+  );
+  await using server = await startTestServer({ auditor });
+  const namespace = '/api/v1/namespaces/default';
+  const metadata = { name: 'web' };
+  const spec = { nodeName: 'n', serviceAccountName: 'web', containers: [{ name: 'c', image: 'i' }] };
+  await server.request('POST', `${namespace}/serviceaccounts`, { body: { metadata } });
+  await server.request('POST', `${namespace}/pods`, { body: { metadata, spec } });
+  await server.request('POST', `${namespace}/pods/web/eviction`, {
+    body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata },
+  });
+  const { json } = await server.request('GET', `${namespace}/pods/web`);
+  expect(events.at(-1)).toMatchObject({
+    responseStatus: { code: 201 },
+    annotations: { 'wherry.io/resource-version': json['metadata']?.['resourceVersion'] },
+  });
+});

@@ -23,6 +23,7 @@ import type { StoredRequest } from '../context.ts';
 import { readObject } from '../decode.ts';
 import { type Deletion, removeObject } from '../delete.ts';
 import { inNamespace } from '../identity.ts';
+import type { Updated } from '../object-store.ts';
 import { parseWriteOptions } from '../options.ts';
 import type { StoredKind } from '../served-kind.ts';
 
@@ -78,8 +79,9 @@ export async function evict(from: StoredRequest, budgets: StoredKind): Promise<A
     resourceVersion: eviction.deleteOptions?.preconditions?.resourceVersion,
     dryRun: options.dryRun || (eviction.deleteOptions?.dryRun ?? []).length > 0,
   };
-  await endWithinBudget(from, budgets, entry, deletion);
-  return valueResponse(201, { ...success(), code: 201 }, from.how);
+  const ended = await endWithinBudget(from, budgets, entry, deletion);
+  const revision = (ended.kind === 'removed' ? ended.revision : undefined) ?? ended.entry.revision;
+  return { ...valueResponse(201, { ...success(), code: 201 }, from.how), written: { name: info.name, revision } };
 }
 
 /**
@@ -91,7 +93,7 @@ async function endWithinBudget(
   budgets: StoredKind,
   first: Entry | undefined,
   deletion: Deletion,
-): Promise<void> {
+): Promise<Updated> {
   const { registry, stored, info } = from;
   let entry = first;
   for (let attempt = 1; ; attempt += 1) {
@@ -100,8 +102,7 @@ async function endWithinBudget(
     try {
       const marked = await markDisrupted(from, deletion, judged);
       const asJudged = judged === undefined ? deletion : { ...deletion, resourceVersion: String(marked) };
-      await removeObject(from, info.namespace, info.name, asJudged);
-      return;
+      return await removeObject(from, info.namespace, info.name, asJudged);
     } catch (error) {
       const isOvertaken = judged !== undefined && deletion.resourceVersion === undefined && isConflict(error);
       if (!isOvertaken || attempt === ATTEMPTS_MAX) throw error;
