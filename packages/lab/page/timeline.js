@@ -129,16 +129,18 @@ class Timeline {
   }
 
   get left() {
-    return Math.min(180, this.canvas.clientWidth * 0.3);
+    return Math.min(180, this.width * 0.3);
   }
 
   x(ms) {
-    return this.left + ((ms - this.from) / (this.to - this.from)) * (this.canvas.clientWidth - this.left);
+    return this.left + ((ms - this.from) / (this.to - this.from)) * (this.width - this.left);
   }
 
   draw() {
     const { canvas, lanes } = this;
     const width = canvas.clientWidth;
+    // Asking the page for it once for each event was most of a drawing's time.
+    this.width = width;
     const height = AXIS + lanes.length * LANE;
     const ratio = devicePixelRatio || 1;
     canvas.width = width * ratio;
@@ -226,7 +228,7 @@ class Timeline {
   }
 
   dots(pen) {
-    const painted = new Set();
+    const painted = new Map(Object.keys(kinds).map((kind) => [kind, new Set()]));
     this.places = [];
     const place = new Map(this.lanes.map((lane, index) => [lane, AXIS + index * LANE + LANE / 2]));
     for (const [index, { atMs, lane, kind }] of this.run.events.entries()) {
@@ -235,9 +237,9 @@ class Timeline {
       const x = this.x(ms);
       const y = place.get(lane);
       this.places.push({ x, y, index });
-      const key = `${Math.round(x)} ${y} ${kind}`;
-      if (painted.has(key)) continue;
-      painted.add(key);
+      const key = y * this.width + Math.round(x / 2);
+      if (painted.get(kind).has(key)) continue;
+      painted.get(kind).add(key);
       pen.fillStyle = kinds[kind][1];
       pen.beginPath();
       pen.arc(x, y, kind === 'other' ? 2 : 4, 0, 7);
