@@ -1,32 +1,22 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { fanOut } from './api/fan-out.ts';
 import { lists } from './api/lists.ts';
-import type { Bench } from './api/measure.ts';
-import { requests } from './api/requests.ts';
-import { withOfficial, withOurs } from './api/side.ts';
-import { printRows, type Row } from './figures.ts';
+import { changes, creates, gets } from './api/requests.ts';
+import { starts } from './api/starts.ts';
+import { Comparison, comparisonFlags } from './plane/comparison.ts';
+
+const parts = { creates, changes, gets, lists, 'fan-out': fanOut, starts };
 
 /**
- * Rows 12–16 of the scoreboard: `npm run bench -- api [requests|lists|fan-out]`. One API server of ours on our store
- * beside the official one on etcd, in turns: durable writes, TLS.
+ * Rows 12–16 and 17c: `npm run bench -- api [creates changes gets lists fan-out starts] [--profile apiserver]`. Our API server
+ * on our store and on etcd, beside the official one on etcd: durable writes, TLS everywhere, client certificates.
  */
-export async function run(parts: readonly string[]): Promise<void> {
-  const wanted = Object.entries({ requests, lists, 'fan-out': fanOut }).filter(
-    ([name]) => parts.length === 0 || parts.includes(name),
-  );
-  const rows: Row[] = [];
-  const folder = await mkdtemp(join(tmpdir(), 'wherry-bench-api-'));
-  try {
-    await withOfficial(folder, (official) =>
-      withOurs(async (ours) => {
-        const bench: Bench = { ours, official, rows };
-        for (const [, part] of wanted) await part(bench);
-      }),
-    );
-  } finally {
-    printRows(rows);
-    await rm(folder, { recursive: true, force: true });
+export async function run(args: readonly string[]): Promise<void> {
+  const { values, positionals } = parseArgs({ args: [...args], options: comparisonFlags, allowPositionals: true });
+  await using comparison = await Comparison.of(['wherry', 'on-etcd'], 'official', values);
+  for (const [name, part] of Object.entries(parts)) {
+    if (positionals.length > 0 && !positionals.includes(name)) continue;
+    for (const plane of comparison.planes) await plane.serveAnew();
+    await part(comparison);
   }
 }

@@ -1,54 +1,59 @@
-import type { Http2Client } from '../../harness/http2-client.ts';
-import { type Bench, inTurns, report } from './measure.ts';
-import { create } from './requests.ts';
-import type { Side } from './side.ts';
+import { memoryOf } from '../cluster/processes.ts';
+import type { Comparison } from '../plane/comparison.ts';
+import type { ControlPlane } from '../plane/control-plane.ts';
+import { fill } from './pods.ts';
 
-const REPEATS = 5;
 const LISTED = 10_000;
 const LISTS_AT_ONCE = 16;
-const path = '/api/v1/pods';
+/** Without the version the official server would read all from an etcd as old as Debian's, not from its cache. */
+const path = '/api/v1/pods?resourceVersion=0';
 
-/** Row 14. */
-export async function lists(bench: Bench): Promise<void> {
-  await inTurns(bench, 1, fill);
-  const one = await inTurns(bench, REPEATS, (side) => (side.clients[0] as Http2Client).request('GET', path));
-  const what = `list ${LISTED} pods`;
-  const tookMs = (answers: typeof one.ours) => answers.map((answer) => answer.tookMs);
-  const firstMs = (answers: typeof one.ours) => answers.map((answer) => answer.firstMs);
-  const figure = { number: '14', unit: 'ms' };
-  report(bench, { ...figure, what, goal: '≤ 0.1 ×', quoted: 800 }, tookMs(one.ours), one.theirs && tookMs(one.theirs));
-  const first = { ...figure, what: `${what}: first byte`, goal: '≤ 5', quoted: 20 };
-  report(bench, first, firstMs(one.ours), one.theirs && firstMs(one.theirs));
-
-  const many = await inTurns(bench, 1, flood);
-  const times = (taken: typeof many.ours) => taken.map((each) => each.tookMs);
-  const grown = (taken: typeof many.ours) => taken.map((each) => each.grownMb);
-  const called = `${LISTS_AT_ONCE} such lists at once`;
-  const all = { ...figure, what: called, goal: '≤ 0.1 ×', quoted: 6_900 };
-  report(bench, all, times(many.ours), many.theirs && times(many.theirs));
-  const memory = { number: '14', unit: 'MB', what: `${called}: memory more`, goal: '≤ 64', quoted: 1_086 };
-  report(bench, memory, grown(many.ours), many.theirs && grown(many.theirs));
-}
-
-async function fill(side: Side): Promise<void> {
-  const [client] = side.clients as [Http2Client];
-  while (side.created < LISTED) {
-    const missing = Math.min(200, LISTED - side.created);
-    await Promise.all(Array.from({ length: missing }, () => create(side, client)));
-  }
-}
-
-async function flood(side: Side): Promise<{ readonly tookMs: number; readonly grownMb: number }> {
-  const beforeMb = side.memoryMb();
-  let highestMb = beforeMb;
-  const looking = setInterval(() => {
-    highestMb = Math.max(highestMb, side.memoryMb());
-  }, 20);
-  const startMs = performance.now();
-  const all = Array.from({ length: LISTS_AT_ONCE }, (_, i) =>
-    (side.clients[i % side.clients.length] as Http2Client).request('GET', path),
+/** Row 14, and the half of 17c that needs as many pods. */
+export async function lists(comparison: Comparison): Promise<void> {
+  await fill(comparison, LISTED);
+  const time = { number: '14', unit: 'ms', goal: '≤ 0.1 ×' };
+  await comparison.measure(
+    {
+      tookMs: { ...time, what: `list ${LISTED} pods` },
+      firstMs: { ...time, what: 'its first byte', goal: '≤ 5' },
+      cpuMs: { ...time, what: 'CPU of the API server for it', goal: '' },
+    },
+    (plane) => comparison.observed(plane, () => listed(plane, 1)),
   );
-  await Promise.all(all);
+  await comparison.measure(
+    {
+      tookMs: { ...time, what: `${LISTS_AT_ONCE} such lists at once` },
+      grownMb: { number: '14', unit: 'MB', what: 'memory that they add', goal: '≤ 64' },
+    },
+    (plane) => comparison.observed(plane, () => listed(plane, LISTS_AT_ONCE)),
+  );
+  const tookMs = { number: '17c', unit: 'ms', what: `API server with ${LISTED} pods → ready`, goal: '≤ 0.5 ×' };
+  await comparison.measure({ tookMs }, restarted);
+}
+
+async function listed(plane: ControlPlane, atOnce: number) {
+  const clients = await Promise.all(Array.from({ length: atOnce }, () => plane.connect()));
+  await Promise.all(clients.map((client) => client.request('GET', '/version')));
+  const memoryMb = () => memoryOf([plane.pid('apiserver')]).rssMb;
+  const seenMb = [memoryMb()];
+  const looking = setInterval(() => seenMb.push(memoryMb()), 100);
+  const cpuBeforeMs = plane.cpuMs('apiserver');
+  const answers = await Promise.all(clients.map((client) => client.request('GET', path)));
   clearInterval(looking);
-  return { tookMs: performance.now() - startMs, grownMb: highestMb - beforeMb };
+  for (const client of clients) client.close();
+  if (answers.some(({ bytes }) => bytes < LISTED * 3_000)) throw new Error('A list lacks pods');
+  return {
+    tookMs: Math.max(...answers.map(({ tookMs }) => tookMs)),
+    firstMs: Math.max(...answers.map(({ firstMs }) => firstMs)),
+    cpuMs: plane.cpuMs('apiserver') - cpuBeforeMs,
+    grownMb: Math.max(...seenMb, memoryMb()) - (seenMb[0] ?? 0),
+  };
+}
+
+async function restarted(plane: ControlPlane): Promise<{ tookMs: number }> {
+  await plane.kill('apiserver');
+  const startMs = performance.now();
+  plane.start('apiserver');
+  await plane.ready();
+  return { tookMs: performance.now() - startMs };
 }

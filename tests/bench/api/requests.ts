@@ -1,55 +1,59 @@
 import type { Http2Client } from '../../harness/http2-client.ts';
-import { samplePod } from '../sample-pod.ts';
-import { type Bench, load } from './measure.ts';
-import type { Side } from './side.ts';
+import type { Comparison } from '../plane/comparison.ts';
+import { type Load, load } from './load.ts';
+import { fill, PODS, podText } from './pods.ts';
 
-const pods = '/api/v1/namespaces/default/pods';
-const someone = (side: Side) => `${pods}/${samplePod(Math.floor(Math.random() * side.created)).metadata.name}`;
+const goal = '≥ 5 ×';
+/** Pods that are there before anything is measured; making them warms the servers up. */
+const THERE = 2_000;
+let serial = THERE;
 
-export async function create(side: Side, client: Http2Client): Promise<void> {
-  const { metadata, spec } = samplePod(side.created++);
-  const { name, labels, annotations } = metadata;
-  // Its account and node belong to another cluster.
-  const { nodeName: _, volumes: _volumes, containers = [], ...others } = spec ?? {};
-  // Else a scheduler without nodes would write three times for each.
-  const rest = { ...others, schedulerName: 'nobody' };
-  const own = containers.map(({ volumeMounts: _mounts, ...container }) => container);
-  const body = { metadata: { name, labels, annotations }, spec: { ...rest, containers: own } };
-  await client.request('POST', pods, JSON.stringify(body));
+export const creation: Omit<Load, 'atOnce'> = {
+  number: '12',
+  what: 'create a Pod',
+  goal,
+  writes: true,
+  request: (client) => client.request('POST', PODS, podText(serial++)),
+};
+
+/** Row 12. */
+export async function creates(comparison: Comparison): Promise<void> {
+  await fill(comparison, THERE);
+  for (const atOnce of [1, 16, 64]) await load(comparison, { ...creation, atOnce });
 }
 
-/** Rows 12, 12b and 13. */
-export async function requests(bench: Bench): Promise<void> {
-  const goal = '≥ 5 ×';
-  for (const [atOnce, quoted] of [
-    [1, 293],
-    [16, 644],
-    [64, 738],
-  ] as const) {
-    const what = `create Pod 3 KiB, ${atOnce} at once`;
-    await load(bench, { number: '12', what, atOnce, quoted, goal, request: create });
-  }
-  let count = 0;
-  const body = () => JSON.stringify({ metadata: { annotations: { count: String(count++) } } });
-  const patch = (type: string) => (side: Side, client: Http2Client) =>
-    client.request('PATCH', someone(side), body(), type);
-  const changes = [
-    ['merge patch, 16 at once', 16, 400, patch('application/merge-patch+json')],
-    ['strategic merge patch, 8 at once', 8, 422, patch('application/strategic-merge-patch+json')],
-    ['server-side apply, 8 at once', 8, 309, (side: Side, client: Http2Client) => apply(side, client, count++)],
+/** Row 12b. */
+export async function changes(comparison: Comparison): Promise<void> {
+  await fill(comparison, THERE);
+  const kinds = [
+    ['PUT', 16, put],
+    ['merge patch', 16, patch('merge-patch+json')],
+    ['strategic merge patch', 8, patch('strategic-merge-patch+json')],
+    ['server-side apply', 8, patch('apply-patch+yaml', '?fieldManager=bench&force=true')],
   ] as const;
-  for (const [what, atOnce, quoted, request] of changes) {
-    await load(bench, { number: '12b', what, atOnce, quoted, goal, request });
+  for (const [what, atOnce, request] of kinds) {
+    await load(comparison, { number: '12b', what, goal, atOnce, writes: true, request });
   }
-  const get = (_: Side, client: Http2Client) => client.request('GET', `${pods}/${samplePod(1).metadata.name}`);
-  await load(bench, { number: '13', what: 'get Pod, 1 at once', atOnce: 1, quoted: 1_351, goal, request: get });
-  await load(bench, { number: '13', what: 'get Pod, 64 at once', atOnce: 64, quoted: 4_367, goal, request: get });
 }
 
-function apply(side: Side, client: Http2Client, count: number): Promise<unknown> {
-  const to = someone(side);
-  const name = to.slice(pods.length + 1);
-  const wanted = { apiVersion: 'v1', kind: 'Pod', metadata: { name, annotations: { applied: String(count) } } };
-  const path = `${to}?fieldManager=bench&force=true`;
-  return client.request('PATCH', path, JSON.stringify(wanted), 'application/apply-patch+yaml');
+/** Row 13. */
+export async function gets(comparison: Comparison): Promise<void> {
+  await fill(comparison, THERE);
+  const request = (client: Http2Client) => client.request('GET', `${PODS}/pod-${serial++ % THERE}`);
+  for (const atOnce of [1, 64]) {
+    await load(comparison, { number: '13', what: 'get a Pod', goal, atOnce, writes: false, request });
+  }
+}
+
+function put(client: Http2Client): Promise<unknown> {
+  const index = ++serial % THERE;
+  return client.request('PUT', `${PODS}/pod-${index}`, podText(index, serial));
+}
+
+function patch(type: string, query = ''): Load['request'] {
+  return (client) => {
+    const name = `pod-${++serial % THERE}`;
+    const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name, annotations: { change: String(serial) } } };
+    return client.request('PATCH', `${PODS}/${name}${query}`, JSON.stringify(body), `application/${type}`);
+  };
 }

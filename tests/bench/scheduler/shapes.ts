@@ -1,12 +1,12 @@
 import type { Pod, PodSpec } from '@wherry/api';
 
-/** One load in the shape of upstream's scheduler_perf; numbers are shares of the number of nodes. */
+/** One load in the shape of upstream's scheduler_perf. */
 export interface Shape {
   readonly name: string;
-  /** Pods that are there before, by name. */
-  readonly before?: { readonly perNode: number; readonly pod: (name: string) => Pod };
+  /** Pods that are there before, bound. */
+  readonly before?: { readonly perNode: number; readonly pod: (name: string, nodeName: string) => Pod };
   /** Pods that are measured. */
-  readonly perNode: number;
+  readonly count: (nodes: number) => number;
   readonly pod: (name: string) => Pod;
   /** What goes on beside: nodes come and go, or pods that fit nowhere are tried again and again. */
   readonly beside?: 'churn' | 'unschedulable';
@@ -40,16 +40,20 @@ const near = (kind: 'podAffinity' | 'podAntiAffinity', color: string, topologyKe
 const basic = (name: string): Pod => podOf(name, {}, {});
 
 export const shapes: readonly Shape[] = [
-  { name: 'basic', perNode: 2, pod: basic },
-  { name: 'affinity', perNode: 1, pod: (name) => podOf(name, { color: 'blue' }, near('podAffinity', 'blue', ZONE)) },
+  { name: 'basic', count: () => 10_000, pod: basic },
+  {
+    name: 'affinity',
+    count: () => 2_000,
+    pod: (name) => podOf(name, { color: 'blue' }, near('podAffinity', 'blue', ZONE)),
+  },
   {
     name: 'anti-affinity',
-    perNode: 0.8,
+    count: (nodes) => Math.min(2_000, Math.floor(nodes * 0.8)),
     pod: (name) => podOf(name, { color: 'green' }, near('podAntiAffinity', 'green', HOSTNAME)),
   },
   {
     name: 'spread',
-    perNode: 1,
+    count: () => 2_000,
     pod: (name) => {
       const labelSelector = { matchLabels: { color: 'red' } };
       const constraint = { maxSkew: 5, topologyKey: ZONE, whenUnsatisfiable: 'DoNotSchedule', labelSelector };
@@ -58,10 +62,10 @@ export const shapes: readonly Shape[] = [
   },
   {
     name: 'preemption',
-    before: { perNode: 4, pod: (name) => podOf(name, {}, {}, '900m') },
-    perNode: 0.2,
+    before: { perNode: 4, pod: (name, nodeName) => podOf(name, {}, { nodeName }, '900m') },
+    count: (nodes) => Math.min(500, nodes),
     pod: (name) => podOf(name, {}, { priorityClassName: 'bench-high' }, '3'),
   },
-  { name: 'churn', perNode: 1, pod: basic, beside: 'churn' },
-  { name: 'unschedulable', perNode: 1, pod: basic, beside: 'unschedulable' },
+  { name: 'churn', count: () => 2_000, pod: basic, beside: 'churn' },
+  { name: 'unschedulable', count: () => 2_000, pod: basic, beside: 'unschedulable' },
 ];

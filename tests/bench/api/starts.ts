@@ -1,0 +1,17 @@
+import { resources } from '@wherry/api';
+import { soon } from '../cluster/session.ts';
+import type { Comparison } from '../plane/comparison.ts';
+
+/** Row 17c: from an empty store to the first thing that a controller makes. Certificates exist; `bench -- cluster 17c` makes them too. */
+export async function starts(comparison: Comparison): Promise<void> {
+  for (const plane of comparison.planes) await plane.empty();
+  const tookMs = { number: '17c', unit: 'ms', what: 'empty store → default ServiceAccount', goal: '≤ 1,500' };
+  await comparison.measure({ tookMs }, async (plane) => {
+    const startMs = performance.now();
+    for (const daemon of ['store', 'apiserver', 'scheduler', 'controller-manager'] as const) plane.start(daemon);
+    await soon(() => plane.client.get(resources.serviceaccounts, 'default', { namespace: 'default' }));
+    const taken = { tookMs: performance.now() - startMs };
+    await plane.empty();
+    return taken;
+  });
+}

@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Cluster } from '../../harness/cluster.ts';
+import { run } from '../../harness/run.ts';
+
+export type Daemon = 'store' | 'apiserver' | 'scheduler' | 'controller-manager';
+
+export interface Command {
+  /** With what Node.js is told, where it is one of ours. */
+  readonly program: readonly string[];
+  readonly flags: readonly string[];
+  readonly environment: NodeJS.ProcessEnv;
+}
+
+interface DaemonRecord {
+  readonly spec: { readonly flags: readonly string[] };
+  readonly command: readonly string[];
+  readonly process: { readonly pid: number };
+}
+
+/** The stock limits, 50 and 20 requests a second, would be all that is measured. */
+const RAISED_LIMITS = ['--kube-api-qps=5000', '--kube-api-burst=5000'];
+
+const officialOnly: Readonly<Record<Daemon, readonly string[]>> = {
+  store: ['--client-cert-auth', '--peer-client-cert-auth'],
+  apiserver: ['--enable-admission-plugins=NodeRestriction'],
+  scheduler: RAISED_LIMITS,
+  'controller-manager': [...RAISED_LIMITS, '--use-service-account-credentials'],
+};
+
+/** How `wherry up` has started a daemon that still runs. */
+export function commandOf(cluster: Cluster, daemon: Daemon): Command {
+  const file = join(cluster.home, cluster.name, 'run', `${daemon}-1.json`);
+  const { spec, command, process: running }: DaemonRecord = JSON.parse(readFileSync(file, 'utf8'));
+  const variables = readFileSync(`/proc/${running.pid}/environ`, 'utf8').split('\0').filter(Boolean);
+  return {
+    program: command.slice(0, -spec.flags.length),
+    // Each is the only one, and would wait for the lease of the one before it.
+    flags: spec.flags.map((flag) => flag.replace('--leader-elect=true', '--leader-elect=false')),
+    environment: Object.fromEntries(variables.map((text) => text.split(/=(.*)/s, 2))),
+  };
+}
+
+/** The original in the place of ours, with those of its flags that the original knows. */
+export async function originalOf(daemon: Daemon, ours: Command, kubeApiserver = ''): Promise<Command> {
+  const program = daemon === 'store' ? 'etcd' : join(dirname(kubeApiserver), `kube-${daemon}`);
+  const { stdout, stderr } = await run(program, ['--help']);
+  const known = new Set(`${stdout}${stderr}`.match(/--[\w-]+/g));
+  const flags = ours.flags.filter((flag) => known.has(flag.replace(/=.*/, '')));
+  return { program: [program], flags: [...flags, ...officialOnly[daemon]], environment: process.env };
+}

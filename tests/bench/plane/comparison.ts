@@ -1,0 +1,84 @@
+import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { printRows, type Row } from '../figures.ts';
+import type { Daemon } from './commands.ts';
+import { ControlPlane, type Make } from './control-plane.ts';
+import { profiled } from './profile.ts';
+
+/** Flags of all benchmarks that compare control planes, for `parseArgs`. */
+export const comparisonFlags = {
+  repeats: { type: 'string', default: '5' },
+  /** Ours only: for trying a change. */
+  alone: { type: 'boolean', default: false },
+  /** A daemon of ours: where its time goes in each measurement. Implies `--alone`, since looking slows it down. */
+  profile: { type: 'string' },
+} as const;
+
+interface Chosen {
+  readonly repeats: string;
+  readonly alone: boolean;
+  readonly profile?: string | undefined;
+}
+
+/** The rows that one measurement gives, by the names of its figures. */
+export type Figures<K extends string> = Readonly<Record<K, Omit<Row, 'ours' | 'peer'>>>;
+
+/** Control planes that are measured in turns, so that what else the machine does meets all. The table is printed in the end. */
+export class Comparison implements AsyncDisposable {
+  readonly planes: ControlPlane[] = [];
+  readonly #peer: Make;
+  readonly #chosen: Chosen;
+  readonly #rows: Row[] = [];
+
+  static async of(subjects: readonly Make[], peer: Make, chosen: Chosen): Promise<Comparison> {
+    const comparison = new Comparison(peer, chosen);
+    const isAlone = chosen.alone || chosen.profile !== undefined;
+    for (const make of isAlone ? subjects.slice(0, 1) : [...subjects, peer]) {
+      if (make === 'official' && (await officialApiServerProgram()) === undefined) {
+        process.stderr.write(
+          'No official programs here, so no peer: install micromamba, or set WHERRY_KUBE_APISERVER\n',
+        );
+      } else comparison.planes.push(await ControlPlane.prepare(make));
+    }
+    return comparison;
+  }
+
+  private constructor(peer: Make, chosen: Chosen) {
+    this.#peer = peer;
+    this.#chosen = chosen;
+  }
+
+  async measure<K extends string>(
+    figures: Figures<K>,
+    take: (plane: ControlPlane) => Promise<Readonly<Record<NoInfer<K>, number>>>,
+  ): Promise<void> {
+    const names = Object.keys(figures) as K[];
+    const taken = new Map(this.planes.map(({ make }) => [make, [] as Readonly<Record<K, number>>[]]));
+    for (let repeat = 0; repeat < Number(this.#chosen.repeats); repeat++) {
+      for (const plane of this.planes) {
+        const values = await take(plane);
+        taken.get(plane.make)?.push(values);
+        const told = names.map((name) => `${figures[name].what}: ${values[name].toFixed(2)}`);
+        process.stderr.write(`  ${plane.make}: ${told.join('; ')}\n`);
+      }
+    }
+    for (const name of names) {
+      const series = (make: Make) => taken.get(make)?.map((values) => values[name]) ?? [];
+      const peer = taken.has(this.#peer) ? { peer: { name: this.#peer, series: series(this.#peer) } } : {};
+      for (const make of taken.keys()) {
+        const what = make === 'on-etcd' ? '… on etcd' : figures[name].what;
+        if (make !== this.#peer) this.#rows.push({ ...figures[name], what, ours: series(make), ...peer });
+      }
+    }
+  }
+
+  /** Marks the part of a measurement that `--profile` looks at. */
+  observed<T>(plane: ControlPlane, work: () => Promise<T>): Promise<T> {
+    const { profile } = this.#chosen;
+    return profile === undefined ? work() : profiled(plane.pid(profile as Daemon), work);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    printRows(this.#rows);
+    for (const plane of this.planes) await plane[Symbol.asyncDispose]();
+  }
+}

@@ -1,0 +1,128 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { closeSync, openSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { type ApiClient, createClient } from '@wherry/client';
+import type { Cluster } from '../../harness/cluster.ts';
+import { ensureProgram } from '../../harness/debian.ts';
+import { eventually } from '../../harness/eventually.ts';
+import { Http2Client } from '../../harness/http2-client.ts';
+import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { freePorts, UNDER_PARENT } from '../../harness/store-processes.ts';
+import { cpuSeconds } from '../cluster/processes.ts';
+import { benchCluster } from '../cluster/session.ts';
+import { type Command, commandOf, type Daemon, originalOf } from './commands.ts';
+
+const DAEMONS: readonly Daemon[] = ['store', 'apiserver', 'scheduler', 'controller-manager'];
+
+/** For each make, the daemons that are not ours. Only `recorded` keeps an audit log, as `wherry up` does. */
+const originals = { wherry: [], recorded: [], 'on-etcd': ['store'], official: DAEMONS } as const;
+export type Make = keyof typeof originals;
+
+/**
+ * One of each daemon, ours or the originals, with the same certificates and flags: those of `wherry up`. Nothing runs but what
+ * a benchmark starts, so that both sides of a comparison have the same neighbours.
+ */
+export class ControlPlane implements AsyncDisposable {
+  readonly make: Make;
+  /** The administrator's. */
+  readonly client: ApiClient;
+  readonly #cluster: Cluster;
+  readonly #commands: ReadonlyMap<Daemon, Command>;
+  readonly #running = new Map<Daemon, ChildProcess>();
+
+  static async prepare(make: Make): Promise<ControlPlane> {
+    const [port = 0] = await freePorts(1);
+    const cluster = benchCluster(make, { nodes: 0, port });
+    const commands = new Map<Daemon, Command>();
+    try {
+      await cluster.up();
+      for (const daemon of DAEMONS) commands.set(daemon, await commandFor(make, daemon, commandOf(cluster, daemon)));
+    } finally {
+      await cluster.wherryOk(['down']);
+    }
+    return new ControlPlane(make, cluster, commands);
+  }
+
+  private constructor(make: Make, cluster: Cluster, commands: ReadonlyMap<Daemon, Command>) {
+    this.make = make;
+    this.#cluster = cluster;
+    this.#commands = commands;
+    this.client = createClient(cluster.credentials());
+  }
+
+  /** Ends all daemons, and forgets what was stored. */
+  async empty(): Promise<void> {
+    for (const daemon of DAEMONS.toReversed()) await this.kill(daemon);
+    rmSync(this.#path('data/store-1'), { recursive: true, force: true });
+  }
+
+  /** A new store and API server, with the account that pods need. */
+  async serveAnew(): Promise<void> {
+    await this.empty();
+    this.start('store');
+    this.start('apiserver');
+    await this.ready();
+    await this.#until('POST', '/api/v1/namespaces/default/serviceaccounts', '{"metadata":{"name":"default"}}');
+  }
+
+  start(daemon: Daemon): void {
+    const { program, flags, environment } = this.#commands.get(daemon) as Command;
+    const [file = '', ...args] = [...UNDER_PARENT, ...program, ...flags];
+    const log = openSync(this.#path(`logs/${daemon}.log`), 'w');
+    this.#running.set(daemon, spawn(file, args, { env: environment, stdio: ['ignore', log, log] }));
+    closeSync(log);
+  }
+
+  async kill(daemon: Daemon): Promise<void> {
+    const child = this.#running.get(daemon);
+    this.#running.delete(daemon);
+    if (child?.kill('SIGKILL')) await once(child, 'exit');
+  }
+
+  ready(): Promise<void> {
+    return this.#until('GET', '/readyz');
+  }
+
+  connect(): Promise<Http2Client> {
+    return Http2Client.open(this.#cluster.credentials());
+  }
+
+  /** @throws Error when it was not started */
+  pid(daemon: Daemon): number {
+    const pid = this.#running.get(daemon)?.pid;
+    if (pid === undefined) throw new Error(`The ${daemon} of ${this.make} does not run`);
+    return pid;
+  }
+
+  /** Of all its threads, since its start. */
+  cpuMs(daemon: Daemon): number {
+    return cpuSeconds([this.pid(daemon)]) * 1000;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.client.close();
+    await this.empty();
+    rmSync(this.#cluster.home, { recursive: true, force: true });
+  }
+
+  #path(name: string): string {
+    return join(this.#cluster.home, this.#cluster.name, name);
+  }
+
+  async #until(method: string, path: string, body?: string): Promise<void> {
+    const attempt = async () => {
+      const client = await this.connect();
+      await client.request(method, path, body).finally(() => client.close());
+    };
+    await eventually(`${method} ${path} of ${this.make}`, attempt, { everyMs: 25 });
+  }
+}
+
+async function commandFor(make: Make, daemon: Daemon, ours: Command): Promise<Command> {
+  if (make === 'recorded') return ours;
+  const silent = { ...ours, flags: ours.flags.filter((flag) => !flag.startsWith('--audit-')) };
+  if (!originals[make].some((original) => original === daemon)) return silent;
+  await ensureProgram('etcd', 'etcd-server');
+  return originalOf(daemon, silent, await officialApiServerProgram());
+}
