@@ -44,3 +44,17 @@ test('a hundred open streams keep no other request waiting', async () => {
   for (let count = 0; count <= 100; count++)
     expect((await transport.request({ method: 'GET', path: '/logs' })).status).toBe(200);
 });
+
+test('deletions keep their connection, though they have a body', async () => {
+  const client = new ApiClient(transport);
+  const sockets = new Set<unknown>();
+  for (let count = 0; count < 10; count++) {
+    const deleted = client.delete(resources.nodes, 'a');
+    const [request] = await once(server, 'request');
+    sockets.add(request.socket);
+    finish();
+    await deleted;
+  }
+  // undici may take a second one while it makes sure that the first is still open.
+  expect(sockets.size).toBeLessThanOrEqual(2);
+});

@@ -68,6 +68,8 @@ export function undiciTransport(connection: ServerConnection, answerMsMax = HEAD
         method,
         path,
         headers,
+        // Else undici closes the connection after a DELETE with a body, and each deletion costs a TLS handshake.
+        ...(method === 'DELETE' ? { reset: false } : {}),
         ...(body === undefined ? {} : { body }),
         ...(request.whole === true ? { bodyTimeout: answerMsMax } : {}),
         ...(signal === undefined ? {} : { signal }),
