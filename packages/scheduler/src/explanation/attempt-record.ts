@@ -86,5 +86,7 @@ export function recordOf(facts: AttemptFacts, { table }: ClusterView): AttemptRe
   const placed = { ...base, result: 'scheduled', nodeName, nodes: { all, evaluated, feasible } } as const;
   if (ranking === undefined) return placed;
   const plugins = ranking.by.map(({ plugin, weight, scores }) => ({ name: plugin, weight, scores }));
-  return { ...placed, scores: { nodes: [...ranking.rows].map(nodeOf), totals: ranking.totals, plugins } };
+  const nodes = new Array<string>(feasible);
+  for (let index = 0; index < feasible; index++) nodes[index] = nodeOf(ranking.rows[index] ?? -1);
+  return { ...placed, scores: { nodes, totals: ranking.totals, plugins } };
 }

@@ -1,4 +1,5 @@
 import { amounts, type Node } from '@wherry/api';
+import { HeldTerms } from './held-terms.ts';
 import { PodCounts } from './pod-counts.ts';
 import { imageName, type PodInfo } from './pod-info.ts';
 import { TopologyColumn } from './topology-column.ts';
@@ -34,8 +35,12 @@ export class NodeTable {
   readonly hostPorts: Map<string, number>[] = [];
   readonly images = new Map<string, ImageState>();
   readonly imagesOf: ReadonlyMap<string, number>[] = [];
-  readonly podsWithAffinity = new Map<PodInfo, number>();
-  readonly podsWithRequiredAntiAffinity = new Map<PodInfo, number>();
+  /** What the pods here want of others. */
+  readonly affinity = { required: new HeldTerms(), preferred: new HeldTerms() };
+  readonly antiAffinity = { required: new HeldTerms(), preferred: new HeldTerms() };
+  /** Rows of the few nodes that are so; looking into each node's object would cost a miss of the processor's cache. */
+  readonly tainted = new Set<number>();
+  readonly cordoned = new Set<number>();
   readonly counts = new PodCounts(this);
   readonly #rows = new Map<string, number>();
   readonly #free: number[] = [];
@@ -69,6 +74,8 @@ export class NodeTable {
     this.allocatable.ephemeralStorage[row] = allocatable['ephemeral-storage'] ?? 0;
     this.allocatable.pods[row] = allocatable['pods'] ?? 0;
     this.extendedAllocatable[row] = new Map(Object.entries(allocatable));
+    mark(this.tainted, row, (node.spec?.taints?.length ?? 0) > 0);
+    mark(this.cordoned, row, node.spec?.unschedulable === true);
     this.#setImages(row, node);
     for (const column of this.#topologies.values()) column.set(row, node.metadata?.labels);
   }
@@ -78,6 +85,8 @@ export class NodeTable {
     if (row === undefined || this.nodes[row] === undefined) return;
     this.nodes[row] = undefined;
     this.#order = undefined;
+    this.tainted.delete(row);
+    this.cordoned.delete(row);
     this.#dropImages(row);
     for (const column of this.#topologies.values()) column.set(row, undefined);
     this.#freeIfEmpty(row);
@@ -90,8 +99,6 @@ export class NodeTable {
       throw new Error(`Cannot add pod ${pod.key}: it is on ${nodeName} already`);
     pods.set(pod.key, pod);
     this.#count(pod, row, 1);
-    if (pod.hasAffinity) this.podsWithAffinity.set(pod, row);
-    if (pod.antiAffinity.required.length > 0) this.podsWithRequiredAntiAffinity.set(pod, row);
   }
 
   removePod(key: string, nodeName: string): PodInfo | undefined {
@@ -100,8 +107,6 @@ export class NodeTable {
     if (row === undefined || pod === undefined) return undefined;
     this.pods[row]?.delete(key);
     this.#count(pod, row, -1);
-    this.podsWithAffinity.delete(pod);
-    this.podsWithRequiredAntiAffinity.delete(pod);
     this.#freeIfEmpty(row);
     return pod;
   }
@@ -128,6 +133,10 @@ export class NodeTable {
     for (const [name, amount] of pod.extended) addTo(this.extendedRequested[row], name, sign * amount);
     for (const port of pod.hostPorts) addTo(this.hostPorts[row], `${port.protocol}/${port.port}/${port.ip}`, sign);
     this.counts.changed(pod, row, sign);
+    this.affinity.required.changed(pod.affinity.required, row, sign);
+    this.affinity.preferred.changed(pod.affinity.preferred, row, sign);
+    this.antiAffinity.required.changed(pod.antiAffinity.required, row, sign);
+    this.antiAffinity.preferred.changed(pod.antiAffinity.preferred, row, sign);
   }
 
   #rowFor(name: string): number {
@@ -202,6 +211,11 @@ export class NodeTable {
     }
     return Int32Array.from(order);
   }
+}
+
+function mark(rows: Set<number>, row: number, isSo: boolean): void {
+  if (isSo) rows.add(row);
+  else rows.delete(row);
 }
 
 function zoneOf(node: Node): string {

@@ -43,9 +43,10 @@ export class Nominations {
     view: ClusterView,
   ): Refusal | undefined {
     const plain = firstRefusal(prepared.checks, row);
+    if (plain !== undefined || this.#byNode.size === 0) return plain;
     const name = view.table.names[row] ?? '';
     const nominated = this.#byNode.get(name);
-    if (plain !== undefined || nominated === undefined) return plain;
+    if (nominated === undefined) return undefined;
     const guests = [...nominated.values()].filter(({ key, priority }) => key !== pod.key && priority >= pod.priority);
     if (guests.length === 0) return undefined;
     for (const guest of guests) view.table.addPod(guest, name);

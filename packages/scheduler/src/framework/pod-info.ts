@@ -1,6 +1,7 @@
 import {
   compileLabelSelector,
   controllerOf,
+  formatLabelFilter,
   type LabelFilter,
   type Labels,
   labelsMatch,
@@ -26,6 +27,8 @@ export interface AffinityTerm {
   /** Namespaces named by the term; the pod's own when it names none and selects none. */
   readonly namespaces: ReadonlySet<string>;
   readonly namespaceFilter: LabelFilter | undefined;
+  /** Says which pods it matches: the same text, the same pods. */
+  readonly selects: string;
   readonly topologyKey: string;
   /** 0 for required terms. */
   readonly weight: number;
@@ -58,7 +61,6 @@ export interface PodInfo {
   readonly tolerations: readonly Toleration[];
   readonly affinity: PodAffinities;
   readonly antiAffinity: PodAffinities;
-  readonly hasAffinity: boolean;
   readonly images: readonly string[];
   readonly terminating: boolean;
   readonly controllerUid: string | undefined;
@@ -96,7 +98,6 @@ export function podInfoOf(pod: Pod): PodInfo {
     tolerations: spec?.tolerations ?? NO_TOLERATIONS,
     affinity,
     antiAffinity,
-    hasAffinity: affinity !== NO_AFFINITY || antiAffinity !== NO_AFFINITY,
     images: [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map(({ image }) => imageName(image ?? '')),
     terminating: metadata?.deletionTimestamp !== undefined,
     controllerUid: controllerOf(metadata)?.uid,
@@ -142,13 +143,16 @@ function affinitiesOf(
 function termOf(term: PodAffinityTerm, namespace: string, weight: number): AffinityTerm {
   const named = term.namespaces ?? [];
   const own = named.length === 0 && term.namespaceSelector === undefined;
-  return {
-    filter: compileLabelSelector(term.labelSelector),
-    namespaces: new Set(own ? [namespace] : named),
-    namespaceFilter: term.namespaceSelector === undefined ? undefined : compileLabelSelector(term.namespaceSelector),
-    topologyKey: term.topologyKey,
-    weight,
-  };
+  const filter = compileLabelSelector(term.labelSelector);
+  const namespaces = own ? [namespace] : named.toSorted();
+  const namespaceFilter = term.namespaceSelector && compileLabelSelector(term.namespaceSelector);
+  const selects = `${namespaces.join()}${namespaceFilter ? ` in ${filterKey(namespaceFilter)}` : ''} / ${filterKey(filter)}`;
+  return { filter, namespaces: new Set(namespaces), namespaceFilter, selects, topologyKey: term.topologyKey, weight };
+}
+
+/** A text that two filters share only if they match the same. */
+export function filterKey(filter: LabelFilter): string {
+  return filter.nothing ? '<nothing>' : formatLabelFilter(filter);
 }
 
 /** Whether the pod is one the term speaks of, wherever it runs. */

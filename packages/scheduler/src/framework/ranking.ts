@@ -33,7 +33,7 @@ export function rank(
     for (let index = 0; index < rows.length; index++) own[index] = scorer.score(rows[index] ?? -1);
     scorer.normalize?.(own);
     for (let index = 0; index < rows.length; index++) totals[index] = (totals[index] ?? 0) + weight * (own[index] ?? 0);
-    by.push({ plugin: plugin.name, weight, scores: Uint8Array.from(own) });
+    by.push({ plugin: plugin.name, weight, scores: new Uint8Array(own) });
   }
   if (extra !== undefined) {
     rows.forEach((row, index) => {

@@ -1,4 +1,6 @@
-import { formatLabelFilter, type Labels } from '@wherry/api';
+import type { Labels } from '@wherry/api';
+import { DomainSums } from '../framework/domain-sums.ts';
+import type { HeldTerms } from '../framework/held-terms.ts';
 import {
   type Check,
   type ClusterEvent,
@@ -65,58 +67,31 @@ function affinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
   const labelsOf = (namespace: string): Labels | undefined => view.namespaceLabels(namespace);
   const matchesAll = (other: PodInfo): boolean => terms.every((term) => termMatches(term, other, labelsOf));
   const counts = view.table.counts.of(
-    `all ${terms.map(termKey).join(';')}`,
+    `all ${terms.map(({ selects }) => selects).join(';')}`,
     matchesAll,
     terms.some(usesNamespaceLabels),
   );
-  const columns = terms.map((term) => view.table.topology(term.topologyKey));
-  const domains = columns.map(() => new Set<number>());
-  for (const row of view.table.order) {
-    if ((counts[row] ?? 0) === 0) continue;
-    columns.forEach((column, index) => {
-      if (column.at(row) >= 0) domains[index]?.add(column.at(row));
-    });
-  }
+  const domains = terms.map((term) => new DomainSums(view.table.topology(term.topologyKey)).addAll(counts));
   // The first pod of a group that wants to be together must not wait for itself.
-  const isFirst = domains.every((domain) => domain.size === 0) && matchesAll(pod);
+  const isFirst = domains.every(({ isEmpty }) => isEmpty) && matchesAll(pod);
   return (row) => {
-    for (let index = 0; index < columns.length; index++) {
-      const id = columns[index]?.at(row) ?? -1;
-      if (id < 0 || (!isFirst && domains[index]?.has(id) !== true)) return AFFINITY;
-    }
+    for (const pods of domains) if (isFirst ? pods.column.at(row) < 0 : pods.at(row) === 0) return AFFINITY;
     return undefined;
   };
 }
 
 /** No term may have a matching pod in the node's domain. */
 function antiAffinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
-  const terms = pod.antiAffinity.required;
-  if (terms.length === 0) return undefined;
-  const forbidden = terms.map((term) => {
-    const column = view.table.topology(term.topologyKey);
-    const counts = countsOf(term, view);
-    const domain = new Set<number>();
-    for (const row of view.table.order) if ((counts[row] ?? 0) > 0 && column.at(row) >= 0) domain.add(column.at(row));
-    return { column, domain };
-  });
-  return (row) => (forbidden.some(({ column, domain }) => domain.has(column.at(row))) ? ANTI_AFFINITY : undefined);
+  const avoided = new Weights(view);
+  for (const term of pod.antiAffinity.required) avoided.addOwn(term, 1);
+  return avoided.isEmpty ? undefined : (row) => (avoided.at(row) > 0 ? ANTI_AFFINITY : undefined);
 }
 
 /** Pods that are running already may not want the new one near them. */
 function existingCheck(pod: PodInfo, view: ClusterView): Check | undefined {
-  const { table } = view;
-  const forbidden = new Map<string, Set<number>>();
-  for (const [other, row] of table.podsWithRequiredAntiAffinity) {
-    for (const term of other.antiAffinity.required) {
-      const id = table.topology(term.topologyKey).at(row);
-      if (id < 0 || !termMatches(term, pod, (namespace) => view.namespaceLabels(namespace))) continue;
-      const domain = forbidden.get(term.topologyKey) ?? new Set();
-      forbidden.set(term.topologyKey, domain.add(id));
-    }
-  }
-  if (forbidden.size === 0) return undefined;
-  const rules = [...forbidden].map(([key, domain]) => ({ column: table.topology(key), domain }));
-  return (row) => (rules.some(({ column, domain }) => domain.has(column.at(row))) ? EXISTING_ANTI_AFFINITY : undefined);
+  const objecting = new Weights(view);
+  objecting.addOthers(view.table.antiAffinity.required, pod, () => 1);
+  return objecting.isEmpty ? undefined : (row) => (objecting.at(row) > 0 ? EXISTING_ANTI_AFFINITY : undefined);
 }
 
 /** Preferences of the pod towards others, and of others towards it. */
@@ -130,58 +105,60 @@ export function interPodAffinityScore({
       const hasOwn = pod.affinity.preferred.length + pod.antiAffinity.preferred.length > 0;
       if (ignorePreferredTermsOfExistingPods && !hasOwn) return undefined;
       const weights = new Weights(view);
-      for (const term of pod.affinity.preferred) weights.addAll(term, countsOf(term, view), term.weight);
-      for (const term of pod.antiAffinity.preferred) weights.addAll(term, countsOf(term, view), -term.weight);
-      for (const [other, row] of view.table.podsWithAffinity) {
-        if (hardPodAffinityWeight > 0) {
-          for (const term of other.affinity.required) weights.addOne(term, pod, row, hardPodAffinityWeight);
-        }
-        for (const term of other.affinity.preferred) weights.addOne(term, pod, row, term.weight);
-        for (const term of other.antiAffinity.preferred) weights.addOne(term, pod, row, -term.weight);
-      }
+      const { affinity, antiAffinity } = view.table;
+      for (const term of pod.affinity.preferred) weights.addOwn(term, term.weight);
+      for (const term of pod.antiAffinity.preferred) weights.addOwn(term, -term.weight);
+      if (hardPodAffinityWeight > 0) weights.addOthers(affinity.required, pod, () => hardPodAffinityWeight);
+      weights.addOthers(affinity.preferred, pod, ({ weight }) => weight);
+      weights.addOthers(antiAffinity.preferred, pod, ({ weight }) => -weight);
       if (weights.isEmpty) return undefined;
       return { score: (row) => weights.at(row), normalize };
     },
   };
 }
 
+/** What terms of any topology keys add up to at each node. */
 class Weights {
   readonly #view: ClusterView;
-  readonly #byKey = new Map<string, Map<number, number>>();
+  readonly #topologies: DomainSums[] = [];
 
   constructor(view: ClusterView) {
     this.#view = view;
   }
 
   get isEmpty(): boolean {
-    return this.#byKey.size === 0;
+    return this.#topologies.every(({ isEmpty }) => isEmpty);
   }
 
-  addAll(term: AffinityTerm, counts: Int32Array, weight: number): void {
-    for (const row of this.#view.table.order) {
-      const count = counts[row] ?? 0;
-      if (count > 0) this.#add(term.topologyKey, row, count * weight);
-    }
+  /** A term of the new pod, once for each pod that it matches. */
+  addOwn(term: AffinityTerm, weight: number): void {
+    this.#sumsOf(term).addAll(countsOf(term, this.#view), weight);
   }
 
-  addOne(term: AffinityTerm, pod: PodInfo, row: number, weight: number): void {
-    if (termMatches(term, pod, (namespace) => this.#view.namespaceLabels(namespace))) {
-      this.#add(term.topologyKey, row, weight);
+  /** The terms that match the new pod, once for each pod that has them. */
+  addOthers(terms: HeldTerms, pod: PodInfo, weightOf: (term: AffinityTerm) => number): void {
+    for (const { term, podsByRow } of terms) {
+      if (!termMatches(term, pod, (namespace) => this.#view.namespaceLabels(namespace))) continue;
+      const sums = this.#sumsOf(term);
+      const weight = weightOf(term);
+      podsByRow.forEach((pods, row) => void sums.add(row, pods * weight));
     }
   }
 
   at(row: number): number {
     let sum = 0;
-    for (const [key, weights] of this.#byKey) sum += weights.get(this.#view.table.topology(key).at(row)) ?? 0;
+    for (const sums of this.#topologies) sum += sums.at(row);
     return sum;
   }
 
-  #add(key: string, row: number, weight: number): void {
-    const id = this.#view.table.topology(key).at(row);
-    if (id < 0) return;
-    const weights = this.#byKey.get(key) ?? new Map<number, number>();
-    weights.set(id, (weights.get(id) ?? 0) + weight);
-    this.#byKey.set(key, weights);
+  #sumsOf({ topologyKey }: AffinityTerm): DomainSums {
+    const column = this.#view.table.topology(topologyKey);
+    let sums = this.#topologies.find((known) => known.column === column);
+    if (sums === undefined) {
+      sums = new DomainSums(column);
+      this.#topologies.push(sums);
+    }
+    return sums;
   }
 }
 
@@ -200,16 +177,9 @@ function normalize(scores: Float64Array): void {
 
 function countsOf(term: AffinityTerm, view: ClusterView): Int32Array {
   const matches = (other: PodInfo): boolean => termMatches(term, other, (namespace) => view.namespaceLabels(namespace));
-  return view.table.counts.of(`term ${termKey(term)}`, matches, usesNamespaceLabels(term));
+  return view.table.counts.of(`term ${term.selects}`, matches, usesNamespaceLabels(term));
 }
 
 function usesNamespaceLabels(term: AffinityTerm): boolean {
   return term.namespaceFilter !== undefined;
-}
-
-/** Says which pods the term matches. */
-function termKey(term: AffinityTerm): string {
-  const namespaceFilter = term.namespaceFilter === undefined ? '' : ` in ${formatLabelFilter(term.namespaceFilter)}`;
-  const pods = term.filter.nothing ? 'nothing' : formatLabelFilter(term.filter);
-  return `${[...term.namespaces].sort().join()}${namespaceFilter} / ${pods}`;
 }

@@ -6,18 +6,29 @@ import type { PluginArguments } from './arguments.ts';
 
 const NAME = 'NodeResourcesFit';
 
-/** One refusal object for each combination of reasons: a large cluster makes thousands of the same. */
-const refusals = new Map<string, Refusal>();
+/** Refusals for lack of some resources, made once: a large cluster has thousands of the same for each pod. */
+class Lack {
+  readonly passing: Refusal;
+  /** The node would be too small even if it were empty. */
+  readonly lasting: Refusal;
+  readonly #further = new Map<string, Lack>();
 
-function refuse(reasons: readonly string[], resolvable: boolean): Refusal {
-  const key = `${resolvable} ${reasons.join()}`;
-  let refusal = refusals.get(key);
-  if (refusal === undefined) {
-    refusal = { plugin: NAME, reasons, resolvable };
-    refusals.set(key, refusal);
+  constructor(reasons: readonly string[]) {
+    this.passing = { plugin: NAME, reasons, resolvable: true };
+    this.lasting = { plugin: NAME, reasons, resolvable: false };
   }
-  return refusal;
+
+  and(resource: string): Lack {
+    let lack = this.#further.get(resource);
+    if (lack === undefined) {
+      lack = new Lack([...this.passing.reasons, resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`]);
+      this.#further.set(resource, lack);
+    }
+    return lack;
+  }
 }
+
+const NO_LACK = new Lack([]);
 
 type Extended = PodInfo['extended'];
 
@@ -33,6 +44,8 @@ export function nodeResourcesFit(args: PluginArguments['NodeResourcesFit'] = {})
     prepare(pod, { table }) {
       const { cpu, memory, ephemeralStorage } = pod;
       const extended = ignoresNothing ? pod.extended : pod.extended.filter(counts);
+      // Those of resources that pods name as they like are not kept for ever.
+      const noLack = extended.length === 0 ? NO_LACK : new Lack([]);
       return {
         kind: 'check',
         check(row) {
@@ -48,13 +61,13 @@ export function nodeResourcesFit(args: PluginArguments['NodeResourcesFit'] = {})
           ) {
             return undefined;
           }
-          const reasons: string[] = [];
+          let lack = noLack;
           let resolvable = true;
           eachShortage(pod, extended, table, row, (name, needed, _used, total) => {
-            reasons.push(name === 'pods' ? 'Too many pods' : `Insufficient ${name}`);
+            lack = lack.and(name);
             if (name !== 'pods' && needed > total) resolvable = false;
           });
-          return refuse(reasons, resolvable);
+          return resolvable ? lack.passing : lack.lasting;
         },
         explain(row) {
           const short: Shortage[] = [];

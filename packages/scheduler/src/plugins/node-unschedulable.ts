@@ -9,8 +9,8 @@ const REFUSAL: Refusal = { plugin: 'NodeUnschedulable', reasons: ['node(s) were 
 export const nodeUnschedulable: FilterPlugin = {
   name: 'NodeUnschedulable',
   prepare(pod, { table }) {
-    if (toleratesTaint(pod.tolerations, CORDONED)) return SKIP;
-    return { kind: 'check', check: (row) => (table.nodes[row]?.spec?.unschedulable === true ? REFUSAL : undefined) };
+    if (table.cordoned.size === 0 || toleratesTaint(pod.tolerations, CORDONED)) return SKIP;
+    return { kind: 'check', check: (row) => (table.cordoned.has(row) ? REFUSAL : undefined) };
   },
   mayHelp: (event) =>
     (event.kind === 'node-added' || event.kind === 'node-changed') && event.node.spec?.unschedulable !== true,

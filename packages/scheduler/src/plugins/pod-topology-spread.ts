@@ -1,6 +1,5 @@
 import {
   compileLabelSelector,
-  formatLabelFilter,
   type LabelFilter,
   labelFilterOf,
   labelsMatch,
@@ -8,6 +7,7 @@ import {
   type TopologySpreadConstraint,
   untoleratedTaint,
 } from '@wherry/api';
+import { DomainSums } from '../framework/domain-sums.ts';
 import {
   type ClusterEvent,
   type ClusterView,
@@ -19,7 +19,7 @@ import {
   type ScorePlugin,
   SKIP,
 } from '../framework/plugin.ts';
-import type { PodInfo } from '../framework/pod-info.ts';
+import { filterKey, type PodInfo } from '../framework/pod-info.ts';
 import type { TopologyColumn } from '../framework/topology-column.ts';
 import type { PluginArguments } from './arguments.ts';
 
@@ -72,15 +72,10 @@ function prepareFilter(pod: PodInfo, view: ClusterView, defaults: readonly Topol
       ? own.filter(isHard).map((constraint) => compile(constraint, pod, view, filterOf(constraint, pod)))
       : defaultConstraints(defaults, pod, view);
   if (constraints.length === 0) return SKIP;
-  const rows = view.table.order.filter((row) => constraints.every(({ column }) => column.at(row) >= 0));
   const domains = constraints.map((constraint) => {
-    const counts = new Map<number, number>();
-    for (const row of rows) {
-      if (!constraint.includes(row)) continue;
-      const id = constraint.column.at(row);
-      counts.set(id, (counts.get(id) ?? 0) + (constraint.counts[row] ?? 0));
-    }
-    const fewest = counts.size < constraint.minDomains ? 0 : Math.min(...counts.values());
+    const isEligible = (row: number): boolean => hasLabels(constraints, row) && constraint.includes(row);
+    const counts = new DomainSums(constraint.column).addAll(constraint.counts, 1, isEligible);
+    const fewest = fewestOf(counts, view.table.order, isEligible, constraint.minDomains);
     const self = labelsMatch(constraint.filter, pod.labels) ? 1 : 0;
     return { constraint, counts, fewest, limit: constraint.maxSkew + fewest - self };
   });
@@ -90,7 +85,7 @@ function prepareFilter(pod: PodInfo, view: ClusterView, defaults: readonly Topol
       for (const { constraint, counts, limit } of domains) {
         const id = constraint.column.at(row);
         if (id < 0) return NO_LABEL;
-        if ((counts.get(id) ?? 0) > limit) return TOO_SKEWED;
+        if (counts.at(row) > limit) return TOO_SKEWED;
       }
       return undefined;
     },
@@ -99,12 +94,36 @@ function prepareFilter(pod: PodInfo, view: ClusterView, defaults: readonly Topol
         const { column, topologyKey, maxSkew } = constraint;
         const id = column.at(row);
         if (id < 0) return `no label ${topologyKey}`;
-        const here = counts.get(id) ?? 0;
+        const here = counts.at(row);
         if (here > limit) return `${topologyKey}: ${here} matching pods here, ${fewest} elsewhere, maxSkew ${maxSkew}`;
       }
       return undefined;
     },
   };
+}
+
+function hasLabels(constraints: readonly Constraint[], row: number): boolean {
+  for (const { column } of constraints) if (column.at(row) < 0) return false;
+  return true;
+}
+
+/** Pods of the emptiest domain that has an eligible node; 0 where there are too few such domains. */
+function fewestOf(
+  counts: DomainSums,
+  rows: Int32Array,
+  isEligible: (row: number) => boolean,
+  minDomains: number,
+): number {
+  const { column } = counts;
+  const seen = new Set<number>();
+  let fewest = Number.POSITIVE_INFINITY;
+  for (let index = 0; index < rows.length && fewest > 0 && seen.size < column.idsEnd; index++) {
+    const row = rows[index] ?? -1;
+    if (!isEligible(row)) continue;
+    seen.add(column.at(row));
+    fewest = Math.min(fewest, counts.at(row));
+  }
+  return seen.size < minDomains ? 0 : fewest;
 }
 
 function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
@@ -133,9 +152,9 @@ export function podTopologySpreadScore(args: Arguments = {}): ScorePlugin {
       if (constraints.length === 0) return undefined;
       // Constraints mean nothing on nodes without all their labels; upstream's defaults use what labels there are.
       const needsAll = own.length > 0 || !isSystem;
-      const isIgnored = (row: number): boolean => needsAll && constraints.some(({ column }) => column.at(row) < 0);
-      const candidates = rows.filter((row) => !isIgnored(row));
-      const parts = constraints.map((constraint) => domainScores(constraint, candidates, view, isIgnored));
+      const isIgnored = (row: number): boolean => needsAll && !hasLabels(constraints, row);
+      const candidates = needsAll ? rows.filter((row) => !isIgnored(row)) : rows;
+      const parts = constraints.map((constraint) => domainScores(constraint, candidates, isIgnored));
       const score = (row: number): number => {
         if (isIgnored(row)) return -1;
         let sum = 0;
@@ -172,7 +191,6 @@ function defaultConstraints(
 function domainScores(
   constraint: Constraint,
   candidates: Int32Array,
-  view: ClusterView,
   isIgnored: (row: number) => boolean,
 ): (row: number) => number {
   const { column, counts, maxSkew, includes } = constraint;
@@ -180,16 +198,13 @@ function domainScores(
     const weight = Math.log(candidates.length + 2);
     return (row) => (column.at(row) < 0 ? 0 : (counts[row] ?? 0) * weight + maxSkew - 1);
   }
-  const sums = new Map<number, number>();
-  for (const row of candidates) sums.set(column.at(row), 0);
-  const weight = Math.log(sums.size + 2);
-  // No candidate has the label: there are no domains to tell apart.
-  if (sums.size === 1 && sums.has(-1)) return () => 0;
-  for (const row of view.table.order) {
-    const sum = sums.get(column.at(row));
-    if (sum !== undefined && !isIgnored(row) && includes(row)) sums.set(column.at(row), sum + (counts[row] ?? 0));
-  }
-  return (row) => (column.at(row) < 0 ? 0 : (sums.get(column.at(row)) ?? 0) * weight + maxSkew - 1);
+  // No node has the label: there are no domains to tell apart.
+  if (column.idsEnd === 0) return () => 0;
+  const domains = new Set<number>();
+  for (const row of candidates) domains.add(column.at(row));
+  const weight = Math.log(domains.size + 2);
+  const sums = new DomainSums(column).addAll(counts, 1, (row) => !isIgnored(row) && includes(row));
+  return (row) => (column.at(row) < 0 ? 0 : sums.at(row) * weight + maxSkew - 1);
 }
 
 /** Fewer pods become the higher score; ignored nodes (-1) get nothing. */
@@ -216,7 +231,7 @@ function compile(
 ): Constraint {
   const { table } = view;
   const { namespace } = pod;
-  const key = `spread ${namespace} ${filter.nothing ? 'nothing' : formatLabelFilter(filter)}`;
+  const key = `spread ${namespace} ${filterKey(filter)}`;
   const counts = table.counts.of(
     key,
     (other) => other.namespace === namespace && !other.terminating && labelsMatch(filter, other.labels),

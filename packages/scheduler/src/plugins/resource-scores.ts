@@ -83,25 +83,28 @@ export function balancedAllocation({
     prepare(pod, { table }) {
       if (resources.every(({ name }) => requestOf(pod, name) === 0)) return undefined;
       const columns = columnsOf(pod, table, resources, false);
+      const shares = new Float64Array(columns.length);
       return {
         score(row) {
-          const shares: number[] = [];
+          let count = 0;
           for (const { total, used } of columns) {
             const all = total(row);
-            if (all > 0) shares.push(Math.min(1, used(row) / all));
+            if (all > 0) shares[count++] = Math.min(1, used(row) / all);
           }
-          return Math.floor((1 - deviation(shares)) * SCORE_MAX);
+          return Math.floor((1 - deviation(shares, count)) * SCORE_MAX);
         },
       };
     },
   };
 }
 
-/** Standard deviation; with one resource there is nothing to balance. */
-function deviation(shares: readonly number[]): number {
-  if (shares.length < 2) return 0;
-  const mean = shares.reduce((sum, share) => sum + share, 0) / shares.length;
-  return Math.sqrt(shares.reduce((sum, share) => sum + (share - mean) ** 2, 0) / shares.length);
+/** Standard deviation of the first `count`; with one resource there is nothing to balance. */
+function deviation(shares: Float64Array, count: number): number {
+  if (count < 2) return 0;
+  if (count === 2) return Math.abs(((shares[0] ?? 0) - (shares[1] ?? 0)) / 2);
+  const some = shares.subarray(0, count);
+  const mean = some.reduce((sum, share) => sum + share, 0) / count;
+  return Math.sqrt(some.reduce((sum, share) => sum + (share - mean) ** 2, 0) / count);
 }
 
 function columnsOf(

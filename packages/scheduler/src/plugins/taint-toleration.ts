@@ -12,8 +12,8 @@ export const taintToleration: FilterPlugin = {
   prepare: (pod, { table }) => ({
     kind: 'check',
     check(row) {
+      if (!table.tainted.has(row)) return undefined;
       const taints = table.nodes[row]?.spec?.taints;
-      if (taints === undefined || taints.length === 0) return undefined;
       return untoleratedTaint(taints, pod.tolerations, REFUSING) === undefined ? undefined : REFUSAL;
     },
     explain(row) {
@@ -38,7 +38,7 @@ export const taintTolerationScore: ScorePlugin = {
       return count;
     };
     // Without such taints all nodes get the same full score, which changes nothing.
-    if (!rows.some((row) => avoided(row) > 0)) return undefined;
+    if (table.tainted.size === 0 || !rows.some((row) => table.tainted.has(row) && avoided(row) > 0)) return undefined;
     return { score: avoided, normalize: (scores) => scaleByLargest(scores, true) };
   },
 };

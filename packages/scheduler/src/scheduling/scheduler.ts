@@ -61,7 +61,8 @@ export class Scheduler {
 
   async run(scope: Scope): Promise<void> {
     const { signal } = scope;
-    const { clock } = this.#options;
+    const { clock, metrics, queue } = this.#options;
+    signal.addEventListener('abort', () => this.wake(), { once: true });
     while (!signal.aborted) {
       const sliceEndMs = clock.monotonicMs() + SLICE_MS_MAX;
       let turn: Turn | undefined;
@@ -73,18 +74,18 @@ export class Scheduler {
         if (extenders.length === 0) this.#schedule(turn, scope);
         else await this.#scheduleWith(turn, extenders, scope);
       }
+      metrics.queued(queue.sizes);
       if (turn !== undefined && this.#bindings < BINDINGS_MAX) await pause(clock, 0, signal);
-      else await this.#idle(signal);
+      else if (!signal.aborted) await this.#idle();
     }
   }
 
   /** The next pod that waits for a node; undefined when none is ready. */
   #next(): Turn | undefined {
-    const { queue, cycles, cluster, clock, metrics } = this.#options;
+    const { queue, cycles, cluster, clock } = this.#options;
     for (;;) {
       const startMs = clock.monotonicMs();
       const queued = queue.pop(startMs);
-      metrics.queued(queue.sizes);
       if (queued === undefined) return undefined;
       const cycle = cycles.get(queued.info.schedulerName);
       if (cycle !== undefined && !cluster.isPlaced(queued.info)) return { queued, cycle, startMs };
@@ -176,16 +177,15 @@ export class Scheduler {
   }
 
   /** Waits for something to do: an event, a finished binding, or the end of a back-off. */
-  async #idle(signal: AbortSignal): Promise<void> {
+  async #idle(): Promise<void> {
     const { queue, clock } = this.#options;
-    const woken = new AbortController();
-    this.#wake = () => woken.abort();
-    const nextMs = queue.nextMoveMs;
-    const waitMs = nextMs === undefined ? Number.MAX_SAFE_INTEGER : Math.max(0, nextMs - clock.monotonicMs());
-    const both = AbortSignal.any([signal, woken.signal]);
-    // Node's timers end at 2^31 ms; waking once in ten minutes for nothing costs nothing.
-    await pause(clock, Math.min(waitMs, 600_000), both);
-    this.#wake = () => undefined;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#wake = resolve;
+    // With all bindings under way, only the end of one helps.
+    const nextMs = this.#bindings < BINDINGS_MAX ? queue.nextMoveMs : undefined;
+    const timer = nextMs === undefined ? undefined : clock.setTimer(Math.max(0, nextMs - clock.monotonicMs()), resolve);
+    await promise;
+    timer?.cancel();
   }
 }
 
