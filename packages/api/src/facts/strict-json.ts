@@ -14,6 +14,7 @@ interface Level {
 
 const quoteCode = 0x22;
 const backslashCode = 0x5c;
+const colonCode = 0x3a;
 const commaCode = 0x2c;
 const openObjectCode = 0x7b;
 const closeObjectCode = 0x7d;
@@ -27,6 +28,7 @@ const closeListCode = 0x5d;
  * @returns these and `duplicate field "spec.replicas"`, in the order of the text
  */
 export function strictJsonProblems(text: string, unknownFields: readonly string[] = []): readonly string[] {
+  if (unknownFields.length === 0 && !mayRepeatKeys(text)) return [];
   const unknown = new Set(unknownFields);
   const problems: string[] = [];
   const levels: Level[] = [];
@@ -66,6 +68,53 @@ export function strictJsonProblems(text: string, unknownFields: readonly string[
     if (problems.length >= problemsMax) break;
   }
   return problems;
+}
+
+/** Comparing each with each is quick for so many keys of one object. */
+const comparedMax = 64;
+
+/** False for nearly all texts that repeat none, and for no other. Makes no strings or sets: keys are compared by their hashes. */
+function mayRepeatKeys(text: string): boolean {
+  const hashes: number[] = [];
+  const outerStarts: number[] = [];
+  let start = 0;
+  let end = 0;
+  let quoteAt = 0;
+  for (let at = 0; at < text.length; at += 1) {
+    const code = text.charCodeAt(at);
+    if (code === quoteCode) {
+      quoteAt = at;
+      at = endOfString(text, at + 1);
+    } else if (code === openObjectCode) {
+      outerStarts.push(start);
+      start = end;
+    } else if (code === closeObjectCode) {
+      end = start;
+      start = outerStarts.pop() ?? 0;
+    } else if (code === colonCode) {
+      const hash = hashOfKey(text, quoteAt + 1);
+      if (hash < 0 || end - start > comparedMax || hasBetween(hashes, hash, start, end)) return true;
+      hashes[end++] = hash;
+    }
+  }
+  return false;
+}
+
+function hasBetween(numbers: readonly number[], wanted: number, start: number, end: number): boolean {
+  for (let index = start; index < end; index += 1) if (numbers[index] === wanted) return true;
+  return false;
+}
+
+/** -1 for one with escapes, which can be written in other ways. */
+function hashOfKey(text: string, from: number): number {
+  let hash = 0;
+  for (let at = from; at < text.length; at += 1) {
+    const code = text.charCodeAt(at);
+    if (code === quoteCode) break;
+    if (code === backslashCode) return -1;
+    hash = (Math.imul(hash, 31) + code) & 0x3fff_ffff;
+  }
+  return hash;
 }
 
 function endOfString(text: string, from: number): number {

@@ -5,7 +5,9 @@ export class TimeFormatError extends Error {
 }
 
 const layout = '2006-01-02T15:04:05Z07:00';
-const canonicalSeconds = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z$/;
+/** With a day that its month has in every year; nearly all times come so, and need no look at a calendar. */
+const plainSecond = String.raw`^\d{4}-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3])(?::[0-5]\d){2}`;
+const canonical = { time: new RegExp(`${plainSecond}Z$`), microTime: new RegExp(String.raw`${plainSecond}\.\d{6}Z$`) };
 
 /** Pattern and Go's name of each part of a time. */
 const parts: readonly (readonly [RegExp, string])[] = [
@@ -28,7 +30,7 @@ const parts: readonly (readonly [RegExp, string])[] = [
  * @throws TimeFormatError with Go's text
  */
 export function canonicalTime(text: string, type: 'time' | 'microTime'): string {
-  if (type === 'time' && canonicalSeconds.test(text) && isExactly(text)) return text;
+  if (canonical[type].test(text)) return text;
   let rest = text;
   for (const [pattern, name] of parts) {
     const found = pattern.exec(rest)?.[0];
@@ -62,11 +64,6 @@ function refused(text: string, why: string): TimeFormatError {
 }
 
 /** JavaScript takes February 31 for March 2, and 24:00 for the next day; Go refuses both. */
-function isExactly(text: string): boolean {
-  const ms = Date.parse(text);
-  return Number.isFinite(ms) && new Date(ms).toISOString().startsWith(text.slice(0, -1));
-}
-
 function outOfRange(text: string): string | undefined {
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = (text.match(/\d+/g) ?? []).map(Number);
   if (month < 1 || month > 12) return 'month';

@@ -41,7 +41,23 @@ const wrongFormat = "quantities must match the regular expression '^([+-]?[0-9.]
  * @throws QuantityFormatError with upstream's text
  */
 export function parseQuantity(value: string | number): Quantity {
-  const parts = shape.exec(String(value));
+  const text = String(value);
+  let quantity = recent.get(text);
+  if (quantity === undefined) {
+    quantity = parse(text);
+    if (recent.size >= recentMax) recent.clear();
+    if (text.length <= recentLengthMax) recent.set(text, quantity);
+  }
+  return quantity;
+}
+
+/** A cluster has few different amounts, and each is read many times for each pod. */
+const recent = new Map<string, Quantity>();
+const recentMax = 1_024;
+const recentLengthMax = 12;
+
+function parse(text: string): Quantity {
+  const parts = shape.exec(text);
   const [, sign = '', whole = '', fraction = '', letters = '', power = ''] = parts ?? [];
   if (parts === null || (whole === '' && fraction === '')) throw new QuantityFormatError(wrongFormat);
   const { format, exponent, shift } = suffixOf(letters, power);
