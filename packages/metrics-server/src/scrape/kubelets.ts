@@ -1,5 +1,6 @@
 // Asks kubelets for their figures.
 import { Agent, request } from 'node:https';
+import { checkServerIdentity, createSecureContext, type PeerCertificate } from 'node:tls';
 import { kubeletAddressOf, type Node } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 
@@ -36,9 +37,10 @@ export class Kubelets {
     const { cert, key, authority } = options.credentials;
     this.#agent = new Agent({
       maxCachedSessions: sessionsMax,
-      ...(cert !== undefined && { cert }),
-      ...(key !== undefined && { key }),
-      ...(authority === undefined ? { rejectUnauthorized: false } : { ca: authority }),
+      // Made once: else keys and authority would be read anew for each connection.
+      secureContext: createSecureContext({ cert, key, ca: authority }),
+      rejectUnauthorized: authority !== undefined,
+      checkServerIdentity: checkIdentity,
     });
   }
 
@@ -72,4 +74,15 @@ export class Kubelets {
       outgoing.end();
     });
   }
+}
+
+/**
+ * Node's check, spared the addresses of others where it can be: it converts each, and the certificate of hollow nodes has
+ * thousands. A name cannot pose as an address here, since Node quotes one that has a comma.
+ */
+function checkIdentity(host: string, certificate: PeerCertificate): Error | undefined {
+  const { subjectaltname: names = '' } = certificate;
+  const own = `IP Address:${host}`;
+  const isListed = !names.includes('"') && `, ${names},`.includes(`, ${own},`);
+  return checkServerIdentity(host, isListed ? { ...certificate, subjectaltname: own } : certificate);
 }
