@@ -10,10 +10,11 @@ import { callsOf, serviceLevels } from './scale/service-levels.ts';
 
 const PORT = 36_551;
 const PODS_PER_DEPLOYMENT = 500;
-const IDLE_MS = 30_000;
-const CHANGES_MS = 30_000;
+/** A whole round of the metrics server. */
+const IDLE_MS = 60_000;
+const CHANGES_MS = 60_000;
 const CHANGES_PER_SECOND = 20;
-const FILL_MS_MAX = 1_800_000;
+const FILL_MS_MAX = 3_000_000;
 /** Of `/proc/<pid>/stat`, on every Linux we know. */
 const TICKS_PER_SECOND = 100;
 
@@ -35,7 +36,6 @@ export async function run(): Promise<void> {
     print(`${nodes} nodes Ready in ${seconds(startMs)} s, control plane from empty included`);
     const client = clientOf(cluster.kubeconfig);
     try {
-      await idle(cluster, 'nodes only');
       await fill(cluster, client, pods);
       await idle(cluster, `${pods} pods`);
       await change(cluster, client);
@@ -50,7 +50,7 @@ export async function run(): Promise<void> {
 
 async function idle(cluster: Cluster, what: string): Promise<void> {
   // What came before settles: garbage, retries, caches that catch up.
-  await sleep(IDLE_MS / 3);
+  await sleep(IDLE_MS / 6);
   const before = daemonsOf(cluster);
   await sleep(IDLE_MS);
   report(`at rest, ${what}`, before, daemonsOf(cluster), IDLE_MS);
@@ -67,8 +67,9 @@ async function fill(cluster: Cluster, client: ApiClient, count: number): Promise
     const replicas = Math.min(PODS_PER_DEPLOYMENT, count - index * PODS_PER_DEPLOYMENT);
     await client.create(resources.deployments, deploymentOf(`fill-${index}`, replicas));
   }
-  for (let ready = 0; ready < count; ) {
-    await sleep(500);
+  for (let ready = 0, round = 1; ready < count; round++) {
+    await sleep(1_000);
+    if (round % 60 === 0) process.stderr.write(`  ${ready} Ready after ${seconds(startMs)} s\n`);
     const { items } = await client.list(resources.deployments, { namespace: 'default' });
     ready = items.reduce((sum, { status }) => sum + (status?.readyReplicas ?? 0), 0);
     if (performance.now() - startMs > FILL_MS_MAX) throw new Error(`only ${ready} of ${count} pods became ready`);
@@ -81,7 +82,7 @@ async function fill(cluster: Cluster, client: ApiClient, count: number): Promise
 
 /** Deletes pods at a steady rate; each is replaced. */
 async function change(cluster: Cluster, client: ApiClient): Promise<void> {
-  const { items, metadata } = await client.list(resources.pods, { namespace: 'default' });
+  const { items, metadata } = await client.list(resources.pods, { namespace: 'default', limit: 20_000 });
   const stop = new AbortController();
   const readyMs: number[] = [];
   const watching = measureStarts(client, metadata?.resourceVersion ?? '', readyMs, stop.signal);

@@ -10,7 +10,8 @@ export class ChangeEvent {
   /** Absent when the object was deleted. */
   readonly current: Entry | undefined;
   readonly previous: Entry | undefined;
-  #frames: Map<string, Buffer> | undefined;
+  /** Few, and looked for by each watcher. */
+  #frames: { readonly type: EventType; readonly form: string; readonly bytes: Buffer }[] | undefined;
   #tombstone: Entry | undefined;
 
   constructor(revision: number, current: Entry | undefined, previous: Entry | undefined) {
@@ -52,14 +53,11 @@ export class ChangeEvent {
 
   /** A frame in the given form, made at most once. */
   frame(type: EventType, form: WatchForm): Buffer {
-    const key = `${type} ${form.name}`;
-    let made = this.#frames?.get(key);
-    if (made === undefined) {
-      made = form.frame(type, this.shown(type));
-      this.#frames ??= new Map();
-      this.#frames.set(key, made);
-    }
-    return made;
+    this.#frames ??= [];
+    for (const made of this.#frames) if (made.type === type && made.form === form.name) return made.bytes;
+    const bytes = form.frame(type, this.shown(type));
+    this.#frames.push({ type, form: form.name, bytes });
+    return bytes;
   }
 
   /** Gives memory back; frames are made anew when someone still wants them. */

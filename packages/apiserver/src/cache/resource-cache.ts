@@ -5,6 +5,7 @@ import { type Encoding, encodeForStorage, withRevision } from './encoding.ts';
 import { type Attributes, Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';
 import { History } from './history.ts';
+import { PagedLists, type Snapshot } from './paged-lists.ts';
 import { ProtobufMessages } from './protobuf-messages.ts';
 import { SortedEntries } from './sorted-entries.ts';
 import { readStored } from './stored-object.ts';
@@ -45,6 +46,7 @@ export class ResourceCache {
   readonly #clock: Clock;
   readonly protobuf: ProtobufMessages;
   history: History;
+  readonly pagedLists: PagedLists;
   readonly followers = new Set<Follower>();
   readonly #namespaces = new Map<string, SortedEntries>();
   readonly #offers = new Map<string, Offer>();
@@ -62,6 +64,7 @@ export class ResourceCache {
     this.#clock = clock;
     this.protobuf = protobuf;
     this.history = new History(0);
+    this.pagedLists = new PagedLists(clock);
   }
 
   get resource(): CachedResource {
@@ -87,7 +90,7 @@ export class ResourceCache {
   }
 
   /** All entries (of one namespace), in key order, in arrays that will never change. */
-  snapshot(namespace: string | undefined): readonly (readonly Entry[])[] {
+  snapshot(namespace: string | undefined): Snapshot {
     if (namespace !== undefined) {
       const entries = this.#namespaces.get(namespace);
       return entries === undefined ? [] : [entries.lend()];
@@ -124,6 +127,7 @@ export class ResourceCache {
     this.#changedAt = revision;
     this.#filledAt = revision;
     this.history = new History(revision);
+    this.pagedLists.clear();
     for (const item of items) {
       const entry = this.#makeEntry(item.key, item.value, item.revision);
       this.#store(entry);
@@ -154,6 +158,7 @@ export class ResourceCache {
     }
     this.#changedAt = event.revision;
     this.history.append(change, this.#clock.monotonicMs());
+    this.pagedLists.expire();
     this.#tell(change);
   }
 

@@ -1,10 +1,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TLSSocket } from 'node:tls';
-import { requestEntityTooLarge } from '@wherry/api';
 import type { Logger } from '@wherry/daemon';
 import type { ApiRequest, ApiResponse, Handle, Peer } from './exchange.ts';
 import { peerOf } from './peer.ts';
-import { connectionClosed, sendChunks, tooLargeText } from './sending.ts';
+import { bodyTooLarge, connectionClosed, type LongAnswers, readWhole } from './sending.ts';
 
 /** A request of HTTP/1.1. */
 export class Http1Request implements ApiRequest {
@@ -45,18 +44,9 @@ export class Http1Request implements ApiRequest {
     }
     if (Number(declared ?? 0) > bytesMax) {
       message.resume();
-      throw requestEntityTooLarge(tooLargeText(bytesMax));
+      throw bodyTooLarge(bytesMax);
     }
-    const chunks: Buffer[] = [];
-    let size = 0;
-    for await (const chunk of message as AsyncIterable<Buffer>) {
-      size += chunk.length;
-      if (size > bytesMax) {
-        throw requestEntityTooLarge(tooLargeText(bytesMax));
-      }
-      chunks.push(chunk);
-    }
-    return chunks.length === 1 && chunks[0] !== undefined ? chunks[0] : Buffer.concat(chunks);
+    return readWhole(message, bytesMax);
   }
 
   bodyStream(): AsyncIterable<Uint8Array> {
@@ -68,7 +58,7 @@ export function serveHttp1(
   handle: Handle,
   message: IncomingMessage,
   output: ServerResponse,
-  drain: AbortSignal,
+  long: LongAnswers,
   logger: Logger,
 ): void {
   const gone = new AbortController();
@@ -76,7 +66,7 @@ export function serveHttp1(
   output.on('error', (error) => logger.debug({ err: error }, 'HTTP/1.1 connection failed'));
   const request = new Http1Request(message);
   handle(request, gone.signal)
-    .then((response) => respond(output, request, response, gone.signal, drain))
+    .then((response) => respond(output, request, response, gone.signal, long))
     .catch((error: unknown) => {
       logger.error({ err: error }, 'request could not be answered');
       output.destroy();
@@ -88,7 +78,7 @@ function respond(
   request: ApiRequest,
   response: ApiResponse,
   gone: AbortSignal,
-  drain: AbortSignal,
+  long: LongAnswers,
 ): void {
   const headers = response.headers as Record<string, string | string[]>;
   switch (response.kind) {
@@ -98,21 +88,13 @@ function respond(
       return;
     case 'chunks':
       output.writeHead(response.status, headers);
-      sendChunks(response.chunks, output);
+      long.sendChunks(response, output);
       return;
     case 'stream':
       output.writeHead(response.status, headers);
       // A watch may have nothing to say for long; the client must know at once that it stands.
       output.flushHeaders();
-      drain.addEventListener('abort', () => output.end(), { once: true, signal: gone });
-      response.run(
-        {
-          write: (chunk) => output.write(chunk),
-          end: () => void output.end(),
-          onDrain: (listener) => void output.on('drain', listener),
-        },
-        gone,
-      );
+      long.sendStream(response, output, gone);
       return;
     case 'upgrade':
       output.writeHead(400);

@@ -1,10 +1,9 @@
 import { constants, type IncomingHttpHeaders, type ServerHttp2Stream } from 'node:http2';
 import type { TLSSocket } from 'node:tls';
-import { requestEntityTooLarge } from '@wherry/api';
 import type { Logger } from '@wherry/daemon';
 import type { ApiRequest, ApiResponse, Handle, Peer } from './exchange.ts';
 import { peerOf } from './peer.ts';
-import { connectionClosed, sendChunks, tooLargeText } from './sending.ts';
+import { connectionClosed, type LongAnswers, readWhole } from './sending.ts';
 
 /** A request on an HTTP/2 stream. */
 class Http2Request implements ApiRequest {
@@ -41,29 +40,7 @@ class Http2Request implements ApiRequest {
   }
 
   readBody(bytesMax: number): Promise<Buffer> {
-    const stream = this.#stream;
-    if (stream.endAfterHeaders) {
-      return Promise.resolve(Buffer.alloc(0));
-    }
-    return new Promise((resolve, reject) => {
-      const chunks: Buffer[] = [];
-      let size = 0;
-      stream.on('data', (chunk: Buffer) => {
-        size += chunk.length;
-        if (size > bytesMax) {
-          stream.removeAllListeners('data');
-          stream.resume();
-          reject(requestEntityTooLarge(tooLargeText(bytesMax)));
-          return;
-        }
-        chunks.push(chunk);
-      });
-      stream.on('end', () =>
-        resolve(chunks.length === 1 && chunks[0] !== undefined ? chunks[0] : Buffer.concat(chunks)),
-      );
-      stream.on('error', reject);
-      stream.on('aborted', () => reject(new Error('the client went away')));
-    });
+    return this.#stream.endAfterHeaders ? Promise.resolve(Buffer.alloc(0)) : readWhole(this.#stream, bytesMax);
   }
 
   bodyStream(): AsyncIterable<Uint8Array> {
@@ -75,7 +52,7 @@ export function serveHttp2(
   handle: Handle,
   stream: ServerHttp2Stream,
   headers: IncomingHttpHeaders,
-  drain: AbortSignal,
+  long: LongAnswers,
   logger: Logger,
 ): void {
   const gone = new AbortController();
@@ -83,7 +60,7 @@ export function serveHttp2(
   stream.on('close', () => gone.abort(connectionClosed));
   const request = new Http2Request(stream, headers);
   handle(request, gone.signal)
-    .then((response) => respond(stream, request, response, gone.signal, drain))
+    .then((response) => respond(stream, request, response, gone.signal, long))
     .catch((error: unknown) => {
       logger.error({ err: error }, 'request could not be answered');
       stream.close(constants.NGHTTP2_INTERNAL_ERROR);
@@ -95,7 +72,7 @@ function respond(
   request: ApiRequest,
   response: ApiResponse,
   gone: AbortSignal,
-  drain: AbortSignal,
+  long: LongAnswers,
 ): void {
   if (stream.destroyed || stream.closed) {
     return;
@@ -109,19 +86,11 @@ function respond(
       return;
     case 'chunks':
       stream.respond(head);
-      sendChunks(response.chunks, stream);
+      long.sendChunks(response, stream);
       return;
     case 'stream':
       stream.respond(head);
-      drain.addEventListener('abort', () => stream.end(), { once: true, signal: gone });
-      response.run(
-        {
-          write: (chunk) => stream.write(chunk),
-          end: () => void stream.end(),
-          onDrain: (listener) => void stream.on('drain', listener),
-        },
-        gone,
-      );
+      long.sendStream(response, stream, gone);
       return;
     case 'upgrade':
       // HTTP/2 has no Upgrade; clients use HTTP/1.1 for these.

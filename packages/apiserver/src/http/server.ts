@@ -8,6 +8,7 @@ import { openFurtherDoors, sharedPort } from './doors.ts';
 import type { Handle } from './exchange.ts';
 import { serveHttp1 } from './http1.ts';
 import { serveHttp2 } from './http2.ts';
+import { LongAnswers } from './sending.ts';
 import { serveUpgrade } from './upgrade-door.ts';
 
 export interface ServerOptions {
@@ -47,6 +48,7 @@ export class HttpServer {
   static async listen(options: ServerOptions): Promise<HttpServer> {
     const { handle, logger } = options;
     const drain = new AbortController();
+    const long = new LongAnswers(drain.signal);
     let server: Http2SecureServer | undefined;
     const app = fastify({
       // Only what is not HTTP/2 comes through fastify; its own parsing, limits and errors would repeat ours.
@@ -63,7 +65,7 @@ export class HttpServer {
           options.onHandshakeError();
           logger.debug({ err: error }, 'TLS handshake failed');
         });
-        useNativeStreams(server, handle, drain.signal, logger);
+        useNativeStreams(server, options, long, drain.signal);
         server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
           serveUpgrade(handle, request, socket, head, drain.signal, logger);
         });
@@ -75,7 +77,7 @@ export class HttpServer {
     // Before it looks at anything: what it would refuse has an answer of ours. Nothing comes after.
     app.addHook('onRequest', (request, reply) => {
       reply.hijack();
-      serveHttp1(handle, request.raw, reply.raw, drain.signal, logger);
+      serveHttp1(handle, request.raw, reply.raw, long, logger);
     });
     const where = await sharedPort(options.host, options.port);
     await app.listen(where);
@@ -123,9 +125,14 @@ function secureServer(options: ServerOptions): Http2SecureServer {
 }
 
 /** Streams of HTTP/2 skip Node's HTTP/1 lookalike, which would cost 1.4 times as much. */
-function useNativeStreams(server: Http2SecureServer, handle: Handle, drain: AbortSignal, logger: Logger): void {
+function useNativeStreams(
+  server: Http2SecureServer,
+  { handle, logger }: ServerOptions,
+  long: LongAnswers,
+  drain: AbortSignal,
+): void {
   server.removeAllListeners('stream');
-  server.on('stream', (stream: ServerHttp2Stream, headers) => serveHttp2(handle, stream, headers, drain, logger));
+  server.on('stream', (stream: ServerHttp2Stream, headers) => serveHttp2(handle, stream, headers, long, logger));
   server.on('session', (session) => {
     session.setLocalWindowSize?.(8 * 1024 * 1024);
     const end = (): void => session.close();

@@ -1,5 +1,6 @@
 import { badRequest, expired, notFound, StatusError, timeout, tooManyRequests } from '@wherry/api';
 import type { Entry } from '../cache/entry.ts';
+import type { Snapshot } from '../cache/paged-lists.ts';
 import { lowerBound } from '../cache/sorted-entries.ts';
 import type { ApiResponse } from '../http/exchange.ts';
 import { isStorageError } from '../storage/port.ts';
@@ -74,12 +75,7 @@ export async function findEntries(from: StoredRequest, options: ListOptions): Pr
     if ((options.resourceVersion ?? 0) > 0) {
       throw badRequest('specifying resource version is not allowed when using continue');
     }
-    if (token.revision > 0 && !(stored.cache.changedAt <= token.revision && token.revision <= watchCache.revision)) {
-      return findInPast(from, selection, token, options.limit);
-    }
-    await from.registry.store.fresh();
-    const revision = token.revision > 0 ? token.revision : watchCache.revision;
-    return findInCache(from, selection, revision, token.start, options.limit);
+    return findRest(from, selection, token, options.limit);
   }
   if (options.resourceVersion !== undefined && isExact(options)) {
     await awaitRevision(from, options.resourceVersion);
@@ -94,6 +90,30 @@ export async function findEntries(from: StoredRequest, options: ListOptions): Pr
   return findInCache(from, selection, watchCache.revision, '', limit);
 }
 
+/** A further page. */
+async function findRest(
+  from: StoredRequest,
+  selection: EntrySelection,
+  token: ContinueToken,
+  limit: number,
+): Promise<Found> {
+  const { cache } = from.stored;
+  const { store, watchCache } = from.registry;
+  await store.fresh();
+  const revision = token.revision > 0 ? token.revision : watchCache.revision;
+  if (cache.changedAt <= revision && revision <= watchCache.revision) {
+    return findInCache(from, selection, revision, token.start, limit);
+  }
+  const kept = cache.pagedLists.find(revision, selection.namespace);
+  if (kept === undefined) {
+    return findInPast(from, selection, token, limit);
+  }
+  // A token expires by compaction, on all servers alike: the store is asked for keys that it cannot have.
+  const nowhere = `${cache.resource.prefix}/`;
+  await listAt(from, nowhere, token, nowhere);
+  return findInSnapshot(from, selection, kept, { revision, start: token.start }, limit);
+}
+
 /** A limited list at a revision has always meant that very revision. */
 function isExact({ match, limit, resourceVersion }: ListOptions): boolean {
   return match === 'Exact' || (match === '' && limit > 0 && (resourceVersion ?? 0) > 0);
@@ -106,7 +126,7 @@ function findInCache(
   start: string,
   limit: number,
 ): Found {
-  const { cache, namespaced } = from.stored;
+  const { cache } = from.stored;
   if (selection.name !== undefined && selection.namespace !== undefined) {
     const entry = cache.get(selection.namespace, selection.name);
     return {
@@ -126,27 +146,33 @@ function findInCache(
       remaining: undefined,
     };
   }
+  return findInSnapshot(from, selection, parts, { revision, start }, limit);
+}
+
+function findInSnapshot(
+  { stored: { cache, namespaced } }: StoredRequest,
+  selection: EntrySelection,
+  parts: Snapshot,
+  { revision, start }: ContinueToken,
+  limit: number,
+): Found {
   const entries: Entry[] = [];
-  let next: string | undefined;
-  let left = 0;
-  for (const part of parts) {
+  for (const [place, part] of parts.entries()) {
     for (let index = startIndex(part, start, namespaced); index < part.length; index += 1) {
       const entry = part[index];
       if (entry === undefined || !selection.matches(entry)) {
         continue;
       }
       if (limit > 0 && entries.length >= limit) {
-        next ??= relativeKey(entries.at(-1) ?? entry, namespaced);
-        left += 1;
-        if (!selection.selectsAll) {
-          return { entries, revision, next, remaining: undefined };
-        }
-        continue;
+        cache.pagedLists.keep(revision, selection.namespace, parts);
+        const left = parts.slice(place).reduce((sum, { length }) => sum + length, -index);
+        const next = relativeKey(entries.at(-1) ?? entry, namespaced);
+        return { entries, revision, next, remaining: selection.selectsAll ? left : undefined };
       }
       entries.push(entry);
     }
   }
-  return { entries, revision, next, remaining: next === undefined ? undefined : left };
+  return { entries, revision, next: undefined, remaining: undefined };
 }
 
 /** The key after the last one sent; nothing lies between a key and itself with a zero byte. */

@@ -5,8 +5,11 @@ import type { ApiRequest, ApiResponse } from './transport.ts';
 
 /** Streams of one connection; more get another one. The server allows 250. */
 const STREAMS_MAX = 100;
-/** Bytes a stream that is not read may hold back; all together stay within the connection's, so none stalls another. */
-const STREAM_WINDOW_BYTES = 256 * 1024;
+/**
+ * Bytes a stream that is not read may hold back; all together stay within the connection's, so none stalls another. It is also
+ * all that a watch gets in one turn of a busy server's loop (Go's is twice this).
+ */
+const STREAM_WINDOW_BYTES = 2 << 20;
 const CONNECTION_WINDOW_BYTES = STREAMS_MAX * STREAM_WINDOW_BYTES;
 /** Node's own limit, 10, is less than what streams that are not read may hold back, and refuses new ones beyond it. */
 const SESSION_MEGABYTES_MAX = 2 * (CONNECTION_WINDOW_BYTES >> 20);

@@ -1,0 +1,31 @@
+import type { Writable } from 'node:stream';
+
+const ANSWER_BYTES_MAX = 1 << 20;
+const SERVER_BYTES_MAX = 8 << 20;
+
+/**
+ * Lets long answers run ahead of their connections, as far as one server's budget goes. Node calls an output full at 64 KiB and
+ * says `drain` a turn of the loop later at best. A busy server has ten turns a second: a list would get 640 KiB of each, and
+ * a watch less than is written meanwhile.
+ */
+export class Backlog {
+  #bytes = 0;
+
+  /** @returns a `write` for that output: after false, nothing more is to be written until its `drain` */
+  writerOf(output: Writable): (chunk: Uint8Array) => boolean {
+    let ownBytes = 0;
+    const release = (): void => {
+      this.#bytes -= ownBytes;
+      ownBytes = 0;
+    };
+    output.on('drain', release).on('close', release);
+    return (chunk) => {
+      if (output.destroyed || output.writableEnded) return false;
+      if (output.write(chunk)) return true;
+      if (ownBytes + chunk.length > ANSWER_BYTES_MAX || this.#bytes + chunk.length > SERVER_BYTES_MAX) return false;
+      ownBytes += chunk.length;
+      this.#bytes += chunk.length;
+      return true;
+    };
+  }
+}
