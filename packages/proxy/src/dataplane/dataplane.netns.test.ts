@@ -357,6 +357,23 @@ describe.each(['nftables', 'userspace'] as const)('%s', (mode) => {
       ]);
     });
 
+    it.runIf(mode === 'nftables')(
+      'leads a connection elsewhere that a dead endpoint never answered',
+      async () => {
+        const dead = family === 'IPv4' ? '192.0.2.9' : '2001:db8:2::9';
+        const before = rule({ kind: 'forward', endpoints: [{ ip: dead, port: 8080 }] });
+        await world.call('resync', [before]);
+        const answers = world.probe('pod3', 'tcp', clusterIp, 80, 1, 8_000);
+        const list = ['netns', 'exec', world.namespace('node'), 'conntrack', '-L', '-f', family.toLowerCase()];
+        await expect
+          .poll(() => String(execFileSync('ip', list, { stdio: 'pipe' })), { timeout: 5_000 })
+          .toContain(dead);
+        await world.call('apply', ruleChanges([before], [rule(to('pod2'))]));
+        expect(await answers).toEqual([expect.stringContaining('pod2')]);
+      },
+      15_000,
+    );
+
     it('moves a UDP client that keeps its port when its endpoint goes, and when the first one comes', async () => {
       const step = [
         rule(to('pod1'), { protocol: 'udp' }),

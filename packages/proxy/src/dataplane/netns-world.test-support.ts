@@ -1,4 +1,5 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
 import { FAMILIES, type Family } from '../plan/addresses.ts';
@@ -37,6 +38,8 @@ const name = '${name}';
 require('net').createServer((s) => { s.on('error', () => 0); s.write(name + ' ' + s.remoteAddress.replace('::ffff:', '') + '\\n'); s.on('data', (d) => s.write(name + ' ' + d)); s.on('end', () => s.end()); }).listen(8080, '::', () => process.stdout.write('up'));
 for (const type of ['udp4', 'udp6']) { const u = require('dgram').createSocket({ type, ipv6Only: type === 'udp6' }).on('message', (m, r) => u.send(name + ' ' + r.address, r.port, r.address)); u.bind(8080); }`;
 
+const UNDER_PARENT = ['setpriv', '--pdeathsig', 'KILL', '--'];
+
 /** A node with three pods, wired as the kubelet does it, and a machine beside it; all in namespaces of their own. */
 export class NetnsWorld {
   readonly #id: string;
@@ -45,12 +48,14 @@ export class NetnsWorld {
     | { readonly child: ChildProcess; readonly lines: AsyncIterator<string>; readonly reader: Interface }
     | undefined;
 
+  /** @param id begins with the id of this process */
   constructor(id: string) {
     this.#id = id;
   }
 
   /** @throws where network namespaces cannot be made: these tests need root and Linux */
   async build(): Promise<void> {
+    removeLeftovers();
     const node = this.namespace('node');
     const outside = this.namespace('outside');
     for (const place of ['node', 'outside', 'pod1', 'pod2', 'pod3'] as const) {
@@ -180,11 +185,19 @@ export class NetnsWorld {
   }
 
   #spawn(place: Place, argv: readonly string[]): ChildProcess {
-    const child = spawn('ip', ['netns', 'exec', this.namespace(place), process.execPath, ...argv], {
+    const child = spawn('ip', ['netns', 'exec', this.namespace(place), ...UNDER_PARENT, process.execPath, ...argv], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     this.#children.push(child);
     return child;
+  }
+}
+
+/** Of runs that were killed. Another run may be removing them too, so it does not matter if one is gone. */
+function removeLeftovers(): void {
+  for (const name of existsSync('/run/netns') ? readdirSync('/run/netns') : []) {
+    const owner = /^wp(\d+)[a-z]+-(?:node|outside|pod\d)$/.exec(name)?.[1];
+    if (owner !== undefined && !existsSync(`/proc/${owner}`)) spawnSync('ip', ['netns', 'del', name]);
   }
 }
 

@@ -5,9 +5,9 @@ import type { RuleChange } from '../../plan/difference.ts';
 import { RuleTable, removeTable } from '../../plan/rule-table.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 import { type Ranges, tableName, tableOptions } from '../../plan/skeleton.ts';
-import { parseUdpFlows, staleUdpFlows } from '../../plan/udp-flows.ts';
 import type { Dataplane, Unserved } from '../dataplane.ts';
 import type { RunCommand } from '../run-command.ts';
+import { FlowSweeper } from './flow-sweeper.ts';
 import { NftError, NftSession } from './nft-session.ts';
 import { presentTables } from './present-tables.ts';
 
@@ -36,11 +36,12 @@ export class NftablesDataplane implements Dataplane {
   #families = familiesOf([]);
   /** Those that rules have and the node has not. */
   readonly #foreign = new Set<Family>();
-  #conntrackProblem: string | undefined;
+  readonly #sweeper: FlowSweeper;
 
   constructor(options: NftablesDataplaneOptions) {
     this.#options = options;
     this.#session = new NftSession(options);
+    this.#sweeper = new FlowSweeper(options, this.#rules);
   }
 
   async resync(rules: readonly ServiceRule[]): Promise<void> {
@@ -57,7 +58,7 @@ export class NftablesDataplane implements Dataplane {
     const commands = [...unused.flatMap(removeTable), ...this.#takeChanges()];
     const { code, stderr } = await run(['nft', '-f', '-'], `${commands.join('\n')}\n`);
     if (code !== 0) throw new NftError(stderr, commands);
-    await this.#forgetStaleFlows(rules);
+    await this.#sweeper.after(rules);
   }
 
   async apply(changes: readonly RuleChange[]): Promise<void> {
@@ -70,7 +71,7 @@ export class NftablesDataplane implements Dataplane {
     }
     await this.#session.transaction(this.#takeChanges());
     const changed = changes.map((change) => (change.kind === 'remove' ? change.previous : change.rule));
-    await this.#forgetStaleFlows(changed, removedRules(changes));
+    await this.#sweeper.after(changed, removedRules(changes));
   }
 
   async isIntact(): Promise<boolean> {
@@ -84,11 +85,12 @@ export class NftablesDataplane implements Dataplane {
       key: `services of ${family}`,
       why: 'this node has no such address',
     }));
-    const flows = this.#conntrackProblem;
-    return flows === undefined ? foreign : [...foreign, { key: 'stale UDP flows', why: flows }];
+    const flows = this.#sweeper.problem;
+    return flows === undefined ? foreign : [...foreign, { key: 'stale flows', why: flows }];
   }
 
   async close(): Promise<void> {
+    this.#sweeper.close();
     this.#session.close();
   }
 
@@ -123,33 +125,6 @@ export class NftablesDataplane implements Dataplane {
 
   #takeChanges(): readonly string[] {
     return [...this.#tables.values()].flatMap((table) => table.take());
-  }
-
-  /** After the rules are in force, so that no packet can set up the same flow again. */
-  async #forgetStaleFlows(changed: readonly ServiceRule[], removed: readonly ServiceRule[] = []): Promise<void> {
-    const { run, localAddresses, logger } = this.#options;
-    const families = new Set(
-      changed.flatMap(({ protocol, clusterIp }) => (protocol === 'udp' ? [familyOf(clusterIp)] : [])),
-    );
-    try {
-      for (const family of families) {
-        const ofFamily = ['-f', family.toLowerCase(), '-p', 'udp'];
-        const { code, stdout, stderr } = await run(['conntrack', '-L', ...ofFamily]);
-        if (code !== 0) throw new Error(`conntrack -L: ${stderr.trim()}`);
-        // A removed rule counts as one without endpoints, unless another service took its address over.
-        const rules = [...removed, ...this.#rules.values()];
-        for (const flow of staleUdpFlows(parseUdpFlows(stdout), rules, localAddresses())) {
-          const argv = ['conntrack', '-D', ...ofFamily, '--orig-dst', flow.address, '--orig-port-dst', `${flow.port}`];
-          await run([...argv, '--reply-src', flow.answeredBy]);
-          logger.info({ flow }, 'made the kernel forget stale UDP flows');
-        }
-      }
-      this.#conntrackProblem = undefined;
-    } catch (error) {
-      // Rules are in force; only clients that keep one UDP port open suffer, so this is no reason to try them again.
-      this.#conntrackProblem = error instanceof Error ? error.message : String(error);
-      logger.warn({ err: error }, 'cannot look for stale UDP flows');
-    }
   }
 }
 

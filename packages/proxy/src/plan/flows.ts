@@ -3,7 +3,7 @@ import { endpointsOf } from './difference.ts';
 import type { ServiceRule } from './service-rules.ts';
 
 /** Flows of the kernel's connection table that share destination and the address that answers. */
-export interface UdpFlow {
+export interface Flow {
   /** The address and port the client sent to. */
   readonly address: string;
   readonly port: number;
@@ -11,11 +11,11 @@ export interface UdpFlow {
   readonly answeredBy: string;
 }
 
-/** Reads the lines of `conntrack -L -p udp`; each distinct flow once. */
-export function parseUdpFlows(text: string): readonly UdpFlow[] {
-  const flows = new Map<string, UdpFlow>();
+/** Reads the lines of `conntrack -L`; each distinct flow once. */
+export function parseFlows(text: string): readonly Flow[] {
+  const flows = new Map<string, Flow>();
   for (const line of text.split('\n')) {
-    const match = /^udp\s.*? src=\S+ dst=(\S+) sport=\d+ dport=(\d+) .*?src=(\S+) /.exec(line);
+    const match = /^(?:udp|tcp)\s.*? src=\S+ dst=(\S+) sport=\d+ dport=(\d+) .*?src=(\S+) /.exec(line);
     if (match === null) continue;
     const [, address = '', port = '', answeredBy = ''] = match;
     flows.set(`${address} ${port} ${answeredBy}`, { address, port: Number(port), answeredBy });
@@ -25,17 +25,18 @@ export function parseUdpFlows(text: string): readonly UdpFlow[] {
 
 /**
  * The flows that must be forgotten. UDP has no close, and the kernel goes on with the first packet's translation as
- * long as the client keeps sending: to an endpoint that is gone, or to nowhere when the service had none yet.
+ * long as the client keeps sending: to an endpoint that is gone, or to nowhere when the service had none yet. So it
+ * does for two minutes with a TCP connection that was never answered, and with each new one from the same port.
+ * @param rules of the flows' protocol
  * @param localAddresses this node's addresses: only there is a port number a NodePort
  */
-export function staleUdpFlows(
-  flows: readonly UdpFlow[],
+export function staleFlows(
+  flows: readonly Flow[],
   rules: Iterable<ServiceRule>,
   localAddresses: ReadonlySet<string>,
-): readonly UdpFlow[] {
+): readonly Flow[] {
   const doors = new Map<string, ReadonlySet<string>>();
   for (const rule of rules) {
-    if (rule.protocol !== 'udp') continue;
     const inside = addressesOf(rule, ['internal']);
     const outside = addressesOf(rule, rule.keepsClientAddress ? ['external', 'shortcut'] : ['external']);
     doors.set(`${rule.clusterIp} ${rule.port}`, inside);
@@ -52,7 +53,7 @@ export function staleUdpFlows(
   });
 }
 
-function untranslated(flow: UdpFlow): boolean {
+function untranslated(flow: Flow): boolean {
   return flow.answeredBy === flow.address;
 }
 

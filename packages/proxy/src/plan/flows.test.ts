@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { parseFlows, staleFlows } from './flows.ts';
 import type { ServiceRule } from './service-rules.ts';
-import { parseUdpFlows, staleUdpFlows } from './udp-flows.ts';
 
 const rule: ServiceRule = {
   key: 'kube-system/kube-dns:dns/udp',
@@ -19,7 +19,7 @@ const rule: ServiceRule = {
 };
 const nothing = { kind: 'reject' } as const;
 
-describe('parseUdpFlows', () => {
+describe('parseFlows', () => {
   it('reads replied and unreplied flows, each once', () => {
     const line = (sport: number, state: string, by: string) =>
       `udp      17 29 src=10.244.1.5 dst=10.96.0.10 sport=${sport} dport=53 ${state}src=${by} dst=10.244.1.5 sport=10053 dport=${sport} mark=0 use=1`;
@@ -29,14 +29,14 @@ describe('parseUdpFlows', () => {
       line(4002, '[UNREPLIED] ', '10.96.0.10'),
       'tcp 6 …',
     ];
-    expect(parseUdpFlows(text.join('\n'))).toEqual([
+    expect(parseFlows(text.join('\n'))).toEqual([
       { address: '10.96.0.10', port: 53, answeredBy: '172.18.0.1' },
       { address: '10.96.0.10', port: 53, answeredBy: '10.96.0.10' },
     ]);
   });
 });
 
-describe('staleUdpFlows', () => {
+describe('staleFlows', () => {
   const local = new Set(['172.18.0.2']);
   it.each<[string, string, number, string, Partial<ServiceRule>, boolean]>([
     ['an endpoint that is still there', '10.96.0.10', 53, '172.18.0.1', {}, false],
@@ -49,7 +49,7 @@ describe('staleUdpFlows', () => {
     ['another service', '10.96.0.11', 53, '172.18.0.9', {}, false],
   ])('%s', (_, address, port, answeredBy, more, stale) => {
     const flow = { address, port, answeredBy };
-    expect(staleUdpFlows([flow], [{ ...rule, ...more }], local)).toEqual(stale ? [flow] : []);
+    expect(staleFlows([flow], [{ ...rule, ...more }], local)).toEqual(stale ? [flow] : []);
   });
 
   it('tells the families of one node port apart', () => {
@@ -59,6 +59,6 @@ describe('staleUdpFlows', () => {
       { address: '172.18.0.2', port: 30053, answeredBy: '172.18.0.1' },
       { address: 'fd00:18::2', port: 30053, answeredBy: 'fd00::1' },
     ];
-    expect(staleUdpFlows(flows, rules, new Set(['172.18.0.2', 'fd00:18::2']))).toEqual([]);
+    expect(staleFlows(flows, rules, new Set(['172.18.0.2', 'fd00:18::2']))).toEqual([]);
   });
 });

@@ -1,0 +1,77 @@
+import type { Clock, Logger, Timer } from '@wherry/daemon';
+import { type Family, familyOf } from '../../plan/addresses.ts';
+import { parseFlows, staleFlows } from '../../plan/flows.ts';
+import type { ServiceRule } from '../../plan/service-rules.ts';
+import type { RunCommand } from '../run-command.ts';
+
+/** One look serves all changes of this time, and comes before a client repeats its SYN, after a second. */
+const TCP_DELAY_MS = 500;
+/** Connections that were answered outlast their endpoint's removal. */
+const selectors = { udp: ['-p', 'udp'], tcp: ['-p', 'tcp', '--state', 'SYN_SENT'] } as const;
+
+interface FlowSweeperOptions {
+  readonly run: RunCommand;
+  readonly localAddresses: () => ReadonlySet<string>;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/** Makes the kernel forget translations that the rules would no longer make. */
+export class FlowSweeper {
+  /** Why the last look failed. */
+  problem: string | undefined;
+  readonly #options: FlowSweeperOptions;
+  readonly #rules: ReadonlyMap<string, ServiceRule>;
+  readonly #timers = new Map<Family, Timer>();
+
+  /** @param rules those in force, as they change */
+  constructor(options: FlowSweeperOptions, rules: ReadonlyMap<string, ServiceRule>) {
+    this.#options = options;
+    this.#rules = rules;
+  }
+
+  /**
+   * To be called once the rules are in force, so that no packet can set up the same flow again. Never rejects.
+   * @param removed rules that are gone, without endpoints
+   */
+  async after(changed: readonly ServiceRule[], removed: readonly ServiceRule[] = []): Promise<void> {
+    const familiesWith = (wanted: string) =>
+      new Set(changed.flatMap(({ protocol, clusterIp }) => (protocol === wanted ? [familyOf(clusterIp)] : [])));
+    for (const family of familiesWith('tcp')) {
+      if (this.#timers.has(family)) continue;
+      const due = (): void => {
+        this.#timers.delete(family);
+        void this.#sweep('tcp', family, []);
+      };
+      this.#timers.set(family, this.#options.clock.setTimer(TCP_DELAY_MS, due));
+    }
+    for (const family of familiesWith('udp')) await this.#sweep('udp', family, removed);
+  }
+
+  close(): void {
+    for (const timer of this.#timers.values()) timer.cancel();
+  }
+
+  async #sweep(protocol: keyof typeof selectors, family: Family, removed: readonly ServiceRule[]): Promise<void> {
+    const { run, localAddresses, logger } = this.#options;
+    const selector = ['-f', family.toLowerCase(), ...selectors[protocol]];
+    try {
+      const { code, stdout, stderr } = await run(['conntrack', '-L', ...selector]);
+      if (code !== 0) throw new Error(`conntrack -L: ${stderr.trim()}`);
+      this.problem = undefined;
+      if (stdout === '') return;
+      // Removed ones first: another service may have taken their address over.
+      const rules = [...removed, ...this.#rules.values()].filter((rule) => rule.protocol === protocol);
+      for (const flow of staleFlows(parseFlows(stdout), rules, localAddresses())) {
+        const which = ['--orig-dst', flow.address, '--orig-port-dst', `${flow.port}`, '--reply-src', flow.answeredBy];
+        await run(['conntrack', '-D', ...selector, ...which]);
+        logger.info({ protocol, flow }, 'made the kernel forget stale flows');
+      }
+    } catch (error) {
+      // Rules are in force; only clients that keep or reuse a port suffer, so this is no reason to try them again.
+      const problem = error instanceof Error ? error.message : String(error);
+      if (problem !== this.problem) logger.warn({ err: error }, 'cannot look for stale flows');
+      this.problem = problem;
+    }
+  }
+}
