@@ -195,6 +195,18 @@ describe('fifty hollow nodes in one process', () => {
     expect(config).toMatchObject({ hollowNodes: 60 });
   }, 240_000);
 
+  test('nodes beyond those of one certificate answer with another', async () => {
+    await cluster.wherryOk(['up', '--hollow-nodes', '251']);
+    for (const index of [1, 251, 250]) {
+      const summary = await cluster.kubectlOk([
+        'get',
+        '--raw',
+        `/api/v1/nodes/hollow-node-${index}/proxy/stats/summary`,
+      ]);
+      expect(JSON.parse(summary).node.nodeName).toBe(`hollow-node-${index}`);
+    }
+  }, 240_000);
+
   test('none any more: the process ends and all its nodes go', async () => {
     await cluster.wherryOk(['up', '--hollow-nodes', '0']);
     expect(await nodes()).toEqual([]);

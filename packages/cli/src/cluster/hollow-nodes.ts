@@ -15,7 +15,11 @@ const PREFIX = 'hollow-node';
 /** Position in listings: behind all other nodes. */
 const ORDER = 1000;
 const clientName = 'hollow-nodes/client';
-const servingName = 'hollow-nodes/serving';
+/** Each caller reads all addresses of a certificate, and Node.js resumes no session whose certificate has more than 1,300. */
+const NODES_PER_CERTIFICATE = 250;
+
+const servingNames = (nodes: number): readonly string[] =>
+  Array.from({ length: Math.ceil(nodes / NODES_PER_CERTIFICATE) }, (_, index) => `hollow-nodes/serving-${index + 1}`);
 
 /** Addresses of the loopback network that nobody else uses. */
 const network = { cidr: '127.128.0.0/16', first: '127.128' };
@@ -37,14 +41,17 @@ export function surplusNodes(
 /** The address that `--node-network` gives to the node at this index. */
 const addressOf = (index: number): string => `${network.first}.${(index + 1) >> 8}.${(index + 1) & 255}`;
 
-/** Whoever dials a node by its address must find that address in the certificate, so all of them are in it. */
+/** Whoever dials a node by its address must find that address in the certificate that it is shown. */
 export function hollowWishes({ hollowNodes = 0 }: Pick<ClusterConfig, 'hollowNodes'>): readonly CertificateWish[] {
   if (hollowNodes === 0) return [];
   const common = { commonName: hollowUser, organizations: [], signedBy: 'ca', dnsNames: [] } as const;
   const ipAddresses = Array.from({ length: hollowNodes }, (_, index) => addressOf(index));
   return [
     { ...common, name: clientName, usages: ['client'], ipAddresses: [] },
-    { ...common, name: servingName, usages: ['server'], ipAddresses },
+    ...servingNames(hollowNodes).map((name, index): CertificateWish => {
+      const own = ipAddresses.slice(index * NODES_PER_CERTIFICATE, (index + 1) * NODES_PER_CERTIFICATE);
+      return { ...common, name, usages: ['server'], ipAddresses: own };
+    }),
   ];
 }
 
@@ -62,6 +69,7 @@ export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout): reado
   if (port === undefined) throw new Failure(`${layout.config} names no port for its hollow nodes`);
   const kubeconfig = kubeconfigFile(layout, DAEMON);
   const file = (name: string): string => join(layout.pki, name);
+  const serving = (ending: string) => servingNames(hollowNodes).map((name) => file(name) + ending);
   return [
     {
       name: DAEMON,
@@ -73,15 +81,15 @@ export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout): reado
         `--hollow-node-prefix=${PREFIX}`,
         `--node-network=${network.cidr}`,
         `--client-ca-file=${file('ca.crt')}`,
-        `--tls-cert-file=${file(servingName)}.crt`,
-        `--tls-private-key-file=${file(servingName)}.key`,
+        `--tls-cert-file=${serving('.crt').join()}`,
+        `--tls-private-key-file=${serving('.key').join()}`,
         '--address=0.0.0.0',
         `--port=${port}`,
         `--healthz-bind-address=${LOOPBACK}`,
         `--healthz-port=${port + 1}`,
         ...timings[config.profile].hollowNodes,
       ],
-      files: [kubeconfig, `${file(servingName)}.crt`, file('ca.crt')],
+      files: [kubeconfig, ...serving('.crt'), file('ca.crt')],
       addresses: [`${network.first}.0.1:${port}`],
       probe: { scheme: 'http', host: LOOPBACK, port: port + 1 },
     },

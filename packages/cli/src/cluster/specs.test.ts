@@ -84,16 +84,17 @@ test('several name servers have ports and endpoints of their own', () => {
   expect(specsOf({ ports }).filter(({ kind }) => kind === 'dns')).toHaveLength(1);
 });
 
-test('all hollow nodes are one process, whose certificate is valid for the address of each', () => {
+test('all hollow nodes are one process, whose certificates name the address of each', () => {
   const hollow = { ...config, hollowNodes: 300, ports: { ...config.ports, hollowProcess: 20_500 } };
   const spec = daemonSpecs(hollow, layout, host).find(({ kind }) => kind === 'hollow-nodes');
   expect(spec).toMatchObject({ name: 'hollow-nodes', addresses: ['127.128.0.1:20500'], probe: { port: 20_501 } });
   expect(spec?.flags).toContain('--hollow-nodes=300');
   const wishes = certificateWishes(hollow).filter(({ name }) => name.startsWith('hollow-nodes/'));
-  expect(wishes.map(({ usages }) => usages)).toEqual([['client'], ['server']]);
+  expect(wishes.map(({ usages }) => usages)).toEqual([['client'], ['server'], ['server']]);
   expect(wishes[0]).toMatchObject({ commonName: 'wherry:hollow-nodes', organizations: [] });
-  expect(wishes[1]?.ipAddresses).toHaveLength(300);
-  expect(wishes[1]?.ipAddresses.slice(254, 256)).toEqual(['127.128.0.255', '127.128.1.0']);
+  const addresses = wishes.flatMap(({ ipAddresses }) => ipAddresses);
+  expect(addresses).toHaveLength(300);
+  expect(addresses.slice(254, 256)).toEqual(['127.128.0.255', '127.128.1.0']);
 });
 
 test('surplusNodes names those above the count, and nodes of nobody else', () => {

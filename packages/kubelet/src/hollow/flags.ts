@@ -43,7 +43,7 @@ export const hollowFlags = {
     help: 'address of /healthz and /metrics over plain HTTP',
   },
   'healthz-port': { kind: 'integer', default: 10248, min: 0, max: 65_535, help: 'port of /healthz; 0 switches it off' },
-  'tls-cert-file': { kind: 'string', help: 'certificate to serve with, valid for the addresses of all nodes' },
-  'tls-private-key-file': { kind: 'string', help: 'its key' },
+  'tls-cert-file': { kind: 'list', help: 'certificates to serve with; together they name the addresses of all nodes' },
+  'tls-private-key-file': { kind: 'list', help: 'their keys' },
   'client-ca-file': { kind: 'string', help: 'CA of those who may call' },
 } as const satisfies FlagSpec;

@@ -10,6 +10,7 @@ import { accessAges } from '../server/authorize.ts';
 import { KubeletServer } from '../server/kubelet-server.ts';
 import { hollowFlags } from './flags.ts';
 import { type HollowNodesConfig, startHollowNodes } from './hollow-nodes.ts';
+import { certificatesByAddress } from './serving-certificates.ts';
 
 type Flags = FlagValues<typeof hollowFlags>;
 
@@ -43,11 +44,10 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const kubeconfig = loadKubeconfig(readFileSync(flags.kubeconfig, 'utf8'), (path) =>
     readFileSync(resolve(base, path), 'utf8'),
   );
-  const [cert = '', key = '', clientCa = ''] = await Promise.all(
-    [flags['tls-cert-file'], flags['tls-private-key-file'], flags['client-ca-file']].map((path) =>
-      readFile(path, 'utf8'),
-    ),
-  );
+  const certificates = await certificatesByAddress(flags['tls-cert-file'], flags['tls-private-key-file']);
+  const [first] = certificates.values();
+  if (first === undefined) throw new Error('No certificate of --tls-cert-file names an address');
+  const clientCa = await readFile(flags['client-ca-file'], 'utf8');
   const transport = undiciTransport({ ...kubeconfig.connection, userAgent: 'kubelet' });
   scope.onClose(() => transport.close());
   const config = configOf(flags);
@@ -63,7 +63,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const server = new KubeletServer({
     address: flags.address,
     port: flags.port,
-    tls: { cert, key, clientCa },
+    tls: { ...first, clientCa },
+    certificates,
     servedAt: nodes.servedAt,
     access: new DelegatedAccess(new ApiClient(transport), clock, accessAges),
     health: nodes.health,

@@ -2,6 +2,7 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
+import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Pod } from '@wherry/api';
 import type { Access } from '@wherry/client';
@@ -37,10 +38,18 @@ export interface ServedNode {
   readonly isHollow: boolean;
 }
 
+/** PEM. */
+export interface KeyPair {
+  readonly cert: string;
+  readonly key: string;
+}
+
 export interface KubeletServerOptions {
   readonly address: string;
   readonly port: number;
-  readonly tls: { readonly cert: string; readonly key: string; readonly clientCa: string };
+  readonly tls: KeyPair & { readonly clientCa: string };
+  /** By the address that was dialled, where one certificate does not name all. */
+  readonly certificates?: ReadonlyMap<string, KeyPair>;
   /** The node that has this address; undefined if none does. */
   readonly servedAt: (localAddress: string) => ServedNode | undefined;
   /** Asks about callers who are neither the API server nor administrators. */
@@ -55,6 +64,8 @@ export interface KubeletServerOptions {
 const messageBytesMax = 1 << 20;
 
 const webSocketProtocols = [...protocolsOf('exec', 'websocket'), ...protocolsOf('portForward', 'websocket')];
+
+const dialled = ({ localAddress = '' }: Socket): string => localAddress.replace(/^::ffff:/, '');
 
 export class KubeletServer {
   readonly #options: KubeletServerOptions;
@@ -79,11 +90,26 @@ export class KubeletServer {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },
     );
+    if (options.certificates !== undefined) this.#chooseAmong(options.certificates);
     this.#tunnels.on('headers', (headers) => {
       headers.push(`Sec-WebSocket-Protocol: ${tunnelledPortForwardProtocol}`);
     });
     this.#server.on('upgrade', (request, socket, head) => {
       this.#upgrade(request, socket, head).catch((error: unknown) => this.#refuse(socket, error));
+    });
+  }
+
+  /** Who dials an address sends no name (SNI) to choose by, so the choice is made just before TLS takes the connection over. */
+  #chooseAmong(certificates: ReadonlyMap<string, KeyPair>): void {
+    // The same for all, or no session could be resumed after a change.
+    const ticketKeys = this.#server.getTicketKeys();
+    let inUse: KeyPair | undefined;
+    this.#server.prependListener('connection', (socket) => {
+      const pair = certificates.get(dialled(socket as Socket));
+      if (pair === undefined || pair === inUse) return;
+      inUse = pair;
+      this.useCertificate(pair);
+      this.#server.setTicketKeys(ticketKeys);
     });
   }
 
@@ -98,7 +124,7 @@ export class KubeletServer {
   }
 
   /** Serves with another certificate from the next connection on. */
-  useCertificate({ cert, key }: { readonly cert: string; readonly key: string }): void {
+  useCertificate({ cert, key }: KeyPair): void {
     this.#server.setSecureContext({ cert, key, ca: this.#options.tls.clientCa });
   }
 
@@ -134,7 +160,7 @@ export class KubeletServer {
   }
 
   #servedBy(request: IncomingMessage): ServedNode {
-    const address = (request.socket.localAddress ?? '').replace(/^::ffff:/, '');
+    const address = dialled(request.socket);
     const node = this.#options.servedAt(address);
     if (node === undefined) throw new HttpError(404, `no node has the address ${address}`);
     return node;

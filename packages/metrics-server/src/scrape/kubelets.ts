@@ -1,6 +1,6 @@
 // Asks kubelets for their figures.
 import { Agent, request } from 'node:https';
-import { checkServerIdentity, createSecureContext, type PeerCertificate } from 'node:tls';
+import { createSecureContext } from 'node:tls';
 import { kubeletAddressOf, type Node } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 
@@ -40,7 +40,6 @@ export class Kubelets {
       // Made once: else keys and authority would be read anew for each connection.
       secureContext: createSecureContext({ cert, key, ca: authority }),
       rejectUnauthorized: authority !== undefined,
-      checkServerIdentity: checkIdentity,
     });
   }
 
@@ -74,15 +73,4 @@ export class Kubelets {
       outgoing.end();
     });
   }
-}
-
-/**
- * Node's check, spared the addresses of others where it can be: it converts each, and the certificate of hollow nodes has
- * thousands. A name cannot pose as an address here, since Node quotes one that has a comma.
- */
-function checkIdentity(host: string, certificate: PeerCertificate): Error | undefined {
-  const { subjectaltname: names = '' } = certificate;
-  const own = `IP Address:${host}`;
-  const isListed = !names.includes('"') && `, ${names},`.includes(`, ${own},`);
-  return checkServerIdentity(host, isListed ? { ...certificate, subjectaltname: own } : certificate);
 }

@@ -1,0 +1,23 @@
+import { X509Certificate } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import type { KeyPair } from '../server/kubelet-server.ts';
+
+/**
+ * Certificates by the addresses that they name.
+ * @throws Error when files cannot be read, or are not as many keys as certificates
+ */
+export async function certificatesByAddress(
+  certificateFiles: readonly string[],
+  keyFiles: readonly string[],
+): Promise<ReadonlyMap<string, KeyPair>> {
+  if (certificateFiles.length !== keyFiles.length) {
+    throw new Error('--tls-private-key-file must name one key for each certificate of --tls-cert-file');
+  }
+  const byAddress = new Map<string, KeyPair>();
+  for (const [index, file] of certificateFiles.entries()) {
+    const pair = { cert: await readFile(file, 'utf8'), key: await readFile(keyFiles[index] ?? '', 'utf8') };
+    const { subjectAltName = '' } = new X509Certificate(pair.cert);
+    for (const [address] of subjectAltName.matchAll(/(?<=IP Address:)[^,]+/g)) byAddress.set(address, pair);
+  }
+  return byAddress;
+}

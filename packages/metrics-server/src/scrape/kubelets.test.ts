@@ -1,0 +1,32 @@
+import { once } from 'node:events';
+import { createServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { systemClock } from '@wherry/daemon';
+import { expect, it, onTestFinished } from 'vitest';
+import { testAuthority } from '../testing/certificates.ts';
+import { Kubelets } from './kubelets.ts';
+
+const ours = await testAuthority('ours');
+
+/** Asks a kubelet whose certificate names 127.0.0.1. */
+async function ask(address: string, authority: string | undefined): Promise<string> {
+  const tls = { ...(await ours.issue('CN=node')), ca: ours.cert, requestCert: true };
+  const server = createServer(tls, (_, response) => response.end('figures'));
+  await once(server.listen(0, address), 'listening');
+  onTestFinished(() => void server.close());
+  const credentials = { ...(await ours.issue('CN=metrics-server')), token: undefined, authority };
+  const kubelets = new Kubelets({ credentials, addressTypes: ['InternalIP'], timeoutMs: 5_000, clock: systemClock });
+  const daemonEndpoints = { kubeletEndpoint: { Port: (server.address() as AddressInfo).port } };
+  const status = { addresses: [{ type: 'InternalIP', address }], daemonEndpoints };
+  return kubelets.resourceMetrics({ status }, new AbortController().signal);
+}
+
+it('believes a kubelet by its authority, or without one when told to', async () => {
+  expect(await ask('127.0.0.1', ours.cert)).toBe('figures');
+  expect(await ask('127.0.0.1', undefined)).toBe('figures');
+  await expect(ask('127.0.0.1', (await testAuthority('other')).cert)).rejects.toThrow('certificate');
+});
+
+it.runIf(process.platform === 'linux')('does not believe one at another address', async () => {
+  await expect(ask('127.0.0.10', ours.cert)).rejects.toThrow("is not in the cert's list");
+});
