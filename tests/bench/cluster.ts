@@ -1,6 +1,7 @@
 import { emptyToServiceAccount, idle } from './cluster/control-plane.ts';
 import { loadSleeper } from './cluster/images.ts';
 import { rollingUpdate } from './cluster/rolling-update.ts';
+import { benchCluster } from './cluster/session.ts';
 import { coldStart, deployments } from './cluster/starts.ts';
 import { removeSwarm, Swarm } from './cluster/swarm.ts';
 import { workerLoss } from './cluster/worker-loss.ts';
@@ -33,6 +34,7 @@ export async function run(wanted: readonly string[]): Promise<void> {
       process.stderr.write(`row ${rows.join(', ')}\n`);
       const swarm = new Swarm();
       if (needsSwarm) {
+        await benchCluster('engine').wherryOk(['engine', 'start']);
         await swarm.start();
         await loadSleeper(swarm.docker);
       }

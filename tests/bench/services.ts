@@ -44,7 +44,7 @@ async function measure(world: NetnsWorld, mode: string, services: number, goal: 
     direct.push(await download(world, POD_IPS.pod1, DATA_PORT));
     served.push(await download(world, asked.clusterIp, asked.port));
   }
-  const at = `${mode}, ${services.toLocaleString('en')} services`;
+  const at = `${mode}, ${services === 1 ? 'one service' : `${services.toLocaleString('en')} services`}`;
   const peer = { name: 'direct', series: direct };
   const path: Row = { number: '21', what: `download by cluster IP: ${at}`, unit: 'MiB/s', ours: served, peer, goal };
   if (services === 1) return [path];

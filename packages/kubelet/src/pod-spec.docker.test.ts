@@ -249,6 +249,18 @@ describe('a pod that asks for', () => {
   });
 });
 
+it.each([
+  ['fails', 'echo logged; exit 1', 'logged\n'],
+  ['succeeds', 'echo logged', undefined],
+  ['writes', 'echo logged; echo written > /dev/termination-log; exit 1', 'written\n'],
+])('with FallbackToLogsOnError, the last words of one that %s', async (name, script, message) => {
+  const container = { ...shell(script), terminationMessagePolicy: 'FallbackToLogsOnError' };
+  putPod(test.api, { name, spec: { restartPolicy: 'Never' }, container });
+  const end = () => containerOf(test.api, name)?.state?.terminated;
+  await until('it has ended', () => end() !== undefined, 30_000);
+  expect(end()?.message).toBe(message);
+});
+
 it('hooks that never end hold up nobody but their pod, and that for its grace period', async () => {
   const { api } = test;
   const forever = { exec: { command: ['/busybox', 'sleep', '1000'] } };

@@ -15,9 +15,21 @@ const NAME = 'echo';
 const ASK_EVERY_MS = 10;
 const ANSWER_MS_MAX = 300;
 
-/** Row 23: a worker is killed as by a power cut, on the fast profile; its node comes back between the repeats. */
-export function workerLoss(): Promise<readonly Row[]> {
-  const cluster = benchCluster('loss', { nodes: 3, flags: ['--runtime', 'docker', '--profile', 'fast'] });
+/** What is left when nobody waits: a node that is silent for 600 ms is given up. No cluster should run so. */
+const IMPATIENT = [
+  '--kubelet-arg=node-lease-duration-seconds=1',
+  '--kube-controller-manager-arg=node-monitor-period=100ms',
+  '--kube-controller-manager-arg=node-monitor-grace-period=600ms',
+  '--kube-apiserver-arg=default-unreachable-toleration-seconds=0',
+];
+
+/** Row 23: a worker is killed as by a power cut; its node comes back between the repeats. */
+export async function workerLoss(): Promise<readonly Row[]> {
+  return [...(await measure('fast profile', [])), ...(await measure('shortest waits', IMPATIENT))];
+}
+
+function measure(timings: string, flags: readonly string[]): Promise<readonly Row[]> {
+  const cluster = benchCluster('loss', { nodes: 3, flags: ['--runtime', 'docker', '--profile', 'fast', ...flags] });
   return withCluster(cluster, async (session) => {
     const askedNode = await start(session.client);
     const trafficMs: number[] = [];
@@ -29,7 +41,7 @@ export function workerLoss(): Promise<readonly Row[]> {
     return [
       {
         number: '23',
-        what: 'worker killed → its pods Running elsewhere',
+        what: `worker killed → its pods Running elsewhere, ${timings}`,
         unit: 'ms',
         ours: series.ours,
         goal: '≤ 3,000',
@@ -69,6 +81,8 @@ async function lose({ client, cluster }: Session, asked: Asked) {
   await soonRunning(client, victim);
   const elsewhereMs = performance.now() - startMs;
   await killed;
+  // Nodes are evicted one in ten seconds; and requests that fail late shall be seen.
+  await sleep(8_000);
   const failedAtMs = failures.stop();
   await cluster.wherryOk(['node', 'start', victim]);
   return { elsewhereMs, lastFailureMs: Math.max(0, (failedAtMs.at(-1) ?? startMs) - startMs) };

@@ -194,6 +194,15 @@ describe('strictJsonProblems', () => {
     ]);
   });
 
+  it.each([
+    ['behind an inner object', '{"a":{"b":1},"c":[{}],"a":2}'],
+    ['with a blank before its colon', '{"a" :1,"a"\n:2}'],
+    ['written another way', '{"a":1,"\\u0061":2}'],
+    ['behind a text with a brace', '{"a":"\\"}","a":2}'],
+  ])('finds a key that is repeated %s', (_, text) => {
+    expect(strictJsonProblems(text)).toEqual(['duplicate field "a"']);
+  });
+
   it('finds none in ordinary text', () => {
     expect(strictJsonProblems(JSON.stringify({ a: [1, 2, { b: 'a' }], b: { a: 1 } }))).toEqual([]);
   });

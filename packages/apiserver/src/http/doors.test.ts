@@ -1,14 +1,16 @@
 import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Server } from 'node:net';
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { openFurtherDoors, sharedPort } from './doors.ts';
 
-async function listening(): Promise<{ server: Server; port: number; close: () => Promise<unknown> }> {
+async function listening(
+  connectionsMax = 1000,
+): Promise<{ server: Server; port: number; close: () => Promise<unknown> }> {
   const server = createServer();
   const where = await sharedPort('127.0.0.1', 0);
   await once(server.listen(where), 'listening');
-  const close = await openFurtherDoors(server, where, 1000);
+  const close = await openFurtherDoors(server, where, connectionsMax);
   return { server, port: (server.address() as AddressInfo).port, close };
 }
 
@@ -24,6 +26,28 @@ describe.runIf(process.platform === 'linux')('a server with several doors', () =
     let turns = 0;
     for (; connections < clients.length; turns++) await nextTurn();
     expect(turns).toBeLessThan(50);
+    server.close();
+    await close();
+  });
+
+  it('sends away who comes beyond its limit, until others have left', async () => {
+    const { server, port, close } = await listening(32);
+    const held = new Set<Socket>();
+    server.on('connection', (socket) => {
+      held.add(socket);
+      socket.write('welcome');
+    });
+    const isWelcome = () =>
+      new Promise((resolve) => {
+        const client = connect(port, '127.0.0.1').on('data', () => resolve(true));
+        client.on('error', () => resolve(false)).on('close', () => resolve(false));
+      });
+    // The kernel picks the door: so many that each gets its two.
+    const answers = await Promise.all(Array.from({ length: 400 }, isWelcome));
+    expect(answers.filter(Boolean)).toHaveLength(32);
+    for (const socket of held) socket.destroy();
+    expect(await isWelcome()).toBe(true);
+    for (const socket of held) socket.destroy();
     server.close();
     await close();
   });

@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { ResourceCache } from '../cache/resource-cache.ts';
 import { startTestServer, type TestServer, type TestWatch } from '../testing/test-server.ts';
 
 const base = '/api/v1/namespaces/default/configmaps';
@@ -64,6 +65,26 @@ describe('list', () => {
     expect([names(third.items), third.metadata?.continue]).toEqual([['e'], undefined]);
     await remove('aa');
     await create('c', { odd: 'yes' });
+  });
+
+  it('takes further pages from memory, and from the store once that has been given to others', async () => {
+    const first = (await api.request('GET', `${base}?limit=2`)).json;
+    const decoded = vi.spyOn(ResourceCache.prototype, 'decode');
+    onTestFinished(() => decoded.mockRestore());
+    const second = async () => {
+      decoded.mockClear();
+      const token = encodeURIComponent(first.metadata?.continue ?? '');
+      return (await api.request('GET', `${base}?limit=2&continue=${token}`)).json;
+    };
+    await label('c', { round: 'first' });
+    const remembered = await second();
+    expect(decoded).not.toHaveBeenCalled();
+    for (let round = 0; round < 16; round++) {
+      await label('c', { round: String(round) });
+      await api.request('GET', `${base}?limit=1`);
+    }
+    expect(await second()).toEqual(remembered);
+    expect(decoded).toHaveBeenCalled();
   });
 
   it('offers to go on without consistency once the revision is compacted', async () => {

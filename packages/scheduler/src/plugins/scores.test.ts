@@ -117,6 +117,22 @@ describe('scores', () => {
     expect(byName.get('a2')).toBeGreaterThan(byName.get('a1') ?? 0);
   });
 
+  it('counts a wish once for each pod that has it, by its weight, until the pod leaves', () => {
+    const podAffinityTerm = { labelSelector: { matchLabels: web }, topologyKey: 'kubernetes.io/hostname' };
+    const liking = (name: string, weight: number) => {
+      const podAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight, podAffinityTerm }] };
+      return pod(name, { spec: { affinity: { podAffinity } } });
+    };
+    const [a, b] = [liking('a', 10), liking('b', 10)];
+    const view = viewOf([node('n'), node('m'), node('o')], { n: [a, b], m: [liking('c', 40)] });
+    const now = () => scores(interPodAffinityScore(), pod('w', { labels: web }), view);
+    expect(now()).toEqual([50, 100, 0]);
+    view.table.removePod(podInfoOf(a).key, 'n');
+    expect(now()).toEqual([25, 100, 0]);
+    view.table.removePod(podInfoOf(b).key, 'n');
+    expect(now()).toEqual([0, 100, 0]);
+  });
+
   it('preferred affinity and anti-affinity, of both sides', () => {
     const term = {
       weight: 10,
