@@ -79,6 +79,7 @@ export async function findEntries(from: StoredRequest, options: ListOptions): Pr
   }
   if (options.resourceVersion !== undefined && isExact(options)) {
     await awaitRevision(from, options.resourceVersion);
+    await checkNotCompacted(from, { revision: options.resourceVersion, start: '' });
     if (stored.cache.changedAt > options.resourceVersion) {
       return findInPast(from, selection, { revision: options.resourceVersion, start: '' }, options.limit);
     }
@@ -99,19 +100,25 @@ async function findRest(
 ): Promise<Found> {
   const { cache } = from.stored;
   const { store, watchCache } = from.registry;
-  await store.fresh();
+  if (token.revision > 0) await checkNotCompacted(from, token);
+  else await store.fresh();
   const revision = token.revision > 0 ? token.revision : watchCache.revision;
   if (cache.changedAt <= revision && revision <= watchCache.revision) {
     return findInCache(from, selection, revision, token.start, limit);
   }
   const kept = cache.pagedLists.find(revision, selection.namespace);
-  if (kept === undefined) {
-    return findInPast(from, selection, token, limit);
-  }
-  // A token expires by compaction, on all servers alike: the store is asked for keys that it cannot have.
-  const nowhere = `${cache.resource.prefix}/`;
+  return kept === undefined
+    ? findInPast(from, selection, token, limit)
+    : findInSnapshot(from, selection, kept, token, limit);
+}
+
+/**
+ * A revision expires by compaction, whatever a server still has in memory: the store is asked for keys that it cannot have.
+ * @throws StatusError Expired
+ */
+async function checkNotCompacted(from: StoredRequest, token: ContinueToken): Promise<void> {
+  const nowhere = `${from.stored.cache.resource.prefix}/`;
   await listAt(from, nowhere, token, nowhere);
-  return findInSnapshot(from, selection, kept, { revision, start: token.start }, limit);
 }
 
 /** A limited list at a revision has always meant that very revision. */

@@ -100,6 +100,18 @@ describe('list', () => {
     await remove('zz');
   });
 
+  it('lets a revision expire also when nothing of its kind has changed since', async () => {
+    const { metadata } = (await api.request('GET', `${base}?limit=2`)).json;
+    await api.request('POST', '/api/v1/namespaces/default/secrets', { body: { metadata: { name: 'other-kind' } } });
+    await api.storage.compact(await api.storage.currentRevision());
+    const page = await api.request('GET', `${base}?limit=2&continue=${encodeURIComponent(metadata?.continue ?? '')}`);
+    const exact = await api.request(
+      'GET',
+      `${base}?resourceVersionMatch=Exact&resourceVersion=${metadata?.resourceVersion}`,
+    );
+    expect([page.status, exact.status]).toEqual([410, 410]);
+  });
+
   it('reads exact and future revisions', async () => {
     const before = (await api.request('GET', base)).json;
     await create('later');
