@@ -68,6 +68,7 @@ export async function startApiserver(options: StartOptions): Promise<HttpServer>
     certificate: files.certificate,
     key: files.key,
     clientAuthorities: [files.clientAuthority],
+    clock: host.clock,
     logger,
     onHandshakeError: () => handshakeErrors.inc(),
   });

@@ -15,6 +15,14 @@ const DOORS = 16;
 /** Elsewhere ports cannot be shared so. */
 const canShare = process.platform === 'linux';
 
+export const socketOptions = {
+  // HTTP/2 sets it itself, HTTP/1 does not: of two events in a row the second would wait for the client's late ACK.
+  noDelay: true,
+  // Finds clients that went away with their machines, after upstream's three minutes.
+  keepAlive: true,
+  keepAliveInitialDelay: 180_000,
+} as const;
+
 /** Where a server listens: in a way that others of this process can join. @throws EADDRINUSE when somebody else has the port */
 export async function sharedPort(host: string, port: number): Promise<Port> {
   if (!canShare) return { host, port, reusePort: false };
@@ -43,7 +51,7 @@ export async function openFurtherDoors(
 }
 
 function doorOf(server: Server): Server {
-  return createServer({ noDelay: true }, (socket) => server.emit('connection', socket));
+  return createServer(socketOptions, (socket) => server.emit('connection', socket));
 }
 
 function listening(server: Server, where: ListenOptions): Promise<void> {

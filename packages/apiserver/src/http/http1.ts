@@ -84,7 +84,8 @@ function respond(
   switch (response.kind) {
     case 'bytes':
       output.writeHead(response.status, { ...headers, 'content-length': String(response.body.length) });
-      output.end(request.method === 'HEAD' ? undefined : response.body);
+      if (request.method === 'HEAD') output.end();
+      else long.sendBytes(response.body, output);
       return;
     case 'chunks':
       output.writeHead(response.status, headers);

@@ -82,7 +82,8 @@ function respond(
   switch (response.kind) {
     case 'bytes':
       stream.respond({ ...head, 'content-length': String(response.body.length) });
-      stream.end(request.method === 'HEAD' ? undefined : response.body);
+      if (request.method === 'HEAD') stream.end();
+      else long.sendBytes(response.body, stream);
       return;
     case 'chunks':
       stream.respond(head);

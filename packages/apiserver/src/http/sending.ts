@@ -1,6 +1,7 @@
 // What HTTP/1.1 and HTTP/2 do alike with Node's streams.
 import type { Readable, Writable } from 'node:stream';
 import { requestEntityTooLarge, type StatusError } from '@wherry/api';
+import type { Clock } from '@wherry/daemon';
 import { Backlog } from './backlog.ts';
 import type { ChunksResponse, StreamResponse } from './exchange.ts';
 
@@ -35,20 +36,28 @@ export function readWhole(body: Readable, bytesMax: number): Promise<Buffer> {
 
 /** The lists and watches that one server is sending. */
 export class LongAnswers {
-  readonly #backlog = new Backlog();
+  readonly #backlog: Backlog;
   /** Not listeners of the signal: it looks through all of those for each that comes or goes. */
   readonly #streams = new Set<Writable>();
 
   /** @param drain ends the streams */
-  constructor(drain: AbortSignal) {
+  constructor(clock: Clock, drain: AbortSignal) {
+    this.#backlog = new Backlog(clock);
     drain.addEventListener('abort', () => {
       for (const output of this.#streams) output.end();
     });
   }
 
+  sendBytes(body: Uint8Array, output: Writable): void {
+    if (body.length < output.writableHighWaterMark) return void output.end(body);
+    this.#backlog.writerOf(output)(body);
+    output.end();
+  }
+
   /** Writes as fast as the connection drains; a failing source cuts the connection, so nobody takes half for all. */
-  sendChunks({ chunks }: ChunksResponse, output: Writable): void {
-    const write = this.#backlog.writerOf(output);
+  sendChunks({ chunks, compressible }: ChunksResponse, output: Writable): void {
+    // What is passed on from elsewhere, as a log to a pager, may wait for its reader for as long as that likes.
+    const write = compressible ? this.#backlog.writerOf(output) : (chunk: Uint8Array) => output.write(chunk);
     const send = async (): Promise<void> => {
       for await (const chunk of chunks) {
         if (output.destroyed) return;

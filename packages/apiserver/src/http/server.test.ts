@@ -82,6 +82,7 @@ beforeAll(async () => {
     certificate: serving.cert,
     key: serving.key,
     clientAuthorities: [ca],
+    clock: systemClock,
     logger: silentLogger,
     onHandshakeError: () => undefined,
   });

@@ -1,10 +1,15 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { createSecureServer, type Http2SecureServer, type ServerHttp2Stream } from 'node:http2';
+import {
+  createSecureServer,
+  type Http2SecureServer,
+  type ServerHttp2Session,
+  type ServerHttp2Stream,
+} from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { Logger } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
 import fastify from 'fastify';
-import { openFurtherDoors, sharedPort } from './doors.ts';
+import { openFurtherDoors, sharedPort, socketOptions } from './doors.ts';
 import type { Handle } from './exchange.ts';
 import { serveHttp1 } from './http1.ts';
 import { serveHttp2 } from './http2.ts';
@@ -19,6 +24,7 @@ export interface ServerOptions {
   readonly certificate: string;
   readonly key: string;
   readonly clientAuthorities: readonly string[];
+  readonly clock: Clock;
   readonly logger: Logger;
   /** A client and this server did not come to an understanding. */
   readonly onHandshakeError: () => void;
@@ -48,7 +54,7 @@ export class HttpServer {
   static async listen(options: ServerOptions): Promise<HttpServer> {
     const { handle, logger } = options;
     const drain = new AbortController();
-    const long = new LongAnswers(drain.signal);
+    const long = new LongAnswers(options.clock, drain.signal);
     let server: Http2SecureServer | undefined;
     const app = fastify({
       // Only what is not HTTP/2 comes through fastify; its own parsing, limits and errors would repeat ours.
@@ -115,8 +121,7 @@ function secureServer(options: ServerOptions): Http2SecureServer {
     // A bad certificate is refused with 401 by the authenticator, as upstream, not by the handshake.
     rejectUnauthorized: false,
     minVersion: 'TLSv1.2',
-    // HTTP/2 sets it itself, HTTP/1 does not: of two events in a row the second would wait for the client's late ACK.
-    noDelay: true,
+    ...socketOptions,
     settings: { maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX, initialWindowSize: 1024 * 1024 },
     // A client's watches share a connection: beyond Node's own limit of 10 the next of them would be refused.
     maxSessionMemory: SESSION_MEGABYTES_MAX,
@@ -127,7 +132,7 @@ function secureServer(options: ServerOptions): Http2SecureServer {
 /** Streams of HTTP/2 skip Node's HTTP/1 lookalike, which would cost 1.4 times as much. */
 function useNativeStreams(
   server: Http2SecureServer,
-  { handle, logger }: ServerOptions,
+  { handle, clock, logger }: ServerOptions,
   long: LongAnswers,
   drain: AbortSignal,
 ): void {
@@ -135,10 +140,32 @@ function useNativeStreams(
   server.on('stream', (stream: ServerHttp2Stream, headers) => serveHttp2(handle, stream, headers, long, logger));
   server.on('session', (session) => {
     session.setLocalWindowSize?.(8 * 1024 * 1024);
+    closeWhenIdle(session, clock);
     const end = (): void => session.close();
     drain.addEventListener('abort', end, { once: true });
     // Else the drain would hold every session that ever was.
     session.on('close', () => drain.removeEventListener('abort', end));
   });
   server.on('sessionError', (error) => logger.debug({ err: error }, 'HTTP/2 session failed'));
+}
+
+/** Node's own timeout would also end a connection whose watches have nothing to tell. */
+function closeWhenIdle(session: ServerHttp2Session, clock: Clock): void {
+  let open = 0;
+  let wasUsed = false;
+  const ended = (): void => {
+    open--;
+    wasUsed = true;
+  };
+  session.on('stream', (stream) => {
+    open++;
+    stream.on('close', ended);
+  });
+  const look = (): void => {
+    if (open > 0 || wasUsed) timer = clock.setTimer(IDLE_MS_MAX, look);
+    else session.close();
+    wasUsed = false;
+  };
+  let timer = clock.setTimer(IDLE_MS_MAX, look);
+  session.on('close', () => timer.cancel());
 }
