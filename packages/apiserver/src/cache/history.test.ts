@@ -27,6 +27,14 @@ describe('History', () => {
     expect(new History(10).positionAfter(9)).toBeUndefined();
   });
 
+  it('keeps what came after a list that is still being read, however old', () => {
+    const history = new History(0);
+    for (let revision = 1; revision <= HISTORY_KEPT.events * 2; revision += 1) {
+      history.append(change(revision), revision * HISTORY_FRESH_MS, 2_000);
+    }
+    expect([history.positionAfter(1), history.positionAfter(2_000)]).toEqual([undefined, 2_000]);
+  });
+
   it('forgets the oldest events beyond its limit and keeps the positions of the others', () => {
     const history = new History(0);
     const count = HISTORY_KEPT.events * 2;

@@ -34,23 +34,27 @@ export class History {
     this.#forgottenRevision = startRevision;
   }
 
-  /** @param nowMs monotonic */
-  append(event: ChangeEvent, nowMs: number): void {
+  /**
+   * @param nowMs monotonic
+   * @param wantedAfter a revision that somebody is about to watch from: what came after it counts as young
+   */
+  append(event: ChangeEvent, nowMs: number, wantedAfter = Number.POSITIVE_INFINITY): void {
     this.#events.push(event);
     this.#timesMs.push(nowMs);
     this.#bytes += event.sizeBytes;
     this.#events[this.#events.length - 1 - FRAMES_KEPT]?.dropFrames();
     const isOver = ({ events, bytes }: Room) => this.#events.length > events + TRIM_STEP || this.#bytes > bytes;
-    const stepMs = this.#timesMs[Math.min(TRIM_STEP, this.#events.length >> 1)] ?? nowMs;
-    if (isOver(HISTORY_MAX) || (isOver(HISTORY_KEPT) && nowMs - stepMs > HISTORY_FRESH_MS)) this.#trim(nowMs);
+    const isOld = (index: number) =>
+      nowMs - (this.#timesMs[index] ?? nowMs) > HISTORY_FRESH_MS && (this.#events[index]?.revision ?? 0) <= wantedAfter;
+    const step = Math.min(TRIM_STEP, this.#events.length >> 1);
+    if (isOver(HISTORY_MAX) || (isOver(HISTORY_KEPT) && isOld(step))) this.#trim(isOld);
   }
 
-  #trim(nowMs: number): void {
+  #trim(isOld: (index: number) => boolean): void {
     let drop = 0;
     let bytes = this.#bytes;
     const isOver = (room: Room) => this.#events.length - drop > room.events || bytes > room.bytes * 0.9;
-    const isOld = () => nowMs - (this.#timesMs[drop] ?? nowMs) > HISTORY_FRESH_MS;
-    while (this.#events.length - drop > 1 && (isOver(HISTORY_MAX) || (isOver(HISTORY_KEPT) && isOld()))) {
+    while (this.#events.length - drop > 1 && (isOver(HISTORY_MAX) || (isOver(HISTORY_KEPT) && isOld(drop)))) {
       bytes -= this.#events[drop]?.sizeBytes ?? 0;
       drop += 1;
     }

@@ -14,7 +14,10 @@ const LISTS_MAX = 16;
 export class PagedLists {
   readonly #clock: Clock;
   /** Longest unused first. */
-  readonly #kept = new Map<string, { readonly snapshot: Snapshot; readonly untilMs: number }>();
+  readonly #kept = new Map<
+    string,
+    { readonly revision: number; readonly snapshot: Snapshot; readonly untilMs: number }
+  >();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -23,12 +26,19 @@ export class PagedLists {
   keep(revision: number, namespace: string | undefined, snapshot: Snapshot): void {
     const key = keyOf(revision, namespace);
     this.#kept.delete(key);
-    this.#kept.set(key, { snapshot, untilMs: this.#clock.monotonicMs() + HISTORY_FRESH_MS });
+    this.#kept.set(key, { revision, snapshot, untilMs: this.#clock.monotonicMs() + HISTORY_FRESH_MS });
     this.expire();
   }
 
   find(revision: number, namespace: string | undefined): Snapshot | undefined {
     return this.#kept.get(keyOf(revision, namespace))?.snapshot;
+  }
+
+  /** Its reader will watch from there, however long the list has taken. Infinity when there is none. */
+  get oldestRevision(): number {
+    let oldest = Number.POSITIVE_INFINITY;
+    for (const { revision } of this.#kept.values()) oldest = Math.min(oldest, revision);
+    return oldest;
   }
 
   expire(): void {

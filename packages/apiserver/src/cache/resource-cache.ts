@@ -157,8 +157,8 @@ export class ResourceCache {
       change = new ChangeEvent(event.revision, entry, this.#store(entry));
     }
     this.#changedAt = event.revision;
-    this.history.append(change, this.#clock.monotonicMs());
     this.pagedLists.expire();
+    this.history.append(change, this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
     this.#tell(change);
   }
 
