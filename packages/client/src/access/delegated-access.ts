@@ -43,8 +43,8 @@ const usualAges: AnswerAges = { tokenMs: 10_000, allowedMs: 10_000, deniedMs: 0 
 
 /** Who may do everything is not asked about: his requests must pass while the API server is away. */
 const superusers = 'system:masters';
-/** The oldest answers go first. */
-const answersMax = 1_000;
+/** Upstream's number. The oldest answers go first. */
+const answersMax = 8_192;
 
 class Answers<T> {
   readonly #clock: Clock;

@@ -54,14 +54,17 @@ export interface HollowNodes {
 
 /** Node objects written at once: the API server has others to serve. */
 const nodeWritesMax = 16;
-/** For leases, events, informers. */
-const othersMax = 16;
+/**
+ * For leases, events, informers. A busy API server takes half a second for anything: with fewer, leases would wait here until
+ * their nodes are given up, which makes it busier.
+ */
+const othersMax = (nodes: number): number => Math.max(16, Math.ceil(nodes / 32));
 
 /** Starts everything and returns at once: the API server may come later. */
 export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNodesAdapters): HollowNodes {
   const { clock, random, metrics } = adapters;
   const logger = dampedLogger(adapters.logger, clock);
-  const transport = boundedTransport(adapters.transport, nodeWritesMax + othersMax);
+  const transport = boundedTransport(adapters.transport, nodeWritesMax + othersMax(config.count));
   // In a queue of their own: no lease waits behind a thousand statuses, and no status behind the leases of 5,000 nodes.
   const statusTransport = boundedTransport(adapters.transport, config.statusWriters);
   const scope = adapters.scope.child('hollow-nodes', (work, error) =>

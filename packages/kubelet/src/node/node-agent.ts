@@ -93,6 +93,7 @@ export class NodeAgent {
     const { clock, checkMs, logger } = this.#options;
     await this.#register(signal);
     this.#registration.resolve();
+    signal.addEventListener('abort', () => this.#wake.resolve(), { once: true });
     while (!signal.aborted) {
       // Before it looks: what changes meanwhile must be looked at again.
       this.#wake = Promise.withResolvers<void>();
@@ -103,9 +104,9 @@ export class NodeAgent {
         logger.warn({ err: error, node: this.#options.description.name }, 'cannot update the status of the node');
         waitMs = Math.min(checkMs, reportRetryMs);
       }
-      const tick = new AbortController();
-      await Promise.race([pause(clock, waitMs, AbortSignal.any([signal, tick.signal])), this.#wake.promise]);
-      tick.abort();
+      const tick = clock.setTimer(waitMs, this.#wake.resolve);
+      await this.#wake.promise;
+      tick.cancel();
     }
   }
 
