@@ -228,8 +228,8 @@ class Claims<T> {
   #value(id: string): T | undefined {
     const owners = this.#claims.get(id);
     if (owners === undefined) return undefined;
-    if (owners.size === 1) return owners.values().next().value;
-    const first = [...owners.keys()].sort()[0];
+    let first: string | undefined;
+    for (const owner of owners.keys()) if (first === undefined || owner < first) first = owner;
     return first === undefined ? undefined : owners.get(first);
   }
 }

@@ -1,5 +1,5 @@
 import type { Clock, Logger, Timer } from '@wherry/daemon';
-import { type Family, familyOf } from '../../plan/addresses.ts';
+import { FAMILIES, type Family, familyOf } from '../../plan/addresses.ts';
 import { parseFlows, staleFlows } from '../../plan/flows.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 import type { RunCommand } from '../run-command.ts';
@@ -22,7 +22,9 @@ export class FlowSweeper {
   problem: string | undefined;
   readonly #options: FlowSweeperOptions;
   readonly #rules: ReadonlyMap<string, ServiceRule>;
-  readonly #timers = new Map<Family, Timer>();
+  readonly #tcpDue = new Set<Family>();
+  /** Stays until its sweep has ended: one at a time. */
+  #tcpTimer: Timer | undefined;
 
   /** @param rules those in force, as they change */
   constructor(options: FlowSweeperOptions, rules: ReadonlyMap<string, ServiceRule>) {
@@ -37,19 +39,25 @@ export class FlowSweeper {
   async after(changed: readonly ServiceRule[], removed: readonly ServiceRule[] = []): Promise<void> {
     const familiesWith = (wanted: string) =>
       new Set(changed.flatMap(({ protocol, clusterIp }) => (protocol === wanted ? [familyOf(clusterIp)] : [])));
-    for (const family of familiesWith('tcp')) {
-      if (this.#timers.has(family)) continue;
-      const due = (): void => {
-        this.#timers.delete(family);
-        void this.#sweep('tcp', family, []);
-      };
-      this.#timers.set(family, this.#options.clock.setTimer(TCP_DELAY_MS, due));
-    }
+    for (const family of familiesWith('tcp')) this.#tcpDue.add(family);
+    this.#sweepTcpSoon();
     for (const family of familiesWith('udp')) await this.#sweep('udp', family, removed);
   }
 
   close(): void {
-    for (const timer of this.#timers.values()) timer.cancel();
+    this.#tcpDue.clear();
+    this.#tcpTimer?.cancel();
+  }
+
+  /** Flows of a Service that is gone are left: they have nowhere better to go. */
+  #sweepTcpSoon(): void {
+    if (this.#tcpDue.size === 0) return;
+    const sweep = async (): Promise<void> => {
+      for (const family of FAMILIES) if (this.#tcpDue.delete(family)) await this.#sweep('tcp', family, []);
+      this.#tcpTimer = undefined;
+      this.#sweepTcpSoon();
+    };
+    this.#tcpTimer ??= this.#options.clock.setTimer(TCP_DELAY_MS, () => void sweep());
   }
 
   async #sweep(protocol: keyof typeof selectors, family: Family, removed: readonly ServiceRule[]): Promise<void> {
