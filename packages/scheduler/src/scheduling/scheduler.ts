@@ -66,7 +66,8 @@ export class Scheduler {
     while (!signal.aborted) {
       const sliceEndMs = clock.monotonicMs() + SLICE_MS_MAX;
       let turn: Turn | undefined;
-      while (clock.monotonicMs() < sliceEndMs && this.#bindings < BINDINGS_MAX) {
+      // One turn at least: a slice that is over before it has begun must not be taken for an empty queue.
+      while (this.#bindings < BINDINGS_MAX && (turn === undefined || clock.monotonicMs() < sliceEndMs)) {
         turn = this.#next();
         if (turn === undefined) break;
         const { info } = turn.queued;
