@@ -1,6 +1,7 @@
 import type { Deployment, Node, NodeList, Pod, Service } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventually, holds } from '../harness/eventually.ts';
+import { run } from '../harness/run.ts';
 import { deployEcho, echoPods, fetchText, isReady } from './echo-app.ts';
 import { cluster } from './shared-cluster.ts';
 
@@ -30,7 +31,7 @@ describe('losing parts of the cluster', () => {
   const ask = (node: string) => fetchText(`http://${addresses.get(node)}:${nodePort}/`);
   const nodeNamed = (name: string) => cluster.get<Node>(['node', name]);
 
-  it('keeps containers and traffic through 30 s without API server and store, and then does what was asked before', async () => {
+  it('keeps containers, traffic and names through 30 s without API server and store, and then does what was asked before', async () => {
     const before = await echoPods(cluster, namespace);
     await cluster.kubectlOk(['scale', 'deployment/echo', '--replicas=5', '-n', namespace]);
     await cluster.wherryOk(['daemon', 'kill', 'apiserver']);
@@ -38,6 +39,9 @@ describe('losing parts of the cluster', () => {
     await holds(async () => {
       for (const node of addresses.keys()) expect(await ask(node)).toContain('Hello from');
     }, 30_000);
+    const container = before[0]?.status?.containerStatuses?.[0]?.containerID?.replace('docker://', '') ?? '';
+    const byName = `fetch('http://echo.${namespace}.svc/').then((answer) => answer.text()).then(console.log)`;
+    expect((await run('docker', ['exec', container, 'node', '-e', byName])).stdout).toContain('Hello from');
     await cluster.wherryOk(['up'], { timeoutMs: 120_000 });
     await eventually('five pods are ready', async () => {
       const after = await echoPods(cluster, namespace);

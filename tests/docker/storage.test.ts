@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PersistentVolumeClaim, PersistentVolumeList, Pod } from '@wherry/api';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../harness/eventually.ts';
 import { repository } from '../harness/repository.ts';
 import { cluster } from './shared-cluster.ts';
@@ -40,6 +40,40 @@ const waitingReason = async (name: string) => {
   return status?.containerStatuses?.[0]?.state?.waiting;
 };
 
+/** A StatefulSet whose one pod notes each of its starts on its volume. */
+async function startLog(claim: object = {}): Promise<void> {
+  const template = {
+    metadata: { labels: { app: 'log' } },
+    spec: {
+      terminationGracePeriodSeconds: 2,
+      securityContext: { runAsUser: 1000, fsGroup: 2000 },
+      containers: [
+        {
+          name: 'c',
+          image: 'wherry/echo:1',
+          command: [
+            '/bin/node',
+            '--eval',
+            "require('fs').appendFileSync('/data/log', 'started '); process.on('SIGTERM', () => process.exit(0)); setInterval(() => {}, 1e6)",
+          ],
+          volumeMounts: [{ name: 'data', mountPath: '/data' }],
+        },
+      ],
+    },
+  };
+  const resources = { requests: { storage: '1Mi' } };
+  const claims = [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources, ...claim } }];
+  const spec = {
+    serviceName: 'log',
+    selector: { matchLabels: { app: 'log' } },
+    template,
+    volumeClaimTemplates: claims,
+  };
+  const set = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'log', namespace }, spec };
+  await cluster.apply(JSON.stringify(set));
+  await cluster.kubectlOk(['rollout', 'status', ...inNamespace, 'statefulset/log', '--timeout=90s']);
+}
+
 describe('volumes', () => {
   beforeAll(() =>
     cluster.apply(JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })),
@@ -47,36 +81,7 @@ describe('volumes', () => {
   afterAll(() => cluster.kubectlOk(['delete', 'namespace', namespace, '--timeout=120s']));
 
   it('of a StatefulSet outlive its pod and the kubelet, and end with their claim', async () => {
-    const template = {
-      metadata: { labels: { app: 'log' } },
-      spec: {
-        terminationGracePeriodSeconds: 2,
-        securityContext: { runAsUser: 1000, fsGroup: 2000 },
-        containers: [
-          {
-            name: 'c',
-            image: 'wherry/echo:1',
-            command: [
-              '/bin/node',
-              '--eval',
-              "require('fs').appendFileSync('/data/log', 'started '); process.on('SIGTERM', () => process.exit(0)); setInterval(() => {}, 1e6)",
-            ],
-            volumeMounts: [{ name: 'data', mountPath: '/data' }],
-          },
-        ],
-      },
-    };
-    const resources = { requests: { storage: '1Mi' } };
-    const claims = [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources } }];
-    const spec = {
-      serviceName: 'log',
-      selector: { matchLabels: { app: 'log' } },
-      template,
-      volumeClaimTemplates: claims,
-    };
-    const set = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'log', namespace }, spec };
-    await cluster.apply(JSON.stringify(set));
-    await cluster.kubectlOk(['rollout', 'status', ...inNamespace, 'statefulset/log', '--timeout=90s']);
+    await startLog();
     const first = await cluster.get<Pod>(['pod', 'log-0', ...inNamespace]);
     const node = first.spec?.nodeName ?? '';
     await cluster.wherryOk(['daemon', 'kill', `kubelet-${node}`]);
@@ -94,6 +99,39 @@ describe('volumes', () => {
       const { items } = await cluster.get<PersistentVolumeList>(['pv']);
       expect(items.filter(({ spec: volume }) => volume?.claimRef?.namespace === namespace)).toEqual([]);
     });
+  });
+
+  it('that all nodes reach follow the pod of a StatefulSet to another node', async () => {
+    // Virtual nodes share this machine's files, as hosts may share a file server.
+    const path = join(cluster.home, 'everywhere');
+    mkdirSync(path, { recursive: true });
+    chmodSync(path, 0o777);
+    const spec = { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Mi' }, hostPath: { path } };
+    await cluster.apply(
+      JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'everywhere' }, spec }),
+    );
+    onTestFinished(async () => {
+      await cluster.kubectlOk([
+        'delete',
+        'statefulset/log',
+        'pvc/data-log-0',
+        'pv/everywhere',
+        ...inNamespace,
+        '--timeout=60s',
+      ]);
+      rmSync(path, { recursive: true });
+    });
+    rmSync(join(path, 'log'), { force: true });
+    await startLog({ storageClassName: '' });
+    const nodeNow = async () => (await cluster.get<Pod>(['pod', 'log-0', ...inNamespace])).spec?.nodeName ?? '';
+    const first = await nodeNow();
+    await eventually('it has written', () => read('log-0', '/data/log'));
+    onTestFinished(async () => void (await cluster.kubectlOk(['uncordon', first])));
+    await cluster.kubectlOk(['drain', first, '--pod-selector=app=log', '--timeout=60s']);
+    await eventually('another pod has the data', async () =>
+      expect((await read('log-0', '/data/log')).trim()).toBe('started started'),
+    );
+    expect(await nodeNow()).not.toBe(first);
   });
 
   it('that are made for one pod go with it', async () => {

@@ -56,7 +56,9 @@ afterAll(async () => {
 });
 
 describe('an API server with 10,000 pods', () => {
-  it('tells a thousand watchers of a change, each once', async () => {
+  it('tells a thousand watchers of a change, each once, in bounded memory', async () => {
+    const pids = daemonPids(cluster, ['apiserver']);
+    const beforeMb = memoryOf(pids).rssMb;
     const heard: string[] = [];
     const { name } = samplePod(0).metadata;
     for (let connection = 0; connection < WATCH_CONNECTIONS; connection++) {
@@ -77,6 +79,7 @@ describe('an API server with 10,000 pods', () => {
     await eventually('all have heard', async () => expect(heard.every((text) => text.includes(told))).toBe(true));
     expect(heard).toHaveLength(WATCH_CONNECTIONS * WATCHES_EACH);
     expect(heard.filter((text) => text.split(told).length !== 2)).toEqual([]);
+    expect(memoryOf(pids).rssMb - beforeMb).toBeLessThan(MEMORY_MB_MAX);
   });
 
   it('goes on renewing leases while it is flooded with lists, in bounded memory', async () => {

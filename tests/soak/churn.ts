@@ -74,10 +74,12 @@ export async function churn(cluster: Cluster, round: number): Promise<Round> {
   await inside('rollout', 'status', 'deployment/echo', '--timeout=180s');
   await inside('scale', 'deployment/echo', '--replicas=1');
   await inside('wait', 'job/once', '--for=condition=Complete', '--timeout=180s');
-  const mortal = MORTALS[round % MORTALS.length] ?? '';
-  await cluster.wherryOk(['daemon', 'kill', mortal]);
-  // Also starts whoever could not live without it for long.
-  await cluster.wherryOk(['up']);
+  // Each once, in the first rounds: a later start would wipe out what it has leaked.
+  const mortal = MORTALS[round];
+  if (mortal !== undefined) {
+    await cluster.wherryOk(['daemon', 'kill', mortal]);
+    await cluster.wherryOk(['up']);
+  }
   await eventually('the API answers', () => inside('rollout', 'status', 'deployment/echo', '--timeout=30s'));
 
   stop.abort();

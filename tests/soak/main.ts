@@ -6,8 +6,8 @@ import { Cluster } from '../harness/cluster.ts';
 import { churn, MORTALS } from './churn.ts';
 import { holdingsOf, leaks } from './holdings.ts';
 
-/** Caches and pools fill in the first ones. Both looks come as long after each daemon's start: its memory grows at first. */
-const WARM_ROUNDS = MORTALS.length;
+/** Daemons are killed in the first ones; then their code is compiled, and caches and pools fill. */
+const WARM_ROUNDS = MORTALS.length + 10;
 /** What is deleted last is still being cleaned up, and garbage is collected when there is nothing else to do. */
 const SETTLE_MS = 60_000;
 /** By default the store keeps up to 15,000 entries of its log in memory: more than a whole run writes, so it would never be full. */
@@ -21,7 +21,7 @@ try {
   await cluster.up();
   const endMs = Date.now() + Number(values.minutes) * 60_000;
   let before = await holdingsOf(cluster);
-  for (let round = 0; round <= WARM_ROUNDS || round % MORTALS.length !== 0 || Date.now() < endMs; round++) {
+  for (let round = 0; round <= WARM_ROUNDS || Date.now() < endMs; round++) {
     if (round === WARM_ROUNDS) {
       await sleep(SETTLE_MS);
       before = await holdingsOf(cluster);

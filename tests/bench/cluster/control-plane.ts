@@ -7,7 +7,7 @@ import { benchCluster, soon, timedStart, withCluster } from './session.ts';
 const REPEATS = 5;
 /** What a start leaves behind is collected, and clients' idle connections are closed, by then. */
 const SETTLE_MS = 70_000;
-const IDLE_MS = 60_000;
+const IDLE_MS = 30_000;
 
 const controlPlane = ['store', 'apiserver', 'scheduler', 'controller-manager'];
 const threeOfEach = ['--stores', '3', '--apiservers', '3', '--schedulers', '3', '--controller-managers', '3'];
@@ -77,7 +77,7 @@ function idleFigures(name: string, flags: readonly string[], kinds: readonly str
     await sleep(SETTLE_MS);
     const pids = daemonPids(cluster, kinds);
     const cpuPercent: number[] = [];
-    for (let minute = 0; minute < 3; minute++) {
+    for (let repeat = 0; repeat < 3; repeat++) {
       const before = cpuSeconds(pids);
       await sleep(IDLE_MS);
       cpuPercent.push(((cpuSeconds(pids) - before) / (IDLE_MS / 1000)) * 100);
