@@ -85,10 +85,6 @@ export class OfficialApiServer extends KubectlUser {
     this.#child.stderr?.on('data', hear);
   }
 
-  get pid(): number {
-    return this.#child.pid ?? 0;
-  }
-
   async close(): Promise<void> {
     if (this.#child.exitCode === null && this.#child.signalCode === null) {
       const ended = once(this.#child, 'exit');

@@ -75,17 +75,12 @@ async function underLoad(start: () => Promise<LoadProcess>, update: () => Promis
 }
 
 async function startOurSide(client: ApiClient): Promise<string> {
-  const base = deployment({ name: NAME, image: 'wherry/echo:1', replicas: REPLICAS });
-  const containers = base.spec?.template?.spec?.containers.map((container) => ({
-    ...container,
-    readinessProbe: { httpGet: { path: '/healthz', port: PORT }, periodSeconds: 1 },
-    resources: { requests },
-  }));
-  const template = { ...base.spec?.template, spec: { ...base.spec?.template?.spec, containers: containers ?? [] } };
-  await client.create(resources.deployments, {
-    ...base,
-    spec: { ...base.spec, selector: base.spec?.selector ?? {}, template },
-  });
+  const readinessProbe = { httpGet: { path: '/healthz', port: PORT }, periodSeconds: 1 };
+  const container = { readinessProbe, resources: { requests } };
+  await client.create(
+    resources.deployments,
+    deployment({ name: NAME, image: 'wherry/echo:1', replicas: REPLICAS, container }),
+  );
   const service: Service = {
     metadata: { name: NAME, namespace: 'default' },
     spec: { type: 'NodePort', selector: { app: NAME }, ports: [{ port: 80, targetPort: PORT, nodePort: NODE_PORT }] },

@@ -58,7 +58,12 @@ interface Asked {
 
 /** @returns the node that is asked, and spared */
 async function start(client: ApiClient): Promise<Asked> {
-  await client.create(resources.deployments, deployment({ name: NAME, image: 'wherry/echo:1', replicas: REPLICAS }));
+  // Else new pods would be asked before they listen, and their refusals taken for the dead node's.
+  const container = { readinessProbe: { httpGet: { path: '/healthz', port: PORT }, periodSeconds: 1 } };
+  await client.create(
+    resources.deployments,
+    deployment({ name: NAME, image: 'wherry/echo:1', replicas: REPLICAS, container }),
+  );
   const service: Service = {
     metadata: { name: NAME, namespace: 'default' },
     spec: { type: 'NodePort', selector: { app: NAME }, ports: [{ port: 80, targetPort: PORT, nodePort: NODE_PORT }] },

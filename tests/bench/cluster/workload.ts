@@ -1,4 +1,4 @@
-import { type Deployment, resources } from '@wherry/api';
+import { type Container, type Deployment, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 
 const NAMESPACE = 'default';
@@ -8,9 +8,11 @@ export interface Workload {
   readonly image: string;
   readonly replicas: number;
   readonly command?: readonly string[];
+  /** More of its container. */
+  readonly container?: Partial<Container>;
 }
 
-export function deployment({ name, image, replicas, command }: Workload): Deployment {
+export function deployment({ name, image, replicas, command, container }: Workload): Deployment {
   return {
     metadata: { name, namespace: NAMESPACE },
     spec: {
@@ -18,7 +20,9 @@ export function deployment({ name, image, replicas, command }: Workload): Deploy
       selector: { matchLabels: { app: name } },
       template: {
         metadata: { labels: { app: name } },
-        spec: { containers: [{ name: 'main', image, imagePullPolicy: 'Never', ...(command && { command }) }] },
+        spec: {
+          containers: [{ name: 'main', image, imagePullPolicy: 'Never', ...(command && { command }), ...container }],
+        },
       },
     },
   };
