@@ -34,8 +34,6 @@ export class OfficialApiServer extends KubectlUser {
   readonly server: string;
   /** File of the certificate that it made for itself. */
   readonly authority: string;
-  /** What the administrator says in the header of that name. */
-  readonly authorization = `Bearer ${TOKEN}`;
   readonly #child: ChildProcess;
   #output = '';
 

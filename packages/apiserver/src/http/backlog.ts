@@ -8,7 +8,7 @@ const STALLED_MS_MAX = 60_000;
 
 /**
  * Lets long answers run ahead of their connections, as far as one server's budget goes. Node calls an output full at 64 KiB and
- * says `drain` a turn of the loop later at best. A busy server has ten turns a second: a list would get 640 KiB of each, and
+ * says `drain` a turn of the loop later at best. A busy server has ten turns a second: a list would get 640 KiB a second, and
  * a watch less than is written meanwhile. An answer whose client takes nothing is broken off, and gives its part back.
  */
 export class Backlog {

@@ -79,10 +79,10 @@ export async function findEntries(from: StoredRequest, options: ListOptions): Pr
   }
   if (options.resourceVersion !== undefined && isExact(options)) {
     await awaitRevision(from, options.resourceVersion);
-    await checkNotCompacted(from, { revision: options.resourceVersion, start: '' });
     if (stored.cache.changedAt > options.resourceVersion) {
       return findInPast(from, selection, { revision: options.resourceVersion, start: '' }, options.limit);
     }
+    await checkNotCompacted(from, { revision: options.resourceVersion, start: '' });
     return findInCache(from, selection, options.resourceVersion, '', options.limit);
   }
   await awaitRevision(from, options.resourceVersion);
