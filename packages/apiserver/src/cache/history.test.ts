@@ -1,7 +1,8 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';
-import { HISTORY_FRESH_MS, HISTORY_KEPT, HISTORY_MAX, History } from './history.ts';
+import { HISTORY_FRESH_MS, HISTORY_KEPT, HISTORY_KEPT_MS, HISTORY_MAX, HISTORY_MIN, History } from './history.ts';
+import type { WatchForm } from './watch-form.ts';
 
 function change(revision: number): ChangeEvent {
   const bytes = Buffer.from(
@@ -46,8 +47,31 @@ describe('History', () => {
     expect(history.at(0)).toBeUndefined();
     expect(history.positionAfter(1)).toBeUndefined();
     const oldest = history.oldestRevision;
-    expect(oldest).toBeGreaterThan(count - HISTORY_KEPT.events - 1000);
+    expect(oldest).toBeGreaterThan(count - HISTORY_MIN.events - 1000);
     expect(history.at(history.positionAfter(oldest) ?? -1)?.revision).toBe(oldest + 1);
+  });
+
+  it('forgets a burst when it is old, also if nothing comes after it', () => {
+    const history = new History(0);
+    for (let revision = 1; revision <= 1_000; revision += 1) history.append(change(revision), 0);
+    history.sweep(HISTORY_KEPT_MS);
+    expect(history.oldestRevision).toBe(0);
+    history.sweep(HISTORY_KEPT_MS + 1, 500);
+    expect(history.oldestRevision).toBe(500);
+    history.sweep(HISTORY_KEPT_MS + 1);
+    expect(history.oldestRevision).toBe(1_000 - HISTORY_MIN.events);
+  });
+
+  it('shares a frame until the next sweep', () => {
+    const history = new History(0);
+    const event = change(1);
+    history.append(event, 0);
+    const frame = vi.fn(() => Buffer.from('frame'));
+    const form = { name: 'any', frame } as Partial<WatchForm> as WatchForm;
+    expect(event.frame('ADDED', form)).toBe(event.frame('ADDED', form));
+    history.sweep(0);
+    event.frame('ADDED', form);
+    expect(frame).toHaveBeenCalledTimes(2);
   });
 
   it('keeps more while they are young, but not all', () => {

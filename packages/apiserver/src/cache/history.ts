@@ -4,7 +4,10 @@ interface Room {
   readonly events: number;
   readonly bytes: number;
 }
-/** Changes of one resource that late or slow watchers can still catch up from, however old they are. */
+/** Changes of one resource that late or slow watchers can still catch up from, however old they are: as many as upstream's. */
+export const HISTORY_MIN: Room = { events: 100, bytes: 4 << 20 };
+/** As long as the store keeps its past by default. Without an age, the room of every resource fills, over hours, and stays full. */
+export const HISTORY_KEPT_MS = 300_000;
 export const HISTORY_KEPT: Room = { events: 10_000, bytes: 64 << 20 };
 /**
  * More of them are kept while they are as young as this, as upstream does: where thousands of pods start, the usual room is
@@ -43,21 +46,35 @@ export class History {
     this.#timesMs.push(nowMs);
     this.#bytes += event.sizeBytes;
     this.#events[this.#events.length - 1 - FRAMES_KEPT]?.dropFrames();
-    const isOver = ({ events, bytes }: Room) => this.#events.length > events + TRIM_STEP || this.#bytes > bytes;
-    const isOld = (index: number) =>
-      nowMs - (this.#timesMs[index] ?? nowMs) > HISTORY_FRESH_MS && (this.#events[index]?.revision ?? 0) <= wantedAfter;
-    const step = Math.min(TRIM_STEP, this.#events.length >> 1);
-    if (isOver(HISTORY_MAX) || (isOver(HISTORY_KEPT) && isOld(step))) this.#trim(isOld);
+    const room = this.#roomFor(Math.min(TRIM_STEP, this.#events.length >> 1), nowMs, wantedAfter);
+    if (this.#events.length > room.events + TRIM_STEP || this.#bytes > room.bytes) this.#trim(nowMs, wantedAfter);
   }
 
-  #trim(isOld: (index: number) => boolean): void {
+  /**
+   * Gives back what has grown old, and all frames: each is a part of Node's buffer pool, and the frames of a quiet resource
+   * would each keep a slab of their own alive. Parameters as for `append`.
+   */
+  sweep(nowMs: number, wantedAfter = Number.POSITIVE_INFINITY): void {
+    this.#trim(nowMs, wantedAfter);
+    for (const event of this.#events) event.dropFrames();
+  }
+
+  /** What an event and all after it may take, by its age. */
+  #roomFor(index: number, nowMs: number, wantedAfter: number): Room {
+    const ageMs = nowMs - (this.#timesMs[index] ?? nowMs);
+    if (ageMs <= HISTORY_FRESH_MS || (this.#events[index]?.revision ?? 0) > wantedAfter) return HISTORY_MAX;
+    return ageMs <= HISTORY_KEPT_MS ? HISTORY_KEPT : HISTORY_MIN;
+  }
+
+  #trim(nowMs: number, wantedAfter: number): void {
     let drop = 0;
     let bytes = this.#bytes;
     const isOver = (room: Room) => this.#events.length - drop > room.events || bytes > room.bytes * 0.9;
-    while (this.#events.length - drop > 1 && (isOver(HISTORY_MAX) || (isOver(HISTORY_KEPT) && isOld(drop)))) {
+    while (this.#events.length - drop > 1 && isOver(this.#roomFor(drop, nowMs, wantedAfter))) {
       bytes -= this.#events[drop]?.sizeBytes ?? 0;
       drop += 1;
     }
+    if (drop === 0) return;
     this.#forgottenRevision = this.#events[drop - 1]?.revision ?? this.#forgottenRevision;
     this.#events = this.#events.slice(drop);
     this.#timesMs = this.#timesMs.slice(drop);

@@ -162,6 +162,12 @@ export class ResourceCache {
     this.#tell(change);
   }
 
+  /** Forgets what has grown old while nothing changed. */
+  sweep(): void {
+    this.pagedLists.expire();
+    this.history.sweep(this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
+  }
+
   /** Announces a write; `made` of the result is filled by whoever sees the new revision first. */
   offer(key: string, stored: Buffer, object: ApiObject): Offer {
     const offer: Offer = { key, stored, object, made: undefined };

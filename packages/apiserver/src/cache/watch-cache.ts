@@ -21,6 +21,7 @@ const PROGRESS_AFTER_MS = 25;
 /** …and so often from then on. */
 const PROGRESS_EVERY_MS = 100;
 const RESTART_PAUSE_MS = 250;
+const SWEEP_MS = 10_000;
 /**
  * The caches of a server that starts begin this many revisions ago, so that clients of another server that is gone go on
  * from where they were: with nothing but the present, all their watches would have to list again.
@@ -159,7 +160,14 @@ export class WatchCache {
     await this.#loadPast(present, scope.signal);
     await addMore?.();
     scope.run('watch cache', (signal) => this.#follow(signal));
+    scope.run('watch cache sweeper', (signal) => this.#sweep(signal));
     while (!(await this.reached(present, CATCH_UP_MS))) scope.signal.throwIfAborted();
+  }
+
+  async #sweep(signal: AbortSignal): Promise<void> {
+    while (await pause(this.#options.clock, SWEEP_MS, signal)) {
+      for (const cache of this.caches()) cache.sweep();
+    }
   }
 
   async #loadPast(present: number, signal: AbortSignal): Promise<void> {
