@@ -11,7 +11,7 @@ export type Holdings = ReadonlyMap<string, number>;
  * last pods needed in the rules goes with the next change.
  */
 const tolerances: readonly { readonly of: RegExp; readonly part: number; readonly more: number }[] = [
-  { of: /memory/, part: 0.25, more: 20 },
+  { of: /memory/, part: 0.25, more: 10 },
   { of: /descriptors/, part: 0.1, more: 6 },
   { of: /rules/, part: 0, more: 20 },
 ];
@@ -36,7 +36,8 @@ export async function holdingsOf(cluster: Cluster): Promise<Holdings> {
     const name = file.slice(0, -'.json'.length);
     const { process } = JSON.parse(readFileSync(join(folder, 'run', file), 'utf8')) as { process: { pid: number } };
     const proc = `/proc/${process.pid}`;
-    const resident = /^VmRSS:\s+(\d+)/m.exec(readFileSync(`${proc}/status`, 'utf8'))?.[1] ?? '0';
+    // Pages of Node.js itself do not count: the kernel takes 30 MB of them away when it likes, which would hide as much growth.
+    const resident = /^RssAnon:\s+(\d+)/m.exec(readFileSync(`${proc}/status`, 'utf8'))?.[1] ?? '0';
     held.set(`${name}: memory, MB`, Math.round(Number(resident) / 1024));
     held.set(`${name}: descriptors`, readdirSync(`${proc}/fd`).length);
     if (name.startsWith('kubelet')) {

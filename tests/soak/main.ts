@@ -6,10 +6,10 @@ import { Cluster } from '../harness/cluster.ts';
 import { churn, MORTALS } from './churn.ts';
 import { holdingsOf, leaks } from './holdings.ts';
 
-/** Daemons are killed in the first ones; then their code is compiled, and caches and pools fill. */
-const WARM_ROUNDS = MORTALS.length + 10;
-/** What is deleted last is still being cleaned up, and garbage is collected when there is nothing else to do. */
-const SETTLE_MS = 60_000;
+/** Daemons are killed in the first ones; then their code is compiled, and caches fill: the API server's history takes five minutes. */
+const WARM_ROUNDS = MORTALS.length + 16;
+/** What is deleted last is still being cleaned up, and garbage is collected after a whole minute with nothing else to do. */
+const SETTLE_MS = 130_000;
 /** By default the store keeps up to 15,000 entries of its log in memory: more than a whole run writes, so it would never be full. */
 const SHORT_LOG = ['--etcd-arg', 'snapshot-count=500', '--etcd-arg', 'snapshot-catchup-entries=500'];
 
@@ -19,7 +19,7 @@ const say = (text: string) => process.stdout.write(`${new Date().toISOString().s
 
 try {
   await cluster.up();
-  const endMs = Date.now() + Number(values.minutes) * 60_000;
+  const endMs = Date.now() + Number(values.minutes) * 60_000 + SETTLE_MS;
   let before = await holdingsOf(cluster);
   for (let round = 0; round <= WARM_ROUNDS || Date.now() < endMs; round++) {
     if (round === WARM_ROUNDS) {
