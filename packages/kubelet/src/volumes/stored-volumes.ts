@@ -1,5 +1,6 @@
 // Volumes with storage behind them: a claim's, a CSI driver's, a file server's. Once they are there they stay as they are,
 // but for their size.
+import { realpath } from 'node:fs/promises';
 import type { PersistentVolume, Pod, Volume } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
 import { VolumeError } from '../plan/volume-payload.ts';
@@ -84,8 +85,9 @@ export class StoredVolumes {
     );
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
     // Host paths are the node's own files, whoever mounts them.
-    if (group !== undefined && found?.kind === 'files' && volume.spec?.local !== undefined) {
-      await giveToGroup(run, found.path, { group, policy, readOnly });
+    if (group !== undefined && !readOnly && found?.kind === 'files' && volume.spec?.local !== undefined) {
+      // This one link is the administrator's; those inside the volume are not followed.
+      await giveToGroup(run, await realpath(found.path), { group, policy, readOnly });
     }
     return found;
   }
