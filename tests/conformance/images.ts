@@ -19,7 +19,17 @@ const SLOW = { timeoutMs: 600_000 };
 const official = 'k8s.gcr.io/e2e-test-images';
 const older = 'gcr.io/kubernetes-e2e-test-images';
 const path = 'ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-const tools = ['dnsutils', 'curl', 'netcat-openbsd', 'iproute2', 'iputils-ping', 'wget', 'procps', 'iperf'];
+const tools = [
+  'dnsutils',
+  'curl',
+  'netcat-openbsd',
+  'iproute2',
+  'iputils-ping',
+  'wget',
+  'procps',
+  'net-tools',
+  'iperf',
+];
 
 /** Makes the images that the suite names, under their names, of Debian's programs and of its own: there is no registry. */
 export async function ensureImages(): Promise<void> {

@@ -1,37 +1,32 @@
-// npm run conformance -- [part of a test's name…]
+// npm run conformance -- [--beyond] [part of a test's name…]
+import { parseArgs } from 'node:util';
 import { Cluster } from '../harness/cluster.ts';
 import { ensureImages } from './images.ts';
 import { ensurePrograms } from './programs.ts';
-import { runSuite, type Selection } from './suite.ts';
+import { beyondRun, conformanceRun } from './selections.ts';
+import { runSuite } from './suite.ts';
 
-const names = process.argv.slice(2);
-const wanted = names.length === 0 ? '' : `(${names.join('|')})`;
-const alone = '\\[Serial\\]|\\[Disruptive\\]';
-const conformance = '\\[Conformance\\]';
-/** Beyond conformance, which any cluster with one IP family passes. */
-const dualStack = '\\[Feature:IPv6DualStack';
-/** Some tests fill nodes or drain them: these run one after the other, when nobody else does. */
-const parts: readonly Selection[] = [
-  { focus: `${wanted}.*${conformance}`, skip: alone, atOnce: 5 },
-  { focus: `${wanted}.*(${alone}).*${conformance}|(${alone}).*${wanted}.*${conformance}`, skip: '', atOnce: 1 },
-  { focus: `${wanted}.*${dualStack}|${dualStack}.*${wanted}`, skip: alone, atOnce: 5 },
-];
+const { values, positionals } = parseArgs({ options: { beyond: { type: 'boolean' } }, allowPositionals: true });
+const wanted = positionals.length === 0 ? '' : `(${positionals.join('|')})`;
+const run = values.beyond === true ? beyondRun(wanted) : conformanceRun(wanted);
 
-await ensurePrograms();
-const cluster = new Cluster({ name: 'conformance', nodes: 3, port: 17_560, flags: ['--ip-family', 'dual'] });
+await ensurePrograms(run.suite);
+const cluster = new Cluster({ name: run.name, nodes: 3, port: 17_560, flags: run.clusterFlags });
 let passed = 0;
+let outdated = 0;
 const failed: string[] = [];
 try {
   await cluster.up();
   await ensureImages();
-  for (const [index, part] of parts.entries()) {
-    const outcome = await runSuite(cluster.kubeconfig, part, `part-${index + 1}.log`);
+  for (const [index, part] of run.parts.entries()) {
+    const outcome = await runSuite(run.suite, cluster.kubeconfig, part, `${run.name}-${index + 1}.log`);
     passed += outcome.passed;
+    outdated += outcome.outdated.length;
     failed.push(...outcome.failed);
   }
 } finally {
   await cluster.down();
 }
 for (const name of failed) process.stdout.write(`failed: ${name}\n`);
-process.stdout.write(`${passed} passed, ${failed.length} failed; logs in .cache/conformance\n`);
+process.stdout.write(`${passed} passed, ${failed.length} failed, ${outdated} outdated; logs in .cache/conformance\n`);
 process.exit(failed.length === 0 ? 0 : 1);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { debianMirror, ensurePackages } from '../harness/debian.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
+import { adaptations } from './adaptations.ts';
 
 export const folder = join(repository, '.cache', 'conformance');
 /** Where Go looks for packages that are named so. */
@@ -17,16 +18,37 @@ const programs = {
   'kube-sample-apiserver': './vendor/k8s.io/sample-apiserver',
 } as const;
 
-export type Program = keyof typeof programs | 'e2e.test';
+/** Upstream's tests as they are, or with `adaptations`. */
+export type Suite = 'e2e.test' | 'adapted.test';
+export type Program = keyof typeof programs | Suite;
 export const program = (name: Program): string => join(folder, 'bin', name);
 export const sourceFile = (path: string): string => join(source, path);
 
 /** Builds the official suite from the source that Debian's kubernetes package is made of; takes minutes, once. */
-export async function ensurePrograms(): Promise<void> {
+export async function ensurePrograms(suite: Suite): Promise<void> {
   await ensurePackages(['golang-1.19-go', 'go-bindata']);
   if (!existsSync(source)) await fetchSource();
   for (const [name, from] of Object.entries(programs)) await build(name as Program, ['build', '-o'], from);
-  await build('e2e.test', ['test', '-c', '-o'], './test/e2e');
+  // Adaptations change, and Go knows what it need not compile again.
+  if (suite === 'adapted.test') rmSync(program(suite), { force: true });
+  const changes = suite === 'adapted.test' ? ['-vet=off', '-overlay', writeOverlay()] : [];
+  await build(suite, ['test', ...changes, '-c', '-o'], './test/e2e');
+}
+
+/** @returns a file that tells Go to read adapted copies in the place of the source's own files */
+function writeOverlay(): string {
+  const copies: Record<string, string> = {};
+  mkdirSync(join(folder, 'overlay'), { recursive: true });
+  for (const { file, from, to } of adaptations) {
+    const original = sourceFile(file);
+    const text = readFileSync(copies[original] ?? original, 'utf8');
+    if (!text.includes(from)) throw new Error(`${file} does not say ${from}`);
+    copies[original] = join(folder, 'overlay', file.replaceAll('/', '-'));
+    writeFileSync(copies[original], text.replaceAll(from, to));
+  }
+  const overlay = join(folder, 'overlay.json');
+  writeFileSync(overlay, JSON.stringify({ Replace: copies }));
+  return overlay;
 }
 
 async function build(name: Program, args: readonly string[], from: string): Promise<void> {

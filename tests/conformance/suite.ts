@@ -4,7 +4,7 @@ import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { outdated } from './outdated.ts';
-import { folder, program, sourceFile } from './programs.ts';
+import { folder, program, type Suite, sourceFile } from './programs.ts';
 
 export interface Selection {
   readonly focus: string;
@@ -21,7 +21,12 @@ export interface Outcome {
 }
 
 /** Runs a part of the suite; all that it says goes to a file. */
-export async function runSuite(kubeconfig: string, { focus, skip, atOnce }: Selection, log: string): Promise<Outcome> {
+export async function runSuite(
+  suite: Suite,
+  kubeconfig: string,
+  { focus, skip, atOnce }: Selection,
+  log: string,
+): Promise<Outcome> {
   const ofGinkgo = ['-noColor', `-nodes=${atOnce}`, `-focus=${focus}`, `-skip=${skip}`];
   const ofSuite = [
     '--provider=skeleton',
@@ -31,7 +36,7 @@ export async function runSuite(kubeconfig: string, { focus, skip, atOnce }: Sele
     '--disable-log-dump',
     '--non-blocking-taints=',
   ];
-  const child = spawn(program('ginkgo'), [...ofGinkgo, program('e2e.test'), '--', ...ofSuite], {
+  const child = spawn(program('ginkgo'), [...ofGinkgo, program(suite), '--', ...ofSuite], {
     cwd: sourceFile('.'),
     env: { ...process.env, KUBECONFIG: kubeconfig },
     stdio: ['ignore', 'pipe', 'inherit'],

@@ -1,0 +1,57 @@
+import type { Suite } from './programs.ts';
+import type { Selection } from './suite.ts';
+
+export interface Run {
+  readonly name: string;
+  readonly suite: Suite;
+  readonly clusterFlags: readonly string[];
+  readonly parts: readonly Selection[];
+}
+
+/** Some tests fill nodes or drain them: these run one after the other, when nobody else does. */
+const alone = '\\[Serial\\]|\\[Disruptive\\]';
+const conformance = '\\[Conformance\\]';
+/** Beyond conformance, which any cluster with one IP family passes. */
+const dualStack = '\\[Feature:IPv6DualStack';
+
+/** @param wanted a regular expression for a part of the tests' names */
+export const conformanceRun = (wanted: string): Run => ({
+  name: 'conformance',
+  suite: 'e2e.test',
+  clusterFlags: ['--ip-family', 'dual'],
+  parts: [
+    { focus: `${wanted}.*${conformance}`, skip: alone, atOnce: 5 },
+    { focus: `${wanted}.*(${alone}).*${conformance}|(${alone}).*${wanted}.*${conformance}`, skip: '', atOnce: 1 },
+    { focus: `${wanted}.*${dualStack}|${dualStack}.*${wanted}`, skip: alone, atOnce: 5 },
+  ],
+});
+
+/** Kubelet, volumes and network; and kinds that were beta in 1.20, whose tests have become conformance since. */
+const subjects =
+  'sig-node|sig-network|sig-storage|\\[k8s.io\\]|Port forwarding|Simple pod|CronJob|DisruptionController';
+/** Tests of optional features run only where they are named. */
+const features = '\\[Feature:(NetworkPolicy|FSGroup|PodReadinessGate|NoSNAT|EphemeralStorage)\\]';
+
+/** Tests that are left out, by what they need. */
+const needs: Readonly<Record<string, string>> = {
+  "a cloud's disks or balancers": 'GCE|GCP|gce-|Dynamic Provisioning|Loadbalancing: L7',
+  'images that cannot be made here': 'CSI mock|NFS|Driver: [^eh]|CLOSE_WAIT|configurable pod resolv|in-cluster config',
+  'a login on the nodes': 'SSH|crictl|Flexvolumes',
+  'what not every kernel has': 'AppArmor|SCTP|Volume type: block|PrivilegedPod',
+  'a load balancer that spreads one address over several nodes': 'switch session affinity .* ESIPP on',
+};
+
+/** Upstream's other tests of nodes. @param wanted in the place of all subjects */
+export function beyondRun(wanted: string): Run {
+  const skip = [conformance, alone, '\\[Flaky\\]', ...Object.values(needs)].join('|');
+  const parts = [
+    { focus: subjects, skip: `${skip}|\\[Feature:`, atOnce: 8 },
+    { focus: features, skip, atOnce: 8 },
+  ];
+  return {
+    name: 'beyond',
+    suite: 'adapted.test',
+    clusterFlags: [],
+    parts: wanted === '' ? parts : [{ focus: wanted, skip, atOnce: 8 }],
+  };
+}
