@@ -40,7 +40,7 @@ export class ChangeEvent {
     return new Entry(
       last,
       this.revision,
-      withOtherRevision(last.bytes, this.revision),
+      unpooled(withOtherRevision(last.bytes, this.revision)),
       { ...object, metadata: { ...object.metadata, resourceVersion: String(this.revision) } },
       last.attributes,
     );
@@ -55,7 +55,7 @@ export class ChangeEvent {
   frame(type: EventType, form: WatchForm): Buffer {
     this.#frames ??= [];
     for (const made of this.#frames) if (made.type === type && made.form === form.name) return made.bytes;
-    const bytes = form.frame(type, this.shown(type));
+    const bytes = unpooled(form.frame(type, this.shown(type)));
     this.#frames.push({ type, form: form.name, bytes });
     return bytes;
   }
@@ -69,4 +69,12 @@ export class ChangeEvent {
   get sizeBytes(): number {
     return this.entry.bytes.length;
   }
+}
+
+/** Small buffers are parts of a slab of 64 KiB. One that is kept even for seconds keeps all of that until a full collection. */
+function unpooled(bytes: Buffer): Buffer {
+  if (bytes.length === bytes.buffer.byteLength) return bytes;
+  const own = Buffer.allocUnsafeSlow(bytes.length);
+  own.set(bytes);
+  return own;
 }

@@ -50,10 +50,7 @@ export class History {
     if (this.#events.length > room.events + TRIM_STEP || this.#bytes > room.bytes) this.#trim(nowMs, wantedAfter);
   }
 
-  /**
-   * Gives back what has grown old, and all frames: each is a part of Node's buffer pool, and the frames of a quiet resource
-   * would each keep a slab of their own alive. Parameters as for `append`.
-   */
+  /** Gives back what has grown old, and all frames, also those made for late watchers. Parameters as for `append`. */
   sweep(nowMs: number, wantedAfter = Number.POSITIVE_INFINITY): void {
     this.#trim(nowMs, wantedAfter);
     for (const event of this.#events) event.dropFrames();
