@@ -1,9 +1,11 @@
+import { hash } from 'node:crypto';
 import {
   chmodSync,
   copyFileSync,
   cpSync,
   existsSync,
   mkdirSync,
+  readFileSync,
   renameSync,
   rmSync,
   symlinkSync,
@@ -30,12 +32,15 @@ const tools = [
   'net-tools',
   'iperf',
 ];
+const digest = (text: string): string => hash('sha256', text).slice(0, 12);
+/** Another name of the last image: those that an earlier version of this file made are made again. */
+const allMade = `wherry/conformance:${digest(readFileSync(import.meta.filename, 'utf8'))}`;
 
 /** Makes the images that the suite names, under their names, of Debian's programs and of its own: there is no registry. */
 export async function ensureImages(): Promise<void> {
   // The cluster's own does what upstream's does: nothing.
   await succeed('docker', ['tag', sandboxImageReference, 'k8s.gcr.io/pause:3.2']);
-  if ((await run('docker', ['image', 'inspect', `${older}/nonewprivs:1.0`])).code === 0) return;
+  if ((await run('docker', ['image', 'inspect', allMade])).code === 0) return;
   await ensurePackages(['debootstrap', 'busybox-static', 'etcd-server']);
   const debian = await debianTree();
   const busybox = await busyboxTree();
@@ -68,8 +73,11 @@ export async function ensureImages(): Promise<void> {
     const pages = { agnhost: program('agnhost'), 'data.json': sourceFile(`test/images/${name}/html/data.json`) };
     await make(`${older}/${name}:1.0`, busybox, pages, ['ENTRYPOINT ["/agnhost","test-webserver"]', 'WORKDIR /']);
   }
+  const boom = { boom: program('regression-issue-74839') };
+  await make(`${older}/regression-issue-74839-amd64:1.0`, busybox, boom, ['ENTRYPOINT ["/boom"]']);
   const setuid = { 'usr/local/bin/nnp': program('nnp') };
   await make(`${older}/nonewprivs:1.0`, busybox, setuid, [path, 'CMD ["nnp"]'], 0o4755);
+  await succeed('docker', ['tag', `${older}/nonewprivs:1.0`, allMade]);
 }
 
 /** A tree, with more files in it, becomes an image. */
@@ -97,7 +105,7 @@ async function make(
 }
 
 async function debianTree(): Promise<string> {
-  const tree = join(folder, 'debian');
+  const tree = join(folder, `debian-${digest(tools.join())}`);
   if (existsSync(tree)) return tree;
   const half = `${tree}.part`;
   rmSync(half, { recursive: true, force: true });

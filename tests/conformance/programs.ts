@@ -14,6 +14,7 @@ const SLOW = { timeoutMs: 1_800_000 };
 const programs = {
   ginkgo: './vendor/github.com/onsi/ginkgo/ginkgo',
   agnhost: './test/images/agnhost',
+  'regression-issue-74839': './test/images/regression-issue-74839',
   nnp: './test/images/nonewprivs',
   'kube-sample-apiserver': './vendor/k8s.io/sample-apiserver',
 } as const;

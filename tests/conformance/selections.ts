@@ -36,6 +36,7 @@ const features = '\\[Feature:(NetworkPolicy|FSGroup|PodReadinessGate|NoSNAT|Ephe
 const needs: Readonly<Record<string, string>> = {
   "a cloud's disks or balancers": 'GCE|GCP|gce-|Dynamic Provisioning|Loadbalancing: L7',
   'images that cannot be made here': 'CSI mock|NFS|Driver: [^eh]|CLOSE_WAIT|configurable pod resolv|in-cluster config',
+  'a registry': 'should be able to pull',
   'a login on the nodes': 'SSH|crictl|Flexvolumes',
   'what not every kernel has': 'AppArmor|SCTP|Volume type: block|PrivilegedPod',
   'a load balancer that spreads one address over several nodes': 'switch session affinity .* ESIPP on',
