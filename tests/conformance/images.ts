@@ -74,7 +74,9 @@ export async function ensureImages(): Promise<void> {
     await make(`${older}/${name}:1.0`, busybox, pages, ['ENTRYPOINT ["/agnhost","test-webserver"]', 'WORKDIR /']);
   }
   const boom = { boom: program('regression-issue-74839') };
-  await make(`${older}/regression-issue-74839-amd64:1.0`, busybox, boom, ['ENTRYPOINT ["/boom"]']);
+  // Its source is newer than the test, which does not tell it its address.
+  const withAddress = 'ENTRYPOINT ["/bin/sh","-c","POD_IP=$(hostname -i) exec /boom"]';
+  await make(`${older}/regression-issue-74839-amd64:1.0`, busybox, boom, [path, withAddress]);
   const setuid = { 'usr/local/bin/nnp': program('nnp') };
   await make(`${older}/nonewprivs:1.0`, busybox, setuid, [path, 'CMD ["nnp"]'], 0o4755);
   await succeed('docker', ['tag', `${older}/nonewprivs:1.0`, allMade]);

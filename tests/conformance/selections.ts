@@ -37,6 +37,7 @@ const needs: Readonly<Record<string, string>> = {
   "a cloud's disks or balancers": 'GCE|GCP|gce-|Dynamic Provisioning|Loadbalancing: L7',
   'images that cannot be made here': 'CSI mock|NFS|Driver: [^eh]|CLOSE_WAIT|configurable pod resolv|in-cluster config',
   'a registry': 'should be able to pull',
+  'an API server that is not on loopback, for which Go uses no proxy': 'exec through an HTTP proxy',
   'a login on the nodes': 'SSH|crictl|Flexvolumes',
   'what not every kernel has': 'AppArmor|SCTP|Volume type: block|PrivilegedPod',
   'a load balancer that spreads one address over several nodes': 'switch session affinity .* ESIPP on',
