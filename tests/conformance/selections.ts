@@ -35,7 +35,8 @@ const features = '\\[Feature:(NetworkPolicy|FSGroup|PodReadinessGate|NoSNAT|Ephe
 /** Tests that are left out, by what they need. */
 const needs: Readonly<Record<string, string>> = {
   "a cloud's disks or balancers": 'GCE|GCP|gce-|Dynamic Provisioning|Loadbalancing: L7',
-  'images that cannot be made here': 'CSI mock|NFS|Driver: [^eh]|CLOSE_WAIT|configurable pod resolv|in-cluster config',
+  'images that cannot be made here': 'CSI mock|NFS|Driver: [^ehl]|CLOSE_WAIT|configurable pod resolv|in-cluster config',
+  'much time, and have not been tried: every volume test for each of eight kinds of local volume': 'Driver: local',
   'a registry': 'should be able to pull',
   'an API server that is not on loopback, for which Go uses no proxy': 'exec through an HTTP proxy',
   'a login on the nodes': 'SSH|crictl|Flexvolumes',
