@@ -22,7 +22,11 @@ function expectations() {
       'tr',
       {},
       make('td', {}, each.what),
-      make('td', { class: 'figure', 'data-name': 'Here' }, verdict(each.held, time(each.observedMs), time(each.observedMs))),
+      make(
+        'td',
+        { class: 'figure', 'data-name': 'Here' },
+        verdict(each.held, time(each.observedMs), time(each.observedMs)),
+      ),
       make('td', { 'data-name': 'Expected' }, each.wanted),
       make('td', { 'data-name': 'Upstream' }, each.upstream, ' ', make('a', { href: each.source }, 'source')),
     ),
@@ -32,8 +36,14 @@ function expectations() {
 }
 
 function load() {
-  const count = (what, { acknowledgedMs, failedMs }) => `${what}: ${acknowledgedMs.length} answered, ${failedMs.length} failed. `;
-  return make('p', { class: 'soft' }, count('Writes to the API', run.writes), run.traffic && count('Requests to the application', run.traffic));
+  const count = (what, { acknowledgedMs, failedMs }) =>
+    `${what}: ${acknowledgedMs.length} answered, ${failedMs.length} failed. `;
+  return make(
+    'p',
+    { class: 'soft' },
+    count('Writes to the API', run.writes),
+    run.traffic && count('Requests to the application', run.traffic),
+  );
 }
 
 function invariants() {
@@ -68,7 +78,11 @@ function again() {
   return [
     make('h2', {}, 'Run it again'),
     make('p', {}, make('code', {}, run.command)),
-    make('p', { class: 'soft' }, `Seed ${run.seed}, API server ${run.server}, Node.js ${run.node}, ${run.events.length} events.`),
+    make(
+      'p',
+      { class: 'soft' },
+      `Seed ${run.seed}, API server ${run.server}, Node.js ${run.node}, ${run.events.length} events.`,
+    ),
   ];
 }
 

@@ -14,7 +14,9 @@ function make(name, attributes = {}, ...children) {
 function time(ms) {
   if (ms === undefined) return '–';
   if (Math.abs(ms) < 1000) return `${Math.round(ms)} ms`;
-  return Math.abs(ms) < 60_000 ? `${(ms / 1000).toFixed(2)} s` : `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`;
+  return Math.abs(ms) < 60_000
+    ? `${(ms / 1000).toFixed(2)} s`
+    : `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`;
 }
 
 /** Without its middle: the names of pods differ at their end. */
@@ -41,6 +43,7 @@ const NEAR = 12;
 const STORY_MAX = 20;
 
 /** A canvas, not elements: 100,000 events stay fluid, for each pixel of a lane is painted at most once per kind. */
+// biome-ignore lint/correctness/noUnusedVariables: live.js and report.js use it; the page joins the scripts.
 class Timeline {
   /** @param run what is drawn: its times, lanes, events, writes and outages; more may come with `add` */
   constructor(run) {
@@ -51,7 +54,10 @@ class Timeline {
     this.from = 0;
     this.to = this.lengthMs;
     this.chosen = undefined;
-    this.canvas = make('canvas', { height: AXIS + this.lanes.length * LANE, 'aria-label': 'Events over time, one lane for each daemon' });
+    this.canvas = make('canvas', {
+      height: AXIS + this.lanes.length * LANE,
+      'aria-label': 'Events over time, one lane for each daemon',
+    });
     this.event = make('div', { class: 'event', 'aria-live': 'polite' });
     this.listen();
     new ResizeObserver(() => this.draw()).observe(this.canvas);
@@ -85,7 +91,11 @@ class Timeline {
     const closer = make('button', { type: 'button', onclick: () => this.zoom(0.5, 0.5) }, 'Closer');
     return [
       make('h2', {}, 'Timeline'),
-      make('p', { class: 'soft' }, 'Point at an event to see what led to it, click to keep it. Drag to move, scroll with Ctrl or use “Closer” to zoom.'),
+      make(
+        'p',
+        { class: 'soft' },
+        'Point at an event to see what led to it, click to keep it. Drag to move, scroll with Ctrl or use “Closer” to zoom.',
+      ),
       make('div', { class: 'tools' }, ...filters, closer, whole),
       make('div', { class: 'timeline' }, this.canvas),
       this.event,
@@ -196,7 +206,8 @@ class Timeline {
       pen.fillStyle = colour(good ? '--good' : '--soft');
       pen.fillRect(from, y + LANE - 4, Math.max(1, to - from - 1), 3);
       pen.fillStyle = colour('--soft');
-      if (pen.measureText(what).width < to - Math.max(from, this.left) - 12) pen.fillText(what, Math.max(from, this.left) + 6, y + LANE / 2 - 2);
+      if (pen.measureText(what).width < to - Math.max(from, this.left) - 12)
+        pen.fillText(what, Math.max(from, this.left) + 6, y + LANE / 2 - 2);
     }
   }
 
@@ -210,7 +221,8 @@ class Timeline {
         pen.globalAlpha = 0.16;
         pen.fillRect(from, y + 1, Math.max(2, to - from), LANE - 1);
         pen.globalAlpha = 1;
-        if (pen.measureText(what).width < to - from - 12) pen.fillText(what, Math.max(from, this.left) + 6, y + LANE / 2);
+        if (pen.measureText(what).width < to - from - 12)
+          pen.fillText(what, Math.max(from, this.left) + 6, y + LANE / 2);
       }
     }
   }
@@ -261,7 +273,12 @@ class Timeline {
 
   causesOf(index) {
     const chain = [];
-    for (let next = index; next !== undefined && chain.length < STORY_MAX && !chain.includes(next); next = this.run.events[next].cause) chain.push(next);
+    for (
+      let next = index;
+      next !== undefined && chain.length < STORY_MAX && !chain.includes(next);
+      next = this.run.events[next].cause
+    )
+      chain.push(next);
     return chain;
   }
 
