@@ -28,7 +28,7 @@ export interface CallOptions {
 export interface WatchOptions {
   readonly signal?: AbortSignal;
   /**
-   * A key within what is watched that may be written to: an etcd before 3.4.25 or 3.5.8 cannot be asked for progress,
+   * A key within what is watched that may be written to: an etcd before 3.4.31 or 3.5.13 cannot be asked for progress,
    * but the event of a write tells it as well. Without, such an etcd leaves requests for progress unanswered.
    */
   readonly progressKey?: string;
