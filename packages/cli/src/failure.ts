@@ -21,6 +21,20 @@ export function hasCode(error: unknown, code: string): boolean {
   return error instanceof Error && 'code' in error && error.code === code;
 }
 
+/** What a connection fails with when nobody listens at its other end. */
+const unreachable = [
+  'ECONNREFUSED',
+  'ECONNRESET',
+  'EHOSTUNREACH',
+  'ENETUNREACH',
+  'ENOTFOUND',
+  'ETIMEDOUT',
+  'UND_ERR_CONNECT_TIMEOUT',
+  'UND_ERR_SOCKET',
+];
+
+export const isUnreachable = (error: unknown): boolean => unreachable.some((code) => hasCode(error, code));
+
 /** The Unix socket that a failed connection was meant for; a Docker engine's, for nobody else is spoken to through one. */
 export function unixSocketOf(error: unknown): string | undefined {
   if (!(error instanceof Error && 'address' in error && 'syscall' in error)) return undefined;

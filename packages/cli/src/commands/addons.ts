@@ -1,9 +1,12 @@
 import type { CommandDefinition } from '../context.ts';
+import { Failure } from '../failure.ts';
+import { durationMs } from '../kube/durations.ts';
 import { type TargetFlags, withTarget } from '../kube/options.ts';
 
 interface AddonsFlags extends TargetFlags {
   readonly advertiseServer?: string;
   readonly metrics?: boolean;
+  readonly timeout: string;
 }
 
 /** `wherry addons …`: what `wherry up` does by itself, for clusters that are put together by hand. */
@@ -15,17 +18,24 @@ export const addonsCommands: CommandDefinition = (parent, context) => {
     )
     .option('--advertise-server <url>', 'URL at which hosts that join reach the API server (default: as this command)')
     .option('--metrics', 'also make metrics.k8s.io an API of the cluster, which a metrics-server of wherry answers')
+    .option('--timeout <duration>', 'how long to wait for the API server; 0s is as long as it takes', '2m0s')
     .action(async (flags: AddonsFlags) => {
-      const [{ withSession }, { ensureAddons }, { ensureMetricsApi }] = await Promise.all([
+      const [{ withSession }, { whenReady }, { ensureAddons }, { ensureMetricsApi }] = await Promise.all([
         import('../kube/session.ts'),
+        import('../kube/when-ready.ts'),
         import('../cluster/addons.ts'),
         import('../cluster/metrics-objects.ts'),
       ]);
-      await withSession(context, flags, async ({ client, connection }) => {
-        const info = { server: flags.advertiseServer ?? connection.server, authority: connection.ca ?? '' };
-        await ensureAddons(client, info, context.signal);
-        if (flags.metrics) await ensureMetricsApi(client, info.authority, context.signal);
-      });
+      const timeoutMs = durationMs('--timeout', flags.timeout);
+      if (timeoutMs < 0) throw new Failure(`--timeout ${flags.timeout} is negative: give a duration such as 2m`);
+      await withSession(context, flags, (session) =>
+        whenReady(context, session, timeoutMs, async (signal) => {
+          const { client, connection } = session;
+          const info = { server: flags.advertiseServer ?? connection.server, authority: connection.ca ?? '' };
+          await ensureAddons(client, info, signal);
+          if (flags.metrics) await ensureMetricsApi(client, info.authority, signal);
+        }),
+      );
       context.terminal.out('add-ons are there');
     });
 };
