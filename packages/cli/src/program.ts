@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { checkFormat, unknownFormat } from './cluster/format-version.ts';
 import { clusterLayout } from './cluster/layout.ts';
 import { readConfig } from './cluster/stored-config.ts';
 import { commands } from './commands/registry.ts';
@@ -12,8 +13,15 @@ export function createProgram(context: Context): Command {
     .showHelpAfterError('(add --help for help)')
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, 'wherry: ')) });
   for (const define of commands) define(program, context);
+  program.hook('preAction', (_, action) => refuseUnknownFormat(context, action));
   program.hook('preAction', (_, action) => warnAboutHollowNodes(context, action));
   return program;
+}
+
+/** For every command that takes `--name <cluster>`. Verbs are checked when they look for the cluster's kubeconfig. */
+function refuseUnknownFormat(context: Context, action: Command): void {
+  if (!action.options.some(({ flags }) => flags === '--name <cluster>')) return;
+  checkFormat(clusterLayout(context.home, action.opts<{ name: string }>().name).folder);
 }
 
 /** Nobody may mistake pretended containers for real ones: every command says it when they were not asked for. */
@@ -21,7 +29,8 @@ function warnAboutHollowNodes(context: Context, action: Command): void {
   const { name } = action.optsWithGlobals<{ name?: string }>();
   const isChange = ['up', 'down'].includes(action.name()) && action.parent?.parent === null;
   if (isChange) return;
-  const config = readConfig(clusterLayout(context.home, name ?? 'default'));
+  const layout = clusterLayout(context.home, name ?? 'default');
+  const config = unknownFormat(layout.folder) === undefined ? readConfig(layout) : undefined;
   if (config?.hollowReason !== undefined) context.terminal.err(hollowWarning(config.hollowReason));
 }
 

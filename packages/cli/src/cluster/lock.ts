@@ -2,6 +2,7 @@ import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdir, rm, rmdir } from 'node:fs/promises';
 import { identify, type ProcessIdentity, stateOf } from '../daemons/process-identity.ts';
 import { Failure, hasCode } from '../failure.ts';
+import { checkFormat } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';
 
 type Lockable = Pick<ClusterLayout, 'name' | 'folder' | 'lock'>;
@@ -12,8 +13,10 @@ export class Locked extends Failure {}
 /**
  * Runs `work` while no other command changes the same cluster. A lock whose process is gone is taken over.
  * @throws Locked when another command holds it
+ * @throws UnknownFormat before anything is written
  */
 export async function withLock<T>(layout: Lockable, pid: number, work: () => Promise<T>): Promise<T> {
+  checkFormat(layout.folder);
   await mkdir(layout.folder, { recursive: true, mode: 0o700 });
   acquire(layout, pid);
   try {

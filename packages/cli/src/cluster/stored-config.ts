@@ -1,15 +1,15 @@
-import { readFileSync } from 'node:fs';
-import { writeWhole } from '@wherry/pki';
 import { Failure, hasCode } from '../failure.ts';
 import type { ClusterConfig } from './config.ts';
+import { readVersioned, UnknownFormat, writeVersioned } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';
 
 /** What earlier `up`s decided, or undefined when there is no such cluster. */
 export function readConfig(layout: ClusterLayout): ClusterConfig | undefined {
   try {
-    return JSON.parse(readFileSync(layout.config, 'utf8'));
+    return readVersioned(layout.config);
   } catch (error) {
     if (hasCode(error, 'ENOENT')) return undefined;
+    if (error instanceof UnknownFormat) throw error;
     throw new Failure(
       `Cannot read ${layout.config}: "wherry down --delete --name ${layout.name}" removes what is left of the cluster`,
       { cause: error },
@@ -27,5 +27,5 @@ export function requireConfig(layout: ClusterLayout): ClusterConfig {
 }
 
 export async function writeConfig(layout: ClusterLayout, config: ClusterConfig): Promise<void> {
-  await writeWhole(layout.config, `${JSON.stringify(config, undefined, 2)}\n`, 0o600);
+  await writeVersioned(layout.config, config);
 }

@@ -1,7 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeWhole } from '@wherry/pki';
 import { clusterCidr, clusterCidrsOf, clusterDomain, dnsIp } from '../cluster/config.ts';
+import { readVersioned, UnknownFormat, writeVersioned } from '../cluster/format-version.ts';
 import type { HostPlace } from '../cluster/host-place.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { LOOPBACK } from '../cluster/places.ts';
@@ -31,9 +30,10 @@ const recordFile = (layout: ClusterLayout): string => join(layout.folder, 'joine
 /** @returns undefined when this folder holds no joined node */
 export function readJoined(layout: ClusterLayout): JoinedNode | undefined {
   try {
-    return JSON.parse(readFileSync(recordFile(layout), 'utf8'));
+    return readVersioned(recordFile(layout));
   } catch (error) {
     if (hasCode(error, 'ENOENT')) return undefined;
+    if (error instanceof UnknownFormat) throw error;
     throw new Failure(`Cannot read ${recordFile(layout)}: "wherry reset --force" removes what is left of the node`, {
       cause: error,
     });
@@ -52,7 +52,7 @@ export function knownSpecs(layout: ClusterLayout, host: HostPlace): readonly Dae
 }
 
 export async function writeJoined(layout: ClusterLayout, node: JoinedNode): Promise<void> {
-  await writeWhole(recordFile(layout), `${JSON.stringify(node, undefined, 2)}\n`, 0o600);
+  await writeVersioned(recordFile(layout), node);
 }
 
 /** Files of a joined node; kubeadm's names. */

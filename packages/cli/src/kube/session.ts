@@ -8,6 +8,7 @@ import {
   type Transport,
   undiciTransport,
 } from '@wherry/client';
+import { checkFormat } from '../cluster/format-version.ts';
 import type { Context } from '../context.ts';
 import { Discovery } from './discovery.ts';
 import type { TargetFlags } from './options.ts';
@@ -98,6 +99,7 @@ export function kubeconfigFile(context: Context, flags: TargetFlags): string {
   if (named.length > 0) throw new VerbError(`KUBECONFIG names ${named.join(', ')}, which does not exist`);
   const cluster = context.environment['WHERRY_CLUSTER'] || undefined;
   const ofCluster = join(context.home, cluster ?? 'default', 'kubeconfig');
+  checkFormat(dirname(ofCluster));
   // Who names a cluster must not change another one.
   const places =
     cluster === undefined ? [ofCluster, join(context.environment['HOME'] ?? '/', '.kube', 'config')] : [ofCluster];

@@ -1,0 +1,48 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeWhole } from '@wherry/pki';
+import { Failure } from '../failure.ts';
+
+/**
+ * The format of a cluster's folder, recorded in its cluster.json or joined.json; a file without one has format 1.
+ * Raise it when an older release would misread the folder, and add a row to the table in docs/upgrading.md.
+ */
+export const FORMAT_VERSION = 1;
+
+/** The folder was written by a later release. Unlike a damaged one, it must not be repaired or removed. */
+export class UnknownFormat extends Failure {}
+
+/**
+ * @returns the file's fields without `formatVersion`
+ * @throws UnknownFormat, or the error of reading or parsing the file
+ */
+export function readVersioned<T>(file: string): T {
+  const { formatVersion = 1, ...fields } = JSON.parse(readFileSync(file, 'utf8'));
+  if (Number.isInteger(formatVersion) && formatVersion >= 1 && formatVersion <= FORMAT_VERSION) return fields;
+  throw new UnknownFormat(
+    `${file} has format version ${JSON.stringify(formatVersion)}, and this wherry reads versions up to ${FORMAT_VERSION}: it was written by a newer release. Upgrade wherry to use this cluster. Nothing was changed`,
+  );
+}
+
+export async function writeVersioned(file: string, fields: object): Promise<void> {
+  await writeWhole(file, `${JSON.stringify({ formatVersion: FORMAT_VERSION, ...fields }, undefined, 2)}\n`, 0o600);
+}
+
+/** @returns why this release must leave the folder alone; undefined also when its files are missing or damaged */
+export function unknownFormat(folder: string): UnknownFormat | undefined {
+  for (const name of ['cluster.json', 'joined.json']) {
+    try {
+      readVersioned(join(folder, name));
+    } catch (error) {
+      // Other errors are reported by the command that needs the file: `down --delete` does not.
+      if (error instanceof UnknownFormat) return error;
+    }
+  }
+  return undefined;
+}
+
+/** @throws UnknownFormat */
+export function checkFormat(folder: string): void {
+  const refusal = unknownFormat(folder);
+  if (refusal !== undefined) throw refusal;
+}
