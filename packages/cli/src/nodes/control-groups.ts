@@ -8,16 +8,34 @@ import { hasCode } from '../failure.ts';
 /** Removes the control groups that kubelets of virtual nodes made for their pods. The containers must have gone. */
 export async function removeControlGroups(context: Context, cluster: string): Promise<void> {
   if (context.platform !== 'linux') return;
-  // Where systemd keeps them it has to let go of them, with all that are below.
-  if (existsSync('/run/systemd/system')) {
-    await runProgram('systemctl', ['stop', `wherry-${cluster.replaceAll('-', '_')}.slice`], context);
-  }
+  if (existsSync('/run/systemd/system')) await stopSlices(cluster, (args) => runProgram('systemctl', args, context));
   const mounts = (await readFile('/proc/self/mounts', 'utf8')).split('\n').map((line) => line.split(' '));
   for (const [, path = '', type] of mounts) {
     if (type !== 'cgroup' && type !== 'cgroup2') continue;
     removeGroup(join(path, 'wherry', cluster));
     removeIfEmpty(join(path, 'wherry'));
   }
+}
+
+/** Stops the cluster's slice with all below it, and `wherry.slice` with the last cluster. */
+export async function stopSlices(
+  cluster: string,
+  systemctl: (args: readonly string[]) => Promise<string>,
+): Promise<void> {
+  const own = `wherry-${cluster.replaceAll('-', '_')}.slice`;
+  const active = async (): Promise<readonly string[]> => {
+    const units = await systemctl([
+      'list-units',
+      '--plain',
+      '--no-legend',
+      '--full',
+      '--state=active',
+      'wherry*.slice',
+    ]);
+    return units.match(/^wherry(-\S+)?\.slice/gm) ?? [];
+  };
+  if ((await active()).includes(own)) await systemctl(['stop', own]);
+  if ((await active()).join() === 'wherry.slice') await systemctl(['stop', 'wherry.slice']);
 }
 
 /** The innermost first: the kernel's own files go with their group. */

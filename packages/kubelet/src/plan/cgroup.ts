@@ -39,6 +39,21 @@ export function cpuQuotaMicros(millis: number): number {
   return Math.max(QUOTA_MICROS_MIN, Math.floor((millis * periodMicros) / 1000));
 }
 
+/**
+ * systemd keeps a quota in whole percents of a CPU and writes that to the cgroup at each reload. So, as in runc, the quota
+ * is rounded up from the start: 255m is 260m.
+ */
+export const systemdQuotaStepMicros = periodMicros / 100;
+
+/** The limits with their CPU quota rounded up to a multiple of the step. */
+export function roundedQuota<Limits extends CgroupLimits>(limits: Limits, stepMicros: number): Limits {
+  return { ...limits, cpuQuotaMicros: Math.ceil(limits.cpuQuotaMicros / stepMicros) * stepMicros };
+}
+
+export function isSameQuota(one: CgroupLimits, other: CgroupLimits, stepMicros: number): boolean {
+  return roundedQuota(one, stepMicros).cpuQuotaMicros === roundedQuota(other, stepMicros).cpuQuotaMicros;
+}
+
 function millisOf(quantity: string | undefined): number | undefined {
   return quantity === undefined ? undefined : Number(milliValue(quantity));
 }

@@ -59,6 +59,8 @@ it('podGroup has upstream’s names', () => {
   ]);
 });
 
+const exact = { version: 1, pageBytes: 4096, quotaStepMicros: 1 } as const;
+
 describe('files of a group', () => {
   const limits = { cpuShares: 1024, cpuQuotaMicros: 50_000, memoryBytes: mebibyte, processes: 7 };
   const written = (version: GroupVersion, of: typeof limits) =>
@@ -80,23 +82,41 @@ describe('files of a group', () => {
   it.each([1, 2] as const)('are read back the same in version %i', (version) => {
     const { processes: _, ...kept } = limits;
     const files = new Map(groupFiles(version, kept).map(({ name, text }) => [name, `${text}\n`]));
-    const state = readGroup(version, (_controller, name) => files.get(name) ?? '');
+    const state = readGroup({ ...exact, version }, (_controller, name) => files.get(name) ?? '');
     expect(podResize(kept, state)).toBeUndefined();
     expect(podResize({ ...kept, cpuShares: 1100 }, state)).toBeDefined();
   });
 
   it('of version 1 may show the largest number for no limit', () => {
     const text = { 'memory.limit_in_bytes': '9223372036854771712\n', 'cpu.cfs_quota_us': '-1\n', 'cpu.shares': '2\n' };
-    const state = readGroup(1, (_, name) => text[name as keyof typeof text]);
-    expect(state).toEqual({ version: 1, cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 0 });
+    const state = readGroup(exact, (_, name) => text[name as keyof typeof text]);
+    expect(state).toEqual({ ...exact, cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 0 });
   });
 });
 
 it('podResize gives room before containers grow, and takes it after they have shrunk', () => {
-  const actual = { version: 1, cpuShares: 100, cpuQuotaMicros: 20_000, memoryBytes: 64 * mebibyte } as const;
+  const actual = { ...exact, cpuShares: 100, cpuQuotaMicros: 20_000, memoryBytes: 64 * mebibyte } as const;
   const wanted = { cpuShares: 200, cpuQuotaMicros: 0, memoryBytes: 32 * mebibyte };
   expect(podResize(wanted, actual)).toEqual({
     before: { cpuShares: 200, cpuQuotaMicros: 0, memoryBytes: 64 * mebibyte },
     after: wanted,
   });
+});
+
+it.each([
+  [4096, 99_999_744],
+  [16_384, 99_991_552],
+  [65_536, 99_942_400],
+])('podResize takes 100M for what a kernel with pages of %i bytes shows', (pageBytes, memoryBytes) => {
+  const actual = { ...exact, pageBytes, cpuShares: 2, cpuQuotaMicros: 0, memoryBytes };
+  expect(podResize({ ...actual, memoryBytes: 100_000_000 }, actual)).toBeUndefined();
+  expect(podResize({ ...actual, memoryBytes: 100_000_000 + pageBytes }, actual)).toBeDefined();
+});
+
+it('podResize takes 260m for 255m only under systemd', () => {
+  const wanted = { cpuShares: 2, cpuQuotaMicros: 25_500, memoryBytes: 0 };
+  const actual = { ...exact, ...wanted, cpuQuotaMicros: 26_000 };
+  expect(podResize(wanted, actual)).toBeDefined();
+  expect(podResize(wanted, { ...actual, quotaStepMicros: 1_000 })).toBeUndefined();
+  expect(podResize({ ...wanted, cpuQuotaMicros: 25_000 }, { ...actual, quotaStepMicros: 1_000 })).toBeDefined();
 });

@@ -1,6 +1,14 @@
 // A pod's own control group: what all of its containers may use together, where it lies, and how the kernel is told.
 import { amounts, type Pod, podLimits, podRequests } from '@wherry/api';
-import { type CgroupLimits, cpuQuotaMicros, cpuShares, periodMicros, SHARES_MAX, SHARES_MIN } from './cgroup.ts';
+import {
+  type CgroupLimits,
+  cpuQuotaMicros,
+  cpuShares,
+  isSameQuota,
+  periodMicros,
+  SHARES_MAX,
+  SHARES_MIN,
+} from './cgroup.ts';
 import { type QosClass, qosClass } from './qos.ts';
 
 /** What a pod may use as a whole, and which group that is counted in. */
@@ -92,29 +100,36 @@ export function sharesOfWeight(weight: number): number {
 /** Larger ones are the kernel's way to say that there is none. */
 const memoryBytesMax = 2 ** 62;
 
-/** What the kernel shows of a pod's group. */
-export interface GroupState extends CgroupLimits {
+/** How coarsely a machine keeps limits. */
+export interface GroupPrecision {
   /** Version 2 knows weights, each of which stands for many numbers of shares. */
   readonly version: GroupVersion;
+  /** Memory limits are rounded down to whole pages. */
+  readonly pageBytes: number;
+  /** CPU quotas are rounded up to a multiple of this. */
+  readonly quotaStepMicros: number;
 }
+
+/** What the kernel shows of a pod's group. */
+export interface GroupState extends CgroupLimits, GroupPrecision {}
 
 /** @param read text of a group's file */
 export function readGroup(
-  version: GroupVersion,
+  precision: GroupPrecision,
   read: (controller: GroupFile['controller'], name: string) => string,
 ): GroupState {
   const positive = (text: string | undefined) => Math.max(0, Number(text) || 0);
-  if (version === 1) {
+  if (precision.version === 1) {
     const memoryBytes = positive(read('memory', 'memory.limit_in_bytes'));
     return {
-      version,
+      ...precision,
       cpuShares: positive(read('cpu', 'cpu.shares')),
       cpuQuotaMicros: positive(read('cpu', 'cpu.cfs_quota_us')),
       memoryBytes: memoryBytes < memoryBytesMax ? memoryBytes : 0,
     };
   }
   return {
-    version,
+    ...precision,
     cpuShares: sharesOfWeight(positive(read('cpu', 'cpu.weight'))),
     cpuQuotaMicros: positive(read('cpu', 'cpu.max').split(' ')[0]),
     memoryBytes: positive(read('memory', 'memory.max')),
@@ -131,16 +146,14 @@ export interface PodResize {
 /** 0 is no limit, more than any other. */
 const larger = (one: number, other: number): number => (one === 0 || other === 0 ? 0 : Math.max(one, other));
 
-const pageBytes = 4096;
-/** The kernel counts in whole pages. */
-const pages = ({ memoryBytes }: CgroupLimits): number => Math.floor(memoryBytes / pageBytes);
-
 /** How a pod's group has to change to be what its spec says; undefined if it is. */
-export function podResize(wanted: CgroupLimits, { version, ...actual }: GroupState): PodResize | undefined {
+export function podResize(wanted: CgroupLimits, actual: GroupState): PodResize | undefined {
+  const { version, pageBytes, quotaStepMicros } = actual;
+  const pages = ({ memoryBytes }: CgroupLimits) => Math.floor(memoryBytes / pageBytes);
   const shown = (shares: number) => (version === 1 ? shares : weightOfShares(shares));
   const isSame =
     shown(wanted.cpuShares) === shown(actual.cpuShares) &&
-    wanted.cpuQuotaMicros === actual.cpuQuotaMicros &&
+    isSameQuota(wanted, actual, quotaStepMicros) &&
     pages(wanted) === pages(actual);
   if (isSame) return undefined;
   const before = {

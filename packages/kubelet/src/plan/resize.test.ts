@@ -88,4 +88,11 @@ describe('containerResize', () => {
     if (expected === undefined) expect(resize).toBeUndefined();
     else expect(resize).toMatchObject({ ...expected, cgroup: { cpuShares: 1024, memoryBytes: 1 << 20 } });
   });
+
+  it('is nothing for a quota that was rounded up for systemd', () => {
+    const limited: Container = { name: 'c', resources: { limits: { cpu: '255m' } } };
+    const running = { ...runs(261, 0), cgroup: { cpuShares: 261, cpuQuotaMicros: 26_000, memoryBytes: 0 } };
+    expect(containerResize(pod, limited, running)).toBeDefined();
+    expect(containerResize(pod, limited, { ...running, quotaStepMicros: 1_000 })).toBeUndefined();
+  });
 });

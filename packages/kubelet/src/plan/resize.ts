@@ -2,7 +2,7 @@
 // containers get them while they run. What a pod has been granted is its allocation.
 import { amounts, type Container, type Node, type Pod, podRequests, type ResourceRequirements } from '@wherry/api';
 import { type Claim, claimOf, shortageMessage, shortageOf } from './admission.ts';
-import { type CgroupNumbers, cgroupNumbers } from './cgroup.ts';
+import { type CgroupNumbers, cgroupNumbers, isSameQuota } from './cgroup.ts';
 import { everyStatus } from './pod-containers.ts';
 import { isRestartableInit } from './restart.ts';
 import type { RuntimeContainer } from './runtime-state.ts';
@@ -138,8 +138,9 @@ export function containerResize(
   const actual = running.cgroup;
   if (actual === undefined) return undefined;
   const cgroup = cgroupNumbers(pod, container, Number.POSITIVE_INFINITY);
+  const hasQuota = isSameQuota(actual, cgroup, running.quotaStepMicros ?? 1);
   const changed = [
-    ...(actual.cpuShares !== cgroup.cpuShares || actual.cpuQuotaMicros !== cgroup.cpuQuotaMicros ? ['cpu'] : []),
+    ...(actual.cpuShares !== cgroup.cpuShares || !hasQuota ? ['cpu'] : []),
     ...(actual.memoryBytes !== cgroup.memoryBytes ? ['memory'] : []),
   ];
   if (changed.length === 0) return undefined;

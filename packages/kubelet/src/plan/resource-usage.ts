@@ -135,6 +135,11 @@ export function cpuNanosOfVersion2(stat: string): number {
   return (numbersOf(stat).get('usage_usec') ?? 0) * 1000;
 }
 
+/** @param events `memory.events` or `memory.events.local` of version 2 */
+export function oomKillsOf(events: string): number {
+  return numbersOf(events).get('oom_kill') ?? 0;
+}
+
 const nothing: ResourceUsage = {
   atMs: 0,
   cpuNanos: 0,

@@ -31,6 +31,8 @@ export interface RuntimeContainer {
   readonly graceSeconds: number;
   /** The limits it runs under; undefined where nobody keeps any. */
   readonly cgroup?: CgroupLimits;
+  /** Its CPU quota is rounded up to a multiple of this. @default 1 */
+  readonly quotaStepMicros?: number;
 }
 
 export interface RuntimeSandbox {

@@ -155,7 +155,7 @@ export type RuntimeHint =
       readonly kind: 'container';
       readonly podUid: string;
       readonly id: string;
-      readonly action: 'start' | 'die' | 'destroy';
+      readonly action: 'start' | 'die' | 'destroy' | 'oom';
     }
   /** Events may have been missed: look at everything. */
   | { readonly kind: 'resync' };

@@ -3,6 +3,7 @@
 import type { CgroupLimits } from '../../plan/cgroup.ts';
 import type { GroupState, PodCgroup } from '../../plan/pod-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../../plan/resource-usage.ts';
+import type { OomFolders } from './oom-kills.ts';
 import type { PodGroups } from './pod-groups.ts';
 
 export class ContainerGroups {
@@ -17,6 +18,11 @@ export class ContainerGroups {
     this.#opened = opening.then((groups) => {
       this.#groups = groups;
     });
+  }
+
+  /** Resolves when it is known whether pods have groups. */
+  get opened(): Promise<void> {
+    return this.#opened;
   }
 
   /** @param group undefined or empty: none of the pod's own */
@@ -51,6 +57,15 @@ export class ContainerGroups {
   state(containerId: string): GroupState | undefined {
     const name = this.nameOf(containerId);
     return name === undefined ? undefined : this.#groups?.state(name);
+  }
+
+  get quotaStepMicros(): number {
+    return this.#groups?.quotaStepMicros ?? 1;
+  }
+
+  oomFolders(containerId: string): OomFolders | undefined {
+    const name = this.nameOf(containerId);
+    return name === undefined ? undefined : this.#groups?.oomFolders(name, containerId);
   }
 
   usage(containerId: string, atMs: number): ResourceUsage | undefined {

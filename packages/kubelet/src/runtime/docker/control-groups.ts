@@ -19,6 +19,32 @@ export function read(folder: string, name: string): string {
   return readFileSync(join(folder, name), 'utf8');
 }
 
+export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
+  return error instanceof Error && 'code' in error && codes.includes(String(error.code));
+}
+
+/** @returns undefined when the cgroup is gone, or goes meanwhile */
+export function ifThere<T>(look: () => T): T | undefined {
+  try {
+    return look();
+  } catch (error) {
+    if (hasCode(error, 'ENOENT', 'ENODEV', 'ESRCH')) return undefined;
+    throw error;
+  }
+}
+
+/** AT_PAGESZ in linux/auxvec.h. */
+const pageSizeEntry = 6n;
+
+/** The kernel's page size: 4 KiB on amd64; 4, 16 or 64 KiB on arm64. */
+export function pageBytes(): number {
+  const auxv = readFileSync('/proc/self/auxv');
+  for (let at = 0; at + 16 <= auxv.length; at += 16) {
+    if (auxv.readBigUInt64LE(at) === pageSizeEntry) return Number(auxv.readBigUInt64LE(at + 8));
+  }
+  throw new Error('/proc/self/auxv names no page size');
+}
+
 function processesIn(folder: string): number {
   const text = read(folder, 'cgroup.procs');
   return text === '' ? 0 : text.split('\n').length - 1;

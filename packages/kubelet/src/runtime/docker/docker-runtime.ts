@@ -8,7 +8,7 @@ import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { ContainerInfo, ContainerInspectInfo } from 'dockerode';
 import type { RunCommand } from '../../host/commands.ts';
-import type { CgroupLimits, CgroupNumbers } from '../../plan/cgroup.ts';
+import { type CgroupLimits, type CgroupNumbers, roundedQuota } from '../../plan/cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../../plan/resource-usage.ts';
 import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../../plan/runtime-state.ts';
 import { Gate } from '../gate.ts';
@@ -38,6 +38,7 @@ import { HeldImages } from './held-images.ts';
 import { findImage, listImages, pull } from './image-store.ts';
 import { readContainer, readSandbox } from './inspect.ts';
 import { isOwned, isSandbox, type Labels, ownedFilter, podOf } from './labels.ts';
+import { OomKills } from './oom-kills.ts';
 import { openPodGroups } from './open-pod-groups.ts';
 import type { PodGroups } from './pod-groups.ts';
 import { execToEnd, openAttach, openExec } from './sessions.ts';
@@ -73,6 +74,7 @@ export class DockerRuntime implements Runtime {
   readonly #inspections = new Gate(inspectionsMax);
   readonly #known = new Map<string, Known>();
   readonly #controlGroups = new ControlGroups();
+  readonly #oomKills = new OomKills();
   readonly #causes: EndCauses;
   readonly #heldImages: HeldImages;
   readonly #groups = new ContainerGroups();
@@ -80,7 +82,7 @@ export class DockerRuntime implements Runtime {
   constructor(options: DockerRuntimeOptions) {
     this.#options = options;
     this.#docker = options.docker;
-    this.#causes = new EndCauses(options.clock);
+    this.#causes = new EndCauses(options.clock, this.#oomKills);
     this.#heldImages = new HeldImages(options.docker, options.owner);
   }
 
@@ -119,7 +121,7 @@ export class DockerRuntime implements Runtime {
     const ids = new Set(listed.map(({ Id: id }) => id));
     for (const id of this.#known.keys()) if (!ids.has(id)) this.#forget(id);
     // Removed by others.
-    for (const id of before) if (!ids.has(id)) await this.#groups.removed(id);
+    for (const id of before) if (!ids.has(id)) await this.#removed(id);
     const byPod = new Map<string, ContainerInfo[]>();
     for (const info of listed) {
       const { uid } = podOf(info.Labels);
@@ -138,6 +140,8 @@ export class DockerRuntime implements Runtime {
   }
 
   async #podFrom(identity: PodIdentity, infos: readonly ContainerInfo[]): Promise<RuntimePod> {
+    // Before that, a rounded quota would look like a pending resize.
+    if (infos.length > 0) await this.#groups.opened;
     const inspected = (await Promise.all(infos.map((info) => this.#inspect(info)))).filter(
       (info) => info !== undefined,
     );
@@ -146,7 +150,10 @@ export class DockerRuntime implements Runtime {
     for (const info of inspected) {
       this.#groups.note(info.Id, info.HostConfig.CgroupParent);
       if (isSandbox(info.Config.Labels)) sandboxes.push(this.#sandboxFrom(info));
-      else containers.push(readContainer(info));
+      else {
+        if (info.State.Running) await this.#enforceOomGroup(info.Id);
+        containers.push({ ...readContainer(info), quotaStepMicros: this.#groups.quotaStepMicros });
+      }
     }
     return {
       ...identity,
@@ -155,6 +162,19 @@ export class DockerRuntime implements Runtime {
         (left, right) => right.attempt - left.attempt || right.createdAtMs - left.createdAtMs,
       ),
     };
+  }
+
+  #trackOomKills(id: string): void {
+    const folders = this.#groups.oomFolders(id);
+    if (folders !== undefined) this.#oomKills.track(id, folders);
+  }
+
+  /** Under cgroup v2 an OOM kill ends the whole container, also one that came while memory.oom.group was not set. */
+  async #enforceOomGroup(id: string): Promise<void> {
+    this.#trackOomKills(id);
+    if (!this.#oomKills.enforce(id)) return;
+    this.#causes.note(id, 'oom');
+    await this.#kill(id);
   }
 
   #sandboxFrom(info: ContainerInspectInfo): RuntimeSandbox {
@@ -203,15 +223,19 @@ export class DockerRuntime implements Runtime {
   }
 
   async startSandbox(id: string): Promise<number> {
-    await this.startContainer(id);
+    await this.#start(id);
     const info = await this.#docker.getContainer(id).inspect();
     this.#known.set(id, { listedState: info.State.Status, info });
     return info.State.Pid;
   }
 
-  createContainer(spec: ContainerSpec): Promise<string> {
-    const options = containerOptions(this.#options, spec, this.#groups.nameOf(spec.sandboxId));
-    return this.#create(() => this.#docker.createContainer(options), spec.pod);
+  async createContainer(spec: ContainerSpec): Promise<string> {
+    const group = this.#groups.nameOf(spec.sandboxId);
+    const cgroup = roundedQuota(spec.cgroup, this.#groups.quotaStepMicros);
+    const options = containerOptions(this.#options, { ...spec, cgroup }, group);
+    const id = await this.#create(() => this.#docker.createContainer(options), spec.pod);
+    this.#groups.note(id, group);
+    return id;
   }
 
   /** A name in use is a leftover of an attempt whose answer was lost: if it is ours, it goes. */
@@ -231,6 +255,12 @@ export class DockerRuntime implements Runtime {
   }
 
   async startContainer(id: string): Promise<void> {
+    this.#trackOomKills(id);
+    await this.#start(id);
+    await this.#enforceOomGroup(id);
+  }
+
+  async #start(id: string): Promise<void> {
     try {
       await this.#heavy.run(() => this.#docker.getContainer(id).start());
     } catch (error) {
@@ -240,8 +270,9 @@ export class DockerRuntime implements Runtime {
   }
 
   async updateContainer(id: string, cgroup: CgroupNumbers): Promise<void> {
+    const limits = limitOptions(roundedQuota(cgroup, this.#groups.quotaStepMicros));
     try {
-      await this.#heavy.run(() => this.#docker.getContainer(id).update(limitOptions(cgroup)));
+      await this.#heavy.run(() => this.#docker.getContainer(id).update(limits));
     } catch (error) {
       throw asRuntimeError(error, 'refused');
     } finally {
@@ -284,6 +315,11 @@ export class DockerRuntime implements Runtime {
   }
 
   async stopSandbox(id: string): Promise<void> {
+    await this.#kill(id);
+    await this.#groups.ended(id);
+  }
+
+  async #kill(id: string): Promise<void> {
     try {
       await this.#heavy.run(() => this.#docker.getContainer(id).kill());
     } catch (error) {
@@ -291,7 +327,6 @@ export class DockerRuntime implements Runtime {
       // 409: it does not run.
       if (status !== 409 && status !== 404) throw asRuntimeError(error, 'refused');
     }
-    await this.#groups.ended(id);
   }
 
   async remove(id: string): Promise<void> {
@@ -302,7 +337,12 @@ export class DockerRuntime implements Runtime {
       // 409: another removal of it is under way.
       if (status !== 404 && status !== 409) throw asRuntimeError(error, 'refused');
     }
+    await this.#removed(id);
+  }
+
+  async #removed(id: string): Promise<void> {
     await this.#groups.removed(id);
+    this.#causes.forget(id);
     this.#forget(id);
   }
 

@@ -22,7 +22,7 @@ function hintOf(owner: Ownership, event: EngineEvent, causes: EndCauses): Runtim
   const action = event.Action;
   if (labels === undefined || id === undefined || !isOwned(owner, labels)) return undefined;
   causes.note(id, action);
-  if (action !== 'start' && action !== 'die' && action !== 'destroy') return undefined;
+  if (action !== 'start' && action !== 'die' && action !== 'destroy' && action !== 'oom') return undefined;
   return { kind: 'container', podUid: podOf(labels).uid, id, action };
 }
 

@@ -7,6 +7,7 @@ import type { RunCommand } from '../../host/commands.ts';
 import type { CgroupLimits } from '../../plan/cgroup.ts';
 import { folderNames, sliceNames } from '../../plan/group-names.ts';
 import { type CgroupMount, cgroupMounts, cgroupPlace } from '../../plan/resource-usage.ts';
+import { pageBytes } from './control-groups.ts';
 import type { NodeSettings } from './create-options.ts';
 import { statusOf } from './errors.ts';
 import { type Ownership, scoutLabels } from './labels.ts';
@@ -39,7 +40,7 @@ export async function openPodGroups(
       ? sliceNames([...partsOfSlice(top), ...own])
       : folderNames([top === '/' ? '' : top, ...own].join('/'));
     const slices = isSystemd ? new Slices(run, groupVersion(mounts)) : undefined;
-    const groups = new PodGroups({ mounts, names, slices, podPidsMax, node });
+    const groups = new PodGroups({ mounts, names, slices, podPidsMax, node, pageBytes: pageBytes() });
     await groups.prepare();
     return groups;
   } catch (error) {

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, rmdirSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type CgroupLimits, sharesWithin } from '../../plan/cgroup.ts';
+import { type CgroupLimits, roundedQuota, sharesWithin, systemdQuotaStepMicros } from '../../plan/cgroup.ts';
 import type { GroupNames } from '../../plan/group-names.ts';
 import {
   classGroups,
@@ -18,7 +18,8 @@ import {
 } from '../../plan/pod-cgroup.ts';
 import type { QosClass } from '../../plan/qos.ts';
 import type { CgroupMount, ResourceUsage } from '../../plan/resource-usage.ts';
-import { read, usageAt } from './control-groups.ts';
+import { hasCode, ifThere, read, usageAt } from './control-groups.ts';
+import type { OomFolders } from './oom-kills.ts';
 import type { Slices } from './slices.ts';
 
 export interface PodGroupsOptions {
@@ -26,6 +27,7 @@ export interface PodGroupsOptions {
   readonly names: GroupNames;
   /** undefined where systemd has no part in it. */
   readonly slices: Slices | undefined;
+  readonly pageBytes: number;
   /** Processes that a pod may have; 0 or less: as many as the node. */
   readonly podPidsMax: number;
   /** What all pods of the node may use together. */
@@ -36,10 +38,6 @@ type Controller = GroupFile['controller'];
 
 /** What we count and limit; everything else is the engine's affair. */
 const controllers = ['cpu', 'cpuacct', 'memory', 'pids'] as const;
-
-function hasCode(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof Error && 'code' in error && codes.includes(String(error.code));
-}
 
 export function groupVersion(mounts: readonly CgroupMount[]): GroupVersion {
   return mounts.some(({ controllers }) => controllers.includes('memory')) ? 1 : 2;
@@ -82,20 +80,34 @@ export class PodGroups {
 
   async make(pod: PodCgroup, podUid: string): Promise<void> {
     const processes = Math.max(0, this.#options.podPidsMax);
-    await this.#make(podGroup(pod.qos, podUid), { ...pod.limits, processes });
+    await this.#make(podGroup(pod.qos, podUid), { ...roundedQuota(pod.limits, this.quotaStepMicros), processes });
     await this.#shareOut();
   }
 
   async resize(name: string, limits: CgroupLimits): Promise<void> {
-    await this.#limit(name, limits);
+    await this.#limit(name, roundedQuota(limits, this.quotaStepMicros));
     await this.#shareOut();
   }
 
   /** @returns undefined when there is no such group (any more) */
   state(name: string): GroupState | undefined {
-    return this.#ifThere(() =>
-      readGroup(this.#version, (controller, file) => read(this.#folder(controller, name), file)),
-    );
+    const steps = { version: this.#version, pageBytes: this.#options.pageBytes, quotaStepMicros: this.quotaStepMicros };
+    return ifThere(() => readGroup(steps, (controller, file) => read(this.#folder(controller, name), file)));
+  }
+
+  /** CPU quotas are rounded up to a multiple of this. */
+  get quotaStepMicros(): number {
+    return this.#options.slices === undefined ? 1 : systemdQuotaStepMicros;
+  }
+
+  /** @returns undefined in version 1, which has no memory.oom.group and counts no OOM kills for a pod */
+  oomFolders(name: string, containerId: string): OomFolders | undefined {
+    if (this.#version === 1) return undefined;
+    const pod = this.#folder('memory', name);
+    return {
+      pod,
+      container: join(pod, this.#options.slices === undefined ? containerId : `docker-${containerId}.scope`),
+    };
   }
 
   /** What the pod has used so far, containers that have gone included; processes are counted elsewhere. */
@@ -105,7 +117,7 @@ export class PodGroups {
       this.#version === 1
         ? ({ version: 1, cpu: this.#folder('cpuacct', name), memory } as const)
         : ({ version: 2, path: memory } as const);
-    return this.#ifThere(() => ({ atMs, ...usageAt(place) }));
+    return ifThere(() => ({ atMs, ...usageAt(place) }));
   }
 
   /** Of all pods of the node. */
@@ -158,7 +170,7 @@ export class PodGroups {
   }
 
   #inside(folder: string): readonly string[] {
-    const entries = this.#ifThere(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+    const entries = ifThere(() => readdirSync(folder, { withFileTypes: true })) ?? [];
     return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
   }
 
@@ -210,14 +222,5 @@ export class PodGroups {
 
   #folder(controller: Controller | 'cpuacct', name: string): string {
     return join(this.#roots.get(controller) ?? '', this.#options.names.folder(name));
-  }
-
-  #ifThere<T>(look: () => T): T | undefined {
-    try {
-      return look();
-    } catch (error) {
-      if (hasCode(error, 'ENOENT', 'ENODEV', 'ESRCH')) return undefined;
-      throw error;
-    }
   }
 }

@@ -6,8 +6,6 @@ import { weightOfShares } from '../../plan/pod-cgroup.ts';
 const manager = ['org.freedesktop.systemd1', '/org/freedesktop/systemd1', 'org.freedesktop.systemd1.Manager'] as const;
 /** systemd's word for no limit. */
 const infinity = '18446744073709551615';
-/** It counts CPU in whole hundredths; what is written to the group itself is exact. */
-const cpuStepMicros = 10_000;
 const periodsPerSecond = 10;
 
 type Property = readonly [name: string, type: 't' | 'b' | 's', value: string];
@@ -58,8 +56,7 @@ export class Slices {
       else found.push(['CPUWeight', 't', String(weightOfShares(cpuShares))]);
     }
     if (cpuQuotaMicros !== undefined) {
-      const perSecond = Math.ceil((cpuQuotaMicros * periodsPerSecond) / cpuStepMicros) * cpuStepMicros;
-      found.push(['CPUQuotaPerSecUSec', 't', orNone(perSecond)]);
+      found.push(['CPUQuotaPerSecUSec', 't', orNone(cpuQuotaMicros * periodsPerSecond)]);
     }
     if (memoryBytes !== undefined) found.push([isFirst ? 'MemoryLimit' : 'MemoryMax', 't', orNone(memoryBytes)]);
     if (processes !== undefined) found.push(['TasksMax', 't', orNone(processes)]);
