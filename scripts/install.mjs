@@ -1,7 +1,7 @@
 // Installs the dependencies when node_modules is missing or belongs to another package-lock.json. Needs nothing but Node.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -14,20 +14,41 @@ export function ensureInstalled() {
     .digest('hex');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return;
   if (isInstalled()) {
-    writeFileSync(stamp, wanted);
+    // The stamp only saves time, so a user who cannot write to the checkout does without it.
+    if (isWritable(existsSync(stamp) ? stamp : dirname(stamp))) writeFileSync(stamp, wanted);
     return;
+  }
+  if (!isWritable(root)) {
+    process.stderr.write(`Cannot install the dependencies: ${root} is read-only. Run "npm ci" there as its owner.\n`);
+    process.exit(1);
   }
   process.stderr.write('Installing dependencies (npm ci) …\n');
   // engine-strict off: npm may run under Node 20, everything else runs under the Node 24 it installs.
-  const done = spawnSync('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], {
-    cwd: root,
-    stdio: ['ignore', 2, 2],
-  });
+  // Below `npm pack` or `npm install`, that command's flags are in the environment: these must not be inherited.
+  const ownFlags = ['--global=false', '--location=project', '--dry-run=false', '--include=dev', '--include=optional'];
+  const done = spawnSync(
+    'npm',
+    ['ci', ...ownFlags, '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'],
+    {
+      cwd: root,
+      stdio: ['ignore', 2, 2],
+    },
+  );
   if (done.status !== 0) {
     process.stderr.write('npm ci failed: see above. Is the npm registry in reach?\n');
     process.exit(1);
   }
   writeFileSync(stamp, wanted);
+}
+
+function isWritable(path) {
+  try {
+    accessSync(path, constants.W_OK);
+    return true;
+  } catch (error) {
+    if (['EACCES', 'EPERM', 'EROFS'].includes(error.code)) return false;
+    throw error;
+  }
 }
 
 /** Whether what npm noted down about node_modules is what the lock asks for: then `npm install` was run by hand. */

@@ -12,9 +12,10 @@ export function node24() {
     const path = join(root, 'node_modules', name, 'bin', 'node');
     if (existsSync(path)) return path;
   }
-  if (Number(process.versions.node.split('.')[0]) >= 24) return process.execPath;
+  const [major, minor] = process.versions.node.split('.').map(Number);
+  if (major > 24 || (major === 24 && minor >= 9)) return process.execPath;
   throw new Error(
-    `No Node 24 for ${process.platform}-${process.arch}: run "npm ci" in ${root}, or install Node 24 or newer`,
+    `No Node 24 for ${process.platform}-${process.arch}: run "npm ci" in ${root}, or install Node 24.9 or newer`,
   );
 }
 

@@ -4,7 +4,7 @@ import type { Terminal } from './terminal/terminal.ts';
 
 /** What every command is given by the process it runs in. */
 export interface Context {
-  /** The repository that holds the daemons' sources. */
+  /** The checkout or the release that runs (bundles/release.ts). It may be read-only. */
   readonly root: string;
   /** $WHERRY_HOME: state of all clusters. */
   readonly home: string;

@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
@@ -22,8 +23,8 @@ for (const name of ['SIGINT', 'SIGTERM'] as const) {
 
 const terminal = processTerminal();
 const context: Context = {
-  // Both this file and its bundle are three folders below the root.
-  root: resolve(import.meta.dirname, '../../..'),
+  // The file that Node was started with is three folders below the root, in a checkout and in a release.
+  root: resolve(realpathSync(process.argv[1] ?? import.meta.filename), '../../../..'),
   home: resolve(process.env['WHERRY_HOME'] ?? join(homedir(), '.wherry')),
   environment: process.env,
   terminal,
@@ -37,8 +38,16 @@ const context: Context = {
 };
 
 try {
-  const program = createProgram(context);
-  await program.parseAsync(readableWords(process.argv.slice(2), program), { from: 'user' });
+  const words = process.argv.slice(2);
+  // Not an option of the parser, which would also take it from the arguments of "exec" and "daemon exec".
+  if (words[0] === '--version') {
+    const { describeCommit, releaseVersion } = await import('./bundles/release-version.ts');
+    const release = releaseVersion(context.root);
+    terminal.out(`wherry v${release.version} (${describeCommit(release)})`);
+  } else {
+    const program = createProgram(context);
+    await program.parseAsync(readableWords(words, program), { from: 'user' });
+  }
 } catch (error) {
   if (interruption.signal.aborted) {
     terminal.err('wherry: interrupted');

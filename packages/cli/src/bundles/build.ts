@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { type BuildResult, build } from 'esbuild';
-import { BUNDLER_VERSION, type Bundle, type BundleManifest, bundleFolder } from './bundles.ts';
+import { BUNDLER_VERSION, type Bundle, type BundleManifest } from './bundles.ts';
+import { bundleCache } from './cache-folders.ts';
 import { inAscii, leanPlugin, requiredBuiltins } from './lean.ts';
 
 /** Older ones are kept because a running daemon may still load a part of its bundle. */
@@ -22,16 +23,18 @@ export async function buildBundle(root: string, name: string, entry: string): Pr
     .map((file) => ({ path: relative(folderNow, file.path), contents: inAscii(file.contents) }))
     .sort((a, b) => (a.path < b.path ? -1 : 1));
   for (const file of files) hash.update(file.path).update(file.contents);
-  const folder = join(bundleFolder, `${name}-${hash.digest('hex').slice(0, 16)}`);
-  if (!existsSync(join(root, folder))) await writeBundle(root, folder, files);
+  const cache = bundleCache(root);
+  const folder = `${name}-${hash.digest('hex').slice(0, 16)}`;
+  if (!existsSync(join(cache, folder))) await writeBundle(cache, folder, files);
   const manifest: BundleManifest = {
     bundler: BUNDLER_VERSION,
     file: join(folder, 'main.mjs'),
+    libraries: librariesOf(result.metafile.inputs),
     inputs: await inputsOf(root, result.metafile.inputs),
   };
-  await writeAtomically(join(root, bundleFolder, `${name}.json`), JSON.stringify(manifest));
-  await forgetOld(root, name, folder);
-  return { name, file: join(root, manifest.file) };
+  await writeAtomically(join(cache, `${name}.json`), JSON.stringify(manifest));
+  await forgetOld(cache, name, folder);
+  return { name, file: join(cache, manifest.file), libraries: manifest.libraries };
 }
 
 type Compiled = BuildResult<{ write: false; metafile: true }>;
@@ -68,20 +71,25 @@ const moduleBanner = [
 ].join('\n');
 
 async function writeBundle(
-  root: string,
+  cache: string,
   folder: string,
   files: readonly { readonly path: string; readonly contents: Uint8Array }[],
 ): Promise<void> {
-  const draft = join(root, bundleFolder, `draft-${randomUUID()}`);
+  const draft = join(cache, `draft-${randomUUID()}`);
   await mkdir(draft, { recursive: true });
   await Promise.all(files.map((file) => writeFile(join(draft, file.path), file.contents)));
   try {
-    await rename(draft, join(root, folder));
+    await rename(draft, join(cache, folder));
   } catch (error) {
     // Another process made the same bundle at the same time.
-    if (!existsSync(join(root, folder))) throw error;
+    if (!existsSync(join(cache, folder))) throw error;
     await rm(draft, { recursive: true });
   }
+}
+
+function librariesOf(inputs: Readonly<Record<string, unknown>>): readonly string[] {
+  const folders = Object.keys(inputs).flatMap((path) => /^[^:]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
+  return [...new Set(folders)];
 }
 
 async function inputsOf(root: string, inputs: Readonly<Record<string, unknown>>): Promise<BundleManifest['inputs']> {
@@ -102,15 +110,12 @@ async function writeAtomically(path: string, text: string): Promise<void> {
   await rename(draft, path);
 }
 
-async function forgetOld(root: string, name: string, current: string): Promise<void> {
-  const folder = join(root, bundleFolder);
+async function forgetOld(folder: string, name: string, current: string): Promise<void> {
   const mine = (await readdir(folder)).filter((entry) => new RegExp(`^${name}-[0-9a-f]{16}$`).test(entry));
   const dated = await Promise.all(
     mine.map(async (entry) => ({ entry, modifiedMs: (await stat(join(folder, entry))).mtimeMs })),
   );
-  const old = dated
-    .filter(({ entry }) => join(bundleFolder, entry) !== current)
-    .sort((a, b) => b.modifiedMs - a.modifiedMs);
+  const old = dated.filter(({ entry }) => entry !== current).sort((a, b) => b.modifiedMs - a.modifiedMs);
   await Promise.all(
     old.slice(BUNDLES_KEPT_MAX - 1).map(({ entry }) => rm(join(folder, entry), { recursive: true, force: true })),
   );

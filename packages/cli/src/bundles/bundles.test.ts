@@ -3,7 +3,8 @@ import { mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, utimes, writeFile
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { type BundleManifest, bundleFolder, ensureBundle, freshBundle } from './bundles.ts';
+import { type BundleManifest, ensureBundle, freshBundle } from './bundles.ts';
+import { bundleFolder } from './cache-folders.ts';
 
 const repository = resolve(import.meta.dirname, '../../../..');
 let root: string;

@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { bundleCache } from './cache-folders.ts';
 
 /**
  * Programs always run as one bundled file each (measured by us: 450 ms to load the sources, 19 ms to load the bundle).
@@ -9,31 +10,36 @@ export interface Bundle {
   readonly name: string;
   /** Absolute path of the program to give to Node. */
   readonly file: string;
+  /** Folders of the npm packages in it, relative to the root of the repository. */
+  readonly libraries: readonly string[];
 }
 
 /** To be raised when build.ts or lean.ts make something else of the same sources: bundles of before are made anew. */
-export const BUNDLER_VERSION = 3;
+export const BUNDLER_VERSION = 4;
 
 /** What is in `<name>.json`. Paths are relative to the root of the repository. */
 export interface BundleManifest {
   readonly bundler: number;
+  /** Relative to the folder of the manifest. */
   readonly file: string;
+  readonly libraries: readonly string[];
   /** `[path, modification time in ms, size in bytes]` of each source and of package-lock.json, which stands for all libraries. */
   readonly inputs: readonly (readonly [path: string, modifiedMs: number, sizeBytes: number])[];
 }
 
-export const bundleFolder = join('.cache', 'bundles');
-
 /** The bundle when none of its sources changed since it was made. Costs one `stat` for each source. */
 export function freshBundle(root: string, name: string): Bundle | undefined {
-  const manifest = readManifest(join(root, bundleFolder, `${name}.json`));
+  const cache = bundleCache(root);
+  const manifest = readManifest(join(cache, `${name}.json`));
   if (manifest?.bundler !== BUNDLER_VERSION) return undefined;
   for (const [path, modifiedMs, sizeBytes] of manifest.inputs) {
     const found = statSync(join(root, path), { throwIfNoEntry: false });
     if (found === undefined || found.mtimeMs !== modifiedMs || found.size !== sizeBytes) return undefined;
   }
-  const file = join(root, manifest.file);
-  return statSync(file, { throwIfNoEntry: false }) === undefined ? undefined : { name, file };
+  const file = join(cache, manifest.file);
+  return statSync(file, { throwIfNoEntry: false }) === undefined
+    ? undefined
+    : { name, file, libraries: manifest.libraries };
 }
 
 /** The bundle, made anew when a source changed. The compiler is loaded only then. */

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { bundleFolder } from '../bundles/bundles.ts';
+import { daemonKindAt } from '../bundles/programs.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { hasCode } from '../failure.ts';
 import { identify, type ProcessIdentity } from './process-identity.ts';
@@ -21,7 +21,7 @@ export function findOrphans(layout: ClusterLayout): readonly ProcessIdentity[] {
 }
 
 export function isDaemonOf(layout: Pick<ClusterLayout, 'folder'>, command: readonly string[]): boolean {
-  const runsBundle = command.some((word) => word.includes(`/${bundleFolder}/`) && word.endsWith('/main.mjs'));
+  const runsBundle = command.some((word) => daemonKindAt(word) !== undefined);
   return runsBundle && command.some((word) => word.startsWith('--') && word.includes(`=${layout.folder}/`));
 }
 

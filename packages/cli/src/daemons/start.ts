@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { mkdir, open, readFile, rename, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { rfc3339 } from '@wherry/daemon';
-import { ensureBundle } from '../bundles/bundles.ts';
+import { isCheckout, programFile } from '../bundles/programs.ts';
+import { readRelease } from '../bundles/release-version.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import type { Context } from '../context.ts';
 import { Failure, hasCode } from '../failure.ts';
@@ -17,10 +18,8 @@ import type { DaemonKind, DaemonSpec } from './spec.ts';
 const LOG_BYTES_MAX = 64 << 20;
 
 /** The program of a kind of daemon, made anew when its sources changed. */
-export async function daemonProgram(context: Context, kind: DaemonKind): Promise<string> {
-  const entry = kind === 'hollow-nodes' ? 'kubelet/src/hollow' : `${kind}/src`;
-  const bundle = await ensureBundle(context.root, kind, `packages/${entry}/main.ts`);
-  return bundle.file;
+export function daemonProgram(context: Context, kind: DaemonKind): Promise<string> {
+  return programFile(context.root, kind);
 }
 
 /**
@@ -36,6 +35,8 @@ export async function desiredDaemon(
   const enter = namespace === undefined ? [] : ['nsenter', `--net=/proc/${namespace}/ns/net`, '--'];
   const command = [...enter, context.node, ...nodeFlags(spec.kind), program, ...spec.flags];
   const hash = createHash('sha256').update(JSON.stringify(command));
+  // The path of a checkout's bundle changes with its contents. An upgrade of a release keeps the paths.
+  if (!isCheckout(context.root)) hash.update(readRelease(context.root).digest);
   for (const file of spec.files) hash.update(await readFile(file));
   return { spec, command, digest: hash.digest('hex') };
 }

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { randomSuffix } from '@wherry/daemon';
 import { type DoneStep, type FaultRequest, perform, undo } from '@wherry/lab';
+import { commandLineFile } from '../bundles/programs.ts';
 import { Locked, withLock } from '../cluster/lock.ts';
 import type { Context } from '../context.ts';
 import { identify, stateOf } from '../daemons/process-identity.ts';
@@ -155,8 +156,7 @@ function alone<T>(context: Context, { name, folder }: FaultSite, lock: string, w
 
 /** It outlives this process, whatever happens to it. */
 function startKeeper(context: Context, site: FaultSite): void {
-  const launch = join(context.root, 'packages/cli/src/launch.ts');
-  const child = spawn(context.node, [launch, 'fault', 'keep', site.flag], {
+  const child = spawn(context.node, [commandLineFile(context.root), 'fault', 'keep', site.flag], {
     detached: true,
     stdio: 'ignore',
     env: { ...context.environment, WHERRY_HOME: context.home },

@@ -5,6 +5,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { loadKubeconfig, type ServerConnection } from '@wherry/client';
 import type { LabCluster, Member } from '@wherry/lab';
+import { commandLineFile } from '../bundles/programs.ts';
 import { nodeNetwork } from '../cluster/config.ts';
 import { hostPlace } from '../cluster/host-place.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
@@ -106,7 +107,7 @@ export async function runWherry(
   words: readonly string[],
   environment: Readonly<Record<string, string>>,
 ): Promise<{ readonly code: number; readonly output: string }> {
-  const child = spawn(context.node, [join(context.root, 'packages/cli/src/launch.ts'), ...words], {
+  const child = spawn(context.node, [commandLineFile(context.root), ...words], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...context.environment, WHERRY_HOME: context.home, ...environment },
     signal: context.signal,

@@ -1,8 +1,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { bundleFolder } from '../../bundles/bundles.ts';
+import { daemonKindAt } from '../../bundles/programs.ts';
 import { identify, type ProcessIdentity } from '../../daemons/process-identity.ts';
-import { daemonKinds } from '../../daemons/spec.ts';
 import { hasCode } from '../../failure.ts';
 
 /** A daemon of `wherry daemon exec`, with all that it takes to start it again. */
@@ -37,7 +36,7 @@ function daemonOf(pid: number): HostDaemon | undefined {
   const words = (name: string) => readFileSync(at(name), 'utf8').split('\0').slice(0, -1);
   const command = words('cmdline');
   const program = command.slice(1).find((word) => !word.startsWith('-')) ?? '';
-  const kind = daemonKinds.find((each) => program.includes(`/${bundleFolder}/${each}-`));
+  const kind = daemonKindAt(program);
   if (kind === undefined || !/\/node[^/]*$/.test(command[0] ?? '')) return undefined;
   const isHere = readlinkSync(at('ns/net')) === readlinkSync('/proc/self/ns/net');
   const identity = identify(pid);

@@ -1,7 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { goJson, resources, type Service } from '@wherry/api';
 import { readBody } from '@wherry/client';
+import { describeCommit, releaseVersion } from '../../bundles/release-version.ts';
 import type { Context } from '../../context.ts';
 import type { TargetFlags } from '../../kube/options.ts';
 import { withSession } from '../../kube/session.ts';
@@ -14,8 +13,11 @@ export async function version(context: Context, flags: VersionFlags): Promise<vo
   if (output !== undefined && output !== 'yaml' && output !== 'json') {
     throw new VerbError(`--output must be 'yaml' or 'json'`);
   }
+  const release = releaseVersion(context.root);
   const client = {
-    gitVersion: `v${wherryVersion(context)}`,
+    gitVersion: `v${release.version}`,
+    gitCommit: release.commit ?? '',
+    gitTreeState: release.commit === undefined ? '' : release.isDirty ? 'dirty' : 'clean',
     platform: `${context.platform}/${process.arch === 'x64' ? 'amd64' : process.arch}`,
   };
   const server = flags.client === true ? undefined : await serverVersion(context, flags);
@@ -23,14 +25,9 @@ export async function version(context: Context, flags: VersionFlags): Promise<vo
   if (output === 'json') context.terminal.out(goJson(all, 2));
   else if (output === 'yaml') await context.terminal.write(toYaml(all));
   else {
-    context.terminal.out(`Client Version: ${client.gitVersion} (wherry)`);
+    context.terminal.out(`Client Version: ${client.gitVersion} (wherry, ${describeCommit(release)})`);
     if (server !== undefined) context.terminal.out(`Server Version: ${server.gitVersion}`);
   }
-}
-
-function wherryVersion({ root }: Context): string {
-  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { readonly version: string };
-  return manifest.version;
 }
 
 function serverVersion(context: Context, flags: TargetFlags): Promise<{ readonly gitVersion: string }> {

@@ -1,0 +1,27 @@
+import { createHash } from 'node:crypto';
+import { accessSync, constants, existsSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join } from 'node:path';
+
+export const bundleFolder = join('.cache', 'bundles');
+
+/** Where the bundles of a checkout are kept: in it, or in the user's cache when the user cannot write to it. */
+export function bundleCache(root: string): string {
+  const own = join(root, bundleFolder);
+  if (isWritable(own)) return own;
+  const cache = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
+  return join(cache, 'wherry', createHash('sha256').update(root).digest('hex').slice(0, 16), 'bundles');
+}
+
+/** Whether the folder can be written to, or made. */
+function isWritable(folder: string): boolean {
+  if (!existsSync(folder)) return isWritable(dirname(folder));
+  try {
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && ['EACCES', 'EPERM', 'EROFS'].includes(String(error.code)))
+      return false;
+    throw error;
+  }
+}

@@ -1,0 +1,31 @@
+import { existsSync, realpathSync } from 'node:fs';
+import { delimiter, join, relative, sep } from 'node:path';
+import type { Context } from '../context.ts';
+
+type Installation = Pick<Context, 'root' | 'environment'>;
+
+/** What the user types to run this installation: `wherry`, `./wherry`, `npx wherry` or its path. */
+export function typedCommand({ root, environment }: Installation, cwd = process.cwd()): string {
+  const launcher = join(root, 'wherry');
+  if (cwd === root) return './wherry';
+  // npm adds such folders to PATH only for the command that it runs.
+  const folders = (environment['PATH'] ?? '').split(delimiter).filter((folder) => !folder.endsWith('/.bin'));
+  const onPath = folders.map((folder) => join(folder, 'wherry')).find((path) => existsSync(path));
+  if (onPath !== undefined && realpathSync(onPath) === launcher) return 'wherry';
+  const project = /^(.*?)\/node_modules\//.exec(root)?.[1];
+  if (project !== undefined && `${cwd}/`.startsWith(`${project}/`)) return 'npx wherry';
+  return shellWord(launcher);
+}
+
+/**
+ * How the user names a file that comes with Wherry, as one word for a shell.
+ * @param path relative to the root, for example `examples/echo.yaml` or `docs/etcd.md`
+ */
+export function shippedPath({ root }: Pick<Context, 'root'>, path: string, cwd = process.cwd()): string {
+  const absolute = join(root, path);
+  return shellWord(absolute.startsWith(cwd + sep) ? relative(cwd, absolute) : absolute);
+}
+
+function shellWord(text: string): string {
+  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}

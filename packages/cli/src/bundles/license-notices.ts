@@ -1,0 +1,21 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/**
+ * The licences of bundled libraries, which must accompany every copy of their code.
+ * @param libraries folders of npm packages, relative to `root`
+ */
+export function licenseNotices(root: string, libraries: readonly string[]): string {
+  const notices = [...new Set(libraries)].sort().map((library) => noticeOf(join(root, library)));
+  return ['The programs of Wherry contain these libraries.', ...notices].join(`\n\n${'-'.repeat(80)}\n`);
+}
+
+function noticeOf(folder: string): string {
+  const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const texts = readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isFile() && /^(licen[cs]e|notice|copying|copyright)/i.test(entry.name))
+    .map((entry) => entry.name)
+    .sort()
+    .map((file) => readFileSync(join(folder, file), 'utf8').trim());
+  return [`${name} ${version}${typeof license === 'string' ? ` (${license})` : ''}`, ...texts].join('\n\n');
+}

@@ -1,0 +1,39 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type DaemonKind, daemonKinds } from '../daemons/spec.ts';
+import { type Bundle, ensureBundle } from './bundles.ts';
+
+export type ProgramName = DaemonKind | 'cli';
+
+export const programNames: readonly ProgramName[] = ['cli', ...daemonKinds];
+
+/** Of a release, below its root. Each program has a folder there, with `main.mjs` in it. */
+export const programsFolder = 'lib/programs';
+
+const launcher = 'packages/cli/src/launch.ts';
+
+/** A checkout has sources and makes its bundles when they are needed; a release has the bundles and no sources. */
+export function isCheckout(root: string): boolean {
+  return existsSync(join(root, launcher));
+}
+
+/** The file that Node runs as this program. In a checkout it is made anew when its sources changed. */
+export async function programFile(root: string, name: ProgramName): Promise<string> {
+  return isCheckout(root) ? (await programBundle(root, name)).file : join(root, programsFolder, name, 'main.mjs');
+}
+
+export function programBundle(checkout: string, name: ProgramName): Promise<Bundle> {
+  const folder = name === 'hollow-nodes' ? 'kubelet/src/hollow' : `${name}/src`;
+  return ensureBundle(checkout, name, `packages/${folder}/main.ts`);
+}
+
+/** The file that Node 24 runs as the `wherry` command. */
+export function commandLineFile(root: string): string {
+  return join(root, isCheckout(root) ? launcher : `${programsFolder}/cli/main.mjs`);
+}
+
+/** The daemon whose program is at this path, in any checkout or release. */
+export function daemonKindAt(path: string): DaemonKind | undefined {
+  const found = /\/(?:bundles\/([a-z-]+)-[0-9a-f]{16}|lib\/programs\/([a-z-]+))\/main\.mjs$/.exec(path);
+  return daemonKinds.find((kind) => kind === (found?.[1] ?? found?.[2]));
+}

@@ -1,0 +1,50 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isCheckout } from './programs.ts';
+
+export interface ReleaseVersion {
+  /** Of package.json, for example `0.1.0`. */
+  readonly version: string;
+  /** 40 hex digits. Absent when the sources came without it: not from git, or where git is not installed. */
+  readonly commit?: string;
+  /** Whether tracked files differed from the commit. */
+  readonly isDirty: boolean;
+}
+
+/** What is in `releaseFile`. */
+export interface ReleaseRecord extends ReleaseVersion {
+  /** SHA-256 (hex) of the version and of all other files of the release. */
+  readonly digest: string;
+}
+
+export const releaseFile = 'lib/release.json';
+
+/** `git archive` replaces this by the commit (.gitattributes); npm installs from such an archive for GitHub URLs. */
+const archivedCommit = '$Format:%H$';
+
+export function releaseVersion(root: string): ReleaseVersion {
+  if (!isCheckout(root)) return readRelease(root);
+  const { version }: { version: string } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const commit = git(root, ['rev-parse', 'HEAD']) ?? archivedCommit;
+  if (!/^[0-9a-f]+$/.test(commit)) return { version, isDirty: false };
+  return { version, commit, isDirty: Boolean(git(root, ['status', '--porcelain', '--untracked-files=no'])) };
+}
+
+export function readRelease(root: string): ReleaseRecord {
+  return JSON.parse(readFileSync(join(root, releaseFile), 'utf8'));
+}
+
+/** For example `commit 2d6f076a1b2c`. */
+export function describeCommit({ commit, isDirty }: ReleaseVersion): string {
+  return `commit ${commit?.slice(0, 12) ?? 'unknown'}${isDirty ? '-dirty' : ''}`;
+}
+
+/** @returns undefined when git is not installed, or the folder is not the root of a repository */
+function git(root: string, words: readonly string[]): string | undefined {
+  if (!existsSync(join(root, '.git'))) return undefined;
+  // Git distrusts a checkout of another user. This process already runs that checkout's code.
+  const settings = ['-c', `safe.directory=${root}`, '--no-optional-locks', `--git-dir=${join(root, '.git')}`];
+  const { status, stdout } = spawnSync('git', [...settings, ...words], { cwd: root, encoding: 'utf8' });
+  return status === 0 ? stdout.trim() : undefined;
+}
