@@ -2,9 +2,9 @@ import { configDefaults, defineConfig } from 'vitest/config';
 
 export default defineConfig({
   test: {
-    include: ['packages/*/src/**/*.test.ts', 'tests/{structure,linearizability}/**/*.test.ts'],
-    // These need root, a kernel or an engine: the docker ring runs them.
-    exclude: [...configDefaults.exclude, '**/*.{docker,netns}.test.ts'],
+    include: ['packages/*/src/**/*.test.ts', 'tests/{structure,linearizability}/**/*.test.ts', 'scripts/**/*.test.ts'],
+    // These need root, a kernel or an engine: the suites kubelet and netns run them. The long ones are test:long's.
+    exclude: [...configDefaults.exclude, '**/*.{docker,netns,long}.test.ts'],
     pool: 'forks',
     // Loading the code anew for each file took three quarters of the time. Nothing here keeps state in modules.
     isolate: false,

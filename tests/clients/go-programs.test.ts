@@ -39,10 +39,9 @@ const programs = await condaPrograms([
   'stern=1.34.0',
   'traefik=3.7.1',
 ]);
-const why = programs === undefined ? ' (skipped: there is no micromamba to bring them)' : '';
 
 /** What others built on client-go, from a year before us to five. */
-describe.skipIf(programs === undefined)(`programs written in Go${why}`, { timeout: 120_000 }, () => {
+describe.skipIf(programs === undefined)('programs written in Go', { timeout: 120_000 }, () => {
   const path = (name: string) => join(programs ?? '', name);
   const file = (name: string, text: string) => {
     writeFileSync(join(cluster.home, name), text);

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../harness/cluster.ts';
 
 /** The official kubectl, unmodified, on a control plane with one simulated node. */
-const cluster = new Cluster({ name: 'apply-ring', nodes: 1, port: 36547, flags: ['--runtime', 'hollow'] });
+const cluster = new Cluster({ name: 'apply', nodes: 1, port: 17_547, flags: ['--runtime', 'hollow'] });
 
 interface Entry {
   readonly manager: string;

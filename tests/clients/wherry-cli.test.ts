@@ -6,7 +6,7 @@ import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 
 /** wherry's verbs beside the official kubectl, on a control plane with one simulated node. */
-const cluster = new Cluster({ name: 'wherry-cli', nodes: 1, port: 36445, flags: ['--runtime', 'hollow'] });
+const cluster = new Cluster({ name: 'wherry-cli', nodes: 1, port: 17_545, flags: ['--runtime', 'hollow'] });
 const folder = mkdtempSync(join(tmpdir(), 'wherry-cli-'));
 
 const workloads = `

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { debianMirror, ensurePackages } from '../harness/debian.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
+import { KEYRING } from '../harness/unpacked-package.ts';
 import { adaptations } from './adaptations.ts';
 
 export const folder = join(repository, '.cache', 'conformance');
@@ -71,7 +72,7 @@ async function fetchSource(): Promise<void> {
   const work = join(folder, 'source');
   rmSync(work, { recursive: true, force: true });
   for (const part of ['lists/partial', 'tree']) mkdirSync(join(work, part), { recursive: true });
-  writeFileSync(join(work, 'sources.list'), `deb-src [trusted=yes] ${debianMirror()} bookworm main\n`);
+  writeFileSync(join(work, 'sources.list'), `deb-src [signed-by=${KEYRING}] ${debianMirror()} bookworm main\n`);
   const options = [
     `Dir::Etc::sourcelist=${work}/sources.list`,
     'Dir::Etc::sourceparts=/nonexistent',

@@ -1,9 +1,6 @@
-import { defineConfig } from 'vitest/config';
+import { suiteConfig } from '../harness/suite-config.ts';
 
-export default defineConfig({
-  test: {
-    include: ['tests/control-plane/**/*.test.ts'],
-    pool: 'forks',
-    testTimeout: 600_000,
-  },
+export default suiteConfig({
+  include: ['tests/control-plane/**/*.test.ts'],
+  testTimeout: 600_000,
 });

@@ -12,7 +12,7 @@ const families = (addresses: readonly string[]) => addresses.map((address) => (a
 const addressesOf = ({ status }: Pod): readonly string[] => (status?.podIPs ?? []).map(({ ip }) => ip);
 const nameOf = ({ metadata }: Pod): string => metadata?.name ?? '';
 
-/** The cluster of this ring has both IP families; its other tests use IPv4. */
+/** The cluster of this suite has both IP families; its other tests use IPv4. */
 describe('dual stack', () => {
   let pods: readonly Pod[];
   const serviceOf = () => cluster.get<Service>(['service', 'both', '-n', namespace]);

@@ -2,8 +2,8 @@ import { Cluster } from '../harness/cluster.ts';
 
 /** Real containers on three virtual nodes with IPv4 and IPv6; node death is noticed in seconds (upstream's own times are in the docs). */
 export const cluster = new Cluster({
-  name: 'docker-ring',
+  name: 'docker-suite',
   nodes: 3,
-  port: 36443,
+  port: 17_543,
   flags: ['--profile', 'fast', '--runtime', 'docker', '--ip-family', 'dual'],
 });

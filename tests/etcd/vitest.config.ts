@@ -1,25 +1,19 @@
-import { defineConfig } from 'vitest/config';
-import { repository } from '../harness/repository.ts';
+import { suiteConfig } from '../harness/suite-config.ts';
 
 // Not by vitest's `env`: the cluster that clients share is started in this process, not in a worker.
 process.env.WHERRY_TEST_ETCD = 'true';
 
-/** `npm run test:etcd`: tests of other rings again, with clusters that keep their objects in Debian's etcd. */
-export default defineConfig({
-  root: repository,
-  test: {
-    include: ['tests/integration/**/*.test.ts', 'tests/clients/**/*.test.ts'],
-    // About the processes and doors of our own store, or on an etcd in `npm test` already.
-    exclude: [
-      'tests/integration/store-*.test.ts',
-      'tests/integration/etcd-*.test.ts',
-      'tests/integration/etcdctl.test.ts',
-      'tests/integration/official-apiserver.test.ts',
-    ],
-    globalSetup: 'tests/clients/global-setup.ts',
-    pool: 'forks',
-    fileParallelism: false,
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
-  },
+/** `npm run test:etcd`: tests of other suites again, with clusters that keep their objects in Debian's etcd. */
+export default suiteConfig({
+  include: ['tests/integration/**/*.test.ts', 'tests/clients/**/*.test.ts'],
+  // About the processes and doors of our own store, or on an etcd in `npm test` already.
+  exclude: [
+    'tests/integration/store-*.test.ts',
+    'tests/integration/etcd-*.test.ts',
+    'tests/integration/etcdctl.test.ts',
+    'tests/integration/official-apiserver.test.ts',
+  ],
+  globalSetup: 'tests/clients/global-setup.ts',
+  testTimeout: 180_000,
+  hookTimeout: 180_000,
 });

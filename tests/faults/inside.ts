@@ -21,7 +21,7 @@ async function removePlace(): Promise<void> {
 }
 
 async function makePlace(): Promise<void> {
-  // Brings what the machine lacks (Docker, control groups, kubectl); its own engine is not used.
+  // Brings what the machine lacks (control groups, kubectl); its own engine is not used.
   await succeed('sh', [join(repository, 'wherry'), 'engine', 'start'], { timeoutMs: 300_000 });
   await officialKubectl();
   await removePlace();

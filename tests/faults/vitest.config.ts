@@ -1,14 +1,8 @@
-import { defineConfig } from 'vitest/config';
-import { repository } from '../harness/repository.ts';
+import { suiteConfig } from '../harness/suite-config.ts';
 
 /** Run by `node tests/faults/inside.ts node_modules/vitest/vitest.mjs run --config tests/faults/vitest.config.ts`. */
-export default defineConfig({
-  root: repository,
-  test: {
-    include: ['tests/faults/**/*.test.ts'],
-    pool: 'forks',
-    fileParallelism: false,
-    testTimeout: 120_000,
-    hookTimeout: 180_000,
-  },
+export default suiteConfig({
+  include: ['tests/faults/**/*.test.ts'],
+  testTimeout: 120_000,
+  hookTimeout: 180_000,
 });

@@ -1,5 +1,4 @@
 import { mkdirSync, readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ensureBusybox } from './debian.ts';
 import { KubectlUser } from './kubectl-user.ts';
@@ -7,6 +6,7 @@ import { etcdFlags, realEtcd } from './real-etcd.ts';
 import { repository } from './repository.ts';
 import { type Finished, type RunOptions, run } from './run.ts';
 import type { StoreProcesses } from './store-processes.ts';
+import { testFolder } from './test-folder.ts';
 
 /** Whether clusters keep their objects in an etcd instead of a store of ours: `npm run test:etcd`. */
 export const onEtcd = process.env.WHERRY_TEST_ETCD === 'true';
@@ -30,7 +30,7 @@ export class Cluster extends KubectlUser {
     super();
     this.#options = options;
     this.name = options.name;
-    this.home = join(tmpdir(), `wherry-test-${options.name}`);
+    this.home = testFolder(options.name);
   }
 
   override get kubeconfig(): string {
@@ -41,8 +41,8 @@ export class Cluster extends KubectlUser {
     mkdirSync(this.home, { recursive: true });
     await this.down();
     const { nodes, port } = this.#options;
-    if (nodes > 0) await ensureBusybox();
     const flags = await this.#flags();
+    if (nodes > 0 && !flags.includes('hollow')) await ensureBusybox();
     return this.wherryOk(['up', '--nodes', String(nodes), '--port', String(port), ...flags], { timeoutMs: 300_000 });
   }
 

@@ -1,26 +1,33 @@
-import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { repository } from './repository.ts';
-import { run } from './run.ts';
+import { cachedFolder } from './cached-folder.ts';
+import { leaveOut } from './left-out.ts';
+import { pathOf, succeed } from './run.ts';
 
 /**
  * Programs of conda-forge, kept below `.cache`.
  * @param packages each with its version, `name=1.2.3`
- * @returns the folder that they are in; undefined where there is no micromamba, or it cannot get them
+ * @returns the folder that they are in
+ * @throws where there is no micromamba, or it cannot get them
  */
-export async function condaPrograms(packages: readonly string[]): Promise<string | undefined> {
-  const folder = join(repository, '.cache', packages.join('+'));
-  const programs = join(folder, 'bin');
-  if (existsSync(folder)) return programs;
-  if ((await run('sh', ['-c', 'command -v micromamba'])).code !== 0) return undefined;
-  const work = `${folder}.${process.pid}`;
-  const args = ['create', '-y', '-q', '-p', work, '--override-channels', '-c', 'conda-forge', ...packages];
-  const { code, stdout, stderr } = await run('micromamba', args, { timeoutMs: 300_000 });
-  if (code !== 0) {
-    process.stderr.write(`micromamba cannot fetch ${packages.join(', ')}:\n${stderr}${stdout}`);
-    return undefined;
-  }
-  rmSync(folder, { recursive: true, force: true });
-  renameSync(work, folder);
-  return programs;
+export async function fetchFromConda(packages: readonly string[]): Promise<string> {
+  const folder = await cachedFolder(packages.join('+'), async (tree, scratch) => {
+    if ((await pathOf('micromamba')) === undefined) throw new Error('micromamba is not installed');
+    // It would keep its downloads, locks and list of environments in the user's home.
+    const environment = {
+      MAMBA_ROOT_PREFIX: scratch,
+      CONDA_PKGS_DIRS: join(scratch, 'pkgs'),
+      XDG_CACHE_HOME: scratch,
+      MAMBA_REGISTER_ENVS: 'false',
+    };
+    const args = ['create', '-y', '-q', '-p', tree, '--override-channels', '-c', 'conda-forge', ...packages];
+    await succeed('micromamba', args, { environment, timeoutMs: 600_000 });
+  });
+  return join(folder, 'bin');
+}
+
+/** As `fetchFromConda`, for tests that are skipped without the programs: see `leaveOut`. */
+export function condaPrograms(packages: readonly string[]): Promise<string | undefined> {
+  return fetchFromConda(packages).catch((error: Error) =>
+    leaveOut(`cannot fetch ${packages.join(', ')} from conda-forge: ${error.message.trim()}`),
+  );
 }

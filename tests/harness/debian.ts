@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { run, succeed } from './run.ts';
+import { LEFT_OUT_FILE } from './left-out.ts';
+import { pathOf, run, succeed } from './run.ts';
 
 /** The Debian mirror that this machine's own packages come from. */
 export function debianMirror(): string {
@@ -17,21 +18,69 @@ export function debianMirror(): string {
   return uri;
 }
 
-/** Installs a package of this machine's release unless the program is there. */
+/** The program by which a package counts as present, however it was installed. For the others dpkg is asked. */
+const programOf: Readonly<Record<string, string>> = {
+  'busybox-static': 'busybox',
+  conntrack: 'conntrack',
+  dbus: 'dbus-daemon',
+  debootstrap: 'debootstrap',
+  'docker.io': 'dockerd',
+  'etcd-client': 'etcdctl',
+  'etcd-server': 'etcd',
+  iproute2: 'ip',
+  iptables: 'iptables',
+  nftables: 'nft',
+  systemd: 'busctl',
+};
+
+export async function missingPackages(names: readonly string[]): Promise<readonly string[]> {
+  const isPresent = async (name: string): Promise<boolean> => {
+    const program = programOf[name];
+    if (program !== undefined) return (await pathOf(program)) !== undefined;
+    const { stdout } = await run('sh', ['-c', 'dpkg-query --status "$0"', name]);
+    return /^Status: .* installed$/m.test(stdout);
+  };
+  const present = await Promise.all(names.map(isPresent));
+  return names.filter((_, index) => !present[index]);
+}
+
+export const canInstall = async (): Promise<boolean> =>
+  process.getuid?.() === 0 && (await pathOf('apt-get')) !== undefined;
+
+/** The one place where tests install system packages. It says so first, and never removes a package. */
+export async function install(names: readonly string[]): Promise<void> {
+  const say = (what: string) => process.stdout.write(`Installing with apt-get, with their dependencies: ${what}\n`);
+  const options = { environment: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: 900_000 };
+  const apt = (...args: readonly string[]) =>
+    succeed('apt-get', ['-q', '-o', 'DPkg::Lock::Timeout=300', ...args], options);
+  const add = (packages: readonly string[]) =>
+    apt('-y', '--no-remove', '--no-install-recommends', 'install', ...packages);
+  say(names.join(', '));
+  await apt('update');
+  await add(names);
+  // From Debian 13 on, the engine's command line is a package of its own.
+  if (names.includes('docker.io') && (await pathOf('docker')) === undefined) {
+    say('docker-cli');
+    await add(['docker-cli']);
+  }
+}
+
+/** As `ensurePackages`, unless the program is there. */
 export async function ensureProgram(program: string, packageName: string): Promise<void> {
-  if ((await run('sh', ['-c', `command -v ${program}`])).code !== 0) await install([packageName]);
+  if ((await pathOf(program)) === undefined) await ensurePackages([packageName]);
 }
 
-/** Installs packages of this machine's release that are not installed; for libraries. */
+/**
+ * Installs the packages that are missing: for benchmarks and other runs that are started by hand.
+ * @throws in a suite, for which the runner has installed all that it announced
+ */
 export async function ensurePackages(names: readonly string[]): Promise<void> {
-  if ((await run('dpkg', ['-s', ...names])).code !== 0) await install(names);
-}
-
-async function install(names: readonly string[]): Promise<void> {
-  const environment = { DEBIAN_FRONTEND: 'noninteractive' };
-  const options = { environment, timeoutMs: 300_000 };
-  await succeed('apt-get', ['-q', 'update'], options);
-  await succeed('apt-get', ['-q', '-y', '--no-install-recommends', 'install', ...names], options);
+  const missing = await missingPackages(names);
+  if (missing.length === 0) return;
+  const lack = `This needs Debian's ${missing.join(', ')}`;
+  if (process.env[LEFT_OUT_FILE] !== undefined) throw new Error(`${lack}: add that to scripts/runner/suites.ts`);
+  if (!(await canInstall())) throw new Error(`${lack}, which only root can install, with apt-get`);
+  await install(missing);
 }
 
 function sourceParts(): string[] {

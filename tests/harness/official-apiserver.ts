@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { condaPrograms } from './conda-programs.ts';
 import { eventually } from './eventually.ts';
 import { KubectlUser } from './kubectl-user.ts';
-import { run } from './run.ts';
+import { pathOf } from './run.ts';
 import { freePorts, UNDER_PARENT } from './store-processes.ts';
 
 const VERSION = '1.34.3';
@@ -16,13 +16,13 @@ const TOKEN = 'official-administrator';
 
 /**
  * Path of an unmodified kube-apiserver: the one that WHERRY_KUBE_APISERVER names, the machine's, or conda-forge's below
- * `.cache` where there is a micromamba. Nobody else packages one for us, so elsewhere there is none.
+ * `.cache` where there is a micromamba. Elsewhere its tests are left out.
  */
 export async function officialApiServerProgram(): Promise<string | undefined> {
   const { WHERRY_KUBE_APISERVER: given } = process.env;
   if (given !== undefined) return given;
-  const installed = await run('sh', ['-c', 'command -v kube-apiserver']);
-  if (installed.code === 0) return installed.stdout.trim();
+  const installed = await pathOf('kube-apiserver');
+  if (installed !== undefined) return installed;
   const folder = await condaPrograms([`kubernetes-server=${VERSION}`]);
   return folder === undefined ? undefined : join(folder, 'kube-apiserver');
 }

@@ -46,3 +46,10 @@ export async function succeed(program: string, args: readonly string[], options:
   if (code !== 0) throw new Error(`${program} ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);
   return stdout;
 }
+
+/** Where a program is on the PATH, or among the administrator's programs. */
+export async function pathOf(program: string): Promise<string | undefined> {
+  const environment = { PATH: `${process.env['PATH']}:/usr/sbin:/sbin` };
+  const { code, stdout } = await run('sh', ['-c', 'command -v "$0"', program], { environment });
+  return code === 0 ? stdout.trim() : undefined;
+}

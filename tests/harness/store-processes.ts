@@ -185,20 +185,32 @@ async function freePlaces(count: number): Promise<Omit<Member, 'name'>[]> {
   }));
 }
 
-/** Below those that the system gives to outgoing connections: one of them could take such a port before its server does. */
-const PORTS = { from: 10_000, to: 20_000 } as const;
+/** Below the tests' fixed ports (from 17,000), those that `wherry up` picks, and those of outgoing connections. */
+const PORTS = { from: 10_000, count: 3_500 } as const;
 
+/**
+ * Ports that stay this process's until it ends, also while no server listens on them: it holds a second port for each,
+ * which suites that run at the same time would need too.
+ */
 export async function freePorts(count: number): Promise<number[]> {
-  const servers = new Map<number, Server>();
-  while (servers.size < count) {
-    const port = randomInt(PORTS.from, PORTS.to);
-    const server = createServer();
-    const isFree = new Promise<boolean>((resolve) => {
-      server.once('error', () => resolve(false));
-      server.listen(port, '127.0.0.1', () => resolve(true));
-    });
-    if (await isFree) servers.set(port, server);
+  const ports: number[] = [];
+  for (let tries = 0; ports.length < count; tries++) {
+    if (tries > 10 * PORTS.count) throw new Error(`Cannot find ${count} free ports from ${PORTS.from} on`);
+    const port = PORTS.from + randomInt(PORTS.count);
+    if ((await listen(port + PORTS.count)) === undefined) continue;
+    const probe = await listen(port);
+    if (probe === undefined) continue;
+    probe.close();
+    ports.push(port);
   }
-  for (const server of servers.values()) server.close();
-  return [...servers.keys()];
+  return ports;
+}
+
+/** @returns undefined when the port is taken */
+function listen(port: number): Promise<Server | undefined> {
+  const server = createServer((socket) => socket.destroy()).unref();
+  return new Promise((resolve) => {
+    server.once('error', () => resolve(undefined));
+    server.listen(port, '127.0.0.1', () => resolve(server));
+  });
 }

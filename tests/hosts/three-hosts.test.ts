@@ -228,7 +228,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
       await from.run('sh', '-c', pingLine(to.place.address));
       return (await echoRequests()) - before;
     }
-    beforeAll(() => ensureProgram('busybox', 'busybox'));
+    beforeAll(() => ensureProgram('busybox', 'busybox-static'));
     afterEach(endAll);
 
     it.each(['pause', 'kill'])('%s: the store of this host, and of no other, is away until the end', async (kind) => {

@@ -1,13 +1,7 @@
-import { defineConfig } from 'vitest/config';
-import { repository } from '../harness/repository.ts';
+import { suiteConfig } from '../harness/suite-config.ts';
 
-export default defineConfig({
-  root: repository,
-  test: {
-    include: ['tests/hosts/**/*.test.ts'],
-    pool: 'forks',
-    fileParallelism: false,
-    testTimeout: 120_000,
-    hookTimeout: 240_000,
-  },
+export default suiteConfig({
+  include: ['tests/hosts/**/*.test.ts'],
+  testTimeout: 120_000,
+  hookTimeout: 240_000,
 });

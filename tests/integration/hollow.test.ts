@@ -13,9 +13,9 @@ interface Items<T> {
 
 describe('fifty hollow nodes in one process', () => {
   const cluster = new Cluster({
-    name: 'hollow-ring',
+    name: 'hollow',
     nodes: 0,
-    port: 36_541,
+    port: 17_541,
     flags: ['--profile', 'fast', '--hollow-nodes', String(count)],
   });
 

@@ -14,7 +14,7 @@ import { succeed } from '../harness/run.ts';
 const cluster = new Cluster({
   name: 'store-command',
   nodes: 0,
-  port: 36_507,
+  port: 17_507,
   flags: ['--runtime', 'hollow', '--stores', '3'],
 });
 beforeAll(() => cluster.up());

@@ -12,7 +12,7 @@ import { succeed } from '../harness/run.ts';
 const cluster = new Cluster({
   name: 'lab-faults',
   nodes: 0,
-  port: 36_571,
+  port: 17_571,
   flags: ['--enable-fault-injection', '--schedulers', '2', '--profile', 'fast'],
 });
 const namespace = 'default';

@@ -25,7 +25,7 @@ export const accepted: readonly AcceptedDifference[] = [
     reason: 'Each server says what it is',
   },
   {
-    difference: /official "(https:\/\/)?[\d.]+:37444/,
+    difference: /official "(https:\/\/)?[\d.]+:17584/,
     reason: 'Each server has its own address',
   },
   {

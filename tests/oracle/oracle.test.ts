@@ -5,9 +5,8 @@ import { classesOf, reportText } from './report.ts';
 import { type Servers, startServers, stopServers } from './servers.ts';
 
 const program = await officialApiServerProgram();
-const why = program === undefined ? ' (skipped: micromamba brings none, WHERRY_KUBE_APISERVER names none)' : '';
 
-describe.skipIf(program === undefined)(`the official kube-apiserver answers as Wherry does${why}`, () => {
+describe.skipIf(program === undefined)('the official kube-apiserver answers as Wherry does', () => {
   let servers: Servers;
   beforeAll(async () => {
     servers = await startServers(program ?? '');

@@ -5,9 +5,9 @@ import { eventually } from '../harness/eventually.ts';
 import { ApiClient } from './api-client.ts';
 import { startOfficialApiserver, stopOfficialApiserver } from './official-apiserver.ts';
 
-const port = 37443;
-const officialPort = 37444;
-const cluster = new Cluster({ name: 'oracle-ring', nodes: 0, port });
+const port = 17583;
+const officialPort = 17584;
+const cluster = new Cluster({ name: 'oracle', nodes: 0, port });
 const home = join(cluster.home, cluster.name);
 
 /** Both servers, spoken to with the same credentials. */

@@ -1,14 +1,7 @@
-import { defineConfig } from 'vitest/config';
-import { repository } from '../harness/repository.ts';
+import { suiteConfig } from '../harness/suite-config.ts';
 
-export default defineConfig({
-  root: repository,
-  test: {
-    include: ['tests/robustness/**/*.test.ts'],
-    pool: 'forks',
-    // Each case has a cluster of its own, and there are few cores.
-    fileParallelism: false,
-    testTimeout: 240_000,
-    hookTimeout: 60_000,
-  },
+export default suiteConfig({
+  include: ['tests/robustness/**/*.test.ts'],
+  testTimeout: 240_000,
+  hookTimeout: 60_000,
 });

@@ -1,9 +1,8 @@
-import { defineConfig } from 'vitest/config';
+import { suiteConfig } from '../harness/suite-config.ts';
 
-export default defineConfig({
-  test: {
-    include: ['tests/simulation/**/*.test.ts'],
-    pool: 'forks',
-    testTimeout: 300_000,
-  },
+export default suiteConfig({
+  include: ['tests/simulation/**/*.test.ts'],
+  // Planted mistakes are undone after each test, so files can share their modules.
+  isolate: false,
+  testTimeout: 300_000,
 });

@@ -1,15 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { replayCommand, runSeed } from '../run-seed.ts';
 
-/** What each change has to pass: 2,000 runs, more than ten simulated hours. A file each, so that all cores are used. */
+/** The long run: 2,000 seeds, more than ten simulated hours. A file each, so that all cores are used. */
 const PARTS = 4;
 const SEEDS = 2000;
 const SEEDS_PER_TEST = 25;
 
 /** @param part 0 … 3 */
 export function describePart(part: number): void {
-  const first = (part * SEEDS) / PARTS + 1;
-  const batches = Array.from({ length: SEEDS / PARTS / SEEDS_PER_TEST }, (_, i) => first + i * SEEDS_PER_TEST);
+  describeSeeds((part * SEEDS) / PARTS + 1, SEEDS / PARTS);
+}
+
+export function describeSeeds(first: number, count: number): void {
+  const batches = Array.from({ length: count / SEEDS_PER_TEST }, (_, i) => first + i * SEEDS_PER_TEST);
   describe('a store under faults', () => {
     it.each(batches)(`keeps its promises in ${SEEDS_PER_TEST} runs from seed %i on`, async (from) => {
       let answered = 0;

@@ -1,0 +1,45 @@
+// What suites need of the machine, provided once and before any of them starts.
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { canInstall, install, missingPackages } from '../../tests/harness/debian.ts';
+import { findKubectl, NO_KUBECTL } from '../../tests/harness/official-kubectl.ts';
+import { repository } from '../../tests/harness/repository.ts';
+import { succeed } from '../../tests/harness/run.ts';
+import { testFolder } from '../../tests/harness/test-folder.ts';
+import type { Suite } from './suite.ts';
+
+/** Installs the suites' packages and fetches kubectl. @returns for each suite that cannot run here, why not */
+export async function provideFor(suites: readonly Suite[]): Promise<ReadonlyMap<Suite, string>> {
+  const wanted = [...new Set(suites.flatMap(({ packages = [] }) => packages))];
+  let missing = await missingPackages(wanted);
+  if (missing.length > 0 && (await canInstall())) {
+    await install(missing);
+    missing = await missingPackages(wanted);
+  } else if (wanted.length > 0) process.stdout.write('No system package will be installed.\n');
+  const lacksKubectl = suites.some(({ needsKubectl }) => needsKubectl) && (await findKubectl()) === undefined;
+  const obstacles = new Map<Suite, string>();
+  for (const suite of suites) {
+    const lacking = missing.filter((name) => suite.packages?.includes(name));
+    if (lacking.length > 0) obstacles.set(suite, `it needs the programs of Debian's ${lacking.join(', ')}`);
+    else if (suite.needsKubectl && lacksKubectl) obstacles.set(suite, NO_KUBECTL);
+  }
+  return obstacles;
+}
+
+/** Runs `work` with a Docker engine if a suite needs one. An engine that was running before is left running. */
+export async function withEngine(suites: readonly Suite[], work: () => Promise<void>): Promise<void> {
+  if (!suites.some(({ packages }) => packages?.includes('docker.io'))) return work();
+  const home = testFolder('machine-engine');
+  const engine = (verb: string): Promise<string> =>
+    succeed('sh', [join(repository, 'wherry'), 'engine', verb], {
+      environment: { WHERRY_HOME: home },
+      timeoutMs: 300_000,
+    });
+  process.stdout.write(await engine('start'));
+  try {
+    await work();
+  } finally {
+    await engine('stop');
+    rmSync(home, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,79 @@
+import { relative } from 'node:path';
+import type { JsonTestResult, JsonTestResults } from 'vitest/reporters';
+import { repository } from '../../tests/harness/repository.ts';
+
+/** What became of a suite. */
+export interface Outcome {
+  readonly name: string;
+  readonly seconds: number;
+  readonly passed: number;
+  /** One text for each failure. */
+  readonly failures: readonly string[];
+  /** What did not run, and why. */
+  readonly leftOut: readonly string[];
+}
+
+export type Counts = Omit<Outcome, 'name' | 'seconds'>;
+
+/** What is shown of a failure a second time, in characters. */
+const FAILURE_MAX = 2_000;
+
+/**
+ * @param report vitest's; a crash leaves none
+ * @param problem how the process failed, if it did. Without a failed test that counts as one failure.
+ */
+export function countsOf(report: JsonTestResults | undefined, problem: string | undefined): Counts {
+  const files = report?.testResults ?? [];
+  const failures = files.flatMap(failuresOf);
+  const otherwise = problem ?? (report === undefined ? 'vitest wrote no report' : undefined);
+  return {
+    passed: report?.numPassedTests ?? 0,
+    failures: failures.length === 0 && otherwise !== undefined ? [otherwise] : failures,
+    leftOut: files.flatMap(skippedOf),
+  };
+}
+
+/** A file's failed tests, or why it could not run. */
+function failuresOf({ name, status, message, assertionResults }: JsonTestResult): readonly string[] {
+  const text = (where: string, what: string): string => `${where}\n${what.slice(0, FAILURE_MAX)}`;
+  const file = relative(repository, name);
+  const failed = assertionResults.filter((test) => test.status === 'failed');
+  if (failed.length === 0) return status === 'failed' ? [text(file, message)] : [];
+  return failed.map((test) => text(`${file} > ${test.fullName}`, (test.failureMessages ?? []).join('\n')));
+}
+
+function skippedOf({ name, assertionResults }: JsonTestResult): readonly string[] {
+  const skipped = assertionResults.filter(({ status }) => status !== 'passed' && status !== 'failed');
+  return skipped.length === 0 ? [] : [`${skipped.length} skipped in ${relative(repository, name)}`];
+}
+
+export function duration(seconds: number): string {
+  const whole = Math.round(seconds);
+  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`;
+}
+
+/**
+ * The end of a run's output, whose last line is `N passed, N failed`. Failures are repeated here, because often only
+ * the end of a long output is kept.
+ * @param elsewhere what other commands run
+ */
+export function summaryOf(outcomes: readonly Outcome[], seconds: number, elsewhere: readonly string[]): string {
+  const width = Math.max(...outcomes.map(({ name }) => name.length));
+  const counted = (passed: number, failed: number): string => `${passed} passed, ${failed} failed`;
+  const failures = outcomes.flatMap(({ name, failures }) => failures.map((text) => `FAILED ${name}: ${text}\n`));
+  const leftOut = [...outcomes.flatMap(({ name, leftOut }) => leftOut.map((why) => `${name}: ${why}`)), ...elsewhere];
+  return [
+    ...failures,
+    `Suites (${duration(seconds)} in all):`,
+    ...outcomes.map(
+      ({ name, seconds, passed, failures }) =>
+        `  ${name.padEnd(width)} ${duration(seconds).padStart(6)}  ${counted(passed, failures.length)}`,
+    ),
+    ...(leftOut.length === 0 ? [] : ['', 'Left out:', ...leftOut.map((line) => `  ${line}`)]),
+    '',
+    `${counted(
+      outcomes.reduce((total, { passed }) => total + passed, 0),
+      failures.length,
+    )}\n`,
+  ].join('\n');
+}

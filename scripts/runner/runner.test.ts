@@ -1,0 +1,137 @@
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { repository } from '../../tests/harness/repository.ts';
+import { choose } from './choose.ts';
+import { countsOf, summaryOf } from './outcome.ts';
+import { nextSuite, runAll } from './schedule.ts';
+import { configOf, filesOfOthers } from './suite.ts';
+import { suites } from './suites.ts';
+
+describe('the table of suites', () => {
+  it('runs each test file exactly once', async () => {
+    const find = (patterns, exclude) =>
+      globSync(patterns, { cwd: repository, exclude: ['**/node_modules', ...exclude] });
+    const run = [];
+    for (const suite of suites.filter(({ program }) => program === undefined)) {
+      const { include, exclude = [] } = (await import(join(repository, configOf(suite)))).default.test;
+      const others = [...filesOfOthers(suite, suites), ...(suite.group === 'long' ? [] : ['**/*.long.test.ts'])];
+      run.push(...(suite.files ?? find(include, [...exclude, ...others])));
+    }
+    // `npm run test:vm` has a command of its own.
+    const all = find(['{packages,scripts,tests}/**/*.test.ts'], ['tests/vm']);
+    expect(run.filter((file) => !file.startsWith('examples/')).sort()).toEqual(all.sort());
+  });
+
+  it('installs packages only for test:system', () => {
+    expect(suites.filter(({ group, packages }) => group !== 'system' && packages !== undefined)).toEqual([]);
+  });
+});
+
+describe('choose', () => {
+  it.each([
+    [
+      ['unit', 'lint'],
+      ['lint', 'unit'],
+    ],
+    [['--system', 'hosts'], ['hosts']],
+    [['--long'], ['long']],
+  ])('takes %j', (args, names) => {
+    expect(choose(args, suites).suites.map(({ name }) => name)).toEqual(names);
+  });
+
+  it.each([
+    [['unti'], 'There is no suite "unti".'],
+    [['docker'], 'Run the suite docker with: npm run test:system -- docker'],
+    [['--sistem'], 'There is no flag --sistem.'],
+    [['--system', '--long'], 'Give --system or --long, not both.'],
+  ])('refuses %j and lists the suites', (args, why) => {
+    const { kind, text } = choose(args, suites);
+    expect([kind, text.split('\n')[0]]).toEqual(['refused', why]);
+    for (const { name } of suites) expect(text).toContain(name);
+  });
+});
+
+describe('the schedule', () => {
+  const all = {
+    long: { seconds: 300, cores: 1.5 },
+    short: { seconds: 10, cores: 0.5 },
+    first: { seconds: 200, cores: 1, locks: ['engine'] },
+    second: { seconds: 150, cores: 1, locks: ['engine'] },
+    sums: { seconds: 50, cores: 'spare' },
+    moreSums: { seconds: 40, cores: 'spare' },
+  };
+
+  it.each([
+    ['the longest first', ['short', 'long'], [], 2, 'long'],
+    ['a queue for a lock counts as one suite', ['long', 'second', 'first'], [], 2, 'first'],
+    ['a lock is held by one suite', ['second', 'short'], ['first'], 2, 'short'],
+    ['what fits runs beside', ['short'], ['long'], 2, 'short'],
+    ['nothing overtakes a suite that waits for cores', ['first', 'short'], ['long'], 2, undefined],
+    ['a suite that is too large runs alone', ['long'], ['sums'], 1, 'long'],
+    ['computation needs no free core', ['sums'], ['long', 'short'], 2, 'sums'],
+    ['one computation at a time', ['moreSums'], ['sums'], 2, undefined],
+  ])('%s', (_, waiting, running, cores, expected) => {
+    const named = (names) => names.map((name) => all[name]);
+    expect(nextSuite(named(waiting), named(running), cores)).toBe(all[expected]);
+  });
+
+  it('runs every suite once, and none after an interruption', async () => {
+    const ran = [];
+    await runAll(suites, 2, async (suite) => void ran.push(suite), new AbortController().signal);
+    expect(ran).toHaveLength(suites.length);
+    expect(new Set(ran)).toEqual(new Set(suites));
+
+    const interruption = new AbortController();
+    let started = 0;
+    const interrupt = async () => {
+      started++;
+      interruption.abort();
+    };
+    await runAll(suites, 2, interrupt, interruption.signal);
+    expect(started).toBe(1);
+  });
+});
+
+describe('counts', () => {
+  const report = (status, ...tests) => ({
+    numPassedTests: tests.filter((test) => test === 'passed').length,
+    testResults: [
+      {
+        name: join(repository, 'a.test.ts'),
+        status,
+        message: 'cannot load',
+        assertionResults: tests.map((status) => ({ status, fullName: 'adds', failureMessages: ['1 is not 2'] })),
+      },
+    ],
+  });
+
+  it.each([
+    ['a failed test', report('failed', 'passed', 'failed'), 'exit 1', ['a.test.ts > adds\n1 is not 2']],
+    ['a file that cannot run', report('failed'), 'exit 1', ['a.test.ts\ncannot load']],
+    ['an error outside all tests', report('passed', 'passed'), 'exit 1', ['exit 1']],
+    ['a crash', undefined, 'exit SIGKILL', ['exit SIGKILL']],
+    ['a run without a report', undefined, undefined, ['vitest wrote no report']],
+  ])('%s is one failure', (_, given, problem, failures) => {
+    expect(countsOf(given, problem).failures).toEqual(failures);
+  });
+
+  it('end with failures, times, what was left out, and the totals', () => {
+    const outcomes = [
+      { name: 'unit', seconds: 61.4, ...countsOf(report('passed', 'passed', 'skipped'), undefined) },
+      { name: 'oracle', seconds: 5, passed: 2, failures: ['exit 1'], leftOut: [] },
+    ];
+    expect(summaryOf(outcomes, 62, ['docker: needs root'])).toBe(`FAILED oracle: exit 1
+
+Suites (1:02 in all):
+  unit     1:01  1 passed, 0 failed
+  oracle   0:05  2 passed, 1 failed
+
+Left out:
+  unit: 1 skipped in a.test.ts
+  docker: needs root
+
+3 passed, 1 failed
+`);
+  });
+});

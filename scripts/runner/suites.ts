@@ -1,0 +1,81 @@
+// The table of suites. To add one, write tests/<name>/vitest.config.ts and a row here; suite.ts explains the columns.
+import type { Suite } from './suite.ts';
+
+const nodes = ['docker.io', 'nftables', 'iptables', 'iproute2', 'conntrack', 'busybox-static'];
+/** The machine's own engine, with its networks and images. Other suites with containers start engines of their own. */
+const ENGINE = 'engine';
+
+const among = (folder: string, names: readonly string[]): Pick<Suite, 'config' | 'files'> => ({
+  config: `tests/${folder}/vitest.config.ts`,
+  files: names.map((name) => `tests/${folder}/${name}.test.ts`),
+});
+
+const forEveryUser: readonly Omit<Suite, 'group'>[] = [
+  { name: 'types', program: ['node_modules/.bin/tsc', '-p', '.'], seconds: 15, cores: 'spare' },
+  { name: 'lint', program: ['node_modules/.bin/biome', 'check', '--error-on-warnings'], seconds: 15, cores: 'spare' },
+  { name: 'dead-code', program: [process.execPath, 'node_modules/knip/bin/knip.js'], seconds: 15, cores: 'spare' },
+  { name: 'simulation', seconds: 90, cores: 'spare' },
+  { name: 'control-plane', seconds: 90, cores: 'spare' },
+  { name: 'unit', config: 'vitest.config.ts', seconds: 170, cores: 0.7 },
+  { name: 'integration', seconds: 300, cores: 0.6, needsKubectl: true },
+  { name: 'robustness', seconds: 60, cores: 0.7 },
+  { name: 'oracle', seconds: 80, cores: 0.7, needsKubectl: true },
+  { name: 'clients', seconds: 120, cores: 0.6, needsKubectl: true },
+  { name: 'lab-faults', ...among('lab', ['faults']), seconds: 100, cores: 0.6 },
+];
+
+const forRoot: readonly Omit<Suite, 'group'>[] = [
+  { name: 'docker', seconds: 480, cores: 0.8, locks: [ENGINE], packages: nodes, needsKubectl: true },
+  { name: 'kubelet', seconds: 150, cores: 0.5, locks: [ENGINE], packages: nodes },
+  {
+    name: 'compose',
+    seconds: 360,
+    cores: 1,
+    locks: [ENGINE],
+    packages: [...nodes, 'debootstrap'],
+    needsKubectl: true,
+  },
+  { name: 'lab', seconds: 240, cores: 0.8, locks: [ENGINE], packages: nodes },
+  { name: 'lab-nodes', ...among('lab', ['node-faults']), seconds: 90, cores: 0.5, packages: nodes },
+  { name: 'faults', inside: 'tests/faults/inside.ts', seconds: 260, cores: 1, packages: nodes, needsKubectl: true },
+  { name: 'hosts', seconds: 200, cores: 1, packages: nodes, needsKubectl: true },
+  { name: 'netns', seconds: 120, cores: 0.4, packages: ['nftables', 'iptables', 'iproute2', 'conntrack'] },
+  {
+    name: 'etcd',
+    ...among('integration', [
+      'etcd-answers',
+      'etcd-backend',
+      'etcd-contract',
+      'etcdctl',
+      'store-command',
+      'store-doors',
+      'store-full-disk',
+      'store-members',
+    ]),
+    seconds: 200,
+    cores: 0.6,
+    packages: ['etcd-server', 'etcd-client'],
+    needsKubectl: true,
+  },
+  {
+    name: 'logind',
+    ...among('integration', ['node-shutdown']),
+    seconds: 5,
+    cores: 0.2,
+    packages: ['dbus', 'systemd', 'python3-dbusmock'],
+  },
+  {
+    name: 'debian-clients',
+    ...among('clients', ['debian-kubectl', 'other-languages']),
+    seconds: 70,
+    cores: 0.6,
+    packages: ['python3-kubernetes', 'ruby-kubeclient'],
+    needsKubectl: true,
+  },
+];
+
+export const suites: readonly Suite[] = [
+  ...forEveryUser.map((suite): Suite => ({ ...suite, group: 'test' })),
+  ...forRoot.map((suite): Suite => ({ ...suite, group: 'system' })),
+  { name: 'long', group: 'long', seconds: 900, cores: 2 },
+];

@@ -1,0 +1,10 @@
+import { suiteConfig } from '../harness/suite-config.ts';
+
+/** Kubelets in the tests' own process, on the machine's engine and in its network namespace. */
+export default suiteConfig({
+  include: ['packages/*/src/**/*.docker.test.ts'],
+  globalSetup: 'tests/kubelet/global-setup.ts',
+  testTimeout: 180_000,
+  hookTimeout: 300_000,
+  expect: { poll: { timeout: 15_000 } },
+});

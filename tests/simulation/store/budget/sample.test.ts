@@ -1,0 +1,3 @@
+import { describeSeeds } from './batches.ts';
+
+describeSeeds(1, 150);
