@@ -20,7 +20,8 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
 }
 
 /** A wrong file would else only be noticed as backends that are never ready. */
-function readAuthority(path: string): string {
+function readAuthority(path: string | undefined): string {
+  if (path === undefined) return '';
   try {
     const text = readFileSync(path, 'utf8');
     new X509Certificate(text);

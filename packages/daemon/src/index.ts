@@ -23,6 +23,7 @@ export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';
 export { systemClock } from './host/system-clock.ts';
 export { systemRandom } from './host/system-random.ts';
 export { type LogFields, type Logger, type LogLevel, silentLogger } from './logging/logger.ts';
+export { openExtraListeners } from './ops/extra-listeners.ts';
 export { Health, type HealthCheck } from './ops/health.ts';
 export { listenHost } from './ops/listen-host.ts';
 export { createMetrics, type Metrics } from './ops/metrics.ts';

@@ -95,6 +95,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
 function publish(flags: Flags, port: number, client: ApiClient, informers: InformerFactory, host: Host): void {
   const { clock, logger, scope } = host;
   const address = flags['publish-address'] ?? flags['bind-address'];
+  // No endpoint may be a loopback address: such a server is found through a Service of type ExternalName.
+  if (address.startsWith('127.')) return;
   const name = flags['publish-name'];
   const namespace = 'kube-system';
   const wanted = ownSlice({

@@ -3,7 +3,7 @@ import { type Clock, pause } from '@wherry/daemon';
 import { isIpv6 as isIpv6Address } from '../kinds/addresses.ts';
 import { type Json, jsonEqual } from '../patch/json.ts';
 import type { Apiserver } from './assemble.ts';
-import { createOrChange } from './own-writes.ts';
+import { createIfMissing, createOrChange } from './own-writes.ts';
 
 /** Upstream's lease of an API server's address: a server that dies is out of the endpoints after this time. */
 const LEASE_SECONDS = 15;
@@ -111,8 +111,21 @@ export class OwnEndpoints {
   }
 
   async #write(addresses: readonly string[]): Promise<void> {
+    if (addresses.some((address) => address.startsWith('127.'))) await this.#createEmpty();
     await this.#ensure('', 'endpoints', endpoints(addresses, this.#port));
     await this.#ensure('discovery.k8s.io', 'endpointslices', slice(addresses, this.#port));
+  }
+
+  /** Validation refuses loopback addresses in new objects, but a cluster that is bound to loopback has no others. */
+  async #createEmpty(): Promise<void> {
+    const { registry, kinds } = this.#server;
+    const { subsets: _subsets, ...noEndpoints } = endpoints([], this.#port);
+    const noSlice = { ...slice([], this.#port), addressType: 'IPv4' };
+    const created = [
+      await createIfMissing(registry, kinds, '', 'endpoints', noEndpoints),
+      await createIfMissing(registry, kinds, 'discovery.k8s.io', 'endpointslices', noSlice),
+    ];
+    if (created.includes(true)) await registry.store.fresh();
   }
 
   async #ensure(group: string, resource: string, wanted: ApiObject): Promise<void> {

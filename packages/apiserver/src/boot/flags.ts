@@ -2,7 +2,11 @@ import type { FlagSpec, FlagValues } from '@wherry/daemon';
 
 /** The command line: upstream's names and defaults. */
 export const flags = {
-  'bind-address': { kind: 'string', default: '0.0.0.0', help: 'address to listen on; :: for both IP families' },
+  'bind-address': {
+    kind: 'string',
+    default: '0.0.0.0',
+    help: 'address to listen on, or several with commas between; :: for both IP families',
+  },
   'secure-port': { kind: 'integer', default: 6443, min: 0, max: 65_535, help: 'port of HTTPS' },
   'advertise-address': {
     kind: 'string',

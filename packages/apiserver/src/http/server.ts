@@ -9,15 +9,16 @@ import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Clock, Logger } from '@wherry/daemon';
 import fastify from 'fastify';
-import { openFurtherDoors, sharedPort, socketOptions } from './doors.ts';
 import type { Handle } from './exchange.ts';
 import { serveHttp1 } from './http1.ts';
 import { serveHttp2 } from './http2.ts';
+import { listenEverywhere, sharedPort, socketOptions } from './listeners.ts';
 import { LongAnswers } from './sending.ts';
 import { serveUpgrade } from './upgrade-door.ts';
 
 export interface ServerOptions {
   readonly handle: Handle;
+  /** An address, or several with commas between. */
   readonly host: string;
   readonly port: number;
   /** PEM texts. */
@@ -85,13 +86,15 @@ export class HttpServer {
       reply.hijack();
       serveHttp1(handle, request.raw, reply.raw, long, logger);
     });
-    const where = await sharedPort(options.host, options.port);
+    const [host = '', ...others] = options.host.split(',');
+    const where = await sharedPort(host, options.port);
+    const elsewhere = await Promise.all(others.map((other) => sharedPort(other, where.port)));
     await app.listen(where);
     if (server === undefined) {
       throw new Error('fastify made no server');
     }
-    const closeDoors = await openFurtherDoors(server, where, CONNECTIONS_MAX);
-    const close = () => Promise.all([app.close(), closeDoors()]);
+    const closeOthers = await listenEverywhere(server, [where, ...elsewhere], CONNECTIONS_MAX);
+    const close = () => Promise.all([app.close(), closeOthers()]);
     return new HttpServer({ close }, server, drain);
   }
 

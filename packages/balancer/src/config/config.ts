@@ -11,7 +11,18 @@ const CHECK_INTERVAL_MS_MIN = 10;
 export const flags = {
   listen: { kind: 'list', help: 'HOST:PORT to accept clients on; may be repeated' },
   backend: { kind: 'list', help: `HOST:PORT of an API server; repeated for each, at most ${BACKENDS_MAX}` },
-  'backend-ca-file': { kind: 'string', help: 'authority that must have signed the certificates of backends' },
+  'backend-ca-file': {
+    kind: 'string',
+    optional: true,
+    help: 'authority that must have signed the certificates of backends',
+  },
+  'health-check-tcp-port': {
+    kind: 'integer',
+    default: 0,
+    min: 0,
+    max: 65_535,
+    help: 'for backends of any protocol: check them by connecting to this port of theirs; 0 checks by HTTPS',
+  },
   'backend-server-name': {
     kind: 'string',
     optional: true,
@@ -105,6 +116,8 @@ function problemsOf(config: Config, values: FlagValues<typeof flags>): string[] 
   const problems: string[] = [];
   if (config.listen.length === 0) problems.push('--listen is empty, must name an address');
   if (config.backends.length === 0) problems.push('--backend is empty, must name an address');
+  if (values['backend-ca-file'] === undefined && values['health-check-tcp-port'] === 0)
+    problems.push('--backend-ca-file is required without --health-check-tcp-port');
   if (config.backends.length > BACKENDS_MAX) {
     problems.push(`--backend is given ${config.backends.length} times, at most ${BACKENDS_MAX} are served`);
   }

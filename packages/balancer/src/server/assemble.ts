@@ -5,6 +5,7 @@ import { type Backend, Pool } from '../pool/pool.ts';
 import { check } from '../probe/check.ts';
 import { HttpsAsker } from '../probe/https-asker.ts';
 import { Prober } from '../probe/prober.ts';
+import { tcpAsker } from '../probe/tcp-asker.ts';
 import { Balancer } from './balancer.ts';
 
 export interface Assembled {
@@ -33,12 +34,16 @@ export function assemble(
   const probers = new Map<Backend, Prober>();
   const suspect = (backend: Backend) => probers.get(backend)?.suspect();
   for (const backend of pool.backends) {
-    const asker = new HttpsAsker({
-      address: backend.address,
-      authority,
-      serverName: values['backend-server-name'],
-      onLost: () => suspect(backend),
-    });
+    const tcpPort = values['health-check-tcp-port'];
+    const asker =
+      tcpPort !== 0
+        ? tcpAsker(backend.address.host, tcpPort)
+        : new HttpsAsker({
+            address: backend.address,
+            authority,
+            serverName: values['backend-server-name'],
+            onLost: () => suspect(backend),
+          });
     scope.onClose(() => asker.close());
     const { intervalMs, timeoutMs } = config.check;
     const options = {

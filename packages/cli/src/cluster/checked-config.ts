@@ -20,7 +20,11 @@ const several = { type: 'integer', minimum: 1, maximum: SEVERAL_MAX } as const;
 const portList = { type: 'array', items: port, minItems: 1 } as const;
 
 const ports: JSONSchemaType<
-  Omit<Ports, 'moreDns' | 'hollowProcess' | 'metricsServer' | 'localPath' | 'ingress' | 'verticalPodAutoscaler'> & {
+  Omit<
+    Ports,
+    'moreDns' | 'hollowProcess' | 'metricsServer' | 'localPath' | 'ingress' | 'verticalPodAutoscaler' | 'published'
+  > & {
+    published?: { port: number; target: number; health: number }[];
     moreDns?: DnsPorts[];
     hollowProcess?: number;
     metricsServer?: number;
@@ -63,6 +67,15 @@ const ports: JSONSchemaType<
     verticalPodAutoscaler: { ...port, nullable: true },
     hollowNodes: port,
     hollowProcess: { ...port, nullable: true },
+    published: {
+      type: 'array',
+      nullable: true,
+      items: {
+        type: 'object',
+        properties: { port, target: port, health: port },
+        required: ['port', 'target', 'health'],
+      },
+    },
   },
   required: [
     'apiserver',
@@ -126,6 +139,7 @@ const schema: JSONSchemaType<
       additionalProperties: { type: 'object', additionalProperties: { type: 'string' }, required: [] },
       required: [],
     },
+    bindAddress: { type: 'string', nullable: true },
     ports,
     subnet,
     ipv6: {

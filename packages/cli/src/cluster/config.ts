@@ -38,6 +38,8 @@ export interface ClusterConfig {
   readonly verticalPodAutoscaler?: boolean;
   /** They override those that `up` derives. */
   readonly extraFlags?: ExtraFlags;
+  /** The one address that the API listens on beside loopback and the nodes' bridge; absent: all of this host's. */
+  readonly bindAddress?: string;
   readonly ports: Ports;
   /** Addresses of the cluster's own, for its virtual nodes and several API servers; absent without either. */
   readonly subnet?: Subnet;
@@ -78,6 +80,14 @@ export interface Ports {
   readonly hollowNodes: number;
   /** First of two ports of the process that holds many hollow nodes; absent as long as there was none. */
   readonly hollowProcess?: number;
+  /** Of `up --publish`, each with the port of its balancer's health check. */
+  readonly published?: readonly (PublishedPort & { readonly health: number })[];
+}
+
+/** A port of 127.0.0.1 that leads to a NodePort, or to a port of the ingress controller. */
+export interface PublishedPort {
+  readonly port: number;
+  readonly target: number;
 }
 
 /** The first two are at the address of the cluster's own network. */
@@ -129,6 +139,13 @@ export interface UpFlags extends EtcdFlags, ExtraFlagChanges {
   readonly enableFaultInjection?: boolean;
   readonly verticalPodAutoscaler?: boolean;
   readonly port?: number;
+  readonly bindAddress?: string;
+  /** `[PORT:]TARGET`, or `PORT-` to take one back. */
+  readonly publish?: readonly string[];
+  /** Run inside a container even where the cluster could run on the host. */
+  readonly inContainer?: boolean;
+  /** Install missing packages without asking. */
+  readonly yes?: boolean;
 }
 
 export const NODES_DEFAULT = 3;

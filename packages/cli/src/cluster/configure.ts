@@ -17,7 +17,9 @@ import {
 import { chooseEtcd } from './external-etcd.ts';
 import { changeExtraFlags } from './extra-flags.ts';
 import { hasIpv6 } from './ipv6.ts';
+import { ALL_ADDRESSES, LOOPBACK } from './places.ts';
 import { choosePorts, type PortWishes } from './ports.ts';
+import { changePublished } from './published-ports.ts';
 import {
   chooseIpv6Subnet,
   chooseSubnet,
@@ -31,7 +33,8 @@ import {
 /**
  * What the cluster shall be: as recorded, changed by flags, completed with defaults, ports and addresses that are free
  * on this machine.
- * @param known `held`: names of daemons that run already; `hasIpv6`: whether this machine does
+ * @param known `held`: names of daemons that run already; `hasIpv6`: whether this machine does;
+ *   `isRoot`: whether addresses may be added to it
  * @param engine asks for a Docker engine; called only when nodes need one
  */
 export async function configure(
@@ -43,6 +46,7 @@ export async function configure(
     readonly random: Random;
     readonly isFree?: PortWishes['isFree'];
     readonly hasIpv6?: boolean;
+    readonly isRoot?: boolean;
   },
   engine: () => Promise<EngineOutcome>,
 ): Promise<ClusterConfig> {
@@ -77,14 +81,21 @@ export async function configure(
     hollowNodes: nodes,
     hollowProcess: hollowNodes > 0,
     verticalPodAutoscaler,
+    published: changePublished(recorded?.ports.published ?? [], flags.publish ?? []),
     isDefault: name === 'default',
     random: known.random,
     ...(known.isFree === undefined ? {} : { isFree: known.isFree }),
   });
   const inDocker = nodes > 0 && runtime === 'docker';
+  if (ports.published !== undefined && !inDocker)
+    throw new Failure(
+      `Cannot publish ports: no node of cluster "${name}" runs containers${reason === undefined ? '' : `: ${reason}`}`,
+    );
+  const bindAddress = flags.bindAddress ?? recorded?.bindAddress ?? ALL_ADDRESSES;
+  const ownsAddresses = known.isRoot !== false && bindAddress !== LOOPBACK;
   const subnet = inDocker
     ? (recorded?.subnet ?? chooseSubnet(await networksOfEngine(engine)))
-    : await serverSubnet(recorded?.subnet, counts.apiservers, known.held);
+    : await serverSubnet(recorded?.subnet, ownsAddresses ? counts.apiservers : 1, known.held);
   // A cluster that has pods keeps their network, unless many nodes need a wider one, in which it lies.
   const ownPods = inDocker && recorded === undefined && subnet !== undefined ? podNetwork(subnet) : undefined;
   const clusterCidr = hollowNodes > 0 ? wideClusterCidr : (recorded?.clusterCidr ?? ownPods);
@@ -108,6 +119,7 @@ export async function configure(
     ...((flags.enableFaultInjection ?? recorded?.faultInjection) === true ? { faultInjection: true } : {}),
     ...(verticalPodAutoscaler ? { verticalPodAutoscaler } : {}),
     ...(extraFlags === undefined ? {} : { extraFlags }),
+    ...(bindAddress === ALL_ADDRESSES ? {} : { bindAddress }),
     ports,
     ...(subnet === undefined ? {} : { subnet }),
     ...(ipv6 === undefined ? {} : { ipv6 }),

@@ -3,6 +3,7 @@ import type { CertificateWish } from '@wherry/pki';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import { Failure } from '../failure.ts';
 import type { ClusterConfig } from './config.ts';
+import type { HostPlace } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
 import { kubeconfigFile, LOOPBACK, localServer } from './places.ts';
 import { timings } from './timings.ts';
@@ -62,7 +63,7 @@ export function hollowKubeconfigs(config: ClusterConfig, layout: ClusterLayout) 
   ];
 }
 
-export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
+export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostPlace): readonly DaemonSpec[] {
   const { hollowNodes } = config;
   if (hollowNodes === undefined) return [];
   const port = config.ports.hollowProcess;
@@ -83,15 +84,21 @@ export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout): reado
         `--client-ca-file=${file('ca.crt')}`,
         `--tls-cert-file=${serving('.crt').join()}`,
         `--tls-private-key-file=${serving('.key').join()}`,
-        '--address=0.0.0.0',
+        ...listenFlags(config, host),
         `--port=${port}`,
         `--healthz-bind-address=${LOOPBACK}`,
         `--healthz-port=${port + 1}`,
         ...timings[config.profile].hollowNodes,
       ],
       files: [kubeconfig, ...serving('.crt'), file('ca.crt')],
-      addresses: [`${network.first}.0.1:${port}`],
+      addresses: [`${host.hasLoopbackNetwork ? addressOf(0) : LOOPBACK}:${port}`],
       probe: { scheme: 'http', host: LOOPBACK, port: port + 1 },
     },
   ];
+}
+
+/** One socket for all nodes is one on 0.0.0.0. */
+function listenFlags({ bindAddress }: ClusterConfig, { hasLoopbackNetwork }: HostPlace): readonly string[] {
+  if (bindAddress === undefined) return ['--address=0.0.0.0'];
+  return [`--address=${LOOPBACK}`, `--listen-on-node-addresses=${hasLoopbackNetwork}`];
 }

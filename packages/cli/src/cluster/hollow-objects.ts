@@ -6,6 +6,7 @@ import { askProbe } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { lastWords } from '../daemons/start.ts';
 import { Failure } from '../failure.ts';
+import { waitLimitMs } from '../wait-limit.ts';
 import type { ClusterConfig } from './config.ts';
 import { hollowNodeNames, hollowUser, surplusNodes } from './hollow-nodes.ts';
 import type { ClusterLayout } from './layout.ts';
@@ -124,7 +125,7 @@ export async function waitForHollowNodes(
     if (answer?.status === 200) return;
     const detail = /hollow-nodes failed: (\d+ of (\d+) .*)/.exec(answer?.body ?? '');
     if (detail !== null) report(detail[1] ?? '');
-    const msMax = READY_MS_MAX + READY_MS_PER_NODE * Number(detail?.[2] ?? 0);
+    const msMax = waitLimitMs(context, READY_MS_MAX + READY_MS_PER_NODE * Number(detail?.[2] ?? 0));
     if (context.clock.monotonicMs() - startMs > msMax) {
       throw new Failure(`Waited ${Math.round(msMax / 1000)} s for hollow nodes: ${detail?.[1] ?? 'no answer'}`);
     }

@@ -8,10 +8,16 @@ export interface HostPlace {
   readonly dockerHost: string;
   /** An address by which others reach it; undefined on a machine without a network. */
   readonly address: string | undefined;
+  /** Whether it answers at all of 127.0.0.0/8, as Linux does; macOS has 127.0.0.1 only. */
+  readonly hasLoopbackNetwork: boolean;
 }
 
 export function hostPlace(context: Context): HostPlace {
-  return { dockerHost: dockerHost(context), address: hostAddresses()[0] };
+  return {
+    dockerHost: dockerHost(context),
+    address: hostAddresses()[0],
+    hasLoopbackNetwork: context.platform === 'linux',
+  };
 }
 
 /** Addresses by which others reach this host. Docker's bridges and pods' links come and go, and are none of them. */

@@ -18,7 +18,7 @@ import { type ClusterConfig, clusterDomain, nodeAddresses, nodeNames, nodeNetwor
 import { hollowKubeconfigs, hollowWishes } from './hollow-nodes.ts';
 import { hostAddresses } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
-import { kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './places.ts';
+import { ALL_ADDRESSES, kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './places.ts';
 
 /** Makes the certificates and kubeconfigs that the cluster lacks. @returns the certificates that were made, and why */
 export async function ensureIdentities(
@@ -38,6 +38,8 @@ export function certificateWishes(config: ClusterConfig): readonly CertificateWi
         ...nodeNetworks(config).map(({ gateway }) => gateway),
         ...serverAddresses(config),
         ...hostAddresses(),
+        // What "wherry status" shows can be dialled.
+        config.bindAddress ?? ALL_ADDRESSES,
       ],
       dnsNames: [hostname().toLowerCase()],
       serviceIp,

@@ -10,6 +10,7 @@ import {
   type Service,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { LOOPBACK } from './places.ts';
 
 const NAME = 'metrics-server';
 const NAMESPACE = 'kube-system';
@@ -84,15 +85,15 @@ export const metricsService: Service = {
 /**
  * The API is there as long as the cluster has a daemon for it: an APIService without a server would hold up the deletion of
  * namespaces.
- * @param authority PEM: signed the daemon's certificate; undefined when there is no daemon
+ * @param daemon undefined when there is none; `authority` (PEM) signed its certificate, and `loopbackPort` is its port if it listens on loopback only
  */
 export async function ensureMetricsApi(
   client: ApiClient,
-  authority: string | undefined,
+  daemon: { readonly authority: string; readonly loopbackPort?: number } | undefined,
   signal: AbortSignal,
 ): Promise<void> {
   const name = 'v1beta1.metrics.k8s.io';
-  if (authority === undefined) {
+  if (daemon === undefined) {
     try {
       await client.delete(resources.apiservices, name, { signal });
     } catch (error) {
@@ -100,20 +101,31 @@ export async function ensureMetricsApi(
     }
     return;
   }
+  await setServiceType(client, daemon.loopbackPort !== undefined, signal);
   const spec = {
     group: 'metrics.k8s.io',
     version: 'v1beta1',
-    service: { name: NAME, namespace: NAMESPACE, port: 443 },
-    caBundle: Buffer.from(authority).toString('base64'),
+    service: { name: NAME, namespace: NAMESPACE, port: daemon.loopbackPort ?? 443 },
+    caBundle: Buffer.from(daemon.authority).toString('base64'),
     groupPriorityMinimum: 100,
     versionPriority: 100,
   };
   const service: APIService = { apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name }, spec };
   try {
     const known = await client.get(resources.apiservices, name, { signal });
-    if (known.spec?.caBundle !== spec.caBundle) await client.patch(resources.apiservices, name, { spec }, { signal });
+    if (known.spec?.caBundle !== spec.caBundle || known.spec.service?.port !== spec.service.port)
+      await client.patch(resources.apiservices, name, { spec }, { signal });
   } catch (error) {
     if (!isNotFound(error)) throw error;
     await client.create(resources.apiservices, service, { signal });
   }
+}
+
+/** A loopback address may not be an endpoint, so a daemon that listens there is the Service's external name. */
+async function setServiceType(client: ApiClient, isLocal: boolean, signal: AbortSignal): Promise<void> {
+  const scope = { namespace: NAMESPACE, signal };
+  const known = await client.get(resources.services, NAME, scope);
+  if ((known.spec?.type === 'ExternalName') === isLocal) return;
+  const spec = isLocal ? { type: 'ExternalName', externalName: LOOPBACK } : { type: 'ClusterIP', externalName: null };
+  await client.patch(resources.services, NAME, { spec }, scope);
 }

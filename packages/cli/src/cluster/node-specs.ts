@@ -19,7 +19,7 @@ export function nodeSpecs(config: ClusterConfig, layout: ClusterLayout, host: Ho
 
 const KUBELET_PORT = 10250;
 const KUBELET_HEALTH_PORT = 10248;
-const PROXY_HEALTH_PORT = 10256;
+export const PROXY_HEALTH_PORT = 10256;
 const PROXY_METRICS_PORT = 10249;
 
 /** A node and where it lives: an address of its own, or, when it is hollow, ports of its own on this host. */

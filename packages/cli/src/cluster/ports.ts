@@ -1,7 +1,15 @@
 import { createServer } from 'node:net';
 import type { Random } from '@wherry/daemon';
 import { Failure } from '../failure.ts';
-import { type ClusterConfig, type DnsPorts, type Ports, type StorePorts, usualPorts } from './config.ts';
+import {
+  type ClusterConfig,
+  type DnsPorts,
+  type Ports,
+  type PublishedPort,
+  type StorePorts,
+  usualPorts,
+} from './config.ts';
+import { publisherName } from './published-ports.ts';
 
 /** How often a port may turn out to be taken. */
 const TRIES_MAX = 1000;
@@ -29,6 +37,7 @@ export interface PortWishes extends Pick<ClusterConfig, 'stores' | 'schedulers' 
   /** Whether there is a process of many hollow nodes. */
   readonly hollowProcess: boolean;
   readonly verticalPodAutoscaler: boolean;
+  readonly published?: readonly (PublishedPort & { readonly health?: number })[];
   /** The cluster that may have the usual ports. */
   readonly isDefault: boolean;
   readonly random: Random;
@@ -44,6 +53,7 @@ export interface PortWishes extends Pick<ClusterConfig, 'stores' | 'schedulers' 
 export async function choosePorts(wishes: PortWishes): Promise<Ports> {
   const { recorded, isDefault, held } = wishes;
   const chooser = new Chooser(wishes);
+  for (const { port } of wishes.published ?? []) chooser.take(port);
   const apiserver = wishes.apiserver ?? recorded?.apiserver ?? (await chooser.apiserver());
   chooser.take(apiserver);
   const usual = (port: number, offset = 0): number | undefined => (isDefault ? port + offset : undefined);
@@ -92,7 +102,15 @@ export async function choosePorts(wishes: PortWishes): Promise<Ports> {
     ),
     ...(await hollowProcess(wishes, chooser)),
     ...(await verticalPodAutoscaler(wishes, chooser)),
+    ...(await published(wishes, chooser)),
   };
+}
+
+async function published(wishes: PortWishes, chooser: Chooser): Promise<Pick<Ports, 'published'>> {
+  const ports = [];
+  for (const { port, target, health } of wishes.published ?? [])
+    ports.push({ port, target, health: await chooser.port(publisherName(port), health, undefined) });
+  return ports.length === 0 ? {} : { published: ports };
 }
 
 async function hollowProcess(wishes: PortWishes, chooser: Chooser): Promise<Pick<Ports, 'hollowProcess'>> {
@@ -185,8 +203,8 @@ class Chooser {
   }
 }
 
-export function portInUse(port: number): Failure {
-  return new Failure(`Port ${port} is in use by another process: free it, or choose another with --port`);
+export function portInUse(port: number, flag = '--port'): Failure {
+  return new Failure(`Port ${port} is in use by another process: free it, or choose another with ${flag}`);
 }
 
 /** @returns false also where only root may open the port */

@@ -24,7 +24,7 @@ export async function ensureServerAddresses(context: Context, config: ClusterCon
     context,
     present.filter((address) => !wanted.includes(address)),
   );
-  const missing = wanted.filter((address) => !present.includes(address));
+  const missing = config.subnet === undefined ? [] : wanted.filter((address) => !present.includes(address));
   for (const address of missing) {
     try {
       await runProgram('ip', ['address', 'add', `${address}/32`, 'dev', 'lo'], context);

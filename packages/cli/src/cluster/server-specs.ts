@@ -4,7 +4,7 @@ import { type ClusterConfig, clusterDomain, nodeNetwork, type StorePorts, servic
 import type { ExternalEtcd } from './external-etcd.ts';
 import type { HostPlace } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
-import { LOOPBACK, serverAddresses } from './places.ts';
+import { apiAddresses, LOOPBACK, publicAddress, serverAddresses } from './places.ts';
 import { timings } from './timings.ts';
 
 const url = (port: number): string => `https://${LOOPBACK}:${port}`;
@@ -17,8 +17,8 @@ export function serverSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
       ({ name }) => config.storeMembers?.includes(name) ?? true,
     ),
     ...(addresses.length === 0
-      ? [apiserver(config, layout, onlyDoor(config, host), 0)]
-      : addresses.map((address, index) => apiserver(config, layout, balancedDoor(config, address), index))),
+      ? [apiserver(config, layout, onlyListener(config, host), 0)]
+      : addresses.map((address, index) => apiserver(config, layout, balancedListener(config, address), index))),
     ...(addresses.length === 0 ? [] : [balancer(config, layout, addresses)]),
   ];
 }
@@ -68,32 +68,32 @@ export const auditLog = (layout: ClusterLayout, apiserver: string): string =>
   join(layout.logs, `${apiserver}.audit.log`);
 
 /** Where an API server listens. */
-interface Door {
+interface Listener {
   readonly bind: string;
   readonly port: number;
-  /** Its place among the endpoints of default/kubernetes; never loopback, which pods cannot mean. */
+  /** Its place among the endpoints of default/kubernetes; loopback only where no pod has a network. */
   readonly advertised: string;
   readonly addresses: readonly string[];
 }
 
-function onlyDoor(config: ClusterConfig, host: HostPlace): Door {
+function onlyListener(config: ClusterConfig, host: HostPlace): Listener {
   const gateway = nodeNetwork(config)?.gateway;
   return {
-    bind: '0.0.0.0',
+    bind: apiAddresses(config).join(),
     port: config.ports.apiserver,
-    advertised: gateway ?? host.address ?? LOOPBACK,
+    advertised: gateway ?? publicAddress(config, host),
     addresses: [LOOPBACK, ...(gateway === undefined ? [] : [gateway])],
   };
 }
 
-const balancedDoor = (config: ClusterConfig, address: string): Door => ({
+const balancedListener = (config: ClusterConfig, address: string): Listener => ({
   bind: address,
   port: config.ports.balanced,
   advertised: address,
   addresses: [address],
 });
 
-function apiserver(config: ClusterConfig, layout: ClusterLayout, door: Door, index: number): DaemonSpec {
+function apiserver(config: ClusterConfig, layout: ClusterLayout, listener: Listener, index: number): DaemonSpec {
   const { ports } = config;
   const file = (name: string): string => join(layout.pki, name);
   const etcd: ExternalEtcd = config.etcd ?? {
@@ -109,9 +109,9 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, door: Door, ind
     kind: 'apiserver',
     order: 10 + index,
     flags: [
-      `--bind-address=${door.bind}`,
-      `--secure-port=${door.port}`,
-      `--advertise-address=${door.advertised}`,
+      `--bind-address=${listener.bind}`,
+      `--secure-port=${listener.port}`,
+      `--advertise-address=${listener.advertised}`,
       `--audit-policy-file=${layout.auditPolicy}`,
       `--audit-log-path=${auditLog(layout, name)}`,
       '--audit-log-maxsize=32',
@@ -143,8 +143,8 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, door: Door, ind
       ...['apiserver.crt', 'ca.crt', 'apiserver-kubelet-client.crt', 'front-proxy-client.crt', 'sa.pub'].map(file),
       ...[etcd.cafile, etcd.certfile].filter((path) => path !== undefined),
     ],
-    addresses: door.addresses.map((host) => `${host}:${door.port}`),
-    probe: { scheme: 'https', host: door.addresses[0] ?? LOOPBACK, port: door.port },
+    addresses: listener.addresses.map((host) => `${host}:${listener.port}`),
+    probe: { scheme: 'https', host: listener.addresses[0] ?? LOOPBACK, port: listener.port },
   };
 }
 
@@ -164,7 +164,9 @@ function balancer(config: ClusterConfig, layout: ClusterLayout, servers: readonl
     kind: 'balancer',
     order: 20,
     flags: [
-      `--listen=0.0.0.0:${ports.apiserver}`,
+      `--listen=${apiAddresses(config)
+        .map((address) => `${address}:${ports.apiserver}`)
+        .join()}`,
       ...servers.map((address) => `--backend=${address}:${ports.balanced}`),
       `--backend-ca-file=${authority}`,
       `--healthz-bind-address=${LOOPBACK}:${ports.balancerHealth}`,

@@ -18,7 +18,7 @@ const config: ClusterConfig = {
   subnet: { cidr: '172.30.4.0/24', gateway: '172.30.4.1' },
 };
 const layout = clusterLayout('/home', 'lab');
-const host = { dockerHost: 'unix:///var/run/docker.sock', address: '192.0.2.2' };
+const host = { dockerHost: 'unix:///var/run/docker.sock', address: '192.0.2.2', hasLoopbackNetwork: true };
 const specsOf = (changed: Partial<ClusterConfig> = {}) => daemonSpecs({ ...config, ...changed }, layout, host);
 
 test('daemonSpecs names every process once, in order', () => {
@@ -154,9 +154,10 @@ test('what nodes use is measured where there are nodes, and less often when ther
   expect(found({ nodes: 0, hollowNodes: 101, ports })?.flags).toContain('--metric-resolution=60s');
   const { subnet: _, ...bare } = config;
   const alone = { ...host, address: undefined };
-  expect(daemonSpecs({ ...bare, runtime: 'hollow' }, layout, alone).map(({ kind }) => kind)).not.toContain(
-    'metrics-server',
-  );
+  expect(
+    daemonSpecs({ ...bare, runtime: 'hollow' }, layout, alone).find(({ kind }) => kind === 'metrics-server')?.probe
+      .host,
+  ).toBe('127.0.0.1');
 });
 
 test('a vertical pod autoscaler runs where it is asked for, and only this host reaches it', () => {

@@ -14,7 +14,8 @@ import { hollowSpecs } from './hollow-nodes.ts';
 import type { HostPlace } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
 import { nodeSpecs } from './node-specs.ts';
-import { hostAndPort, kubeconfigFile, LOOPBACK } from './places.ts';
+import { hostAndPort, kubeconfigFile, LOOPBACK, publicAddress } from './places.ts';
+import { publisherSpecs } from './published-ports.ts';
 import { serverSpecs } from './server-specs.ts';
 import { loadBalancerCidrs } from './subnet.ts';
 import { timings } from './timings.ts';
@@ -31,8 +32,9 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
     ...localPath(config, layout),
     ...ingress(config, layout),
     ...verticalPodAutoscaler(config, layout),
+    ...publisherSpecs(config),
     ...nodeSpecs(config, layout, host),
-    ...hollowSpecs(config, layout),
+    ...hollowSpecs(config, layout, host),
   ].map((spec) => withExtraFlags(spec, config.extraFlags));
   if (config.faultInjection !== true) return specs;
   return specs.map((spec) => {
@@ -46,7 +48,7 @@ export const faultSocket = (layout: ClusterLayout, daemon: string): string => jo
 
 /** Whether the others are clients of it. */
 export function isServer(spec: DaemonSpec): boolean {
-  return spec.kind === 'store' || spec.kind === 'apiserver' || spec.kind === 'balancer';
+  return spec.kind === 'store' || spec.kind === 'apiserver' || spec.name === 'balancer';
 }
 
 const leaderMetric = 'leader_election_master_status';
@@ -137,12 +139,12 @@ function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[
 /** Nodes that are asked every 15 s; more take upstream's default, for each costs a TLS handshake. */
 const oftenAskedMax = 100;
 
-/** Where there are nodes, and an address that may be an endpoint of a Service: the loopback network may not. */
+/** Where there are nodes. */
 function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostPlace): readonly DaemonSpec[] {
-  const address = nodeNetwork(config)?.gateway ?? host.address;
+  const address = nodeNetwork(config)?.gateway ?? publicAddress(config, host);
   const nodes = config.nodes + (config.hollowNodes ?? 0);
   const port = config.ports.metricsServer;
-  if (nodes === 0 || address === undefined || port === undefined) return [];
+  if (nodes === 0 || port === undefined) return [];
   const kubeconfig = kubeconfigFile(layout, 'metrics-server');
   const file = (name: string): string => join(layout.pki, name);
   return [

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
+import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import type { Node } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
@@ -8,7 +9,7 @@ import type { Context } from '../context.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import type { DaemonSpec } from '../daemons/spec.ts';
-import { daemonProgram, lastWords } from '../daemons/start.ts';
+import { daemonProgram } from '../daemons/start.ts';
 import { endOrphans } from '../daemons/stop.ts';
 import { tryFlags } from '../daemons/try-flags.ts';
 import { dockerAt } from '../engine/docker.ts';
@@ -28,7 +29,7 @@ import { hostPlace } from './host-place.ts';
 import { ensureIdentities } from './identities.ts';
 import type { ClusterLayout } from './layout.ts';
 import { ensureMetricsApi } from './metrics-objects.ts';
-import { LOOPBACK } from './places.ts';
+import { apiAddresses, LOOPBACK, publicAddress } from './places.ts';
 import { isFree, portInUse } from './ports.ts';
 import { removeFolder } from './remove-folder.ts';
 import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
@@ -39,19 +40,17 @@ import { writeConfig } from './stored-config.ts';
 import { together } from './together.ts';
 import { Undo } from './undo.ts';
 import { ensureVerticalPodAutoscaler, removeAutoscalerWebhook } from './vertical-pod-autoscaler-objects.ts';
-import { adminClient, untilDone, waitForApi, waitForHealth, waitForNodes } from './wait.ts';
+import { adminClient, Unhealthy, untilDone, waitForApi, waitForHealth, waitForNodes } from './wait.ts';
 
 export interface UpResult {
   readonly config: ClusterConfig;
   readonly nodes: readonly Node[];
   readonly actions: readonly DaemonAction[];
-  /** Names of daemons that run but did not say in time that they are well. */
-  readonly unhealthy: readonly string[];
 }
 
 /**
  * Makes a cluster be as its flags and its record say: whatever is missing is made and started, whatever runs as it
- * should is left alone. When it fails, what this call made is taken back.
+ * should is left alone. When it fails, what this call made is taken back; a cluster with an unhealthy daemon stays, to be looked into.
  */
 export async function up(
   context: Context,
@@ -63,7 +62,7 @@ export async function up(
   try {
     return await new Start(context, layout, progress, undo).run(flags);
   } catch (error) {
-    await undo.run((problem) => context.terminal.err(problem));
+    if (!(error instanceof Unhealthy)) await undo.run((problem) => context.terminal.err(problem));
     throw error;
   }
 }
@@ -87,9 +86,9 @@ class Start {
     const recorded = readCheckedConfig(this.#layout);
     const living = observeDaemons(this.#layout).filter(({ state }) => state !== 'gone');
     const held = new Set(living.map(({ record }) => record.spec.name));
-    const known = { held, random: this.#context.random };
+    const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0 };
     const config = await configure(this.#layout.name, flags, recorded, known, () => this.#findEngine());
-    await checkApiserverPort(this.#layout, config);
+    await checkPorts(this.#layout, config);
     const changed = await this.#tryExtraFlags(config, flags);
     // Taken back last, when the configuration is the old one again.
     if (changed.length > 0 && recorded !== undefined && held.size > 0)
@@ -100,10 +99,10 @@ class Start {
     const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
     await this.#hollowNodes(config);
     const unhealthy = await waitForHealth(this.#context, this.#layout);
-    const broken = changed.find(({ name }) => unhealthy.includes(name))?.name;
-    if (broken !== undefined)
-      throw new Failure(`${broken} does not work with its new flags: ${await lastWords(this.#layout, broken)}`);
-    return { config, nodes, actions, unhealthy };
+    const broken = unhealthy.find(({ name }) => changed.some((spec) => spec.name === name));
+    if (broken !== undefined) throw new Failure(`${broken.name} does not work with its new flags: ${broken.problem}`);
+    if (unhealthy.length > 0) throw new Unhealthy(this.#layout.name, unhealthy);
+    return { config, nodes, actions };
   }
 
   /** Finds mistyped flags before anything is stopped. @returns the daemons whose flags the user changes */
@@ -152,7 +151,9 @@ class Start {
       () => ensureIdentities(config, layout, context.clock.now()),
       (made) => (made.length === 0 ? undefined : `${made.length} certificates and keys in ${layout.pki}`),
     );
-    const servers = identities.then(() => startDaemons(context, layout, specs.filter(isServer), new Map(), undo));
+    // An API that does not listen on all addresses needs that of the nodes' bridge.
+    const prepared = together([identities, config.bindAddress === undefined ? Promise.resolve() : anchors]);
+    const servers = prepared.then(() => startDaemons(context, layout, specs.filter(isServer), new Map(), undo));
     const api = servers.then(() => this.#waitForApi(config));
     // Compiling what is needed next uses the time in which the servers start.
     const programs = servers.then(() => together(specs.map((spec) => daemonProgram(context, spec.kind))));
@@ -223,7 +224,10 @@ class Start {
       await this.#progress.step(
         'waiting for the API server',
         () => waitForApi(this.#context, this.#layout, client),
-        () => `API server answers at https://127.0.0.1:${config.ports.apiserver}`,
+        () =>
+          `API server listens on ${apiAddresses(config)
+            .map((address) => `${address}:${config.ports.apiserver}`)
+            .join(', ')}`,
       );
       await untilDone(this.#context, this.#layout, 'the add-ons', () => this.#addons(client, config));
     } finally {
@@ -234,10 +238,11 @@ class Start {
   async #addons(client: ApiClient, config: ClusterConfig): Promise<void> {
     const info = await this.#clusterInfo(config);
     await ensureAddons(client, info, this.#context.signal);
-    const hasMetrics = daemonSpecs(config, this.#layout, hostPlace(this.#context)).some(
+    const metrics = daemonSpecs(config, this.#layout, hostPlace(this.#context)).find(
       ({ kind }) => kind === 'metrics-server',
     );
-    await ensureMetricsApi(client, hasMetrics ? info.authority : undefined, this.#context.signal);
+    const local = metrics?.probe.host === LOOPBACK ? { loopbackPort: metrics.probe.port } : {};
+    await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, this.#context.signal);
     if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(client, this.#context.signal);
     else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, this.#context.signal);
     await ensureHollowRights(client, config, this.#context.signal);
@@ -245,7 +250,7 @@ class Start {
 
   /** What hosts that join are told; a machine without a network can only be joined by itself. */
   async #clusterInfo(config: ClusterConfig): Promise<ClusterInfo> {
-    const address = hostPlace(this.#context).address ?? LOOPBACK;
+    const address = publicAddress(config, hostPlace(this.#context));
     const authority = await readFile(join(this.#layout.pki, 'ca.crt'), 'utf8');
     return { server: `https://${address}:${config.ports.apiserver}`, authority };
   }
@@ -265,11 +270,17 @@ class Start {
   }
 }
 
-/** A port that our own API server or balancer holds is no trouble; anybody else's is, and better said than found in a log. */
-async function checkApiserverPort(layout: ClusterLayout, config: ClusterConfig): Promise<void> {
-  const door = `${LOOPBACK}:${config.ports.apiserver}`;
-  const isOurs = observeDaemons(layout).some(
-    ({ record, state }) => state !== 'gone' && record.spec.addresses.includes(door),
-  );
-  if (!isOurs && !(await isFree(config.ports.apiserver))) throw portInUse(config.ports.apiserver);
+/** Ports and an address that the user chose: a conflict is better said here than found in a log. */
+async function checkPorts(layout: ClusterLayout, { ports, bindAddress }: ClusterConfig): Promise<void> {
+  const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
+  if (bindAddress !== undefined && !own.some(({ address }) => address === bindAddress))
+    throw new Failure(`Cannot listen on ${bindAddress}: this machine has no such address. Give another --bind-address`);
+  const held = observeDaemons(layout).flatMap(({ record, state }) => (state === 'gone' ? [] : record.spec.addresses));
+  const chosen = [
+    { port: ports.apiserver, flag: '--port' },
+    ...(ports.published ?? []).map(({ port }) => ({ port, flag: '--publish' })),
+  ];
+  for (const { port, flag } of chosen) {
+    if (!held.includes(`${LOOPBACK}:${port}`) && !(await isFree(port))) throw portInUse(port, flag);
+  }
 }

@@ -2,19 +2,20 @@ import { readFileSync } from 'node:fs';
 import { type Lease, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, loadKubeconfig } from '@wherry/client';
 import type { Context } from '../context.ts';
-import { daemonStatuses } from '../daemons/health.ts';
+import { askProbe } from '../daemons/health.ts';
 import { stateOf } from '../daemons/process-identity.ts';
-import { observeDaemons } from '../daemons/records.ts';
+import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import { lastWords } from '../daemons/start.ts';
 import { Failure } from '../failure.ts';
+import { waitLimitMs } from '../wait-limit.ts';
 import type { ClusterLayout } from './layout.ts';
 import { isServer } from './specs.ts';
 
 const POLL_MS = 40;
 const API_MS_MAX = 30_000;
 const NODES_MS_MAX = 60_000;
-const HEALTH_MS_MAX = 15_000;
+const HEALTH_MS_MAX = 30_000;
 
 /** The administrator's client; close it when done. */
 export function adminClient(layout: ClusterLayout): ApiClient {
@@ -65,24 +66,56 @@ export async function waitForNodes(
     const alive = new Set(leases.items.filter((lease) => isFresh(layout, lease)).map(({ metadata }) => metadata?.name));
     const waiting = names.filter((name) => !ready.has(name) || !alive.has(name));
     report(`${names.length - waiting.length} of ${names.length} nodes are Ready`);
-    return { done: waiting.length === 0, detail: `${waiting.join(', ')} not Ready` };
+    const reason = nodes.map(notReadyReason).find((text) => text !== undefined);
+    return { done: waiting.length === 0, detail: `${waiting.join(', ')} not Ready${reason ? `: ${reason}` : ''}` };
   });
   return nodes;
 }
 
-/**
- * Waits until every daemon says that it is well, or has ended.
- * @returns those that did not within a time limit: the cluster serves without them, and who uses it should know
- */
-export async function waitForHealth(context: Context, layout: ClusterLayout): Promise<readonly string[]> {
-  const deadlineMs = context.clock.monotonicMs() + HEALTH_MS_MAX;
+export interface DaemonProblem {
+  readonly name: string;
+  readonly problem: string;
+}
+
+export class Unhealthy extends Failure {
+  constructor(cluster: string, daemons: readonly DaemonProblem[]) {
+    const lines = daemons.map(({ name, problem }) => `\n  ${name}: ${problem}`).join('');
+    super(
+      `Cluster "${cluster}" is not healthy; it stays as it is for "wherry doctor" and "wherry daemon logs":${lines}`,
+    );
+  }
+}
+
+/** Waits until every daemon has said that it is healthy, or has ended. @returns those that did not within the limit */
+export async function waitForHealth(context: Context, layout: ClusterLayout): Promise<readonly DaemonProblem[]> {
+  const deadlineMs = context.clock.monotonicMs() + waitLimitMs(context, HEALTH_MS_MAX);
+  const healthy = new Set<string>();
   for (;;) {
-    const statuses = await daemonStatuses(observeDaemons(layout));
-    const unhealthy = statuses.filter(({ healthy }) => !healthy).map(({ name }) => name);
-    const isSettled = statuses.every(({ healthy, pid }) => healthy || pid === 0);
-    if (isSettled || context.clock.monotonicMs() > deadlineMs) return unhealthy;
+    const open = observeDaemons(layout).filter(
+      ({ record, state }) => state === 'gone' || !healthy.has(record.spec.name),
+    );
+    const asked = await Promise.all(open.map((daemon) => problemOf(layout, daemon)));
+    for (const [index, { record }] of open.entries()) if (asked[index] === undefined) healthy.add(record.spec.name);
+    const isSettled = open.every(({ record, state }) => state === 'gone' || healthy.has(record.spec.name));
+    if (isSettled || context.clock.monotonicMs() > deadlineMs) return asked.filter((one) => one !== undefined);
     await context.clock.sleep(POLL_MS, context.signal);
   }
+}
+
+/** Why a daemon is not healthy, in its own words where it has any. */
+export async function problemOf(
+  layout: ClusterLayout,
+  { record, state }: ObservedDaemon,
+): Promise<DaemonProblem | undefined> {
+  const { name, probe } = record.spec;
+  if (state === 'gone') return { name, problem: `ended: ${await lastWords(layout, name)}` };
+  if (state === 'paused') return { name, problem: 'paused' };
+  const answer = await askProbe(probe, '/healthz');
+  if (answer?.status === 200) return undefined;
+  if (answer === undefined) return { name, problem: `does not answer: ${await lastWords(layout, name)}` };
+  const lines = answer.body.trim().split('\n');
+  const failed = lines.filter((line) => line.startsWith('[-]'));
+  return { name, problem: (failed.length > 0 ? failed : lines).join('; ') };
 }
 
 /** Whether the node's kubelet that runs now has renewed it: a node that went down keeps saying Ready for a while. */
@@ -97,6 +130,9 @@ function isFresh(layout: ClusterLayout, lease: Lease): boolean {
 export function isReady(node: Node): boolean {
   return node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 }
+
+export const notReadyReason = (node: Node): string | undefined =>
+  isReady(node) ? undefined : (node.status?.conditions?.find(({ type }) => type === 'Ready')?.message ?? 'no status');
 
 interface Wait {
   readonly context: Context;
@@ -113,7 +149,8 @@ export async function waitUntil(
   { context, layout, needed, msMax, what, everyMs = POLL_MS }: Wait,
   check: () => Promise<{ readonly done: boolean; readonly detail: string }>,
 ): Promise<void> {
-  const deadlineMs = context.clock.monotonicMs() + msMax;
+  const limitMs = waitLimitMs(context, msMax);
+  const deadlineMs = context.clock.monotonicMs() + limitMs;
   let reason = 'no answer';
   for (;;) {
     try {
@@ -130,7 +167,8 @@ export async function waitUntil(
         throw new Failure(`${record.spec.name} ended: ${await lastWords(layout, record.spec.name)}`);
       }
     }
-    if (context.clock.monotonicMs() > deadlineMs) throw new Failure(`Waited ${msMax / 1000} s for ${what}: ${reason}`);
+    if (context.clock.monotonicMs() > deadlineMs)
+      throw new Failure(`Waited ${limitMs / 1000} s (--timeout) for ${what}: ${reason}`);
     await context.clock.sleep(everyMs, context.signal);
   }
 }

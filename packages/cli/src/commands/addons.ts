@@ -33,7 +33,7 @@ export const addonsCommands: CommandDefinition = (parent, context) => {
           const { client, connection } = session;
           const info = { server: flags.advertiseServer ?? connection.server, authority: connection.ca ?? '' };
           await ensureAddons(client, info, signal);
-          if (flags.metrics) await ensureMetricsApi(client, info.authority, signal);
+          if (flags.metrics) await ensureMetricsApi(client, info, signal);
         }),
       );
       context.terminal.out('add-ons are there');

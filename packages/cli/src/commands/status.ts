@@ -12,19 +12,28 @@ interface StatusFlags extends ClusterFlag {
   readonly output?: 'json';
 }
 
+export const NOT_HEALTHY = 2;
+
+const exitCodes = `
+Exit code: 0 when every daemon is healthy, ${NOT_HEALTHY} when one is not or the cluster is down, 1 when there is no such cluster.
+With -o json the field "healthy" tells, and the exit code is 0.`;
+
 export const statusCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'status', 'show every daemon of a cluster and whether it is well')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
+    .addHelpText('after', exitCodes)
     .action(async (flags: StatusFlags) => {
       const { terminal } = context;
       const layout = clusterLayout(context.home, flags.name);
       requireKnown(layout);
       const daemons = await daemonStatuses(observeDaemons(layout));
       const etcd = readConfig(layout)?.etcd;
+      const healthy = daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
       if (flags.output === 'json') {
-        terminal.out(JSON.stringify({ daemons, ...(etcd === undefined ? {} : { etcd }) }, undefined, 2));
+        terminal.out(JSON.stringify({ healthy, daemons, ...(etcd === undefined ? {} : { etcd }) }, undefined, 2));
         return;
       }
+      if (!healthy) process.exitCode = NOT_HEALTHY;
       if (daemons.length === 0) {
         terminal.out(`Cluster "${layout.name}" is down: "wherry up" resumes it`);
         return;

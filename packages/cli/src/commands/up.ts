@@ -1,8 +1,16 @@
-import { Option } from 'commander';
+import { isIPv4 } from 'node:net';
+import { InvalidArgumentError, Option } from 'commander';
 import type { UpFlags } from '../cluster/config.ts';
 import { extraFlagOptions } from '../cluster/extra-flags.ts';
 import type { CommandDefinition } from '../context.ts';
 import { type ClusterFlag, clusterCommand, parseCount, parsePort } from './options.ts';
+
+const collect = (change: string, before: readonly string[] = []): readonly string[] => [...before, change];
+
+function parseAddress(text: string): string {
+  if (!isIPv4(text)) throw new InvalidArgumentError('It must be an IPv4 address, such as 127.0.0.1.');
+  return text;
+}
 
 export const upCommand: CommandDefinition = (parent, context) => {
   const command = clusterCommand(parent, 'up', 'start a cluster on this machine, or resume it')
@@ -35,12 +43,23 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--vertical-pod-autoscaler', 'size pods by what they use: docs/vertical-pod-autoscaling.md')
     .option('--no-vertical-pod-autoscaler', 'do not, or no longer (default)')
     .option('--port <port>', 'port of the API server, or of the balancer (default: 6443, or a free one)', parsePort)
+    .option(
+      '--bind-address <address>',
+      "listen on this address, loopback and the nodes' bridge only (default: 0.0.0.0, all addresses)",
+      parseAddress,
+    )
+    .option(
+      '--publish <[port:]target>',
+      'reach a NodePort, or ingress port 80 or 443, at 127.0.0.1:port; port- takes it back',
+      collect,
+    )
+    .option('--timeout <duration>', 'how long to wait for each step (default: 30s to 60s, env: WHERRY_TIMEOUT)')
     .addHelpText('after', profiles)
-    .action(async (flags: ClusterFlag & UpFlags) => {
+    .action(async ({ name, timeout, ...flags }: ClusterFlag & UpFlags & { readonly timeout?: string }) => {
       const { runUp } = await import('../cluster/run-up.ts');
-      await runUp(context, flags.name, flags);
+      const environment = { ...context.environment, ...(timeout === undefined ? {} : { WHERRY_TIMEOUT: timeout }) };
+      await runUp({ ...context, environment }, name, flags);
     });
-  const collect = (change: string, before: readonly string[] = []) => [...before, change];
   for (const { option, kind } of extraFlagOptions)
     command.option(`--${option} <flag=value>`, `a flag for each ${kind}, see below`, collect);
 };

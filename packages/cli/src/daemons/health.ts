@@ -1,5 +1,6 @@
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
+import { listeningOn } from './listening.ts';
 import type { ObservedDaemon } from './records.ts';
 import type { DaemonSpec, Probe } from './spec.ts';
 
@@ -9,6 +10,7 @@ export interface DaemonStatus {
   readonly kind: DaemonSpec['kind'];
   /** 0 when it does not run. */
   readonly pid: number;
+  /** What it listens on. */
   readonly addresses: readonly string[];
   readonly healthy: boolean;
   readonly leader: boolean;
@@ -21,7 +23,8 @@ const BODY_BYTES_MAX = 8 << 20;
 export function daemonStatuses(daemons: readonly ObservedDaemon[]): Promise<readonly DaemonStatus[]> {
   return Promise.all(
     daemons.map(async ({ record, state }) => {
-      const { name, kind, addresses, probe } = record.spec;
+      const { name, kind, probe } = record.spec;
+      const addresses = listeningOn(record.spec);
       const asked = state === 'running' ? await Promise.all([isHealthy(probe), isLeader(probe)]) : [false, false];
       const [healthy = false, leader = false] = asked;
       return { name, kind, pid: state === 'gone' ? 0 : record.process.pid, addresses, healthy, leader };

@@ -34,7 +34,7 @@ export interface DaemonSpec {
   readonly node?: string;
   /** The virtual node whose network namespace it runs in; this host's without. */
   readonly namespace?: string;
-  /** `host:port` of each door it opens. */
+  /** `host:port` by which clients reach it. */
   readonly addresses: readonly string[];
   readonly probe: Probe;
 }

@@ -8,6 +8,7 @@ import type { Context } from '../context.ts';
 import { identify, type ProcessIdentity, signalProcess, stateOf } from '../daemons/process-identity.ts';
 import { runProgram } from '../daemons/run-program.ts';
 import { Failure, hasCode } from '../failure.ts';
+import { waitLimitMs } from '../wait-limit.ts';
 import { engineVersion, usualDockerHost } from './docker.ts';
 import { findProgram, type HostFacts } from './host-facts.ts';
 import { runtimeWrapper } from './runtime-wrapper.ts';
@@ -104,13 +105,14 @@ export async function runtimeFlags({ missingCapabilities }: HostFacts): Promise<
 }
 
 async function waitForEngine(context: Context, identity: ProcessIdentity | undefined): Promise<void> {
-  const deadlineMs = context.clock.monotonicMs() + START_MS_MAX;
+  const limitMs = waitLimitMs(context, START_MS_MAX);
+  const deadlineMs = context.clock.monotonicMs() + limitMs;
   while ((await engineVersion(usualDockerHost)) === undefined) {
     if (identity !== undefined && stateOf(identity) === 'gone') {
       throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)} (see ${logPath(context)})`);
     }
     if (context.clock.monotonicMs() > deadlineMs)
-      throw new Failure(`Cannot start the Docker engine: no answer within ${START_MS_MAX / 1000} s`);
+      throw new Failure(`Cannot start the Docker engine: no answer within ${limitMs / 1000} s`);
     await context.clock.sleep(POLL_MS, context.signal);
   }
 }

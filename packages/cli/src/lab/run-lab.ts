@@ -13,6 +13,7 @@ import {
 } from '@wherry/lab';
 import type { UpFlags } from '../cluster/config.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
+import { LOOPBACK } from '../cluster/places.ts';
 import { requireConfig } from '../cluster/stored-config.ts';
 import type { RunFlags } from '../commands/lab.ts';
 import type { Context } from '../context.ts';
@@ -102,6 +103,7 @@ async function start(
     ...cluster,
     ...(profile === undefined ? {} : { profile }),
     enableFaultInjection: true,
+    bindAddress: LOOPBACK,
   });
 }
 

@@ -57,8 +57,7 @@ async function carryOut(context: Context, layout: ClusterLayout, phase: Rotation
   // While the API answers it can hand its lease back; and nobody takes nodes for dead that cannot report meanwhile.
   const managers = observeDaemons(layout).filter(({ record }) => record.spec.kind === 'controller-manager');
   await stopDaemons(context, layout, managers);
-  const { unhealthy } = await up(context, layout, {}, progress);
-  if (unhealthy.length > 0) throw new Failure(`${unhealthy.join(', ')} not healthy`);
+  await up(context, layout, {}, progress);
   // Pods must know the new authority before the API server shows a certificate of it; they may forget the old one later.
   await progress.step(
     'publishing kube-root-ca.crt',

@@ -36,6 +36,11 @@ export const hollowFlags = {
     default: '0.0.0.0',
     help: 'address to serve on; the addresses of all nodes must be in it',
   },
+  'listen-on-node-addresses': {
+    kind: 'boolean',
+    default: false,
+    help: "serve on each node's address too, with a socket for each; for an --address that does not include them",
+  },
   port: { kind: 'integer', default: 10250, min: 1, max: 65_535, help: 'port to serve on, the same for all nodes' },
   'healthz-bind-address': {
     kind: 'string',

@@ -5,6 +5,7 @@ import { dirname, resolve } from 'node:path';
 import { ApiClient, DelegatedAccess, loadKubeconfig, undiciTransport } from '@wherry/client';
 import { type FlagValues, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
 import { systemInfo } from '../node/host-facts.ts';
+import { hollowAddress } from '../plan/hollow-address.ts';
 import { parseLabels, parseTaint } from '../plan/node-flags.ts';
 import { accessAges } from '../server/authorize.ts';
 import { KubeletServer } from '../server/kubelet-server.ts';
@@ -72,7 +73,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
     clock,
     logger,
   });
-  await server.listen();
+  const count = flags['listen-on-node-addresses'] ? config.count : 0;
+  await server.listen(Array.from({ length: count }, (_, index) => hollowAddress(config.network, index)));
   scope.onClose(() => server.close());
   if (flags['healthz-port'] !== 0) {
     const ops = await startOpsServer({

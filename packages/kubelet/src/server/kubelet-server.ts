@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Pod } from '@wherry/api';
 import type { Access } from '@wherry/client';
-import { type Clock, type Health, type Logger, listenHost, type Metrics } from '@wherry/daemon';
+import { type Clock, type Health, type Logger, listenHost, type Metrics, openExtraListeners } from '@wherry/daemon';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { readySandbox } from '../plan/runtime-state.ts';
 import { type Runtime, RuntimeError, type Session } from '../runtime/port.ts';
@@ -79,6 +79,7 @@ export class KubeletServer {
   readonly #tunnels = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax });
   /** Speaking SPDY. */
   readonly #upgraded = new Set<Duplex>();
+  #closeOthers: (() => Promise<unknown>) | undefined;
 
   constructor(options: KubeletServerOptions) {
     this.#options = options;
@@ -113,14 +114,19 @@ export class KubeletServer {
     });
   }
 
-  listen(): Promise<void> {
+  /** @param others further addresses, with the same port */
+  async listen(others: readonly string[] = []): Promise<void> {
     const { address, port } = this.#options;
-    return new Promise((resolve, reject) => {
+    await new Promise<void>((resolve, reject) => {
       this.#server.once('error', (cause) =>
         reject(new Error(`Cannot listen on ${address}:${port}: ${cause.message}`, { cause })),
       );
       this.#server.listen({ port, host: listenHost(address) }, resolve);
     });
+    this.#closeOthers = await openExtraListeners(
+      this.#server,
+      others.map((host) => ({ host, port })),
+    );
   }
 
   /** Serves with another certificate from the next connection on. */
@@ -128,13 +134,14 @@ export class KubeletServer {
     this.#server.setSecureContext({ cert, key, ca: this.#options.tls.clientCa });
   }
 
-  close(): Promise<void> {
+  async close(): Promise<void> {
     for (const socket of [...this.#sockets.clients, ...this.#tunnels.clients]) socket.terminate();
     for (const socket of this.#upgraded) socket.destroy();
-    return new Promise((resolve) => {
+    await new Promise<void>((resolve) => {
       this.#server.close(() => resolve());
       this.#server.closeAllConnections();
     });
+    await this.#closeOthers?.();
   }
 
   #fail(response: ServerResponse, error: unknown): void {

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { openFurtherDoors, sharedPort } from './doors.ts';
+import { listenEverywhere, sharedPort } from './listeners.ts';
 
 async function listening(
   connectionsMax = 1000,
@@ -10,11 +10,11 @@ async function listening(
   const server = createServer();
   const where = await sharedPort('127.0.0.1', 0);
   await once(server.listen(where), 'listening');
-  const close = await openFurtherDoors(server, where, connectionsMax);
+  const close = await listenEverywhere(server, [where], connectionsMax);
   return { server, port: (server.address() as AddressInfo).port, close };
 }
 
-describe.runIf(process.platform === 'linux')('a server with several doors', () => {
+describe.runIf(process.platform === 'linux')('a server with several listening sockets', () => {
   it('takes many connections in one turn of the loop, and has them all', async () => {
     const { server, port, close } = await listening();
     let connections = 0;
@@ -42,7 +42,7 @@ describe.runIf(process.platform === 'linux')('a server with several doors', () =
         const client = connect(port, '127.0.0.1').on('data', () => resolve(true));
         client.on('error', () => resolve(false)).on('close', () => resolve(false));
       });
-    // The kernel picks the door: so many that each gets its two.
+    // The kernel picks the socket: so many that each gets its two.
     const answers = await Promise.all(Array.from({ length: 400 }, isWelcome));
     expect(answers.filter(Boolean)).toHaveLength(32);
     for (const socket of held) socket.destroy();

@@ -1,4 +1,5 @@
 import { type AddressInfo, createServer, type ListenOptions, type Server } from 'node:net';
+import { openExtraListeners } from '@wherry/daemon';
 
 /** Options of a server's `listen`. */
 export interface Port {
@@ -11,7 +12,7 @@ export interface Port {
  * Listening sockets of one port. libuv takes a single connection from each in a turn of its loop, and a turn takes a tenth of
  * a second while thousands of pods start: of 400 clients that came at once the last waited longer than the 10 s they allow.
  */
-const DOORS = 16;
+const SOCKETS_PER_PORT = 16;
 /** Elsewhere ports cannot be shared so. */
 const canShare = process.platform === 'linux';
 
@@ -35,23 +36,18 @@ export async function sharedPort(host: string, port: number): Promise<Port> {
 }
 
 /**
- * Opens further doors of a server that listens on a shared port.
+ * Opens all other sockets of a server that listens at the first of these places.
  * @param connectionsMax in all
  * @returns closes them; resolves when the last connection that came through one has ended
  */
-export async function openFurtherDoors(
+export function listenEverywhere(
   server: Server,
-  where: Port,
+  places: readonly Port[],
   connectionsMax: number,
 ): Promise<() => Promise<unknown>> {
-  const doors = where.reusePort ? Array.from({ length: DOORS - 1 }, () => doorOf(server)) : [];
-  for (const door of [server, ...doors]) door.maxConnections = Math.ceil(connectionsMax / (doors.length + 1));
-  await Promise.all(doors.map((door) => listening(door, where)));
-  return () => Promise.all(doors.map((door) => new Promise((resolve) => door.close(resolve))));
-}
-
-function doorOf(server: Server): Server {
-  return createServer(socketOptions, (socket) => server.emit('connection', socket));
+  const all = places.flatMap((place) => Array.from({ length: place.reusePort ? SOCKETS_PER_PORT : 1 }, () => place));
+  server.maxConnections = Math.ceil(connectionsMax / all.length);
+  return openExtraListeners(server, all.slice(1), { ...socketOptions, connectionsMax: server.maxConnections });
 }
 
 function listening(server: Server, where: ListenOptions): Promise<void> {

@@ -1,0 +1,13 @@
+import { parseDuration } from '@wherry/daemon';
+import type { Context } from './context.ts';
+import { Failure } from './failure.ts';
+
+/** How long to wait for one step of a cluster's start: `up --timeout`, which is $WHERRY_TIMEOUT, or else the usual time. */
+export function waitLimitMs({ environment }: Pick<Context, 'environment'>, usualMs: number): number {
+  const text = environment['WHERRY_TIMEOUT'];
+  if (!text) return usualMs;
+  const ms = parseDuration(text);
+  if (ms === undefined || ms <= 0)
+    throw new Failure(`Cannot use the timeout ${JSON.stringify(text)}: write a duration such as 90s or 5m`);
+  return ms;
+}
