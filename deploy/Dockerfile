@@ -9,7 +9,7 @@ FROM ${BUILD_IMAGE} AS programs
 LABEL io.wherry.image=programs
 WORKDIR /wherry
 COPY . .
-RUN [ -d node_modules/esbuild ] || npm ci --ignore-scripts --omit=dev --no-audit --no-fund
+RUN [ -d node_modules/esbuild ] || npm ci --ignore-scripts --include=dev --no-audit --no-fund
 RUN node scripts/node24.mjs deploy/programs.ts /out
 
 FROM ${BASE_IMAGE}

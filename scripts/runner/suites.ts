@@ -21,6 +21,7 @@ const forEveryUser: readonly Omit<Suite, 'group'>[] = [
   { name: 'robustness', seconds: 60, cores: 0.7 },
   { name: 'oracle', seconds: 80, cores: 0.7, needsKubectl: true },
   { name: 'clients', seconds: 120, cores: 0.6, needsKubectl: true },
+  { name: 'package', seconds: 70, cores: 1 },
   { name: 'lab-faults', ...among('lab', ['faults']), seconds: 100, cores: 0.6 },
 ];
 

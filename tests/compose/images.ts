@@ -64,11 +64,11 @@ async function bootstrap(archive: string): Promise<void> {
   rmSync(tree, { recursive: true });
 }
 
-/** What `npm ci --omit=dev` would have fetched, as it lies here. */
+/** What `npm ci` would have fetched, as it lies here. */
 async function addModules(base: string, reference: string, lock: string): Promise<void> {
   const entries: Readonly<Record<string, { readonly dev?: boolean }>> = JSON.parse(lock).packages;
   const modules = Object.entries(entries)
-    .filter(([path, { dev }]) => /^node_modules\/(@[^/]+\/)?[^/]+$/.test(path) && dev !== true)
+    .filter(([path]) => /^node_modules\/(@[^/]+\/)?[^/]+$/.test(path))
     .map(([path]) => path)
     .filter((path) => existsSync(join(repository, path)));
   const node = modules.find((path) => /^node_modules\/node-(bin-)?linux-/.test(path));

@@ -54,11 +54,14 @@ export async function writeFiles(out: string, files: readonly ReleaseFile[]): Pr
 async function build(root: string): Promise<{ files: readonly ReleaseFile[]; record: ReleaseRecord }> {
   const bundles = await Promise.all(programNames.map((name) => programBundle(root, name)));
   const libraries = bundles.flatMap((bundle) => bundle.libraries);
+  // Imported here: it needs the compiler, which a release does not have.
+  const { libraryFiles } = await import('./library.ts');
   const files = [
     ...listedFiles(root),
     ...bundles.flatMap(({ name, file }) =>
       readTree(dirname(file), '.').map(({ path, content }) => releaseEntry(join(programsFolder, name, path), content)),
     ),
+    ...(await libraryFiles(root)).map(([path, content]) => releaseEntry(path, content)),
     releaseEntry(join(builtFolder, 'THIRD-PARTY-NOTICES.txt'), licenseNotices(root, libraries)),
   ];
   const version = releaseVersion(root);

@@ -9,14 +9,11 @@ import {
   type StorePorts,
   usualPorts,
 } from './config.ts';
+import { RANDOM_PORTS_COUNT, RANDOM_PORTS_FROM, reservePort } from './port-reservations.ts';
 import { publisherName } from './published-ports.ts';
 
 /** How often a port may turn out to be taken. */
 const TRIES_MAX = 1000;
-
-/** Above the usual ones, below NodePorts and what kernels give to clients. */
-const OTHERS_FROM = 20_000;
-const OTHERS_COUNT = 10_000;
 
 /** Further members of the default cluster's store have ports at this distance, other daemons at the next. */
 const STORE_STEP = 100;
@@ -172,15 +169,17 @@ class Chooser {
     }
     const preferred = recorded ?? usual;
     for (let tries = 0; tries < TRIES_MAX; tries++) {
-      const random = OTHERS_FROM + this.#wishes.random.integer(OTHERS_COUNT - count);
+      const random = RANDOM_PORTS_FROM + this.#wishes.random.integer(RANDOM_PORTS_COUNT - count);
       const port = tries === 0 && preferred !== undefined ? preferred : random;
       const run = Array.from({ length: count }, (_, index) => port + index);
       if (run.some((one) => this.#chosen.has(one))) continue;
+      const needsReservation = port !== preferred && this.#wishes.isFree === undefined;
+      if (needsReservation && (await Promise.all(run.map(reservePort))).includes(false)) continue;
       if (!(await Promise.all(run.map(this.#isFree))).every((free) => free)) continue;
       for (const one of run) this.#chosen.add(one);
       return port;
     }
-    throw new Failure(`Cannot find a free port from ${OTHERS_FROM} to ${OTHERS_FROM + OTHERS_COUNT}`);
+    throw new Failure(`Cannot find a free port from ${RANDOM_PORTS_FROM} to ${RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT}`);
   }
 
   /** On the address of the cluster's own network, only who listens on all addresses can be in the way. */

@@ -47,6 +47,7 @@ import { pkiCommands } from './pki.ts';
 import { resetCommand } from './reset.ts';
 import { statusCommand } from './status.ts';
 import { storeCommands } from './store.ts';
+import { superviseCommand } from './supervise.ts';
 import { tokenCommands } from './token.ts';
 import { upCommand } from './up.ts';
 
@@ -119,4 +120,5 @@ export const commands: readonly CommandDefinition[] = [
   heading('Others:'),
   completionCommand,
   versionCommand,
+  superviseCommand,
 ];

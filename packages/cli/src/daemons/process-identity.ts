@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { hasCode } from '../failure.ts';
+import { psEnvironment } from './process-list.ts';
 
 /**
  * A process for good: a pid alone is given to another process sooner or later, and after a reboot even the same start
@@ -70,9 +71,9 @@ function readProc(pid: number): Found | undefined {
 
 function readPs(pid: number): Found | undefined {
   try {
-    const text = execFileSync('ps', ['-o', 'stat=,lstart=', '-p', String(pid)], {
+    const text = execFileSync('ps', ['-o', 'stat=', '-o', 'lstart=', '-p', String(pid)], {
       encoding: 'utf8',
-      env: { LC_ALL: 'C' },
+      env: psEnvironment,
     }).trim();
     if (text === '' || text.startsWith('Z')) return undefined;
     return { startTime: text.replace(/^\S+\s+/, ''), paused: text.startsWith('T') };
@@ -84,10 +85,11 @@ function readPs(pid: number): Found | undefined {
 
 let knownBootId: string | undefined;
 
+/** On macOS not `kern.boottime`: it moves when the clock is set, and running daemons would count as gone. */
 function bootId(): string {
   knownBootId ??=
     process.platform === 'linux'
       ? readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
-      : execFileSync('sysctl', ['-n', 'kern.boottime'], { encoding: 'utf8' }).trim();
+      : execFileSync('/usr/sbin/sysctl', ['-n', 'kern.bootsessionuuid'], { encoding: 'utf8' }).trim();
   return knownBootId;
 }

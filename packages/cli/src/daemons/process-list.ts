@@ -1,0 +1,40 @@
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { hasCode } from '../failure.ts';
+
+export interface ListedProcess {
+  readonly pid: number;
+  readonly command: readonly string[];
+}
+
+const PS_BYTES_MAX = 64 << 20;
+
+/** Of `ps`, whose times are otherwise in the user's language and time zone, which may change. */
+export const psEnvironment = { PATH: '/bin:/usr/bin', LC_ALL: 'C', TZ: 'UTC0' };
+
+/**
+ * The processes of this machine. Without /proc, `ps` gives each command line as one text, which is split before each
+ * ` --`: paths with spaces stay whole, and words that are no flags stay with the word before them.
+ */
+export function listProcesses(platform = process.platform): readonly ListedProcess[] {
+  if (platform === 'linux') {
+    const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
+    return pids.map((pid) => ({ pid: Number(pid), command: commandLine(pid) }));
+  }
+  const options = { encoding: 'utf8', env: psEnvironment, maxBuffer: PS_BYTES_MAX } as const;
+  const text = execFileSync('ps', ['-A', '-ww', '-o', 'pid=', '-o', 'command='], options);
+  return [...text.matchAll(/^ *(\d+) +(.*)$/gm)].map(([, pid, line = '']) => ({
+    pid: Number(pid),
+    command: line.split(/ (?=--)/),
+  }));
+}
+
+function commandLine(pid: string): readonly string[] {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0');
+  } catch (error) {
+    // With the mount option hidepid, other users' processes cannot be read.
+    if (['ENOENT', 'ESRCH', 'EACCES', 'EPERM'].some((code) => hasCode(error, code))) return [];
+    throw error;
+  }
+}

@@ -1,0 +1,86 @@
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { inspect } from 'node:util';
+import type { ManifestSource, StartRequest } from './protocol.ts';
+import type { ClusterOptions, FaultOptions } from './types.ts';
+
+const counts = ['nodes', 'hollowNodes', 'stores', 'apiservers', 'schedulers', 'controllerManagers'] as const;
+const clusterOptions = [...counts, 'profile', 'manifests', 'upArgs', 'signal'];
+const durations = ['for', 'delay', 'jitter', 'skew'];
+const faultOptions = [...durations, 'percent', 'rate', 'oneWay', 'field'];
+
+/** Flags of `wherry up` that the library decides. */
+const ownFlags = [...[...counts, 'profile'].map(flagOf), '--name', '--bind-address', '--runtime', '--help', '-h'];
+
+/**
+ * Checks the types of the options; their limits are checked by `wherry up`.
+ * @throws TypeError that names the option
+ */
+export function startRequest(options: ClusterOptions, cwd: string): StartRequest {
+  checkNames('startCluster', options, clusterOptions);
+  const { nodes = 0, profile = 'upstream', manifests = [], upArgs = [], signal } = options;
+  const countArgs = counts.flatMap((name) => {
+    const count = name === 'nodes' ? nodes : options[name];
+    if (count === undefined) return [];
+    if (!Number.isSafeInteger(count) || count < 0) throw badValue(name, 'a whole number, 0 or more', count);
+    return [`${flagOf(name)}=${count}`];
+  });
+  if (!['upstream', 'fast'].includes(profile)) throw badValue('profile', "'upstream' or 'fast'", profile);
+  if (signal !== undefined && typeof signal?.addEventListener !== 'function')
+    throw badValue('signal', 'an AbortSignal', signal);
+  const own = checkedWords('upArgs', upArgs).find((word) => ownFlags.includes(word.split('=')[0] ?? ''));
+  if (own !== undefined) throw new TypeError(`upArgs cannot have ${own}: startCluster and its options decide that`);
+  // Without --runtime, `up` would simulate the nodes where there is no engine.
+  const runtime = nodes > 0 ? ['--runtime=docker'] : [];
+  return {
+    kind: 'start',
+    cwd,
+    upArgs: ['--bind-address=127.0.0.1', ...countArgs, `--profile=${profile}`, ...runtime, ...upArgs],
+    hasRealNodes: nodes > 0,
+    manifests: manifestSources(manifests, cwd),
+  };
+}
+
+/** @throws TypeError for what is neither a path nor an object */
+export function manifestSources(manifests: unknown, cwd: string): readonly ManifestSource[] {
+  return (Array.isArray(manifests) ? manifests : [manifests]).map((manifest: unknown, index) => {
+    const source = `manifests[${index}]`;
+    if (manifest instanceof URL && manifest.protocol === 'file:') return fileURLToPath(manifest);
+    if (typeof manifest === 'string' && /^[^\n]+$/.test(manifest)) return resolve(cwd, manifest);
+    if (typeof manifest !== 'object' || manifest === null || Array.isArray(manifest) || manifest instanceof URL)
+      throw badValue(source, 'a path, a file: URL or a Kubernetes object', manifest);
+    return { object: manifest, source };
+  });
+}
+
+/** Arguments of `wherry fault add`, which checks their values. */
+export function faultArgs(kind: string, targets: string | readonly string[], options: FaultOptions): readonly string[] {
+  checkNames('fault', options, faultOptions);
+  const flags = Object.entries({ ...options, for: options.for ?? '1h' }).flatMap(([name, value]) => {
+    if (value === undefined || value === false) return [];
+    if (value === true) return [flagOf(name)];
+    return [`${flagOf(name)}=${value}${typeof value === 'number' && durations.includes(name) ? 'ms' : ''}`];
+  });
+  return ['fault', 'add', ...flags, '--', ...checkedWords('The kind and the targets', [kind, targets].flat())];
+}
+
+export function checkedWords(name: string, words: unknown): readonly string[] {
+  if (!Array.isArray(words) || words.some((word) => typeof word !== 'string'))
+    throw badValue(name, 'a list of strings', words);
+  return words;
+}
+
+function checkNames(taker: string, options: unknown, known: readonly string[]): void {
+  if (typeof options !== 'object' || options === null || Array.isArray(options))
+    throw badValue(`The options of ${taker}`, 'an object', options);
+  const unknown = Object.keys(options).find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new TypeError(`${taker} has no option "${unknown}": it has ${known.join(', ')}`);
+}
+
+function badValue(name: string, wanted: string, value: unknown): TypeError {
+  return new TypeError(`${name} must be ${wanted}, not ${inspect(value, { maxStringLength: 60 })}`);
+}
+
+function flagOf(option: string): string {
+  return `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}

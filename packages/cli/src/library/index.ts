@@ -1,0 +1,91 @@
+// What `import … from 'wherry'` gives. This folder runs in the user's process, under Node 20 or newer.
+import { execFile } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { delimiter, dirname, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { checkedWords, faultArgs, manifestSources, startRequest } from './arguments.ts';
+import { SupervisorClient } from './supervisor-client.ts';
+import type { Cluster, startCluster as declared, Fault } from './types.ts';
+
+// In a release the bundle of this file stands in a folder of the same depth (bundles/library.ts).
+const launcher = resolve(import.meta.dirname, '../../../../wherry');
+
+/** Documented in types.ts. */
+export const startCluster: typeof declared = async (options = {}) => {
+  const request = startRequest(options, process.cwd());
+  const { signal } = options;
+  signal?.throwIfAborted();
+  const name = `test-${randomBytes(4).toString('hex')}`;
+  const environment = supervisorEnvironment();
+  const supervisor = new SupervisorClient(launcher, name, environment);
+  let stopping: Promise<void> | undefined;
+  const stop = (): Promise<void> => {
+    stopping ??= supervisor.close().then(async (isRemoved) => {
+      if (isRemoved) return;
+      await promisify(execFile)('/bin/sh', [launcher, 'down', '--delete', '--name', name], { env: environment });
+    });
+    return stopping;
+  };
+  // The start then fails, and reports a failure of the removal too.
+  const cancel = (): void => void Promise.allSettled([stop()]);
+  signal?.addEventListener('abort', cancel);
+  try {
+    const kubeconfig = await supervisor.ask(request);
+    signal?.throwIfAborted();
+    return clusterOf(supervisor, { name, kubeconfig, stop }, () => stopping !== undefined);
+  } catch (error) {
+    const reason: unknown = signal?.aborted === true ? signal.reason : error;
+    await stop().catch((failure: unknown) => {
+      throw new AggregateError([reason, failure], reason instanceof Error ? reason.message : String(reason));
+    });
+    throw reason;
+  } finally {
+    signal?.removeEventListener('abort', cancel);
+  }
+};
+
+function clusterOf(
+  supervisor: SupervisorClient,
+  basics: Pick<Cluster, 'name' | 'kubeconfig' | 'stop'>,
+  isStopped: () => boolean,
+): Cluster {
+  const wherry = async (...args: string[]): Promise<string> =>
+    supervisor.ask({ kind: 'run', cwd: process.cwd(), args: checkedWords('The arguments of wherry()', args) });
+  const faultOf = (id: string): Fault => {
+    const clear = async (): Promise<void> => {
+      await wherry('fault', 'clear', id).catch((error: Error) => {
+        if (!isStopped() && !error.message.includes(`There is no fault "${id}"`)) throw error;
+      });
+    };
+    return { id, clear, [Symbol.asyncDispose]: clear };
+  };
+  return {
+    ...basics,
+    wherry,
+    async apply(manifests) {
+      await supervisor.ask({ kind: 'apply', manifests: manifestSources(manifests, process.cwd()) });
+    },
+    async fault(kind, targets, options = {}) {
+      const [id = ''] = (await wherry(...faultArgs(kind, targets, options))).split(':');
+      return faultOf(id);
+    },
+    async clearFaults() {
+      await wherry('fault', 'clear', '--all');
+    },
+    [Symbol.asyncDispose]: basics.stop,
+  };
+}
+
+function supervisorEnvironment(): NodeJS.ProcessEnv {
+  const { WHERRY_HOME: home, PATH: path = '/usr/bin:/bin' } = process.env;
+  const isNode24 = Number.parseInt(process.versions.node, 10) >= 24;
+  return {
+    ...process.env,
+    // A test runner's loaders, debugger and coverage are not meant for the daemons.
+    NODE_OPTIONS: '',
+    NODE_V8_COVERAGE: '',
+    ...(home === undefined ? {} : { WHERRY_HOME: resolve(home) }),
+    // Where npm installed no Node 24, the launcher takes the one on PATH.
+    PATH: isNode24 ? `${dirname(process.execPath)}${delimiter}${path}` : path,
+  };
+}

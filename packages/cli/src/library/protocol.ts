@@ -1,0 +1,29 @@
+// The library and its supervisor exchange lines of JSON on a socket. The end of the library's side means: remove the cluster.
+
+/** The supervisor's file descriptor of that socket. */
+export const CHANNEL_FD = 3;
+
+/** An absolute path, or an object and what messages call it. */
+export type ManifestSource = string | { readonly object: unknown; readonly source: string };
+
+export interface StartRequest {
+  readonly kind: 'start';
+  readonly cwd: string;
+  readonly upArgs: readonly string[];
+  readonly hasRealNodes: boolean;
+  readonly manifests: readonly ManifestSource[];
+}
+
+export type Request =
+  | StartRequest
+  | { readonly kind: 'apply'; readonly manifests: readonly ManifestSource[] }
+  | { readonly kind: 'run'; readonly cwd: string; readonly args: readonly string[] };
+
+/** Requests are numbered from 1. */
+export type NumberedRequest = Request & { readonly id: number };
+
+/** The id of the supervisor's last reply, which says whether the cluster was removed. */
+export const REMOVAL_ID = 0;
+
+/** The value is the kubeconfig's path for `start`, and standard output for `run`. */
+export type Reply = { readonly id: number } & ({ readonly value: string } | { readonly error: string });

@@ -1,0 +1,113 @@
+// The public types of `import … from 'wherry'`. A release ships this file as its declarations, so it imports nothing.
+
+/** A file, a folder (its `.yaml`, `.yml` and `.json` files), a `file:` URL of either, or a Kubernetes object. */
+export type Manifest = string | object;
+
+/** `AbortSignal`, whether the project has the types of Node.js or those of the DOM. */
+export type Signal = typeof globalThis extends { AbortSignal: { prototype: infer Type } } ? Type : never;
+
+export interface ClusterOptions {
+  /** Simulated nodes: pods get Running and Ready, and no container runs. @default 0 */
+  readonly hollowNodes?: number | undefined;
+  /** Nodes that run real containers. They need a Docker engine. @default 0 */
+  readonly nodes?: number | undefined;
+  /** Members of the store: 1, 3 or 5. @default 1 */
+  readonly stores?: number | undefined;
+  /** Several stand behind a balancer, and need root on Linux. @default 1 */
+  readonly apiservers?: number | undefined;
+  /** @default 1 */
+  readonly schedulers?: number | undefined;
+  /** @default 1 */
+  readonly controllerManagers?: number | undefined;
+  /** `fast` notices dead nodes and leaders within seconds. @default 'upstream' */
+  readonly profile?: 'upstream' | 'fast' | undefined;
+  /** Applied before the cluster is returned, see `Cluster.apply`. */
+  readonly manifests?: Manifest | readonly Manifest[] | undefined;
+  /** Further arguments of `wherry up`, for example `['--kube-apiserver-arg', 'max-requests-inflight=10']`. */
+  readonly upArgs?: readonly string[] | undefined;
+  /** Cancels the start, and removes what it has made. It has no effect on a cluster that was returned. */
+  readonly signal?: Signal | undefined;
+}
+
+export interface Cluster {
+  /** Unique; `wherry status --name <name>` shows the cluster while it runs. */
+  readonly name: string;
+  /** Path of the administrator's kubeconfig. */
+  readonly kubeconfig: string;
+  /**
+   * Applies manifests on the server side, with strict field validation: Namespaces and CustomResourceDefinitions first,
+   * and when those are usable, the others in their order.
+   */
+  apply(manifests: Manifest | readonly Manifest[]): Promise<void>;
+  /**
+   * Starts a fault, as `wherry fault add` does.
+   * @param targets for example `'store-leader'`, or the two ends of a link: `['apiserver', 'store']`
+   */
+  fault(kind: FaultKind, targets: string | readonly string[], options?: FaultOptions): Promise<Fault>;
+  /** Ends all faults. */
+  clearFaults(): Promise<void>;
+  /**
+   * Runs the `wherry` command against this cluster, for example `cluster.wherry('get', 'pods', '-o', 'json')`.
+   * @returns its standard output, at most 64 MiB
+   * @throws Error with the command's message when it fails
+   */
+  wherry(...args: string[]): Promise<string>;
+  /** Removes the cluster: processes, containers and files. A second call waits for the first. */
+  stop(): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
+}
+
+/** `wherry fault kinds` explains each. */
+export type FaultKind =
+  | 'kill'
+  | 'move'
+  | 'pause'
+  | 'kill-node'
+  | 'unplug'
+  | 'cut'
+  | 'delay'
+  | 'drop'
+  | 'slow-disk'
+  | 'full-disk'
+  | 'failing-disk'
+  | 'torn-write'
+  | 'corrupt-disk'
+  | 'clock'
+  | 'stale-cache'
+  | 'drop-watches'
+  | 'corrupt-field';
+
+/** Milliseconds, or a duration such as `'200ms'` or `'1m30s'`. */
+export type Duration = number | string;
+
+export interface FaultOptions {
+  /** The fault ends by itself after this time. @default '1h', which is also the maximum */
+  readonly for?: Duration | undefined;
+  /** Of `delay`, `slow-disk` and `stale-cache`. */
+  readonly delay?: Duration | undefined;
+  /** Of `delay`: up to this much more, at random. */
+  readonly jitter?: Duration | undefined;
+  /** Of `drop`: the share of packets that are lost, 0 to 100. */
+  readonly percent?: number | undefined;
+  /** Of `clock`: its offset, which may be negative. */
+  readonly skew?: Duration | undefined;
+  /** Of `clock`: its speed, 0.01 to 100. */
+  readonly rate?: number | undefined;
+  /** Of `cut`, `delay` and `drop`: only from the first target to the second. */
+  readonly oneWay?: boolean | undefined;
+  /** Of `corrupt-field`, for example `deployments/default/web:spec.replicas=9`. */
+  readonly field?: string | undefined;
+}
+
+export interface Fault {
+  readonly id: string;
+  /** Ends the fault; killed daemons are started again. Harmless when the fault or the cluster has ended already. */
+  clear(): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
+}
+
+/**
+ * Starts a cluster on free loopback ports. It is removed by `stop()`, or when this process ends in any way.
+ * @throws TypeError for bad options; Error when the cluster does not start or a manifest is refused. Nothing is left then.
+ */
+export declare function startCluster(options?: ClusterOptions): Promise<Cluster>;

@@ -1,0 +1,105 @@
+import { type ApiObject, isNotFound, resources } from '@wherry/api';
+import { pollUntil } from '@wherry/client';
+import type { Context } from '../context.ts';
+import { Failure } from '../failure.ts';
+import { Discovery } from '../kube/discovery.ts';
+import { type Manifest, parseManifest, place, readManifests, scopeOf } from '../kube/edit-objects.ts';
+import { errorText, isRefusal } from '../kube/error-text.ts';
+import { type Session, withSession } from '../kube/session.ts';
+import { VerbError } from '../kube/verb-error.ts';
+import type { ManifestSource } from '../library/protocol.ts';
+
+const USABLE_MS_MAX = 60_000;
+const POLL_MS = 50;
+
+interface Definition {
+  readonly spec?: { readonly versions?: readonly { readonly name: string; readonly served: boolean }[] };
+  readonly status?: {
+    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
+  };
+}
+
+/** @throws VerbError that names the file or the object that is no manifest */
+export async function loadManifests(sources: readonly ManifestSource[]): Promise<readonly Manifest[]> {
+  const lists = sources.map(async (given) => {
+    if (typeof given === 'string') return readManifests([given]);
+    const { object, source } = given;
+    return parseManifest(JSON.stringify(object), source).map((each) => ({ object: each, source }));
+  });
+  return (await Promise.all(lists)).flat();
+}
+
+/**
+ * Namespaces and CustomResourceDefinitions first, then the others in their order. A namespace is usable when it has its
+ * ServiceAccount `default`, without which pods are refused.
+ * @throws Failure at the first object that is refused
+ */
+export function applyManifests(context: Context, manifests: readonly Manifest[]): Promise<void> {
+  const namespaces = manifests.filter(({ object }) => object.apiVersion === 'v1' && object.kind === 'Namespace');
+  const definitions = manifests.filter(
+    ({ object }) => object.apiVersion === 'apiextensions.k8s.io/v1' && object.kind === 'CustomResourceDefinition',
+  );
+  const first = new Set([...namespaces, ...definitions]);
+  return withSession(context, {}, async (session) => {
+    const names = ['default'];
+    for (const manifest of namespaces) names.push(nameOf(await send(context, session, manifest)));
+    for (const manifest of definitions) await send(context, session, manifest);
+    for (const name of names)
+      await until(context, `ServiceAccount "default" in namespace "${name}"`, () => hasAccount(context, session, name));
+    for (const { object } of definitions)
+      await until(context, `CustomResourceDefinition "${nameOf(object)}"`, () => isServed(context, session, object));
+    const withNewKinds = { ...session, discovery: new Discovery(session.client) };
+    for (const manifest of manifests) if (!first.has(manifest)) await send(context, withNewKinds, manifest);
+  });
+}
+
+async function send({ signal }: Context, session: Session, { object, source }: Manifest): Promise<ApiObject> {
+  try {
+    const placed = await place(session, object);
+    const options = {
+      ...scopeOf(placed.namespace),
+      fieldManager: 'wherry',
+      fieldValidation: 'Strict',
+      signal,
+    } as const;
+    // Only a creation knows generateName.
+    return object.metadata?.name === undefined
+      ? await session.client.create(placed.resource, placed.object, options)
+      : await session.client.apply(placed.resource, placed.object, { ...options, force: true });
+  } catch (error) {
+    if (!isRefusal(error) && !(error instanceof VerbError)) throw error;
+    throw new Failure(`Cannot apply ${object.kind} "${nameOf(object)}" of ${source}: ${errorText(error)}`);
+  }
+}
+
+async function hasAccount({ signal }: Context, { client }: Session, namespace: string): Promise<boolean> {
+  try {
+    await client.get(resources.serviceaccounts, 'default', { namespace, signal });
+    return true;
+  } catch (error) {
+    if (isNotFound(error)) return false;
+    throw error;
+  }
+}
+
+async function isServed({ signal }: Context, { client }: Session, definition: ApiObject): Promise<boolean> {
+  const name = nameOf(definition);
+  const { spec, status } = (await client.get(resources.customresourcedefinitions, name, { signal })) as Definition;
+  const refusal = status?.conditions?.find((each) => each.type === 'NamesAccepted' && each.status === 'False');
+  if (refusal !== undefined) throw new Failure(`Cannot apply CustomResourceDefinition "${name}": ${refusal.message}`);
+  if (status?.conditions?.some((each) => each.type === 'Established' && each.status === 'True') !== true) return false;
+  const found = (await new Discovery(client).all()).filter(({ resource, group }) => `${resource}.${group}` === name);
+  return (spec?.versions ?? []).every((each) => !each.served || found.some(({ version }) => version === each.name));
+}
+
+async function until({ clock, signal }: Context, what: string, isDone: () => Promise<boolean>): Promise<void> {
+  const deadlineMs = clock.monotonicMs() + USABLE_MS_MAX;
+  await pollUntil(clock, POLL_MS, signal, async () => {
+    if (await isDone()) return true;
+    if (clock.monotonicMs() > deadlineMs) throw new Failure(`Waited ${USABLE_MS_MAX / 1000} s for ${what}`);
+    return false;
+  });
+  signal.throwIfAborted();
+}
+
+const nameOf = (object: ApiObject): string => object.metadata?.name ?? '';

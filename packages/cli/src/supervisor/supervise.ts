@@ -1,0 +1,57 @@
+import { Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import type { Context } from '../context.ts';
+import { describeError } from '../failure.ts';
+import { CHANNEL_FD, type NumberedRequest, REMOVAL_ID, type Reply } from '../library/protocol.ts';
+import { SupervisedCluster } from './supervised-cluster.ts';
+
+/**
+ * `wherry supervise`: serves the requests of one `startCluster()` until the library's side of the socket closes or this
+ * process gets SIGTERM. Then it interrupts what is under way, and removes the cluster.
+ */
+export async function supervise(context: Context, name: string): Promise<void> {
+  const channel = new Socket({ fd: CHANNEL_FD, allowHalfOpen: true });
+  const ending = new AbortController();
+  const end = (): void => ending.abort(new Error('The cluster was stopped'));
+  const ended = new Promise((resolve) => ending.signal.addEventListener('abort', resolve));
+  const cluster = new SupervisedCluster({ ...context, signal: ending.signal }, name);
+  const answer = async (id: number, work: () => Promise<string>): Promise<void> => {
+    const reply: Reply = await work().then(
+      (value) => ({ id, value }),
+      (error: unknown) => ({
+        id,
+        error: describeError(ending.signal.aborted && id !== REMOVAL_ID ? ending.signal.reason : error),
+      }),
+    );
+    // A write fails only when the library's process is gone, and then the reply has no reader.
+    await new Promise((resolve) => channel.write(`${JSON.stringify(reply)}\n`, resolve));
+  };
+  const underWay = new Set<Promise<void>>();
+  const lines = createInterface({ input: channel }).on('line', (line) => {
+    if (ending.signal.aborted) return;
+    const request = parseRequest(line);
+    if (request === undefined) return end();
+    const served = answer(request.id, () => cluster.serve(request)).finally(() => underWay.delete(served));
+    underWay.add(served);
+  });
+  // A killed process resets its sockets, and standard error is one of them.
+  for (const source of [lines, channel, process.stderr]) source.on('error', end);
+  lines.on('close', end);
+  context.signal.addEventListener('abort', end);
+  if (context.signal.aborted) end();
+  await ended;
+  await Promise.all(underWay);
+  await answer(REMOVAL_ID, () => cluster.remove().then(() => ''));
+  // Closed by this process's exit, so that stop() returns after it.
+  channel.unref();
+}
+
+/** @returns undefined for half a line, which a process leaves when it is killed while it writes */
+function parseRequest(line: string): NumberedRequest | undefined {
+  try {
+    return JSON.parse(line);
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}

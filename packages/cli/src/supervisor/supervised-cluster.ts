@@ -1,0 +1,118 @@
+import { setMaxListeners } from 'node:events';
+import { existsSync } from 'node:fs';
+import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
+import { reservePorts } from '../cluster/port-reservations.ts';
+import { faultSocket } from '../cluster/specs.ts';
+import { readConfig } from '../cluster/stored-config.ts';
+import type { Context } from '../context.ts';
+import { identify } from '../daemons/process-identity.ts';
+import { listProcesses } from '../daemons/process-list.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { killDaemon, killProcess } from '../daemons/stop.ts';
+import { describeError, Failure } from '../failure.ts';
+import type { Request, StartRequest } from '../library/protocol.ts';
+import { applyManifests, loadManifests } from './manifests.ts';
+import { runCommand } from './run-command.ts';
+
+/** Other programs do not know our port reservations, and clusters that start together may choose the same subnet. */
+const conflict = /EADDRINUSE|is in use by another process|already allocated|address already|Pool overlaps/i;
+const STARTS_MAX = 5;
+
+/** How long to wait for a command of the user that holds the cluster's lock. */
+const REMOVAL_MS_MAX = 60_000;
+const REMOVAL_RETRY_MS = 500;
+
+/** `sun_path` holds 104 bytes on macOS and 108 on Linux, with the closing zero. */
+const SOCKET_PATH_BYTES_MAX = 103;
+
+/** The life of a cluster of the library, by the same commands that a user would type. */
+export class SupervisedCluster {
+  readonly #layout: ClusterLayout;
+  #context: Context;
+  #started: StartRequest | undefined;
+  #isUp = false;
+
+  constructor(context: Context, name: string) {
+    this.#layout = clusterLayout(context.home, name);
+    const own = { WHERRY_HOME: context.home, WHERRY_CLUSTER: name, KUBECONFIG: this.#layout.kubeconfig };
+    this.#context = { ...context, environment: { ...context.environment, ...own } };
+    // Each command that runs listens to it.
+    setMaxListeners(0, context.signal);
+  }
+
+  async serve(request: Request): Promise<string> {
+    switch (request.kind) {
+      case 'start':
+        await this.#start(request);
+        return this.#layout.kubeconfig;
+      case 'apply':
+        await applyManifests(this.#context, await loadManifests(request.manifests));
+        return '';
+      case 'run':
+        return runCommand(this.#context, request.args, request.cwd);
+    }
+  }
+
+  /** @throws Failure when something is left, with the command that removes it */
+  async remove(): Promise<void> {
+    if (this.#started === undefined) return;
+    const context = { ...this.#context, signal: new AbortController().signal };
+    const { name, folder } = this.#layout;
+    // An `up` that failed has removed what it made. Only an engine may still have something then.
+    if (!this.#isUp && !this.#started.hasRealNodes && !existsSync(folder)) return;
+    await this.#killFaultKeepers();
+    // Their data is about to be deleted, and under a fault each would wait out its grace period.
+    if (!this.#started.hasRealNodes)
+      await Promise.all(observeDaemons(this.#layout).map((daemon) => killDaemon(context, daemon)));
+    const deadlineMs = context.clock.monotonicMs() + REMOVAL_MS_MAX;
+    for (;;) {
+      try {
+        await runCommand(context, ['down', '--delete'], '/');
+        return;
+      } catch (cause) {
+        if (!describeError(cause).includes('Another command') || context.clock.monotonicMs() > deadlineMs)
+          throw new Failure(`Cannot remove the cluster; try "wherry down --delete --name ${name}"`, { cause });
+      }
+      await context.clock.sleep(REMOVAL_RETRY_MS);
+    }
+  }
+
+  /** The process that ends faults on time starts daemons, and would outlive the cluster by a moment. */
+  async #killFaultKeepers(): Promise<void> {
+    const keepers = listProcesses()
+      .filter(({ command }) => command.join(' ').trimEnd().endsWith(` fault keep --name=${this.#layout.name}`))
+      .flatMap(({ pid }) => identify(pid) ?? []);
+    await Promise.all(keepers.map((keeper) => killProcess(this.#context, keeper)));
+  }
+
+  async #start(request: StartRequest): Promise<void> {
+    // A mistake in a file is reported before anything starts.
+    const manifests = await loadManifests(request.manifests);
+    this.#started = request;
+    if (!request.hasRealNodes) {
+      // `down` would ask the user's engine for containers, and wait for one that hangs.
+      const none = { DOCKER_HOST: 'unix:///nonexistent/docker.sock', DOCKER_CONTEXT: undefined };
+      this.#context = { ...this.#context, environment: { ...this.#context.environment, ...none } };
+    }
+    await this.#up(request);
+    this.#isUp = true;
+    // For the cluster's whole life: a daemon that a fault killed needs its port back.
+    await reservePorts(readConfig(this.#layout)?.ports);
+    await applyManifests(this.#context, manifests);
+  }
+
+  async #up({ upArgs, cwd }: StartRequest): Promise<void> {
+    // Faults inside daemons arrive on Unix sockets. Below a very long home the cluster does without those faults.
+    const hasRoom = Buffer.byteLength(faultSocket(this.#layout, 'vertical-pod-autoscaler')) <= SOCKET_PATH_BYTES_MAX;
+    const args = ['up', `--name=${this.#layout.name}`, ...(hasRoom ? ['--enable-fault-injection'] : []), ...upArgs];
+    for (let starts = 1; ; starts++) {
+      try {
+        await runCommand(this.#context, args, cwd);
+        return;
+      } catch (error) {
+        if (starts === STARTS_MAX || !conflict.test(describeError(error))) throw error;
+      }
+      await this.remove();
+    }
+  }
+}
