@@ -8,6 +8,8 @@ export interface ImageSource {
   readonly reference: string;
   /** Changes whenever the contents do. Kept as a label, so that an image that is there already is not built again. */
   readonly contentKey: string;
+  /** Of the programs in it; absent when they fit any engine, or were made for this one. */
+  readonly architecture?: Architecture;
   readonly config: ImageConfig;
   /** Lowest first. Called only when the image must be built. Images that share a layer object share its bytes. */
   readonly layers: () => Promise<readonly Layer[]>;

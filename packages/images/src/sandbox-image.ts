@@ -10,6 +10,7 @@ export function sandboxImage(architecture: Architecture): ImageSource {
   return {
     reference: sandboxImageReference,
     contentKey: `pause-1-${architecture}`,
+    architecture,
     config: { Entrypoint: ['/pause'], User: '65535:65535' },
     layers: async () => [[{ kind: 'file', path: 'pause', mode: 0o755, content: pauseElf(architecture) }]],
   };

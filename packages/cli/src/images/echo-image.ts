@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { open, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ImageSource, Layer, LayerEntry } from '@wherry/images';
+import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@wherry/images';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
 import { findProgram } from '../engine/host-facts.ts';
@@ -51,6 +51,7 @@ export async function echoImages(context: Context): Promise<readonly ImageSource
   return versions.map((version) => ({
     reference: `wherry/echo:${version}`,
     contentKey,
+    architecture: architectureOf(process.arch),
     config: {
       Entrypoint: ['/bin/node', '/app/server.mjs'],
       Env: ['PATH=/bin', `VERSION=${version}`],
