@@ -27,6 +27,7 @@ const forEveryUser: readonly Omit<Suite, 'group'>[] = [
 
 const forRoot: readonly Omit<Suite, 'group'>[] = [
   { name: 'docker', seconds: 480, cores: 0.8, locks: [ENGINE], packages: nodes, needsKubectl: true },
+  { name: 'engines', seconds: 35, cores: 0.2, locks: [ENGINE], packages: nodes },
   { name: 'kubelet', seconds: 150, cores: 0.5, locks: [ENGINE], packages: nodes },
   {
     name: 'compose',

@@ -4,7 +4,7 @@ import { cachedFolder } from './cached-folder.ts';
 import { debianMirror } from './debian.ts';
 import { succeed } from './run.ts';
 
-type Release = 'bookworm' | 'trixie';
+type Release = 'bookworm' | 'trixie' | 'testing';
 
 /** Of the package debian-archive-keyring, which has the keys of the next release too. */
 export const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';

@@ -79,10 +79,14 @@ it('has the same files by way of an archive, for engines that show no layers', a
   const folder = mkdtempSync(join(tmpdir(), 'wherry-image-'));
   const [mounted, copied] = ['mounted', 'copied'].map((name) => join(folder, name)) as [string, string];
   try {
-    const { layers = [], archive } = await node.runtime.holdImage('u', 'v', id);
-    await mountLayers(runCommand, layers, mounted);
+    const { layers, archive } = await node.runtime.holdImage('u', 'v', id);
     await unpackImage(await archive(), copied);
-    expect((await runCommand('ls', [copied])).split('\n')).toContain('changed');
+    expect(await runCommand('ls', ['-A', copied])).toBe('busybox\nchanged\npart\n');
+    expect(readFileSync(join(copied, 'changed'), 'utf8')).toBe('2\n');
+    const driver = await runCommand('docker', ['info', '--format', '{{.Driver}}']);
+    expect(layers !== undefined).toBe(driver.trim() === 'overlay2');
+    if (layers === undefined) return;
+    await mountLayers(runCommand, layers, mounted);
     await runCommand('diff', ['--recursive', '--no-dereference', mounted, copied]);
   } finally {
     await node.runtime.releaseImages('u');

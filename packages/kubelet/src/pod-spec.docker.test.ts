@@ -318,3 +318,64 @@ it('what is mounted later is seen where a container asks for it, in the directio
   expect(await seen('/h/pod')).toEqual([false, true, true]);
   for (const name of ['node', 'pod']) await runCommand('umount', [join(folder, name)]);
 });
+
+it('a read-only mount leaves the mounts below it writable', async () => {
+  const folder = join(test.rootDirectory, 'read-only');
+  await mkdir(join(folder, 'below'), { recursive: true });
+  await runCommand('mount', ['-t', 'tmpfs', 'none', join(folder, 'below')]);
+  const paths = { h: folder, missing: join(test.rootDirectory, 'missing'), root: '/' };
+  const volumes = Object.entries(paths).map(([name, path]) => ({ name, hostPath: { path } }));
+  const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/${name}`, readOnly: true }));
+  const script = 'for f in /h /h/below /missing; do touch $f/x 2>/dev/null && echo $f; done; echo end';
+  putPod(test.api, {
+    name: 'below',
+    spec: { volumes, restartPolicy: 'Never' },
+    container: { ...shell(script), volumeMounts },
+  });
+  await expect.poll(() => containerOf(test.api, 'below')?.state, { timeout: 30_000 }).toHaveProperty('terminated');
+  expect(await node.log(test, 'below', 'end')).toBe('/h/below\nend\n');
+  test.api.delete('pods', 'default', 'below', 1);
+  await runCommand('umount', [join(folder, 'below')]);
+});
+
+it('the engine is asked for the SELinux labels of pod and container, and to relabel all volumes but hostPath', async () => {
+  const volumes = [
+    { name: 'empty', emptyDir: {} },
+    { name: 'facts', downwardAPI: { items: [] } },
+    { name: 'host', hostPath: { path: test.rootDirectory } },
+  ];
+  const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/${name}` }));
+  const containers = [
+    { name: 'c', image, ...shell(idle), volumeMounts },
+    { name: 'own', image, ...shell(idle), securityContext: { seLinuxOptions: { level: 's0:c3,c4' } } },
+  ];
+  const securityContext = { seLinuxOptions: { type: 'container_t', level: 's0:c1,c2' } };
+  const uid = putPod(test.api, { name: 'labelled', spec: { volumes, containers, securityContext } }).metadata?.uid;
+  await until('it runs', () => isReady(test.api, 'labelled'), 30_000);
+  const asked = async (name: string): Promise<{ SecurityOpt: string[]; Binds: string[] }> =>
+    JSON.parse(
+      await runCommand('docker', ['inspect', '-f', '{{json .HostConfig}}', `k8s_${name}_labelled_default_${uid}_0`]),
+    );
+  const labels = async (name: string) =>
+    (await asked(name)).SecurityOpt.filter((option) => option.startsWith('label='));
+  const ofPod = ['label=type:container_t', 'label=level:s0:c1,c2'];
+  expect(await Promise.all(['POD', 'c', 'own'].map(labels))).toEqual([ofPod, ofPod, ['label=level:s0:c3,c4']]);
+  expect((await asked('c')).Binds.map((bind) => bind.slice(bind.indexOf(':') + 1))).toEqual([
+    '/etc/hosts:rw,Z',
+    '/etc/resolv.conf:rw,Z',
+    '/dev/termination-log:rw,Z',
+    '/empty:rw,Z',
+    '/facts:ro,Z',
+    '/host:rw',
+  ]);
+});
+
+it('a secret that cannot be an environment variable appears in no status and no event', async () => {
+  const { api } = test;
+  api.put('secrets', { metadata: { name: 'binary', namespace: 'default' }, data: { KEY: btoa('hunter2\0hunter3') } });
+  const container = { ...shell(idle), envFrom: [{ secretRef: { name: 'binary' } }] };
+  putPod(api, { name: 'binary', spec: { restartPolicy: 'Never' }, container });
+  const waiting = { reason: 'CreateContainerConfigError', message: 'environment variable "KEY" contains a nul byte' };
+  await expect.poll(() => containerOf(api, 'binary')?.state, { timeout: 30_000 }).toEqual({ waiting });
+  expect(api.list('events').filter(({ message }) => String(message).includes('hunter'))).toEqual([]);
+});

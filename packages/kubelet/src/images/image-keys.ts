@@ -3,15 +3,15 @@
 import { createHash } from 'node:crypto';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import type { Secret } from '@wherry/api';
-import type { RegistryAuth } from '../runtime/port.ts';
+import type { PullCredential } from '../plan/keyring.ts';
 import { KeyedTurns } from '../volumes/keyed-turns.ts';
 
 /** More than a disk holds; beyond that the one that was locked first is open again. */
 const imagesMax = 10_000;
 
 /** What opens an image: its pull secret, whatever that says by now, and the credentials, whatever secret they are in. */
-export function keysOf({ metadata }: Secret, { serveraddress, username, password }: RegistryAuth): readonly string[] {
-  const hash = createHash('sha256').update(JSON.stringify([serveraddress, username, password]));
+export function keysOf({ metadata }: Secret, { server, username, password }: PullCredential): readonly string[] {
+  const hash = createHash('sha256').update(JSON.stringify([server, username, password]));
   return [metadata?.uid ?? '', hash.digest('hex')].filter((key) => key !== '');
 }
 

@@ -4,7 +4,8 @@ import type { Pod } from '@wherry/api';
 import { type Clock, formatDuration } from '@wherry/daemon';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../plan/backoff.ts';
 import type { StartFailure } from '../plan/container-status.ts';
-import { type ImageReference, parseImageReference, pullPolicy, registryAuth } from '../plan/image-reference.ts';
+import { type ImageReference, parseImageReference, pullPolicy } from '../plan/image-reference.ts';
+import { credentialsIn, lookUp, serverAddress } from '../plan/keyring.ts';
 import type { EventType, PodEvents } from '../pods/pod-events.ts';
 import type { References } from '../pods/references.ts';
 import { Gate } from '../runtime/gate.ts';
@@ -106,15 +107,17 @@ export class ImagePuller {
     this.#tell(pod, wish, 'Normal', 'Pulling', `Pulling image "${name}"`);
     const askedAtMs = clock.monotonicMs();
     try {
-      const [credentials] = await this.#credentials(pod, reference);
-      const pullMs = await this.#gate.run(async () => {
+      const candidates = await this.#credentials(pod, reference);
+      const { keys, pullMs } = await this.#gate.run(async () => {
         const startedAtMs = clock.monotonicMs();
-        await runtime.pullImage(reference.text, credentials?.auth, signal, { pod: identityOf(pod), container });
-        return clock.monotonicMs() - startedAtMs;
+        const keys = await pullWithAny(candidates, signal, (auth) =>
+          runtime.pullImage(reference.text, auth, signal, { pod: identityOf(pod), container }),
+        );
+        return { keys, pullMs: clock.monotonicMs() - startedAtMs };
       });
       const image = await runtime.image(reference.text);
       if (image === undefined) throw new Error(`the engine does not have image "${name}" after pulling it`);
-      await this.#options.keys.pulled(placeOf(image, reference), credentials?.keys ?? []);
+      await this.#options.keys.pulled(placeOf(image, reference), keys);
       this.#failures.delete(key);
       const total = formatDuration(Math.round(clock.monotonicMs() - askedAtMs));
       const words = `Successfully pulled image "${name}" in ${formatDuration(Math.round(pullMs))} (${total} including waiting). Image size: ${image.sizeBytes} bytes.`;
@@ -147,8 +150,8 @@ export class ImagePuller {
     else events.container(pod, container, type, reason, message);
   }
 
-  /** What the pod's pull secrets have for the registry, with what that opens here. */
-  async #credentials(pod: Pod, { registry }: ImageReference): Promise<readonly Credentials[]> {
+  /** Credentials of the pod's pull secrets that match the image, in the order in which they are tried. */
+  async #credentials(pod: Pod, reference: ImageReference): Promise<readonly Credentials[]> {
     const names = (pod.spec?.imagePullSecrets ?? []).map((secret) => secret.name ?? '').filter((name) => name !== '');
     if (names.length === 0) return [];
     const namespace = pod.metadata?.namespace ?? 'default';
@@ -159,14 +162,45 @@ export class ImagePuller {
       const words = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
       this.#options.events.pod(pod, 'Warning', 'FailedToRetrieveImagePullSecret', words);
     }
-    return secrets.flatMap((secret) => {
+    const all = secrets.flatMap((secret, index) => {
       const encoded = secret?.data?.['.dockerconfigjson'] ?? secret?.data?.['.dockercfg'];
       if (secret === undefined || encoded === undefined) return [];
-      const config: unknown = JSON.parse(Buffer.from(encoded, 'base64').toString('utf8'));
-      const auth = registryAuth([config], registry);
-      return auth === undefined ? [] : [{ auth, keys: keysOf(secret, auth) }];
+      const { credentials, isMalformed } = credentialsIn(encoded);
+      if (isMalformed) {
+        const words = `Image pull secret "${names[index]}" is no valid Docker configuration; attempting to pull the image may not succeed.`;
+        this.#options.events.pod(pod, 'Warning', 'FailedToRetrieveImagePullSecret', words);
+      }
+      return credentials.map((credential) => ({ ...credential, secret }));
     });
+    return lookUp(all, reference).map((found) => ({
+      auth: { username: found.username, password: found.password, serveraddress: serverAddress(reference) },
+      keys: keysOf(found.secret, found),
+    }));
   }
+}
+
+/**
+ * Tries each credential in turn, as upstream; pulls without only where none matches.
+ * @returns the keys of the one that worked
+ * @throws Error with the reasons of all attempts
+ */
+async function pullWithAny(
+  candidates: readonly Credentials[],
+  signal: AbortSignal,
+  pull: (auth: RegistryAuth | undefined) => Promise<void>,
+): Promise<readonly string[]> {
+  const reasons = new Set<string>();
+  for (const candidate of candidates.length === 0 ? [undefined] : candidates) {
+    try {
+      await pull(candidate?.auth);
+      return candidate?.keys ?? [];
+    } catch (error) {
+      signal.throwIfAborted();
+      reasons.add(error instanceof Error ? error.message : String(error));
+    }
+  }
+  const text = [...reasons].join(', ');
+  throw new Error(reasons.size > 1 ? `[${text}]` : text);
 }
 
 /** Images are known by what they are and where they come from: the same layers may be public elsewhere. */

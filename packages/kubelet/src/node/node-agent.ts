@@ -152,7 +152,8 @@ export class NodeAgent {
     const { description, clock, facts } = this.#options;
     const nowMs = clock.now();
     this.#base ??= nodeStatusBase(description, await this.#options.systemInfo());
-    const images = [...(await this.#readImages())]
+    const images = (await this.#readImages())
+      .filter(({ names }) => names.length > 0)
       .sort((left, right) => right.sizeBytes - left.sizeBytes)
       .slice(0, imagesMax);
     return {

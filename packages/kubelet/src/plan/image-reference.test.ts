@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseImageReference, pullPolicy, registryAuth } from './image-reference.ts';
+import { parseImageReference, pullPolicy } from './image-reference.ts';
 
 const digest = `sha256:${'a'.repeat(64)}`;
 
@@ -7,6 +7,7 @@ describe('parseImageReference', () => {
   it.each([
     ['busybox', { registry: 'docker.io', repository: 'library/busybox', tag: 'latest', text: 'busybox:latest' }],
     ['wherry/echo:1', { registry: 'docker.io', repository: 'wherry/echo', tag: '1', text: 'wherry/echo:1' }],
+    ['index.docker.io/busybox:1', { registry: 'docker.io', repository: 'library/busybox' }],
     ['localhost/x', { registry: 'localhost', repository: 'x', text: 'localhost/x:latest' }],
     [
       'reg.example:5000/a/b:v1',
@@ -30,23 +31,5 @@ describe('pullPolicy', () => {
       pullPolicy(`a@${digest}`, undefined),
       pullPolicy('a', 'Never'),
     ]).toEqual(['Always', 'IfNotPresent', 'IfNotPresent', 'Never']);
-  });
-});
-
-describe('registryAuth', () => {
-  it('finds the entry of a registry in either form', () => {
-    const config = {
-      auths: {
-        'reg.example': { auth: btoa('me:pa:ss') },
-        'https://index.docker.io/v1/': { username: 'u', password: 'p' },
-      },
-    };
-    expect(registryAuth([config], 'reg.example')).toEqual({
-      username: 'me',
-      password: 'pa:ss',
-      serveraddress: 'reg.example',
-    });
-    expect(registryAuth([{}, config], 'docker.io')).toMatchObject({ username: 'u', password: 'p' });
-    expect(registryAuth([config, 'nonsense', null], 'elsewhere')).toBeUndefined();
   });
 });

@@ -30,8 +30,8 @@ export function parseImageReference(name: string): ImageReference | undefined {
   if (!components.every((part) => component.test(part))) return undefined;
   if (tag !== undefined && !tagPattern.test(tag)) return undefined;
   if (digest !== undefined && !digestPattern.test(digest)) return undefined;
-  const registry = hasRegistry ? first : 'docker.io';
-  const library = !hasRegistry && components.length === 1 ? 'library/' : '';
+  const registry = hasRegistry && first !== 'index.docker.io' ? first : 'docker.io';
+  const library = registry === 'docker.io' && components.length === 1 ? 'library/' : '';
   const effective = tag ?? (digest === undefined ? 'latest' : undefined);
   const text = `${path}${effective === undefined ? '' : `:${effective}`}${digest === undefined ? '' : `@${digest}`}`;
   return { registry, repository: library + components.join('/'), tag: effective, digest, text };
@@ -43,42 +43,4 @@ export type PullPolicy = 'Always' | 'IfNotPresent' | 'Never';
 export function pullPolicy(image: string, given: string | undefined): PullPolicy {
   if (given === 'Always' || given === 'IfNotPresent' || given === 'Never') return given;
   return parseImageReference(image)?.tag === 'latest' ? 'Always' : 'IfNotPresent';
-}
-
-/** `.dockerconfigjson` of pull secrets: the entry for a registry, with its user and password. */
-export function registryAuth(
-  configs: readonly unknown[],
-  registry: string,
-): { readonly username: string; readonly password: string; readonly serveraddress: string } | undefined {
-  const wanted =
-    registry === 'docker.io'
-      ? ['https://index.docker.io/v1/', 'index.docker.io', 'docker.io']
-      : [registry, `https://${registry}`];
-  for (const config of configs) {
-    if (typeof config !== 'object' || config === null) continue;
-    const auths: unknown = 'auths' in config ? config.auths : config;
-    if (typeof auths !== 'object' || auths === null) continue;
-    for (const [server, entry] of Object.entries(auths)) {
-      if (!wanted.includes(server.replace(/\/$/, '')) && !wanted.includes(server)) continue;
-      const found = authOf(entry);
-      if (found !== undefined) return { ...found, serveraddress: server };
-    }
-  }
-  return undefined;
-}
-
-function authOf(entry: unknown): { readonly username: string; readonly password: string } | undefined {
-  if (typeof entry !== 'object' || entry === null) return undefined;
-  if (
-    'username' in entry &&
-    'password' in entry &&
-    typeof entry.username === 'string' &&
-    typeof entry.password === 'string'
-  ) {
-    return { username: entry.username, password: entry.password };
-  }
-  if (!('auth' in entry) || typeof entry.auth !== 'string') return undefined;
-  const decoded = atob(entry.auth);
-  const colon = decoded.indexOf(':');
-  return colon === -1 ? undefined : { username: decoded.slice(0, colon), password: decoded.slice(colon + 1) };
 }

@@ -12,6 +12,8 @@ export interface MountEntry {
   readonly follows: boolean;
   readonly type: string;
   readonly source: string;
+  /** Of the file system, as `seclabel` or `upperdir=/a`. */
+  readonly options: readonly string[];
 }
 
 const unescaped = (text: string): string =>
@@ -24,7 +26,7 @@ export function parseMountTable(text: string): readonly MountEntry[] {
     .map((line) => {
       const [before = '', after = ''] = line.split(' - ');
       const [, , device = '', root = '', point = '', , ...optional] = before.split(' ');
-      const [type = '', source = ''] = after.split(' ');
+      const [type = '', source = '', options = ''] = after.split(' ');
       return {
         point: unescaped(point),
         device,
@@ -33,6 +35,7 @@ export function parseMountTable(text: string): readonly MountEntry[] {
         follows: optional.some((field) => field.startsWith('master:')),
         type,
         source: unescaped(source),
+        options: options.split(',').map(unescaped),
       };
     });
 }

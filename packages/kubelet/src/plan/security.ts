@@ -1,5 +1,5 @@
 // The effective security settings of a container: its own, else the pod's.
-import type { AppArmorProfile, Container, Pod, SeccompProfile } from '@wherry/api';
+import type { AppArmorProfile, Container, Pod, SELinuxOptions, SeccompProfile } from '@wherry/api';
 
 export interface EffectiveSecurity {
   readonly user: number | undefined;
@@ -15,6 +15,8 @@ export interface EffectiveSecurity {
   readonly seccomp: 'runtime' | 'unconfined' | { readonly file: string };
   /** Name of a profile that the kernel knows; undefined for the engine's own. */
   readonly appArmor: string | undefined;
+  /** undefined: the label that the engine has chosen for the pod. */
+  readonly seLinux?: SELinuxOptions | undefined;
   /** Whether all of /proc is there, as in a container within a container. */
   readonly isProcUnmasked: boolean;
 }
@@ -46,6 +48,7 @@ export function effectiveSecurity(pod: Pod, container: Container): EffectiveSecu
     dropCapabilities: own?.capabilities?.drop ?? [],
     seccomp: seccompOf(profile),
     appArmor: appArmorOf(own?.appArmorProfile ?? ofPod?.appArmorProfile),
+    seLinux: own?.seLinuxOptions ?? ofPod?.seLinuxOptions,
     isProcUnmasked: own?.procMount === 'Unmasked',
   };
 }

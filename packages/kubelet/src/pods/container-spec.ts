@@ -111,6 +111,7 @@ async function ownMounts(rootDirectory: string, inputs: ContainerInputs): Promis
     containerPath,
     readOnly: false,
     propagation: 'private',
+    relabel: true,
   });
   const taken = new Set((container.volumeMounts ?? []).map((mount) => mount.mountPath));
   const mounts = [
@@ -163,6 +164,10 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
     fileValue: await fileValues(inputs, sources.place),
     services: sources.services(),
   });
+  for (const [name, value] of environment) {
+    // runc refuses it too, but quotes the value, which may be a Secret's, in events and logs.
+    if (value.includes('\0')) throw new ContainerConfigError(`environment variable "${name}" contains a nul byte`);
+  }
   const lookUp = (name: string) => environment.get(name);
   const { rootDirectory = '' } = sources.place;
   const paths = podPaths(rootDirectory, pod.metadata?.uid ?? '');

@@ -58,6 +58,7 @@ function sandboxSpec(
       (pod.spec?.securityContext?.sysctls ?? []).map(({ name, value }) => [normalSysctl(name), value]),
     ),
     graceSeconds: podGraceSeconds(pod),
+    seLinux: pod.spec?.securityContext?.seLinuxOptions,
     cgroup: podCgroup(pod),
   };
 }

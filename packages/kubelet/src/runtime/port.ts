@@ -1,6 +1,7 @@
 // The port to whatever runs containers. Two implementations: `docker/` for real ones, `hollow/` for simulated nodes.
 // They answer the same table of test cases (runtime-cases.ts).
 import type { Readable, Writable } from 'node:stream';
+import type { SELinuxOptions } from '@wherry/api';
 import type { CgroupLimits, CgroupNumbers } from '../plan/cgroup.ts';
 import type { PodCgroup } from '../plan/pod-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../plan/resource-usage.ts';
@@ -28,6 +29,7 @@ export interface SandboxSpec {
   /** One of the engine's runtimes; undefined for its default. */
   readonly runtimeHandler: string | undefined;
   readonly graceSeconds: number;
+  readonly seLinux?: SELinuxOptions | undefined;
   /** What its containers may use together. */
   readonly cgroup: PodCgroup;
 }
@@ -37,6 +39,8 @@ export interface Mount {
   readonly containerPath: string;
   readonly readOnly: boolean;
   readonly propagation: 'private' | 'rslave' | 'rshared';
+  /** Whether its files get the container's SELinux label. @default false */
+  readonly relabel?: boolean;
 }
 
 /** A block device of the node. */
@@ -145,7 +149,8 @@ export interface ExecResult {
 
 /** Where a container writes on its node's disk; what is absent, the runtime does not know. */
 export interface ContainerDisk {
-  readonly writableLayer?: string;
+  /** Its folder; or, where the runtime shows none, a slow call that gives its bytes. */
+  readonly writableLayer?: string | (() => Promise<number>);
   readonly log?: string;
 }
 

@@ -37,12 +37,21 @@ export class DiskUsage {
 
   /** Of a file, or of a folder with everything below it on the same file system; nothing when it has gone. */
   use(path: string): Promise<DiskUse> {
+    return this.#kept(path, () => walk(path));
+  }
+
+  /** Of something that only the runtime can measure; it counts no inodes. */
+  measured(id: string, bytes: () => Promise<number>): Promise<DiskUse> {
+    return this.#kept(id, async () => ({ bytes: await bytes(), inodes: 0 }));
+  }
+
+  #kept(key: string, measure: () => Promise<DiskUse>): Promise<DiskUse> {
     const atMs = this.#clock.now();
-    const known = this.#answers.get(path);
+    const known = this.#answers.get(key);
     if (known !== undefined && atMs - known.atMs < answerMs) return known.use;
-    const use = this.#walks.run(() => walk(path));
-    this.#answers.delete(path);
-    this.#answers.set(path, { atMs, use });
+    const use = this.#walks.run(measure);
+    this.#answers.delete(key);
+    this.#answers.set(key, { atMs, use });
     for (const [oldest, answer] of this.#answers) {
       if (this.#answers.size <= answersMax && atMs - answer.atMs < answerMs) break;
       this.#answers.delete(oldest);

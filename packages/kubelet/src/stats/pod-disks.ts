@@ -50,9 +50,15 @@ function together(uses: readonly DiskUse[]): DiskUse {
 
 async function containerDisks({ container }: MeasuredContainer, disks: NodeDisks): Promise<ContainerDisks> {
   const { writableLayer, log } = disks.runtime.disk(container.id);
-  // In a folder of its own, with what was rotated away.
+  const layerUse = async (): Promise<DiskUse> => {
+    if (writableLayer === undefined) return nothing;
+    return typeof writableLayer === 'string'
+      ? disks.usage.use(writableLayer)
+      : disks.usage.measured(container.id, writableLayer);
+  };
   const [layer, logs] = await Promise.all([
-    writableLayer === undefined ? nothing : disks.usage.use(writableLayer),
+    layerUse(),
+    // In a folder of its own, with what was rotated away.
     log === undefined ? nothing : disks.usage.use(dirname(log)),
   ]);
   return { name: container.name, layer, logs };

@@ -8,9 +8,13 @@ export interface HostVolume {
   readonly grows?: boolean;
   /** It is mounted as it has to be: told anything of its own, the engine would forget the rest. */
   readonly keepsOptions?: boolean;
+  /** Its files get the SELinux label of the container that mounts it. Never those of hostPath, NFS or an image. */
+  readonly relabel?: boolean;
 }
 
 /** A pod's volumes by name. */
 export type HostVolumes = ReadonlyMap<string, HostVolume>;
 
 export const files = (path: string, readOnly = false): HostVolume => ({ path, kind: 'files', readOnly });
+
+export const relabelled = (volume: HostVolume): HostVolume => ({ ...volume, relabel: true });

@@ -25,8 +25,10 @@ export async function localVolume(
     if (facts.isBlockDevice()) return { path, kind: 'device', readOnly };
     throw new VolumeError(`path "${path}" is no block device`);
   }
-  if (!facts.isBlockDevice()) return files(path, readOnly);
+  const relabel = spec?.local !== undefined && !readOnly;
+  if (!facts.isBlockDevice()) return { ...files(path, readOnly), relabel };
   const { fsType } = spec?.local ?? {};
   const { mountOptions = [] } = spec ?? {};
-  return files(await mount({ name: metadata?.name ?? '', device: path, fsType, mountOptions }), readOnly);
+  const mounted = await mount({ name: metadata?.name ?? '', device: path, fsType, mountOptions });
+  return { ...files(mounted, readOnly), relabel };
 }

@@ -13,7 +13,7 @@ import { realPath } from './csi/node-paths.ts';
 import { mustAnswer } from './distant.ts';
 import { emptyDir } from './empty-dir.ts';
 import { hostPath } from './host-path.ts';
-import { files, type HostVolume, type HostVolumes } from './host-volume.ts';
+import { files, type HostVolume, type HostVolumes, relabelled } from './host-volume.ts';
 import { unpackImage } from './image-archive.ts';
 import { mountedImage, mountLayers } from './image-volume.ts';
 import { mountsBelow, mountTmpfs, shareMounts, unmountBelow } from './mounts.ts';
@@ -153,11 +153,11 @@ export class DiskVolumes implements PodVolumes {
     if (volume.emptyDir !== undefined) {
       const path = podPaths(rootDirectory, uid).volume('empty-dir', volume.name);
       await emptyDir(run, pod, volume.emptyDir, path, sources.allocatable().memoryBytes);
-      return files(path);
+      return relabelled(files(path));
     }
     const payload = await volumePayload(pod, volume, sources, notOlderThanMs);
     // What the kubelet writes is not the container's to change (upstream).
-    if (payload !== undefined) return files(await this.#write(pod, volume, payload), true);
+    if (payload !== undefined) return relabelled(files(await this.#write(pod, volume, payload), true));
     return stored.setUp(pod, volume, notOlderThanMs);
   }
 

@@ -53,7 +53,7 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: MountInput
   if (volume.kind === 'device') {
     throw new ContainerConfigError(`volume "${mount.name}" has volumeMode Block, but is specified in volumeMounts`);
   }
-  // Docker mounts one level read-only, or all of them, as its version has it; it cannot be asked.
+  // The node does not announce the feature: engines before Docker 25 lack it.
   if (mount.recursiveReadOnly === 'Enabled') {
     const problem = `volume "${mount.name}" requested recursive read-only mode, but it is not supported by the runtime`;
     throw new ContainerConfigError(`failed to resolve recursive read-only mode: ${problem}`);
@@ -67,6 +67,7 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: MountInput
     containerPath: mount.mountPath.startsWith('/') ? mount.mountPath : `/${mount.mountPath}`,
     readOnly: volume.keepsOptions !== true && (mount.readOnly === true || volume.readOnly),
     propagation: await propagationOf(mount, volume.path),
+    relabel: volume.relabel === true,
   };
 }
 

@@ -66,6 +66,7 @@ export async function connectDocker(options: ConnectOptions): Promise<DockerRunt
   }
   const anchor = await anchorOf(docker, options);
   options.logger.info({ anchor, endpoint: options.endpoint }, 'using the Docker engine');
+  const [major = 0, minor = 0] = (await docker.version()).ApiVersion.split('.').map(Number);
   const runtime = new DockerRuntime({
     docker,
     clock: options.clock,
@@ -74,6 +75,7 @@ export async function connectDocker(options: ConnectOptions): Promise<DockerRunt
     anchor,
     sandboxImage: sandboxImageReference,
     negativeOomScores,
+    readOnlyIsRecursive: major > 1 || minor >= 44,
     podPidsMax: options.podPidsMax,
     podLimits: options.podLimits,
     run: runCommand,

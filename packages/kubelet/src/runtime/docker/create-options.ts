@@ -1,4 +1,5 @@
 // What the kubelet wants, in the words of Docker's create call.
+import type { SELinuxOptions } from '@wherry/api';
 import type { ContainerCreateOptions, MountSettings } from 'dockerode';
 import type { CgroupNumbers } from '../../plan/cgroup.ts';
 import { familyOf, ipv6 } from '../../plan/ip-family.ts';
@@ -14,6 +15,8 @@ export interface NodeSettings {
   readonly negativeOomScores: boolean;
   /** Processes that a pod may have; 0 or less: as many as the node. */
   readonly podPidsMax: number;
+  /** From Docker 25 on a read-only bind makes the mounts below it read-only too, unless told otherwise. */
+  readonly readOnlyIsRecursive: boolean;
 }
 
 /** A sandbox is the last process of its pod that the kernel should kill (upstream's number). */
@@ -60,28 +63,46 @@ export function sandboxOptions(
       CpuShares: 2,
       LogConfig: { Type: 'none', Config: {} },
       RestartPolicy: { Name: 'no' },
-      SecurityOpt: ['no-new-privileges', 'seccomp=unconfined'],
+      SecurityOpt: ['no-new-privileges', 'seccomp=unconfined', ...labelOptions(spec.seLinux)],
       ...(!joinsAnchor && { Sysctls: { ...(hasIpv6 && enableIpv6), ...spec.sysctls } }),
     },
   };
 }
 
-function bindText(mount: Mount): string {
-  const options = [mount.readOnly ? 'ro' : 'rw', ...(mount.propagation === 'private' ? [] : [mount.propagation])];
-  return `${mount.hostPath}:${mount.containerPath}:${options.join(',')}`;
+/** Only the text form of a bind can ask for SELinux labels; only the structured one takes all paths and options. */
+function mountOptions(settings: NodeSettings, spec: ContainerSpec): { Binds: string[]; Mounts: MountSettings[] } {
+  // A privileged container reads any label, and its own would lock the others out.
+  const mounts = spec.security.privileged ? spec.mounts.map((mount) => ({ ...mount, relabel: false })) : spec.mounts;
+  const isStructured = ({ hostPath, containerPath, readOnly, relabel }: Mount): boolean =>
+    // As in /dev/disk/by-path/pci-0000:00:…
+    `${hostPath}${containerPath}`.includes(':') || (settings.readOnlyIsRecursive && readOnly && relabel !== true);
+  return {
+    Binds: mounts.filter((mount) => !isStructured(mount)).map(bindText),
+    Mounts: mounts.filter(isStructured).map(bindMount),
+  };
 }
 
-/** A bind's text cannot hold a path with a colon, as devices have it (`/dev/disk/by-path/pci-0000:00:…`). */
-const hasColon = ({ hostPath }: Mount): boolean => hostPath.includes(':');
+function bindText({ hostPath, containerPath, readOnly, propagation, relabel }: Mount): string {
+  const options = [readOnly ? 'ro' : 'rw', relabel === true ? 'Z' : [], propagation === 'private' ? [] : propagation];
+  return `${hostPath}:${containerPath}:${options.flat().join(',')}`;
+}
 
 function bindMount({ hostPath, containerPath, readOnly, propagation }: Mount): MountSettings {
-  return {
-    Type: 'bind',
-    Source: hostPath,
-    Target: containerPath,
-    ReadOnly: readOnly,
-    BindOptions: { Propagation: propagation },
+  // As a bind in text form has it: a missing source is made, and the engine chooses `rslave` for what holds its data root.
+  const options = {
+    CreateMountpoint: true,
+    ReadOnlyNonRecursive: readOnly,
+    ...(propagation !== 'private' && { Propagation: propagation }),
   };
+  // The library's types are older than these options.
+  const BindOptions = options as unknown as NonNullable<MountSettings['BindOptions']>;
+  return { Type: 'bind', Source: hostPath, Target: containerPath, ReadOnly: readOnly, BindOptions };
+}
+
+/** An engine without SELinux ignores them. */
+function labelOptions(seLinux: SELinuxOptions | undefined): readonly string[] {
+  const parts = ['user', 'role', 'type', 'level'] as const;
+  return parts.flatMap((part) => (seLinux?.[part] ? `label=${part}:${seLinux[part]}` : []));
 }
 
 function userText(spec: ContainerSpec): string | undefined {
@@ -96,7 +117,7 @@ function securityOptions(spec: ContainerSpec): string[] {
   if (spec.seccompProfile !== undefined) options.push(`seccomp=${spec.seccompProfile}`);
   else if (spec.security.seccomp === 'unconfined') options.push('seccomp=unconfined');
   if (spec.security.appArmor !== undefined) options.push(`apparmor=${spec.security.appArmor}`);
-  return options;
+  return [...options, ...labelOptions(spec.security.seLinux)];
 }
 
 /** Docker spells capabilities without the kernel's prefix. */
@@ -149,8 +170,7 @@ export function containerOptions(
       NetworkMode: `container:${spec.sandboxId}`,
       IpcMode: spec.hostIpc ? 'host' : `container:${spec.sandboxId}`,
       ...(pidMode !== '' && { PidMode: pidMode }),
-      Binds: spec.mounts.filter((mount) => !hasColon(mount)).map(bindText),
-      Mounts: spec.mounts.filter(hasColon).map(bindMount),
+      ...mountOptions(settings, spec),
       Devices: spec.devices.map((device) => ({
         PathOnHost: device.hostPath,
         PathInContainer: device.containerPath,

@@ -3,8 +3,9 @@
 import type { Readable } from 'node:stream';
 import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import type { SELinuxOptions } from '@wherry/api';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
+import { architectureOf, createRequest, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { ContainerInfo, ContainerInspectInfo } from 'dockerode';
 import type { RunCommand } from '../../host/commands.ts';
@@ -27,6 +28,7 @@ import type {
   SandboxSpec,
   Session,
 } from '../port.ts';
+import { diskOf } from './container-disk.ts';
 import { ContainerGroups } from './container-groups.ts';
 import { ControlGroups } from './control-groups.ts';
 import { containerOptions, limitOptions, type NodeSettings, sandboxOptions } from './create-options.ts';
@@ -35,7 +37,7 @@ import { asRuntimeError, statusOf } from './errors.ts';
 import { followEvents } from './event-stream.ts';
 import { payloads } from './frames.ts';
 import { HeldImages } from './held-images.ts';
-import { findImage, listImages, pull } from './image-store.ts';
+import { findImage, listImages, pull, removeImage } from './image-store.ts';
 import { readContainer, readSandbox } from './inspect.ts';
 import { isOwned, isSandbox, type Labels, ownedFilter, podOf } from './labels.ts';
 import { OomKills } from './oom-kills.ts';
@@ -215,7 +217,7 @@ export class DockerRuntime implements Runtime {
   async createSandbox(spec: SandboxSpec): Promise<string> {
     const group = await this.#groups.newName(spec.cgroup, spec.pod.uid);
     const options = sandboxOptions(this.#options, spec, group);
-    const id = await this.#create(() => this.#docker.createContainer(options), spec.pod);
+    const id = await this.#create(() => this.#docker.createContainer(createRequest(options)), spec.pod);
     // Only now: a leftover with the same name takes its group along.
     await this.#groups.make(spec.cgroup, spec.pod.uid);
     this.#groups.note(id, group);
@@ -232,10 +234,21 @@ export class DockerRuntime implements Runtime {
   async createContainer(spec: ContainerSpec): Promise<string> {
     const group = this.#groups.nameOf(spec.sandboxId);
     const cgroup = roundedQuota(spec.cgroup, this.#groups.quotaStepMicros);
-    const options = containerOptions(this.#options, { ...spec, cgroup }, group);
-    const id = await this.#create(() => this.#docker.createContainer(options), spec.pod);
+    const security = { ...spec.security, seLinux: await this.#withSandboxLevel(spec) };
+    const options = containerOptions(this.#options, { ...spec, cgroup, security }, group);
+    const id = await this.#create(() => this.#docker.createContainer(createRequest(options)), spec.pod);
     this.#groups.note(id, group);
     return id;
+  }
+
+  /**
+   * A container that asks for no SELinux label gets its sandbox's. One that asks for a part would get a random level, and
+   * lock the others of its pod out of the volumes that it relabels.
+   */
+  async #withSandboxLevel({ security: { seLinux }, sandboxId }: ContainerSpec): Promise<SELinuxOptions | undefined> {
+    if (seLinux === undefined || seLinux.level) return seLinux;
+    const label = (await this.#inspectId(sandboxId))?.ProcessLabel ?? '';
+    return { ...seLinux, level: label.split(':').slice(3).join(':') };
   }
 
   /** A name in use is a leftover of an attempt whose answer was lost: if it is ours, it goes. */
@@ -371,18 +384,12 @@ export class DockerRuntime implements Runtime {
     return this.#heldImages.release(podUid);
   }
 
-  async removeImage(id: string): Promise<void> {
-    try {
-      // With all its names; never while a container has it.
-      const names = (await this.#docker.getImage(id).inspect()).RepoTags ?? [];
-      for (const name of names.length > 1 ? names : [id]) await this.#docker.getImage(name).remove();
-    } catch (error) {
-      if (statusOf(error) !== 404) throw asRuntimeError(error, 'refused');
-    }
+  removeImage(id: string): Promise<void> {
+    return removeImage(this.#docker, id);
   }
 
   pullImage(reference: string, auth: RegistryAuth | undefined, signal: AbortSignal): Promise<void> {
-    return pull(this.#docker, reference, auth, signal);
+    return pull(this.#options, reference, auth, signal);
   }
 
   async exec(containerId: string, command: readonly string[], timeoutMs: number): Promise<ExecResult> {
@@ -467,12 +474,6 @@ export class DockerRuntime implements Runtime {
 
   disk(containerId: string): ContainerDisk {
     const info = this.#known.get(containerId)?.info;
-    // The library's types know the data of one storage driver only.
-    const data: Readonly<Record<string, string>> = { ...info?.GraphDriver.Data };
-    const layer = data['UpperDir'];
-    return {
-      ...(layer !== undefined && { writableLayer: layer }),
-      ...(info !== undefined && info.LogPath !== '' && { log: info.LogPath }),
-    };
+    return info === undefined ? {} : diskOf(this.#docker, info);
   }
 }

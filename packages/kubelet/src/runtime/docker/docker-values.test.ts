@@ -1,72 +1,11 @@
 import type { ContainerInspectInfo } from 'dockerode';
 import { describe, expect, it } from 'vitest';
-import type { ContainerSpec, SandboxSpec } from '../port.ts';
-import { containerOptions, type NodeSettings, sandboxOptions } from './create-options.ts';
+import { containerSpec as container, sandboxSpec as sandbox, nodeSettings as settings } from '../../testing/specs.ts';
+import type { ContainerSpec } from '../port.ts';
+import { containerOptions, sandboxOptions } from './create-options.ts';
 import { frames } from './frames.ts';
 import { readContainer } from './inspect.ts';
 import { isOwned, ownedFilter } from './labels.ts';
-
-const settings: NodeSettings = {
-  owner: { cluster: 'c', node: 'n' },
-  anchor: undefined,
-  sandboxImage: 'pause',
-  negativeOomScores: false,
-  podPidsMax: -1,
-};
-const pod = { uid: 'u', name: 'p', namespace: 'ns' };
-const sandbox: SandboxSpec = {
-  pod,
-  attempt: 0,
-  hostname: 'p',
-  domain: '',
-  hostNetwork: false,
-  hostPid: false,
-  hostIpc: false,
-  ips: ['10.0.0.2'],
-  sysctls: {},
-  runtimeHandler: undefined,
-  graceSeconds: 30,
-  cgroup: { qos: 'Burstable', limits: { cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 0 } },
-};
-const container: ContainerSpec = {
-  pod,
-  sandboxId: 's',
-  name: 'main',
-  attempt: 2,
-  specHash: 'h',
-  backoffMs: 10_000,
-  graceSeconds: 30,
-  image: 'x:1',
-  imageId: 'i',
-  command: ['/run'],
-  args: undefined,
-  environment: new Map([['A', 'b']]),
-  workingDir: undefined,
-  devices: [{ hostPath: '/dev/loop7', containerPath: '/dev/block', readOnly: true }],
-  mounts: [{ hostPath: '/h', containerPath: '/c', readOnly: true, propagation: 'rslave' }],
-  cgroup: { cpuShares: 512, cpuQuotaMicros: 25_000, cpuPeriodMicros: 100_000, memoryBytes: 1 << 20, oomScoreAdj: -997 },
-  security: {
-    user: undefined,
-    group: 5,
-    supplementalGroups: [7],
-    nonRoot: false,
-    privileged: false,
-    readOnlyRoot: true,
-    noNewPrivileges: true,
-    addCapabilities: ['CAP_NET_ADMIN'],
-    dropCapabilities: ['ALL'],
-    seccomp: 'runtime',
-    appArmor: undefined,
-    isProcUnmasked: false,
-  },
-  tty: false,
-  stdin: false,
-  stdinOnce: false,
-  stopSignal: undefined,
-  processes: 'pod',
-  runtimeHandler: undefined,
-  hostIpc: false,
-};
 
 describe('create options', () => {
   it('give a sandbox no network, and the node’s when asked', () => {
@@ -126,6 +65,34 @@ describe('create options', () => {
       Binds: [],
       Mounts: [{ Type: 'bind', Source: '/dev/pci-0:1', Target: '/c', BindOptions: { Propagation: 'rslave' } }],
     });
+  });
+
+  it('keep a read-only mount from reaching the mounts below it, where the engine would', () => {
+    const host = containerOptions({ ...settings, readOnlyIsRecursive: true }, container, undefined).HostConfig;
+    expect(host).toMatchObject({
+      Binds: [],
+      Mounts: [{ ReadOnly: true, BindOptions: { ReadOnlyNonRecursive: true } }],
+    });
+  });
+
+  it('pass SELinux options, and relabel for all but privileged containers', () => {
+    const seLinux = { user: 'u', role: 'r', type: 't', level: 's0:c1,c2' };
+    const labels = ['label=user:u', 'label=role:r', 'label=type:t', 'label=level:s0:c1,c2'];
+    expect(sandboxOptions(settings, { ...sandbox, seLinux }, undefined).HostConfig?.SecurityOpt.slice(2)).toEqual(
+      labels,
+    );
+    const mounts = container.mounts.map((mount) => ({ ...mount, relabel: true }));
+    const hostOf = (privileged: boolean) =>
+      containerOptions(
+        settings,
+        { ...container, mounts, security: { ...container.security, seLinux, privileged } },
+        undefined,
+      ).HostConfig;
+    expect(hostOf(false)).toMatchObject({
+      Binds: ['/h:/c:ro,Z,rslave'],
+      SecurityOpt: ['no-new-privileges', ...labels],
+    });
+    expect(hostOf(true)?.Binds).toEqual(['/h:/c:ro,rslave']);
   });
 
   it('label everything, so that only what is ours is touched', () => {

@@ -1,6 +1,7 @@
 // Images that pods have as volumes. For each there is a container that is never started: as long as it is there the engine
 // keeps the image, whoever wants to remove it, and a restarted kubelet finds it again.
 import type { Readable } from 'node:stream';
+import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { HeldImage } from '../port.ts';
 import { asRuntimeError, statusOf } from './errors.ts';
@@ -42,14 +43,16 @@ export class HeldImages {
       const { GraphDriver: driver } = await this.#docker.getImage(imageId).inspect();
       const name = `wherry_image_${volume}_${podUid}`;
       await this.#remove(name);
-      const container = await this.#docker.createContainer({
-        name,
-        Image: imageId,
-        // An image of nothing but data names no program, and the engine wants one.
-        Entrypoint: ['/'],
-        Labels: heldImageLabels(this.#owner, podUid),
-        HostConfig: { NetworkMode: 'none', LogConfig: { Type: 'none', Config: {} } },
-      });
+      const container = await this.#docker.createContainer(
+        createRequest({
+          name,
+          Image: imageId,
+          // An image of nothing but data names no program, and the engine wants one.
+          Entrypoint: ['/'],
+          Labels: heldImageLabels(this.#owner, podUid),
+          HostConfig: { NetworkMode: 'none', LogConfig: { Type: 'none', Config: {} } },
+        }),
+      );
       this.#held.set(container.id, { podUid, imageId });
       return { layers: layersOf(driver), archive: async () => (await container.export()) as Readable };
     } catch (error) {
@@ -74,8 +77,8 @@ export class HeldImages {
   }
 }
 
-/** Only the storage driver overlay2 tells. */
-function layersOf(driver: Docker.ImageInspectInfo['GraphDriver']): readonly string[] | undefined {
+/** Only the storage driver overlay2 tells; with the containerd image store Docker 29 omits the field. */
+function layersOf(driver: Docker.ImageInspectInfo['GraphDriver'] | undefined): readonly string[] | undefined {
   const data: Readonly<Record<string, string>> = { ...driver?.Data };
   const { UpperDir: upper, LowerDir: lower = '' } = data;
   return upper === undefined ? undefined : [upper, ...lower.split(':').filter((folder) => folder !== '')];

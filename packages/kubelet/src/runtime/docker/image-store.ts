@@ -1,6 +1,8 @@
-// Images of the engine. On a shared engine they belong to everybody: the kubelet only reads and adds.
+// Images of the engine, in either of its image stores.
+import { type Clock, formatDuration } from '@wherry/daemon';
+import { readProgress } from '@wherry/images';
 import type Docker from 'dockerode';
-import type { ImageFacts, RegistryAuth } from '../port.ts';
+import { type ImageFacts, type RegistryAuth, RuntimeError } from '../port.ts';
 import { asRuntimeError, statusOf } from './errors.ts';
 
 interface InspectedImage {
@@ -16,7 +18,8 @@ function factsOf(image: InspectedImage, user: string): ImageFacts {
   return {
     id: image.Id,
     reference: digests[0] ?? image.Id,
-    names: [...digests, ...tags],
+    // The containerd image store lists an image that was pulled by digest among the tags as well.
+    names: [...new Set([...digests, ...tags])],
     sizeBytes: image.Size,
     user,
   };
@@ -32,35 +35,55 @@ export async function findImage(docker: Docker, reference: string): Promise<Imag
   }
 }
 
+/** With those that have no name: the containerd image store leaves none to an image whose tag has moved on. */
 export async function listImages(docker: Docker): Promise<readonly ImageFacts[]> {
   const images = await docker.listImages();
-  return images.map((image) => factsOf(image, '')).filter((image) => image.names.length > 0);
+  return images.map((image) => factsOf(image, ''));
 }
 
-/** Pulls to the end. Failures inside the progress stream are thrown with the engine's words. */
+/** Removes an image with all its names. @throws RuntimeError while a container has it */
+export async function removeImage(docker: Docker, id: string): Promise<void> {
+  const unlessGone = (error: unknown): undefined => {
+    if (statusOf(error) !== 404) throw asRuntimeError(error, 'refused');
+  };
+  const names = (await findImage(docker, id))?.names ?? [];
+  // By its id alone the engine removes an image of one tag and one repository, and else wants force.
+  const repositories = new Set(names.map((name) => name.replace(/@.*$|:[^:/]*$/, '')));
+  const tags = names.filter((name) => !name.includes('@'));
+  const first = tags.length > 1 || repositories.size > 1 ? names.toReversed() : [];
+  for (const name of [...first, id]) await docker.getImage(name).remove().catch(unlessGone);
+}
+
+/** A pull that stands still for so long is given up, as containerd does (image_pull_progress_timeout). */
+const pullSilenceMsMax = 300_000;
+
+/** Pulls to the end. @throws RuntimeError with the engine's words, also for a failure inside the progress stream */
 export async function pull(
-  docker: Docker,
+  { docker, clock }: { readonly docker: Docker; readonly clock: Clock },
   reference: string,
   auth: RegistryAuth | undefined,
   signal: AbortSignal,
 ): Promise<void> {
-  let stream: NodeJS.ReadableStream;
+  const stalled = new AbortController();
+  const watch = () => clock.setTimer(pullSilenceMsMax, () => stalled.abort());
+  let timer = watch();
+  const layers = new Map<string | undefined, string>();
   try {
-    stream = await docker.pull(reference, { ...(auth !== undefined && { authconfig: auth }), abortSignal: signal });
-  } catch (error) {
-    throw asRuntimeError(error, 'refused');
-  }
-  await new Promise<void>((resolve, reject) => {
-    // The response is of no use to anyone once the pod is gone; the engine ends the pull with it.
-    const stop = () => {
-      if ('destroy' in stream && typeof stream.destroy === 'function') stream.destroy(signal.reason);
-    };
-    signal.addEventListener('abort', stop, { once: true });
-    docker.modem.followProgress(stream, (error) => {
-      signal.removeEventListener('abort', stop);
-      if (error) reject(asRuntimeError(error, 'refused'));
-      else resolve();
+    // The engine ends the pull when the request ends. dockerode sends `authconfig` as a header, and not in the URL.
+    const abortSignal = AbortSignal.any([signal, stalled.signal]);
+    const stream = await docker.pull(reference, { ...(auth !== undefined && { authconfig: auth }), abortSignal });
+    await readProgress(stream, ({ id, status, progressDetail }) => {
+      // The containerd image store repeats itself ten times a second.
+      const state = `${status} ${progressDetail?.current}`;
+      if (layers.get(id) === state) return;
+      layers.set(id, state);
+      timer.cancel();
+      timer = watch();
     });
-    stream.once('error', (error) => reject(asRuntimeError(error, 'refused')));
-  });
+  } catch (error) {
+    if (!stalled.signal.aborted) throw asRuntimeError(error, 'refused');
+    throw new RuntimeError('timeout', `no progress for ${formatDuration(pullSilenceMsMax)}`, { cause: error });
+  } finally {
+    timer.cancel();
+  }
 }

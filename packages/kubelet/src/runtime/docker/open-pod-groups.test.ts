@@ -27,6 +27,7 @@ it.each([
     sandboxImage: '',
     negativeOomScores: false,
     podPidsMax: -1,
+    readOnlyIsRecursive: false,
   };
   const limits = { cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 0 };
   expect(await openPodGroups(docker, settings, limits, async () => '', logger)).toBeUndefined();

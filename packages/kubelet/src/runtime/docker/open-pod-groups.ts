@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { Logger } from '@wherry/daemon';
+import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { RunCommand } from '../../host/commands.ts';
 import type { CgroupLimits } from '../../plan/cgroup.ts';
@@ -76,12 +77,14 @@ async function parentOf(docker: Docker, settings: NodeSettings, mounts: readonly
 async function makeScout(docker: Docker, owner: Ownership, image: string): Promise<Docker.Container> {
   const name = `wherry_${owner.cluster}_${owner.node}_scout`;
   const create = () =>
-    docker.createContainer({
-      name,
-      Image: image,
-      Labels: scoutLabels(owner),
-      HostConfig: { NetworkMode: 'none', LogConfig: { Type: 'none', Config: {} } },
-    });
+    docker.createContainer(
+      createRequest({
+        name,
+        Image: image,
+        Labels: scoutLabels(owner),
+        HostConfig: { NetworkMode: 'none', LogConfig: { Type: 'none', Config: {} } },
+      }),
+    );
   try {
     return await create();
   } catch (error) {

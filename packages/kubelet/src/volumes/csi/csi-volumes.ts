@@ -13,12 +13,13 @@ import {
   persistentSource,
   podAttributes,
 } from '../../plan/csi-request.ts';
+import { mountAt } from '../../plan/mount-table.ts';
 import { VolumeError, VolumePending } from '../../plan/volume-payload.ts';
 import type { References } from '../../pods/references.ts';
 import type { ClaimedVolume } from '../claimed-volume.ts';
 import type { HostVolume } from '../host-volume.ts';
 import { KeyedTurns } from '../keyed-turns.ts';
-import { mountsBelow } from '../mounts.ts';
+import { mountsBelow, mountTable } from '../mounts.ts';
 import { giveToGroup } from '../ownership.ts';
 import { podPaths, podsRoot } from '../paths.ts';
 import type { ServiceAccountTokens } from '../service-account-tokens.ts';
@@ -217,7 +218,9 @@ export class CsiVolumes {
       await giveToGroup(this.#options.run, target, { group, policy, readOnly: source.readOnly });
     }
     const grows = !source.isEphemeral && (await registered.driver.can('expand'));
-    return { path: target, kind: source.isBlock ? 'device' : 'files', readOnly: source.readOnly, grows };
+    // Upstream's rule: the mount's options tell whether its file system keeps SELinux labels.
+    const relabel = !source.readOnly && mountAt(await mountTable(), target)?.options.includes('seclabel') === true;
+    return { path: target, kind: source.isBlock ? 'device' : 'files', readOnly: source.readOnly, grows, relabel };
   }
 
   #driver(name: string): RegisteredDriver {

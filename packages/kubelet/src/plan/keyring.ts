@@ -1,0 +1,114 @@
+// Which credentials of pull secrets match an image: the rules of upstream's keyring (pkg/credentialprovider).
+import type { ImageReference } from './image-reference.ts';
+
+export interface PullCredential {
+  /** The entry's key as the secret has it: `https://*.example.com:5000/team`. */
+  readonly server: string;
+  readonly username: string;
+  readonly password: string;
+}
+
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const decoded = (base64: string): string =>
+  new TextDecoder().decode(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)));
+
+/**
+ * The entries of a `.dockerconfigjson` or `.dockercfg`. Throws nothing: a parser's message would quote the secret.
+ * @param base64 as in a Secret's data
+ */
+export function credentialsIn(base64: string): {
+  readonly credentials: readonly PullCredential[];
+  readonly isMalformed: boolean;
+} {
+  const config: unknown = attempt(() => JSON.parse(decoded(base64)));
+  const auths = isObject(config) ? (field(config, 'auths') ?? config) : undefined;
+  if (!isObject(auths)) return { credentials: [], isMalformed: true };
+  const entries = Object.entries(auths).flatMap(([server, entry]) =>
+    isObject(entry) ? credentialOf(server, entry) : [],
+  );
+  const credentials = entries.filter((entry) => entry !== 'malformed');
+  return { credentials, isMalformed: credentials.length < entries.length };
+}
+
+function attempt<T>(parse: () => T): T | undefined {
+  try {
+    return parse();
+  } catch {
+    return undefined;
+  }
+}
+
+/** Go's JSON decoder ignores the case of field names. */
+function field(object: Readonly<Record<string, unknown>>, name: string): unknown {
+  return Object.entries(object).find(([key]) => key.toLowerCase() === name)?.[1];
+}
+
+/** `auth` wins over `username` and `password`. */
+function credentialOf(
+  server: string,
+  entry: Readonly<Record<string, unknown>>,
+): readonly (PullCredential | 'malformed')[] {
+  const [auth, username, password] = ['auth', 'username', 'password'].map((name) => field(entry, name) ?? '');
+  if (typeof auth !== 'string' || typeof username !== 'string' || typeof password !== 'string') return ['malformed'];
+  if (auth === '') return username === '' && password === '' ? [] : [{ server, username, password }];
+  const pair = attempt(() => decoded(auth)) ?? '';
+  const colon = pair.indexOf(':');
+  return [colon === -1 ? 'malformed' : { server, username: pair.slice(0, colon), password: pair.slice(colon + 1) }];
+}
+
+const hubHost = 'index.docker.io';
+
+/**
+ * Those that match, the most specific key first; for equal keys in the order given.
+ * A key matches when the ports are equal, each label of its host matches (`*` stands for any part of one label), and its path
+ * is a prefix of the image's.
+ */
+export function lookUp<T extends PullCredential>(credentials: readonly T[], image: ImageReference): readonly T[] {
+  const keyed = credentials.map((credential) => ({ credential, ...keyOf(credential.server) }));
+  const target = labelsAndPort(image.registry);
+  const matching = keyed.filter(({ host, path }) => {
+    const { labels, port } = labelsAndPort(host);
+    const hostMatches =
+      labels.length === target.labels.length && labels.every((glob, at) => matches(glob, target.labels[at] ?? ''));
+    return hostMatches && port === target.port && `/${image.repository}`.startsWith(path);
+  });
+  const found =
+    matching.length > 0 || image.registry !== 'docker.io' ? matching : keyed.filter(({ key }) => key === hubHost);
+  return found
+    .toSorted((left, right) => Number(left.key < right.key) - Number(left.key > right.key))
+    .map(({ credential }) => credential);
+}
+
+/** What the engine is told: the containerd image store sends credentials only to the host that they name. */
+export function serverAddress({ registry }: ImageReference): string {
+  return registry === 'docker.io' ? `https://${hubHost}/v1/` : registry;
+}
+
+/** Without the scheme, and without the `/v1/` or `/v2/` that Docker's clients add. */
+function keyOf(server: string): { readonly host: string; readonly path: string; readonly key: string } {
+  const [, host = '', written = ''] = /^(?:https?:\/\/)?(?:[^/?#]*@)?([^/?#]*)([^?#]*)/.exec(server) ?? [];
+  const path = written.replace(/^\/v[12]\//, '/').replace(/^\/$/, '');
+  return { host, path, key: host + path };
+}
+
+function labelsAndPort(host: string): { readonly labels: readonly string[]; readonly port: string } {
+  const port = /:\d*$/.exec(host)?.[0] ?? '';
+  return { labels: host.slice(0, host.length - port.length).split('.'), port };
+}
+
+/** Without a regular expression, which a key of many stars could keep busy for good. */
+function matches(glob: string, text: string): boolean {
+  const [first = '', ...middle] = glob.split('*');
+  const last = middle.pop();
+  if (last === undefined) return glob === text;
+  if (!text.startsWith(first)) return false;
+  let at = first.length;
+  for (const part of middle) {
+    const found = text.indexOf(part, at);
+    if (found === -1) return false;
+    at = found + part.length;
+  }
+  return text.slice(at).endsWith(last);
+}

@@ -1,0 +1,42 @@
+// Where a container writes on its node's disk, in either of the engine's image stores.
+import { existsSync } from 'node:fs';
+import type Docker from 'dockerode';
+import type { ContainerInspectInfo } from 'dockerode';
+import { mountAt, parseMountTable } from '../../plan/mount-table.ts';
+import type { ContainerDisk } from '../port.ts';
+import { read } from './control-groups.ts';
+import { statusOf } from './errors.ts';
+
+export function diskOf(docker: Docker, info: ContainerInspectInfo): ContainerDisk {
+  // With the containerd image store `Data` is null, and from Docker 29 on `GraphDriver` is absent.
+  const driver: { readonly Data?: Readonly<Record<string, string>> | null } | undefined = info.GraphDriver;
+  const writableLayer = driver?.Data?.['UpperDir'] ?? upperFolder(info) ?? (() => writtenBytes(docker, info.Id));
+  return { writableLayer, ...(info.LogPath && { log: info.LogPath }) };
+}
+
+/** The upper folder of the overlay that is a running container's root, if this process sees the engine's files. */
+function upperFolder({ Id: id, State: { Pid: pid } }: ContainerInspectInfo): string | undefined {
+  try {
+    // Under an engine in another PID namespace that number is another process's.
+    if (pid <= 0 || !read(`/proc/${pid}`, 'cgroup').includes(id)) return undefined;
+    const options = mountAt(parseMountTable(read(`/proc/${pid}`, 'mountinfo')), '/')?.options;
+    const folder = options?.find((option) => option.startsWith('upperdir='))?.slice('upperdir='.length);
+    return folder !== undefined && existsSync(folder) ? folder : undefined;
+  } catch (error) {
+    // It has ended meanwhile.
+    if (error instanceof Error && 'code' in error) return undefined;
+    throw error;
+  }
+}
+
+/** For storage that is no overlay: btrfs, zfs, vfs. */
+async function writtenBytes(docker: Docker, id: string): Promise<number> {
+  try {
+    // The library's types know neither the option nor the field.
+    const sized = (await docker.getContainer(id).inspect({ size: true } as object)) as { readonly SizeRw?: number };
+    return Math.max(0, sized.SizeRw ?? 0);
+  } catch (error) {
+    if (statusOf(error) === 404) return 0;
+    throw error;
+  }
+}

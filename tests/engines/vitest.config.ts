@@ -1,0 +1,9 @@
+import { suiteConfig } from '../harness/suite-config.ts';
+
+/** Pulling and loading images on the machine's engine. */
+export default suiteConfig({
+  include: ['tests/engines/*.test.ts'],
+  globalSetup: 'tests/kubelet/global-setup.ts',
+  testTimeout: 180_000,
+  hookTimeout: 300_000,
+});
