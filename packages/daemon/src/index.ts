@@ -23,6 +23,17 @@ export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';
 export { systemClock } from './host/system-clock.ts';
 export { systemRandom } from './host/system-random.ts';
 export { type LogFields, type Logger, type LogLevel, silentLogger } from './logging/logger.ts';
+export { findIptables, IptablesChains, type IptablesVariant, removeIptablesChains } from './netfilter/iptables.ts';
+export type { IptablesRules } from './netfilter/iptables-script.ts';
+export {
+  isNftTableIntact,
+  loadNft,
+  type NftExpectation,
+  nftRefusal,
+  nftTables,
+  removeNftTables,
+} from './netfilter/nft.ts';
+export { commandRunner, type Refusal, type RunCommand } from './netfilter/run-command.ts';
 export { openExtraListeners } from './ops/extra-listeners.ts';
 export { Health, type HealthCheck } from './ops/health.ts';
 export { listenHost } from './ops/listen-host.ts';

@@ -1,5 +1,4 @@
 // Builds everything that works on the pods of one node and joins it together.
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Container, Pod, Service } from '@wherry/api';
 import type { Scope } from '@wherry/daemon';
@@ -7,8 +6,8 @@ import { DeviceManager } from './devices/device-manager.ts';
 import { ImageKeys } from './images/image-keys.ts';
 import { ImagePuller } from './images/image-puller.ts';
 import type { KubeletAdapters, KubeletConfig } from './kubelet-config.ts';
+import { readHostResolver } from './network/host-resolver.ts';
 import { PodNetwork } from './network/pod-network.ts';
-import { parseResolvConf } from './plan/name-resolution.ts';
 import type { NodeDescription } from './plan/node-object.ts';
 import type { NodeAllocatable } from './plan/resource-ref.ts';
 import { containerSpec, type NodePlace } from './pods/container-spec.ts';
@@ -114,7 +113,7 @@ export async function assemble(
     clock,
     logger,
     dns: { nameservers: config.clusterDns, domain: config.clusterDomain },
-    hostResolver: async () => parseResolvConf(await readFile(config.resolvConf, 'utf8')),
+    hostResolver: () => readHostResolver(config.resolvConf),
     drainMs: config.drainMs,
     admission: surroundings.admission,
   };

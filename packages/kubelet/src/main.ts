@@ -2,7 +2,7 @@
 import { mkdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { DelegatedAccess } from '@wherry/client';
-import { type FlagValues, type Host, pause, runDaemon, startOpsServer } from '@wherry/daemon';
+import { commandRunner, type FlagValues, type Host, pause, runDaemon, startOpsServer } from '@wherry/daemon';
 import { connectToApi } from './certificates/client-credentials.ts';
 import { type ServingCredentials, servingCredentials } from './certificates/serving-credentials.ts';
 import { kubeletFlags } from './flags.ts';
@@ -10,6 +10,7 @@ import { runCommand } from './host/commands.ts';
 import { startKubelet } from './kubelet.ts';
 import { describeNode, type KubeletAdapters, type KubeletConfig } from './kubelet-config.ts';
 import { KernelWiring } from './network/kernel-wiring.ts';
+import { NodeFirewall } from './network/node-firewall.ts';
 import { policiesFirst } from './network/policies-first.ts';
 import { cpuShares } from './plan/cgroup.ts';
 import { parseThresholds } from './plan/eviction.ts';
@@ -118,8 +119,8 @@ async function adaptersOf(flags: Flags, config: KubeletConfig, host: Host): Prom
   return {
     ...common,
     runtime,
-    wiring: policiesFirst(new KernelWiring(runCommand), {
-      run: runCommand,
+    wiring: policiesFirst(new KernelWiring(runCommand, new NodeFirewall(commandRunner(), logger)), {
+      run: commandRunner(),
       waitMs: flags['network-policy-wait'],
       clock,
       logger,

@@ -4,36 +4,39 @@ import { dirname, resolve } from 'node:path';
 import { type Node, resources } from '@wherry/api';
 import { createFollowingClient, type Informer, InformerFactory, loadKubeconfig } from '@wherry/client';
 import {
+  commandRunner,
   type FlagSpec,
   type FlagValues,
   Health,
   type Host,
+  removeNftTables,
   rfc3339Micro,
   runDaemon,
   startOpsServer,
 } from '@wherry/daemon';
-import type { Dataplane } from './dataplane/dataplane.ts';
-import { NftSession } from './dataplane/nftables/nft-session.ts';
-import { NftablesDataplane } from './dataplane/nftables/nftables-dataplane.ts';
-import { commandRunner } from './dataplane/run-command.ts';
-import { UserspaceDataplane } from './dataplane/userspace/userspace-dataplane.ts';
+import { chooseDataplane, removeRules } from './dataplane/choose.ts';
+import type { ProxyMode } from './dataplane/dataplane.ts';
 import { addressesOf, bitsOf, cidrOf, FAMILIES, familiesOf, familyOf } from './plan/addresses.ts';
-import type { Ranges } from './plan/skeleton.ts';
-import { KernelTables } from './policy/kernel-tables.ts';
-import { NetworkPolicies } from './policy/network-policies.ts';
+import { startEnforcement } from './policy/enforcement.ts';
 import { POLICY_TABLES } from './policy/plan/policy-table.ts';
-import { startHealthServer } from './server/health-server.ts';
+import { type ProxyHealth, startHealthServer } from './server/health-server.ts';
 import { ServiceHealth } from './server/service-health.ts';
 import { BY_SERVICE, ServiceProxy, serviceKeyOf } from './sync/service-proxy.ts';
 import { createSyncMetrics } from './sync/sync-metrics.ts';
 
 /** Rules that lag longer than this make the node unfit for load balancers, as upstream's. */
 const LAG_MS_MAX = 120_000;
+const CHECK_PERIOD_MS = 10_000;
 
 const flags = {
   kubeconfig: { kind: 'string', default: '', help: 'kubeconfig of the API server' },
   'hostname-override': { kind: 'string', default: '', help: 'name of this node in the cluster' },
-  'proxy-mode': { kind: 'string', default: 'nftables', choices: ['nftables', 'userspace'], help: 'data plane' },
+  'proxy-mode': {
+    kind: 'string',
+    default: 'auto',
+    choices: ['auto', 'nftables', 'iptables', 'userspace'],
+    help: 'data plane; auto: the first of nftables, iptables and userspace that works on this machine',
+  },
   'cluster-cidr': {
     kind: 'list',
     default: [],
@@ -48,10 +51,15 @@ const flags = {
   'metrics-bind-address': { kind: 'string', default: '127.0.0.1:10249', help: 'address of /metrics and /proxyMode' },
   'nftables-sync-period': {
     kind: 'duration',
-    default: 30_000,
-    help: 'how often rules are checked for damage by others',
+    default: CHECK_PERIOD_MS,
+    help: 'how often nftables rules and the addresses of userspace mode are checked, and restored if they were flushed',
   },
-  'network-policy': { kind: 'boolean', default: true, help: 'hold pods to NetworkPolicies; needs nftables' },
+  'iptables-sync-period': { kind: 'duration', default: CHECK_PERIOD_MS, help: 'the same for iptables rules' },
+  'network-policy': {
+    kind: 'boolean',
+    default: true,
+    help: 'enforce NetworkPolicies; needs nft, and not userspace mode',
+  },
   cleanup: { kind: 'boolean', default: false, help: 'remove all rules and addresses of the proxy, then exit' },
 } as const satisfies FlagSpec;
 
@@ -59,16 +67,15 @@ type Flags = FlagValues<typeof flags>;
 
 /** Stands for the node's own addresses, one of each family. */
 const PRIMARY = 'primary';
-const NO_RANGES: Ranges = { clusterCidrs: [], nodePortCidrs: [], serviceCidrs: [] };
-
-const noPolicies = new Map();
 
 runDaemon({ name: 'kube-proxy', flags, start });
 
 async function start(flags: Flags, host: Host): Promise<void> {
+  const run = commandRunner();
   if (flags.cleanup) {
-    for (const mode of ['nftables', 'userspace'] as const) await dataplaneOf(mode, NO_RANGES, host).cleanUp();
-    await policyTables(host).apply(noPolicies);
+    const [failure] = await removeRules(run);
+    await removeNftTables(run, Object.values(POLICY_TABLES));
+    if (failure !== undefined) throw failure;
     host.exit(0, 'cleaned up');
     return;
   }
@@ -103,10 +110,31 @@ async function start(flags: Flags, host: Host): Promise<void> {
       return [...new Set(serviceCidrs.list().flatMap(({ spec }) => spec?.cidrs ?? []))].sort();
     },
   };
-  const dataplane = dataplaneOf(flags['proxy-mode'] === 'userspace' ? 'userspace' : 'nftables', ranges, host);
+  const dataplane = await chooseDataplane(flags['proxy-mode'] as ProxyMode | 'auto', {
+    ranges,
+    run,
+    localAddresses,
+    clock,
+    random,
+    logger,
+    scope: scope.child('dataplane'),
+  });
   scope.onClose(() => dataplane.close());
-  const isHealthy = (): boolean => proxy.lastUpdatedMs !== undefined && proxy.oldestWaitMs < LAG_MS_MAX;
-  const healthChecks = new ServiceHealth(isHealthy, logger);
+  const policies = await startEnforcement(
+    { mode: dataplane.mode, isWanted: flags['network-policy'], run, scope },
+    {
+      informers,
+      services,
+      slices,
+      nodes,
+      nodeName,
+      families: () => familiesOf(localAddresses()),
+      checkPeriodMs: flags['nftables-sync-period'],
+      clock,
+      logger,
+    },
+  );
+  const healthChecks = new ServiceHealth(() => servicesProblem(proxy) === undefined, logger);
   scope.onClose(() => healthChecks.close());
   const proxy: ServiceProxy = new ServiceProxy({
     services,
@@ -115,55 +143,37 @@ async function start(flags: Flags, host: Host): Promise<void> {
     dataplane,
     healthChecks,
     nodeName,
-    checkPeriodMs: flags['nftables-sync-period'],
+    checkPeriodMs: flags[dataplane.mode === 'iptables' ? 'iptables-sync-period' : 'nftables-sync-period'],
     clock,
     logger,
     metrics: createSyncMetrics(metrics),
   });
-  await serve(flags, host, proxy, dataplane.mode, () => nodes.get(nodeName));
+  await serve(flags, host, () => {
+    const updatedMs = proxy.lastUpdatedMs;
+    const reason = servicesProblem(proxy) ?? policies.problem();
+    return {
+      healthy: reason === undefined,
+      nodeEligible: nodes.get(nodeName)?.metadata?.deletionTimestamp === undefined,
+      lastUpdated: updatedMs === undefined ? undefined : rfc3339Micro(updatedMs),
+      currentTime: rfc3339Micro(clock.now()),
+      reason,
+      proxyMode: dataplane.mode,
+      networkPolicy: policies.status,
+    };
+  });
   proxy.run(scope);
   scope.onClose(serviceCidrs.onChange(() => proxy.remake()));
-  if (!flags['network-policy']) {
-    // What was in force before would else hold for ever, also for whoever gets those addresses next.
-    if (dataplane.mode === 'nftables') await policyTables(host).apply(noPolicies);
-    return;
-  }
-  if (dataplane.mode !== 'nftables') {
-    logger.warn({ mode: dataplane.mode }, 'network policies are not enforced: they need --proxy-mode=nftables');
-    return;
-  }
-  new NetworkPolicies({
-    informers,
-    services,
-    slices,
-    nodes,
-    nodeName,
-    tables: policyTables(host),
-    families: () => familiesOf(localAddresses()),
-    checkPeriodMs: flags['nftables-sync-period'],
-    clock,
-    logger,
-  }).run(scope);
+}
+
+function servicesProblem({ problem, lastUpdatedMs, oldestWaitMs }: ServiceProxy): string | undefined {
+  if (problem !== undefined) return `Cannot program the rules of Services: ${problem}`;
+  if (lastUpdatedMs === undefined) return 'The rules of Services have not been programmed yet';
+  return oldestWaitMs < LAG_MS_MAX ? undefined : `A change has waited for more than ${LAG_MS_MAX / 1000} s`;
 }
 
 function checkCidrs(flag: string, given: readonly string[]): void {
   const wrong = given.find((text) => cidrOf(familyOf(text), text) === undefined);
   if (wrong !== undefined) throw new Error(`--${flag} contains "${wrong}", which is no CIDR`);
-}
-
-function policyTables({ clock, logger, scope }: Host): KernelTables {
-  const run = commandRunner();
-  const session = new NftSession({ prefix: [], run, clock, logger });
-  scope.onClose(() => session.close());
-  return new KernelTables(Object.values(POLICY_TABLES), run, session);
-}
-
-function dataplaneOf(mode: 'nftables' | 'userspace', ranges: Ranges, host: Host): Dataplane {
-  const { clock, random, logger, scope } = host;
-  const common = { ranges, run: commandRunner(), localAddresses, clock, logger: logger.child({ dataplane: mode }) };
-  return mode === 'nftables'
-    ? new NftablesDataplane({ ...common, prefix: [] })
-    : new UserspaceDataplane({ ...common, random, scope: scope.child('userspace') });
 }
 
 async function nodePortCidrs(
@@ -189,25 +199,10 @@ async function nodePortCidrs(
   });
 }
 
-async function serve(
-  flags: Flags,
-  host: Host,
-  proxy: ServiceProxy,
-  mode: string,
-  node: () => Node | undefined,
-): Promise<void> {
-  const { clock, metrics, scope } = host;
+async function serve(flags: Flags, { metrics, scope }: Host, look: () => ProxyHealth): Promise<void> {
   const health = bindAddress(flags['healthz-bind-address']);
   // Upstream takes the default for all addresses of both families.
-  const healthServer = await startHealthServer(health.host === '0.0.0.0' ? undefined : health.host, health.port, () => {
-    const updatedMs = proxy.lastUpdatedMs;
-    return {
-      healthy: updatedMs !== undefined && proxy.oldestWaitMs < LAG_MS_MAX,
-      nodeEligible: node()?.metadata?.deletionTimestamp === undefined,
-      lastUpdated: updatedMs === undefined ? undefined : rfc3339Micro(updatedMs),
-      currentTime: rfc3339Micro(clock.now()),
-    };
-  });
+  const healthServer = await startHealthServer(health.host === '0.0.0.0' ? undefined : health.host, health.port, look);
   scope.onClose(() => healthServer.close());
   const ops = await startOpsServer({
     ...bindAddress(flags['metrics-bind-address']),
@@ -215,7 +210,7 @@ async function serve(
     metrics,
     extra: (request, response) => {
       response.writeHead(request.url === '/proxyMode' ? 200 : 404);
-      response.end(request.url === '/proxyMode' ? mode : '404 page not found\n');
+      response.end(request.url === '/proxyMode' ? look().proxyMode : '404 page not found\n');
     },
   });
   scope.onClose(() => ops.close());

@@ -122,7 +122,6 @@ function proxies(config: ClusterConfig, layout: ClusterLayout, place: NodePlace)
       flags: [
         `--kubeconfig=${kubeconfig}`,
         `--hostname-override=${place.name}`,
-        '--proxy-mode=nftables',
         `--cluster-cidr=${clusterCidrsOf(config)}`,
         `--healthz-bind-address=${place.bind}:${PROXY_HEALTH_PORT}`,
         `--metrics-bind-address=${place.bind}:${PROXY_METRICS_PORT}`,

@@ -1,6 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
+import { commandRunner, removeIptablesChains, removeNftTables } from '@wherry/daemon';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
 import { Failure } from '../failure.ts';
@@ -44,20 +45,16 @@ export function checkNodeName(name: string): string {
   return name;
 }
 
-/** The kubelet's marks in the kernel (packages/kubelet/src/plan, node-ruleset.ts and node-routes.ts). */
+/** The kubelet's marks in the kernel (packages/kubelet/src/plan, node-ruleset.ts, node-chains.ts and node-routes.ts). */
 const NODE_TABLE = 'wherry-node';
+const NODE_CHAIN_PREFIX = 'WHERRY-NODE-';
 const ROUTE_PROTOCOL = '87';
 
 /** Removes what kubelet and proxy leave in the kernel of a host that is a node itself; nothing without their marks. */
 export async function removeNetworkTraces(context: Context, proxyProgram: string): Promise<void> {
   await runProgram(context.node, [proxyProgram, '--cleanup'], context);
-  for (const [family, flag] of [
-    ['ip', '-4'],
-    ['ip6', '-6'],
-  ] as const) {
-    const table = `${family} ${NODE_TABLE}`;
-    // Added first: a table that is not there could not be deleted.
-    await runProgram('nft', [`add table ${table}; delete table ${table}`], context);
-    await runProgram('ip', [flag, 'route', 'flush', 'proto', ROUTE_PROTOCOL], context);
-  }
+  const run = commandRunner();
+  await removeNftTables(run, [`ip ${NODE_TABLE}`, `ip6 ${NODE_TABLE}`]);
+  await removeIptablesChains(run, NODE_CHAIN_PREFIX);
+  for (const flag of ['-4', '-6']) await runProgram('ip', [flag, 'route', 'flush', 'proto', ROUTE_PROTOCOL], context);
 }

@@ -117,7 +117,6 @@ function proxy(node: JoinedNode, layout: ClusterLayout): DaemonSpec {
     flags: [
       `--kubeconfig=${joinedFiles(layout).kubeconfig}`,
       `--hostname-override=${node.name}`,
-      '--proxy-mode=nftables',
       `--cluster-cidr=${podNetworks(node)}`,
       `--healthz-bind-address=0.0.0.0:${PROXY_HEALTH_PORT}`,
       `--metrics-bind-address=${LOOPBACK}:${PROXY_METRICS_PORT}`,

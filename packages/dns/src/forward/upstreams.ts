@@ -5,13 +5,13 @@ export interface Upstream {
   readonly port: number;
 }
 
-/** Docker's resolver inside containers answers only there, and forwards to the host's resolvers anyway. */
+/** Docker's resolver inside containers. It forwards to the host's resolvers, so others that are named spare a hop. */
 const DOCKER_RESOLVER = '127.0.0.11';
 const DNS_PORT = 53;
 /** CoreDNS's limit. */
 const UPSTREAMS_MAX = 15;
 
-/** @returns what is written there that can be asked: neither ourselves nor Docker's resolver */
+/** @returns what is written there that can be asked: never this server, and Docker's resolver only if there is no other */
 export function upstreamsOf(resolvConf: string, own: readonly Upstream[]): readonly Upstream[] {
   const upstreams: Upstream[] = [];
   for (const line of resolvConf.split('\n')) {
@@ -19,12 +19,13 @@ export function upstreamsOf(resolvConf: string, own: readonly Upstream[]): reado
     if (keyword !== 'nameserver') continue;
     // A zone index (fe80::1%eth0) belongs to the address for the socket, but not for comparing.
     const address = parseAddress(value.replace(/%.*$/, ''))?.text;
-    if (address === undefined || address === DOCKER_RESOLVER) continue;
+    if (address === undefined) continue;
     const upstream = { address: value.includes('%') ? value : address, port: DNS_PORT };
     if (own.some((self) => reaches(self, address))) continue;
     if (upstreams.every((known) => known.address !== upstream.address)) upstreams.push(upstream);
   }
-  return upstreams.slice(0, UPSTREAMS_MAX);
+  const others = upstreams.filter(({ address }) => address !== DOCKER_RESOLVER);
+  return (others.length > 0 ? others : upstreams).slice(0, UPSTREAMS_MAX);
 }
 
 /** Whether `address`:53 is the server that listens at `self`. */

@@ -1,14 +1,26 @@
-// Wires pods with iproute2 and nftables in the network namespace this process runs in, which is the node's. Starting
+// Wires pods with iproute2 in the network namespace this process runs in, which is the node's. Starting
 // a program from Node costs more than what it does here, so a pod costs one shell for both namespaces.
 import { writeFile } from 'node:fs/promises';
+import { commandRunner, silentLogger } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import { type IpFamily, ipv4, ipv6 } from '../plan/ip-family.ts';
 import type { PodRange } from '../plan/ipam.ts';
 import { type NodeRoute, ownRange, parseRoutes, routeChanges } from '../plan/node-routes.ts';
-import { type NodeRules, nodeRuleset } from '../plan/node-ruleset.ts';
+import type { NodeRules } from '../plan/node-ruleset.ts';
 import { connectedNetworks, overlayLink, overlayPeers, throughOverlay } from '../plan/overlay.ts';
-import { attachInPod, attachOnNode, defaultLink, linkMtu, linkNames, usualMtu, vethName } from '../plan/pod-links.ts';
-import type { WiredSandbox, Wiring } from './wiring.ts';
+import {
+  attachInPod,
+  attachOnNode,
+  defaultLink,
+  linkMtu,
+  linkNames,
+  restoreOnNode,
+  routedLinks,
+  usualMtu,
+  vethName,
+} from '../plan/pod-links.ts';
+import { NodeFirewall } from './node-firewall.ts';
+import { PeerRouteError, type WiredSandbox, type Wiring } from './wiring.ts';
 
 /** `$1` node's batch, `$2` pod's batch, `$3` pid in the pod's namespace. */
 const attachScript = 'printf %s "$1" | ip -batch - && printf %s "$2" | nsenter --net=/proc/"$3"/ns/net ip -batch -';
@@ -31,20 +43,22 @@ const forwardScript = `cd /proc/sys/net/ipv6/conf && [ "$(cat all/forwarding)" =
 
 export class KernelWiring implements Wiring {
   readonly #run: RunCommand;
-  #rules = '';
+  readonly #firewall: NodeFirewall;
   #mtu = usualMtu;
   #forwardsIpv6 = false;
   /** Where each family's tunnel leads; none before the first look: a former kubelet may have left one. */
   readonly #overlays = new Map<IpFamily, string>();
 
-  constructor(run: RunCommand) {
+  constructor(run: RunCommand, firewall = new NodeFirewall(commandRunner(), silentLogger)) {
     this.#run = run;
+    this.#firewall = firewall;
   }
 
   async prepare(): Promise<void> {
+    await this.#firewall.prepare();
     await writeFile('/proc/sys/net/ipv4/ip_forward', '1');
-    // For host ports on 127.0.0.1; the node's rules keep everybody else from such addresses.
-    await writeFile('/proc/sys/net/ipv4/conf/all/route_localnet', '1');
+    // For host ports on 127.0.0.1; the node's rules keep other machines from such addresses.
+    if (this.noHostPorts() === undefined) await writeFile('/proc/sys/net/ipv4/conf/all/route_localnet', '1');
     const showDefault = async ({ flag }: IpFamily) =>
       defaultLink(await this.#run('ip', ['-json', flag, 'route', 'show', 'default']));
     const link = (await showDefault(ipv4)) ?? (await showDefault(ipv6));
@@ -79,29 +93,52 @@ export class KernelWiring implements Wiring {
     await this.#run('sh', ['-c', detachScript, 'detach', vethName(sandboxId)]);
   }
 
-  async setRoutes(routes: readonly NodeRoute[], own: PodRange): Promise<void> {
+  async setRoutes(routes: readonly NodeRoute[], own: PodRange, pods: readonly WiredSandbox[] = []): Promise<void> {
     if (own.family === ipv6 && !this.#forwardsIpv6) {
       await this.#run('sh', ['-c', forwardScript]);
       this.#forwardsIpv6 = true;
     }
     const shown = await this.#run('ip', ['-json', own.family.flag, 'route', 'show']);
+    const range = ownRange(own, shown);
+    if (range !== '') await this.#run('ip', ['-batch', '-'], { stdin: `${range}\n` });
+    await this.#restorePodRoutes(pods, own, shown);
+    try {
+      await this.#setPeerRoutes(routes, own, shown);
+    } catch (cause) {
+      throw new PeerRouteError(`Cannot route to other nodes: ${cause instanceof Error ? cause.message : cause}`, {
+        cause,
+      });
+    }
+  }
+
+  async #restorePodRoutes(pods: readonly WiredSandbox[], own: PodRange, shown: string): Promise<void> {
+    const routed = routedLinks(shown);
+    const unrouted = pods.filter(({ id }) => !routed.has(vethName(id)));
+    if (unrouted.length === 0) return;
+    // The link of a sandbox that has ended is gone with it.
+    const links = linkNames(await this.#run('ip', ['-json', 'link', 'show', 'up', 'type', 'veth']));
+    const commands = unrouted.flatMap(({ id, ips }) =>
+      links.has(vethName(id)) ? restoreOnNode(vethName(id), ips, [own]) : [],
+    );
+    if (commands.length > 0) await this.#run('ip', ['-force', '-batch', '-'], { stdin: `${commands.join('\n')}\n` });
+  }
+
+  async #setPeerRoutes(routes: readonly NodeRoute[], own: PodRange, shown: string): Promise<void> {
     const wanted = throughOverlay(routes, connectedNetworks(shown));
     const far = wanted.filter((route) => route.far === true);
-    // Routes go with the tunnel's device: it comes before them and goes after them.
-    if (far.length > 0) await this.#setOverlay(far, own);
-    const changes = [routeChanges(parseRoutes(shown), wanted), ownRange(own, shown)]
-      .filter((text) => text !== '')
-      .join('\n');
+    const changes = routeChanges(parseRoutes(shown), wanted);
+    // Routes go with the tunnel's device: it comes before them and goes after them. If they are missing, it may be too.
+    if (far.length > 0) await this.#setOverlay(far, own, changes !== '');
     // One route that cannot be set (its node's link is down) must not keep out the others.
     if (changes !== '') await this.#run('ip', ['-force', '-batch', '-'], { stdin: `${changes}\n` });
-    if (far.length === 0) await this.#setOverlay(far, own);
+    if (far.length === 0) await this.#setOverlay(far, own, false);
   }
 
   /** The tunnel exists only where it is needed: it makes packets smaller. */
-  async #setOverlay(far: readonly NodeRoute[], own: PodRange): Promise<void> {
+  async #setOverlay(far: readonly NodeRoute[], own: PodRange, mayBeGone: boolean): Promise<void> {
     const { family } = own;
     const { neighbours, forwarding } = overlayPeers(far, family);
-    if (forwarding === this.#overlays.get(family)) return;
+    if (!mayBeGone && forwarding === this.#overlays.get(family)) return;
     if (far.length === 0) await this.#run('sh', ['-c', detachScript, 'detach', family.overlayDevice]);
     else {
       await this.#run('sh', ['-c', overlayLink(own, this.#mtu)]);
@@ -111,10 +148,12 @@ export class KernelWiring implements Wiring {
     this.#overlays.set(family, forwarding);
   }
 
-  async setRules(rules: readonly NodeRules[]): Promise<void> {
-    const text = rules.map(nodeRuleset).join('');
-    if (text === this.#rules) return;
-    await this.#run('nft', ['-f', '-'], { stdin: text });
-    this.#rules = text;
+  async setRules(rules: readonly NodeRules[], check = false): Promise<void> {
+    if (check) await this.#firewall.check();
+    await this.#firewall.set(rules);
+  }
+
+  noHostPorts(): string | undefined {
+    return this.#firewall.noHostPorts;
   }
 }

@@ -1,12 +1,13 @@
 // Addresses and wiring of this node's pods. Which address belongs to whom is read back from the sandboxes' labels.
 import { readFile, writeFile } from 'node:fs/promises';
+import { isIP } from 'node:net';
 import type { Node, Pod } from '@wherry/api';
 import { familyOf } from '../plan/ip-family.ts';
 import { nextAddresses, type PodRange, podRange } from '../plan/ipam.ts';
 import { routesToNodes } from '../plan/node-routes.ts';
 import type { HostPort, NodeRules } from '../plan/node-ruleset.ts';
 import type { RuntimePod, RuntimeSandbox } from '../plan/runtime-state.ts';
-import type { WiredSandbox, Wiring } from './wiring.ts';
+import { PeerRouteError, type WiredSandbox, type Wiring } from './wiring.ts';
 
 /** A pod cannot have an address now. */
 export class NetworkError extends Error {
@@ -37,8 +38,15 @@ export class PodNetwork {
   #knowsHostPorts = false;
   /** Sandboxes of a former kubelet whose links have not been looked at yet, by id. */
   readonly #found = new Map<string, WiredSandbox>();
+  /** The sandbox that has a pod's addresses, by the pod's uid. */
+  readonly #wired = new Map<string, WiredSandbox>();
+  #isPrepared = false;
+  #isCheckDue = false;
+  /** Whether the last attempt to program the kernel succeeded. */
+  #wasWorking = false;
+  #failure: string | undefined;
   /** Rule and route changes one after the other: each writes the whole state of its moment. */
-  #applying: Promise<void> = Promise.resolve();
+  #applying: Promise<unknown> = Promise.resolve();
 
   constructor(options: PodNetworkOptions) {
     this.#options = options;
@@ -46,13 +54,16 @@ export class PodNetwork {
 
   /** Why pods cannot be given addresses; part of the node's Ready condition. */
   get problem(): string | undefined {
-    if (this.#ranges.length > 0) return undefined;
-    const message = `Network plugin returns error: node "${this.#options.nodeName}" has no pod CIDR yet`;
+    const noCidr = this.#ranges.length === 0 ? `node "${this.#options.nodeName}" has no pod CIDR yet` : undefined;
+    const reason = this.#failure ?? noCidr;
+    if (reason === undefined) return undefined;
+    const message = `Network plugin returns error: ${reason}`;
     return `container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:${message}`;
   }
 
   async start(): Promise<void> {
-    await this.#options.wiring.prepare();
+    // A failure shows in `problem`, and the next change tries again.
+    await this.#prepare().catch((error: unknown) => this.#failed(error));
     if (this.#options.stateFile === undefined) return;
     try {
       this.#lastGiven = (await readFile(this.#options.stateFile, 'utf8')).trim();
@@ -68,7 +79,9 @@ export class PodNetwork {
       if (sandbox?.ips === undefined) continue;
       const { id, ips, pid } = sandbox;
       this.#addresses.set(pod.uid, ips);
-      if (pid !== undefined) this.#found.set(id, { id, ips, pid });
+      if (pid === undefined) continue;
+      this.#found.set(id, { id, ips, pid });
+      this.#wired.set(pod.uid, { id, ips, pid });
     }
   }
 
@@ -76,14 +89,14 @@ export class PodNetwork {
    * Publishes the host ports of pods that ran already. Until then the rules of a former kubelet stay in force, for they
    * hold these ports.
    */
-  recoverPorts(pods: readonly Pod[]): Promise<void> {
+  async recoverPorts(pods: readonly Pod[]): Promise<void> {
     for (const pod of pods) {
       const uid = pod.metadata?.uid ?? '';
-      const ports = hostPortsOf(pod, this.#addresses.get(uid) ?? []);
+      const ports = hostPortsOf(pod, this.#addresses.get(uid) ?? []).filter(hasValidHostIp);
       if (ports.length > 0) this.#hostPorts.set(uid, ports);
     }
     this.#knowsHostPorts = true;
-    return this.#apply();
+    await this.#apply();
   }
 
   /** @param cidrs one of each family, the primary first @throws NetworkError if one of them is no network for pods */
@@ -98,9 +111,16 @@ export class PodNetwork {
     await this.#apply();
   }
 
-  setNodes(nodes: readonly Node[]): Promise<void> {
+  /** @throws when some route or rule is not in force; the caller tries again */
+  async setNodes(nodes: readonly Node[]): Promise<void> {
     this.#nodes = nodes;
-    return this.#apply();
+    const failures = await this.#apply();
+    if (failures.length > 0) throw new AggregateError(failures, messageOf(failures[0]));
+  }
+
+  /** With the next change the kernel is also asked whether it still has the rules. Routes are always compared. */
+  requestCheck(): void {
+    this.#isCheckDue = true;
   }
 
   /** Addresses for the pod, one of each family; those it has, if it has any. @throws NetworkError */
@@ -121,31 +141,65 @@ export class PodNetwork {
 
   /** @throws NetworkError when the kernel refuses; the sandbox is of no use then */
   async attach(pod: Pod, sandbox: WiredSandbox): Promise<void> {
-    try {
-      await this.#options.wiring.attach(sandbox, this.#ranges);
-    } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
-      throw new NetworkError(`failed to set up the network of sandbox "${sandbox.id}": ${reason}`, { cause: error });
-    }
+    const { wiring } = this.#options;
+    const uid = pod.metadata?.uid ?? '';
     const ports = hostPortsOf(pod, sandbox.ips);
-    if (ports.length === 0) return;
-    this.#hostPorts.set(pod.metadata?.uid ?? '', ports);
-    await this.#apply();
+    try {
+      const invalid = ports.find((port) => !hasValidHostIp(port));
+      if (invalid !== undefined) throw new Error(`hostIP ${JSON.stringify(invalid.hostIp)} is not an IP address`);
+      const unable = ports.length === 0 ? undefined : wiring.noHostPorts?.();
+      if (unable !== undefined) throw new Error(`this node cannot publish host ports: ${unable}`);
+      await wiring.attach(sandbox, this.#ranges);
+      this.#wired.set(uid, sandbox);
+      if (ports.length === 0) return;
+      this.#hostPorts.set(uid, ports);
+      await this.#apply();
+    } catch (error) {
+      // Rules that the kernel refuses for one pod must not fail the whole node. If others fail too, `problem` tells.
+      if (this.#hostPorts.delete(uid)) await Promise.allSettled([this.#apply()]);
+      throw new NetworkError(`failed to set up the network of sandbox "${sandbox.id}": ${messageOf(error)}`, {
+        cause: error,
+      });
+    }
   }
 
   /** Gives the address back once the sandboxes' links are gone. */
   async release(podUid: string, sandboxes: readonly RuntimeSandbox[]): Promise<void> {
     const wired = sandboxes.filter(({ hostNetwork }) => !hostNetwork);
     for (const { id } of wired) this.#found.delete(id);
+    this.#wired.delete(podUid);
     await Promise.all(wired.map(({ id }) => this.#options.wiring.detach(id)));
     this.#addresses.delete(podUid);
     if (this.#hostPorts.delete(podUid)) await this.#apply();
   }
 
-  #apply(): Promise<void> {
-    const next = this.#applying.catch(() => undefined).then(() => this.#applyNow());
-    this.#applying = next;
+  /**
+   * @returns what failed without making the node unfit for pods: routes to other nodes, links of single pods
+   * @throws when the node's own routes or rules are not in force
+   */
+  #apply(): Promise<readonly unknown[]> {
+    const next = this.#applying.then(async () => {
+      try {
+        return await this.#applyNow();
+      } catch (error) {
+        this.#failed(error);
+        throw error;
+      }
+    });
+    this.#applying = next.catch(() => undefined);
     return next;
+  }
+
+  /** A network that worked is given one more attempt: a node that is not Ready loses its endpoints at once. */
+  #failed(error: unknown): void {
+    if (!this.#wasWorking) this.#failure = messageOf(error);
+    this.#wasWorking = false;
+  }
+
+  async #prepare(): Promise<void> {
+    if (this.#isPrepared) return;
+    await this.#options.wiring.prepare();
+    this.#isPrepared = true;
   }
 
   /** The processes in such a pod go on, and it keeps its address. What fails is tried again with the next change. */
@@ -156,13 +210,31 @@ export class PodNetwork {
     for (const { id } of looked) this.#found.delete(id);
   }
 
-  async #applyNow(): Promise<void> {
+  async #applyNow(): Promise<readonly unknown[]> {
+    await this.#prepare();
     const [ranges, nodes] = [this.#ranges, this.#nodes];
-    if (ranges.length === 0 || nodes === undefined) return;
+    if (ranges.length === 0 || nodes === undefined) return [];
     const { wiring, nodeName } = this.#options;
-    for (const range of ranges) await wiring.setRoutes(routesToNodes(nodes, nodeName, range.family), range);
-    await this.#reconnect();
-    if (this.#knowsHostPorts) await wiring.setRules(ranges.map((range) => this.#rulesOf(range, nodes)));
+    const failures: unknown[] = [];
+    for (const range of ranges) {
+      try {
+        await wiring.setRoutes(routesToNodes(nodes, nodeName, range.family), range, [...this.#wired.values()]);
+      } catch (error) {
+        if (!(error instanceof PeerRouteError)) throw error;
+        failures.push(error);
+      }
+    }
+    await this.#reconnect().catch((error: unknown) => failures.push(error));
+    const check = this.#isCheckDue;
+    this.#isCheckDue = false;
+    if (this.#knowsHostPorts)
+      await wiring.setRules(
+        ranges.map((range) => this.#rulesOf(range, nodes)),
+        check,
+      );
+    this.#wasWorking = true;
+    this.#failure = undefined;
+    return failures;
   }
 
   #rulesOf({ cidr, family }: PodRange, nodes: readonly Node[]): NodeRules {
@@ -174,12 +246,18 @@ export class PodNetwork {
       podCidr: cidr,
       cluster: [
         ...routesToNodes(nodes, nodeName, family).map((route) => route.cidr),
-        ...[...addresses, ...clusterCidrs].filter((text) => familyOf(text) === family),
+        ...[...addresses.filter(isAddress), ...clusterCidrs].filter((text) => familyOf(text) === family),
       ],
       hostPorts: [...this.#hostPorts.values()].flat().filter(({ podIp }) => familyOf(podIp) === family),
     };
   }
 }
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** The API takes any text for these, and they become part of rules. */
+const isAddress = (text: string): boolean => isIP(text) !== 0 && !text.includes('%');
+const hasValidHostIp = ({ hostIp }: HostPort): boolean => hostIp === '' || isAddress(hostIp);
 
 /** A port on all of the node's addresses leads to the pod's address of the same family, as does one on a certain address. */
 function hostPortsOf(pod: Pod, podIps: readonly string[]): readonly HostPort[] {

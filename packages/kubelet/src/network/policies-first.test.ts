@@ -10,6 +10,7 @@ const sandbox = (id: string) => ({ id, pid: 1, ips: ['10.244.1.2'] });
 let clock: VirtualClock;
 let tables: string;
 let attached: string[];
+let isInstalled: boolean;
 let looks: number;
 let wiring: Wiring;
 
@@ -18,6 +19,7 @@ beforeEach(() => {
   tables = 'table ip wherry-node\n';
   attached = [];
   looks = 0;
+  isInstalled = true;
   const kernel: Wiring = {
     prepare: async () => {},
     attach: async ({ id }) => void attached.push(id),
@@ -28,7 +30,7 @@ beforeEach(() => {
   };
   const run = async () => {
     looks++;
-    return tables;
+    return { code: isInstalled ? 0 : 127, stdout: tables, stderr: '' };
   };
   wiring = policiesFirst(kernel, { run, waitMs: 30_000, clock, logger: silentLogger });
 });
@@ -43,6 +45,12 @@ it('holds the first pods back until kube-proxy knows the policies, and never ask
   const before = looks;
   await wiring.attach(sandbox('c'), ranges);
   expect([attached, looks]).toEqual([['a', 'b', 'c'], before]);
+});
+
+it('does not wait where there is no nft: the table would never come', async () => {
+  isInstalled = false;
+  await wiring.attach(sandbox('a'), ranges);
+  expect(attached).toEqual(['a']);
 });
 
 it('starts pods all the same when nobody can say what to enforce', async () => {

@@ -1,11 +1,14 @@
 // A pod that a NetworkPolicy selects must not talk before that policy holds. kube-proxy enforces policies on this node
 // and leaves a table in the kernel once it knows them; a node that has just been started has none.
-import type { Clock, Logger } from '@wherry/daemon';
-import type { RunCommand } from '../host/commands.ts';
+import { type Clock, type Logger, nftRefusal, nftTables, type RunCommand } from '@wherry/daemon';
 import type { Wiring } from './wiring.ts';
 
 /** Made by kube-proxy (`POLICY_TABLE` there), with policies and without; those of all families at once. */
-const policyTable = /^table \w+ wherry-policy$/m;
+const policyTable = 'ip wherry-policy';
+/** Where nft refuses this, kube-proxy enforces no policies and makes no table. */
+const sample = [
+  'table ip wherry-policy-probe { chain sample { type filter hook forward priority 0; ct direction reply accept; }; }',
+];
 const lookMs = 200;
 
 export interface PoliciesFirstOptions {
@@ -21,7 +24,15 @@ export function policiesFirst(wiring: Wiring, { run, waitMs, clock, logger }: Po
   let known: Promise<void> | undefined;
   const wait = async (): Promise<void> => {
     const endMs = clock.monotonicMs() + waitMs;
-    while (!policyTable.test(await run('nft', ['list', 'tables']))) {
+    const refusal = await nftRefusal(run, sample);
+    if (refusal !== undefined) {
+      logger.warn(
+        { reason: refusal.reason },
+        'network policies are not enforced on this node, pods do not wait for them',
+      );
+      return;
+    }
+    while (!(await nftTables(run)).has(policyTable)) {
       if (clock.monotonicMs() >= endMs) {
         logger.warn({ waitMs }, 'kube-proxy does not enforce network policies yet, pods start without');
         return;
@@ -48,7 +59,8 @@ export function policiesFirst(wiring: Wiring, { run, waitMs, clock, logger }: Po
       await wiring.reattach(sandboxes, ranges);
     },
     detach: (sandboxId) => wiring.detach(sandboxId),
-    setRoutes: (routes, own) => wiring.setRoutes(routes, own),
-    setRules: (rules) => wiring.setRules(rules),
+    setRoutes: (routes, own, pods) => wiring.setRoutes(routes, own, pods),
+    setRules: (rules, check) => wiring.setRules(rules, check),
+    noHostPorts: () => wiring.noHostPorts?.(),
   };
 }

@@ -11,40 +11,52 @@ export interface FollowNodesOptions {
   readonly nodes: Informer<Node>;
   /** The pod CIDRs of this node; none until it has one. */
   readonly podCidrs: () => readonly string[];
-  /** Pods can be given addresses from now on. */
+  /** The network has become ready, or has ceased to be. */
   readonly onReady: () => void;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
 }
 
-const retryMs = 1_000;
-
-async function apply({ network, nodes, podCidrs, onReady }: FollowNodesOptions): Promise<void> {
-  const cidrs = podCidrs();
-  const wasReady = network.problem === undefined;
-  if (cidrs.length > 0) await network.setPodCidrs(cidrs);
-  await network.setNodes(nodes.list().filter((node) => !isNowhere(node)));
-  if (!wasReady && network.problem === undefined) onReady();
-}
+const retryMsMin = 1_000;
+const retryMsMax = 4_000;
+/** How often the kernel is checked for rules and routes that were flushed. */
+const checkMs = 10_000;
 
 export function followNodes(options: FollowNodesOptions): void {
-  const { nodeName, nodes, clock, logger, scope } = options;
+  const { nodeName, network, nodes, podCidrs, onReady, clock, logger, scope } = options;
   let dirty = false;
+  let isCheckDue = false;
   let working = false;
+  let problem = network.problem;
+  const apply = async (): Promise<void> => {
+    const cidrs = podCidrs();
+    if (isCheckDue) network.requestCheck();
+    isCheckDue = false;
+    try {
+      if (cidrs.length > 0) await network.setPodCidrs(cidrs);
+      await network.setNodes(nodes.list().filter((node) => !isNowhere(node)));
+    } finally {
+      if (problem !== network.problem) onReady();
+      problem = network.problem;
+    }
+  };
   const onChange = () => {
     dirty = true;
     // Before the first list all other nodes would seem to be gone, and with them the routes that a former kubelet made.
     if (working || !nodes.hasSynced) return;
     working = true;
     scope.run('node network', async (signal) => {
+      let retryMs = retryMsMin;
       while (dirty) {
         dirty = false;
         try {
-          await apply(options);
+          await apply();
         } catch (error) {
-          logger.error({ err: error }, 'cannot bring routes and rules up to date, trying again');
+          logger.error({ err: error, retryMs }, 'cannot bring routes and rules up to date, trying again');
           dirty = await pause(clock, retryMs, signal);
+          retryMs = Math.min(retryMs * 2, retryMsMax);
+          isCheckDue = true;
         }
       }
       working = false;
@@ -54,8 +66,12 @@ export function followNodes(options: FollowNodesOptions): void {
   nodes.onChange(({ key, object }) => {
     if (key === nodeName || !isNowhere(object)) onChange();
   });
-  scope.run('first list of nodes', async (signal) => {
+  scope.run('check the node network', async (signal) => {
     await nodes.synced(signal);
     onChange();
+    while (await pause(clock, checkMs, signal)) {
+      isCheckDue = true;
+      onChange();
+    }
   });
 }

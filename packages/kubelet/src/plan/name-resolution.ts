@@ -17,9 +17,9 @@ const searchesMax = 32;
 const searchCharsMax = 2048;
 const nameserversMax = 3;
 
-/** Loopback resolvers belong to another network namespace: Docker's 127.0.0.11, systemd's 127.0.0.53. */
+/** Loopback resolvers belong to another network namespace (Docker's 127.0.0.11, systemd's 127.0.0.53), as do link-local ones. */
 function isReachable(nameserver: string): boolean {
-  return !nameserver.startsWith('127.') && nameserver !== '::1';
+  return !nameserver.startsWith('127.') && nameserver !== '::1' && !nameserver.includes('%');
 }
 
 export function parseResolvConf(text: string): ResolverConfig {
@@ -73,8 +73,10 @@ export function podResolver(pod: Pod, cluster: ClusterDns, host: ResolverConfig)
   if (policy === 'ClusterFirst' && cluster.nameservers.length === 0) policy = 'Default';
   let base: ResolverConfig;
   if (policy === 'None') base = { nameservers: [], searches: [], options: [] };
-  else if (policy === 'Default') base = host;
-  else {
+  else if (policy === 'Default') {
+    // The cluster's DNS runs beside the host's loopback resolver, and forwards to it.
+    base = host.nameservers.length > 0 ? host : { ...host, nameservers: cluster.nameservers };
+  } else {
     const namespace = pod.metadata?.namespace ?? 'default';
     const own =
       cluster.domain === '' ? [] : [`${namespace}.svc.${cluster.domain}`, `svc.${cluster.domain}`, cluster.domain];

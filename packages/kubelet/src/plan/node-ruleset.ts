@@ -1,4 +1,5 @@
 // The node's own nftables rules: masquerading and host ports.
+import type { NftExpectation } from '@wherry/daemon';
 import { familyOf, hostAndPort, ipv4 } from './ip-family.ts';
 
 export interface HostPort {
@@ -64,6 +65,24 @@ export function nodeRuleset(rules: NodeRules): string {
   ].join('\n');
 }
 
+/** What the kernel holds of that table, unless it was flushed. */
+export function nodeExpectation({ podCidr, hostPorts }: NodeRules): NftExpectation {
+  // Two jumps and the masquerading; IPv4 also protects its loopback addresses.
+  const fixed = familyOf(podCidr) === ipv4 ? 4 : 3;
+  return { rules: fixed + 2 * hostPorts.length, filledSets: ['cluster'] };
+}
+
+/** For `nft --check`, with addresses from the range for documentation (RFC 5737). */
+export function sampleNodeRuleset({ hasHostPort }: { readonly hasHostPort: boolean }): string {
+  const port: HostPort = { protocol: 'tcp', hostIp: '', hostPort: 80, podIp: '192.0.2.1', containerPort: 80 };
+  const rules = { podCidr: '192.0.2.0/24', cluster: [], hostPorts: hasHostPort ? [port] : [] };
+  return nodeRuleset(rules).replaceAll(nodeTable, `${nodeTable}-probe`);
+}
+
+export function isOnAllAddresses({ hostIp }: HostPort): boolean {
+  return ['', '0.0.0.0', '::'].includes(hostIp);
+}
+
 /** Host ports on 127.0.0.1 need the kernel to route such addresses; nobody else may come to them from outside. */
 const strangersToLoopback: readonly string[] = [
   '  chain input {',
@@ -72,9 +91,9 @@ const strangersToLoopback: readonly string[] = [
   '  }',
 ];
 
-function hostPortRule({ protocol, hostIp, hostPort, podIp, containerPort }: HostPort): string {
+function hostPortRule(port: HostPort): string {
+  const { protocol, hostIp, hostPort, podIp, containerPort } = port;
   const { nft } = familyOf(podIp);
-  const anyAddress = ['', '0.0.0.0', '::'].includes(hostIp);
-  const address = anyAddress ? 'fib daddr type local' : `${nft} daddr ${hostIp}`;
+  const address = isOnAllAddresses(port) ? 'fib daddr type local' : `${nft} daddr ${hostIp}`;
   return `    ${address} ${protocol} dport ${hostPort} dnat to ${hostAndPort(podIp, containerPort)}`;
 }

@@ -37,8 +37,25 @@ export function attachOnNode(
       : []),
     ...addresses.map(({ gateway, family }) => `addr add ${ownAddress(gateway, family)} dev ${veth}${unasked(family)}`),
     `link set ${veth} up`,
-    ...addresses.map(({ ip, gateway, family }) => `route replace ${ownAddress(ip, family)} dev ${veth} src ${gateway}`),
+    ...addresses.map((address) => podRoute(veth, address)),
   ].join('\n');
+}
+
+/** Commands that give an existing link its gateway addresses and its routes back. */
+export function restoreOnNode(veth: string, podIps: readonly string[], ranges: readonly PodRange[]): readonly string[] {
+  return withRanges(podIps, ranges).flatMap((address) => [
+    `addr replace ${ownAddress(address.gateway, address.family)} dev ${veth}${unasked(address.family)}`,
+    podRoute(veth, address),
+  ]);
+}
+
+function podRoute(veth: string, { ip, gateway, family }: PodRange & { readonly ip: string }): string {
+  return `route replace ${ownAddress(ip, family)} dev ${veth} src ${gateway}`;
+}
+
+/** Links that a route of the family leads to. @param json what `ip -json route show` says */
+export function routedLinks(json: string): ReadonlySet<string> {
+  return new Set(entriesOf(json).flatMap(({ dev, prefsrc }) => (prefsrc === undefined ? [] : [String(dev)])));
 }
 
 /** Commands in the sandbox's namespace. */

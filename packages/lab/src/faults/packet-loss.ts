@@ -12,7 +12,8 @@ export interface PacketLoss {
   readonly percent?: number;
 }
 
-const SHARES = 10_000;
+/** `meta random` is a number below this. Unlike `numgen` it is in every kernel that has nftables. */
+const RANDOM_END = 2 ** 32;
 
 /**
  * What `nft` is told for the loss to begin. Rules hold while the set `lasting` has elements, and those time out: the kernel
@@ -21,8 +22,8 @@ const SHARES = 10_000;
  */
 export function beginLoss({ fault, from = [], to = [], device, percent = 100 }: PacketLoss, forMs: number): string {
   const timeout = `timeout ${Math.ceil(forMs / 1000)}s`;
-  const share = Math.round((percent * SHARES) / 100);
-  const verdict = share === SHARES ? 'drop' : `numgen random mod ${SHARES} < ${share} drop`;
+  const limit = Math.round((percent * RANDOM_END) / 100);
+  const verdict = limit === RANDOM_END ? 'drop' : `meta random < ${limit} drop`;
   const rules = (end: 'saddr' | 'daddr', addresses: readonly string[], way: 'iifname' | 'oifname') =>
     [
       ...addresses.map((address) => `${address.includes(':') ? 'ip6' : 'ip'} ${end} ${address}`),

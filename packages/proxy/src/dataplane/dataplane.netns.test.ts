@@ -4,7 +4,7 @@ import { FAMILIES, type Family } from '../plan/addresses.ts';
 import { ruleChanges } from '../plan/difference.ts';
 import type { ServiceRule, Target } from '../plan/service-rules.ts';
 import { ruleTo } from '../testing/service-rule.ts';
-import { ADDRESSES, NetnsWorld, type Place, type Pod } from './netns-world.test-support.ts';
+import { ADDRESSES, DATAPLANES, NetnsWorld, type Place, type Pod } from './netns-world.test-support.ts';
 
 /** Where the services of these tests are. */
 const SERVED = {
@@ -294,7 +294,19 @@ function casesOf(family: Family): readonly Case[] {
   ];
 }
 
-describe.each(['nftables', 'userspace'] as const)('%s', (mode) => {
+const FLUSHES: Readonly<Record<string, readonly string[]>> = {
+  nftables: [
+    'nft flush ruleset',
+    'nft flush table ip wherry-proxy',
+    'nft flush chain ip6 wherry-proxy nat-output',
+    'nft flush map ip wherry-proxy services',
+  ],
+  'iptables-nft': ['nft flush ruleset', 'iptables-nft -F', 'iptables-nft -t nat -F PREROUTING'],
+  'iptables-legacy': ['iptables-legacy -t nat -F', 'ip6tables-legacy -F'],
+  userspace: ['ip addr flush dev lo scope global'],
+};
+
+describe.each(DATAPLANES)('%s', (mode) => {
   const world = new NetnsWorld(`${process.pid}${mode[0]}`);
   beforeAll(async () => {
     await world.build();
@@ -320,7 +332,7 @@ describe.each(['nftables', 'userspace'] as const)('%s', (mode) => {
         refused ? 300 : 1000,
       );
       expect([...new Set(answers.map((answer) => answer.split(' ')[0]))].sort()).toEqual(expected);
-      if (mode === 'nftables' && one.seenAs !== undefined) {
+      if (mode !== 'userspace' && one.seenAs !== undefined) {
         expect([...new Set(answers.map((answer) => answer.split(' ')[1]))]).toEqual(one.seenAs);
       }
     });
@@ -357,7 +369,7 @@ describe.each(['nftables', 'userspace'] as const)('%s', (mode) => {
       ]);
     });
 
-    it.runIf(mode === 'nftables')(
+    it.runIf(mode !== 'userspace')(
       'leads a connection elsewhere that a dead endpoint never answered',
       async () => {
         const dead = family === 'IPv4' ? '192.0.2.9' : '2001:db8:2::9';
@@ -404,7 +416,7 @@ describe.each(['nftables', 'userspace'] as const)('%s', (mode) => {
       expect(heard).toEqual(['pod1', 'pod2', 'silence', 'pod1']);
     });
 
-    it.runIf(mode === 'nftables')('drops what goes to addresses that no service has', async () => {
+    it.runIf(mode !== 'userspace')('drops what goes to addresses that no service has', async () => {
       const unused = family === 'IPv4' ? '10.96.9.9' : 'fd00:10:96::909';
       // Somebody out there has it and would refuse.
       execFileSync('ip', ['-n', world.namespace('outside'), 'addr', 'add', unused, 'dev', 'lo']);
@@ -436,15 +448,31 @@ describe.each(['nftables', 'userspace'] as const)('%s', (mode) => {
     });
   });
 
+  it.each(FLUSHES[mode] ?? FLUSHES['nftables'] ?? [])('notices `%s`, and restores its rules', async (flush) => {
+    const { rule, to } = new Rules('IPv4');
+    const rules = [
+      rule(to('pod1'), { affinitySeconds: 60 }),
+      rule(to('pod2'), { key: 'other', port: 81, nodePort: 0 }),
+    ];
+    await world.call('resync', rules.slice(0, 1));
+    await world.call('apply', ruleChanges(rules.slice(0, 1), rules));
+    expect(await world.ask('isIntact')).toBe(true);
+    world.run('node', ...flush.split(' '));
+    expect(await world.ask('isIntact')).toBe(false);
+    await world.call('resync', rules);
+    expect(await world.ask('isIntact')).toBe(true);
+    expect(await world.probe('pod3', 'tcp', SERVED.IPv4.clusterIp, 81)).toEqual([expect.stringContaining('pod2')]);
+  });
+
   it('leaves nothing behind when cleaned up', async () => {
     await world.call(
       'resync',
       FAMILIES.map((family) => new Rules(family)).map(({ rule, to }) => rule(to('pod1'))),
     );
     await world.call('cleanUp');
-    const inNode = (...argv: string[]) =>
-      execFileSync('ip', ['netns', 'exec', world.namespace('node'), ...argv]).toString();
-    expect(inNode('nft', 'list', 'tables')).not.toContain('wherry');
-    expect(inNode('ip', '-o', 'addr', 'show', 'dev', 'lo')).not.toMatch(/10[.:]96/);
+    for (const list of ['nft list ruleset', 'iptables-legacy-save', 'ip6tables-legacy-save']) {
+      expect(world.run('node', ...list.split(' '))).not.toMatch(/wherry/i);
+    }
+    expect(world.run('node', 'ip', '-o', 'addr', 'show', 'dev', 'lo')).not.toMatch(/10[.:]96/);
   });
 });

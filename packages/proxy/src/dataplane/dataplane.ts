@@ -7,9 +7,11 @@ export interface Unserved {
   readonly why: string;
 }
 
+export type ProxyMode = 'nftables' | 'iptables' | 'userspace';
+
 /** What carries service traffic. Calls are made one at a time. */
 export interface Dataplane {
-  readonly mode: 'nftables' | 'userspace';
+  readonly mode: ProxyMode;
   /**
    * Makes `rules` the rules in force, whatever was there before; connections in progress live on.
    * @throws when they are not in force; the caller tries again

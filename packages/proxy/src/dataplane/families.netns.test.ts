@@ -13,7 +13,7 @@ function ruleOf(family: Family): ServiceRule {
   return ruleTo(target, { key: `test/web:p/${family}`, clusterIp: CLUSTER_IPS[family], nodePort: 30080 });
 }
 
-describe.each(['nftables', 'userspace'] as const)('%s', (mode) => {
+describe.each(['nftables', 'iptables', 'userspace'] as const)('%s', (mode) => {
   const world = new NetnsWorld(`${process.pid}f${mode[0]}`);
   const [first, second] = [ruleOf('IPv4'), ruleOf('IPv6')];
   const tables = () =>

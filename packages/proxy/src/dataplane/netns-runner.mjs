@@ -2,10 +2,11 @@
 // line each. Arguments: its mode, the ranges of Services.
 import { networkInterfaces } from 'node:os';
 import { createInterface } from 'node:readline';
-import { Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
-import { NftablesDataplane } from './nftables/nftables-dataplane.ts';
-import { commandRunner } from './run-command.ts';
-import { UserspaceDataplane } from './userspace/userspace-dataplane.ts';
+import { commandRunner, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { chooseDataplane } from './choose.ts';
+import { IptablesRules } from './iptables/iptables-rules.ts';
+import { KernelDataplane } from './kernel-dataplane.ts';
+import { NftablesRules } from './nftables/nftables-rules.ts';
 
 const say = (fields, message) => console.error(message, fields);
 const logger = { ...silentLogger, warn: say, error: say };
@@ -14,16 +15,21 @@ const addresses = () =>
 const common = { run: commandRunner(), localAddresses: () => new Set(addresses()), clock: systemClock, logger };
 const [mode, ...serviceCidrs] = process.argv.slice(2);
 const ranges = { clusterCidrs: ['10.244.0.0/16', 'fd00:10:244::/56'], nodePortCidrs: [], serviceCidrs };
-const plane =
-  mode === 'nftables'
-    ? new NftablesDataplane({ ...common, ranges, prefix: [] })
-    : new UserspaceDataplane({ ...common, ranges, random: systemRandom, scope: new Scope('test', logger) });
+const scope = new Scope('test', logger);
+const options = { ...common, ranges, random: systemRandom, scope };
+/** Those that a machine with a recent nft and iptables would not choose. */
+const forced = {
+  'nftables-1.0.2': () => new NftablesRules(options, 'priority'),
+  'iptables-nft': () => new IptablesRules(options, 'iptables-nft'),
+  'iptables-legacy': () => new IptablesRules(options, 'iptables-legacy'),
+};
+const plane = mode in forced ? new KernelDataplane(forced[mode](), options) : await chooseDataplane(mode, options);
 for await (const line of createInterface({ input: process.stdin })) {
   const { call, argument } = JSON.parse(line);
   const start = performance.now();
   let answer;
   try {
-    answer = { value: await plane[call](argument) };
+    answer = { value: call === 'mode' ? plane.mode : await plane[call](argument) };
   } catch (error) {
     answer = { error: String(error) };
   }

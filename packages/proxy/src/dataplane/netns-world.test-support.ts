@@ -25,6 +25,8 @@ export const ADDRESSES = {
     pod3: 'fd00:10:244:1::13',
   },
 } as const satisfies Record<Family, object>;
+/** Every form in which Services are served. */
+export const DATAPLANES = ['nftables', 'nftables-1.0.2', 'iptables-nft', 'iptables-legacy', 'userspace'] as const;
 export const PODS = ['pod1', 'pod2', 'pod3'] as const;
 export type Pod = (typeof PODS)[number];
 export type Place = Pod | 'node' | 'outside';
@@ -85,9 +87,15 @@ export class NetnsWorld {
     await Promise.all(PODS.map((pod) => this.#startServer(pod)));
   }
 
-  /** Starts a data plane in the node. */
-  startRunner(mode: 'nftables' | 'userspace', serviceCidrs: readonly string[] = ['10.96.0.0/12']): void {
-    const child = this.#spawn('node', [join(import.meta.dirname, 'netns-runner.mjs'), mode, ...serviceCidrs]);
+  /**
+   * Starts a data plane in the node, in place of the last one, whose rules stay.
+   * @param mode one of `DATAPLANES`, or a value of `--proxy-mode`
+   * @param path where it finds its programs
+   */
+  startRunner(mode: string, serviceCidrs: readonly string[] = ['10.96.0.0/12'], path?: string): void {
+    this.#runner?.child.kill('SIGKILL');
+    const argv = [join(import.meta.dirname, 'netns-runner.mjs'), mode, ...serviceCidrs];
+    const child = this.#spawn('node', argv, path === undefined ? [] : ['env', `PATH=${path}`]);
     if (child.stdout === null) throw new Error('The runner has no output');
     const reader = createInterface({ input: child.stdout });
     this.#runner = { child, reader, lines: reader[Symbol.asyncIterator]() };
@@ -102,12 +110,25 @@ export class NetnsWorld {
   async call(call: 'cleanUp'): Promise<number>;
   /** Calls the data plane. @returns how long it took, in milliseconds */
   async call(call: string, argument?: unknown): Promise<number> {
+    return (await this.#call(call, argument)).ms;
+  }
+
+  async ask(question: 'mode' | 'isIntact'): Promise<unknown> {
+    return (await this.#call(question)).value;
+  }
+
+  /** Runs a program to its end. @returns its output */
+  run(place: Place, ...argv: string[]): string {
+    return execFileSync('ip', ['netns', 'exec', this.namespace(place), ...argv], { stdio: 'pipe' }).toString();
+  }
+
+  async #call(call: string, argument?: unknown): Promise<{ readonly value?: unknown; readonly ms: number }> {
     this.#runner?.child.stdin?.write(`${JSON.stringify({ call, argument })}\n`);
     const line = await this.#runner?.lines.next();
     if (line === undefined || line.done === true) throw new Error('The data plane has ended');
-    const answer = JSON.parse(line.value) as { error?: string; ms: number };
+    const answer = JSON.parse(line.value) as { error?: string; value?: unknown; ms: number };
     if (answer.error !== undefined) throw new Error(answer.error);
-    return answer.ms;
+    return answer;
   }
 
   /** What clients at `from` get: `pod address-it-saw`, an error code or `timeout`. */
@@ -184,8 +205,9 @@ export class NetnsWorld {
     });
   }
 
-  #spawn(place: Place, argv: readonly string[]): ChildProcess {
-    const child = spawn('ip', ['netns', 'exec', this.namespace(place), ...UNDER_PARENT, process.execPath, ...argv], {
+  #spawn(place: Place, argv: readonly string[], before: readonly string[] = []): ChildProcess {
+    const node = [...UNDER_PARENT, ...before, process.execPath];
+    const child = spawn('ip', ['netns', 'exec', this.namespace(place), ...node, ...argv], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     this.#children.push(child);

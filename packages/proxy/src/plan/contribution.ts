@@ -154,16 +154,15 @@ class Builder {
     first: number,
   ): string {
     const { affinitySeconds, protocol } = this.#rule;
-    const { family } = this.#options;
     const endpoints = this.#slots[slots];
     if (affinitySeconds > 0) return this.#affinityChain(name, before, endpoints);
     endpoints.forEach(({ ip, port }, index) => {
       this.#element(endpointMap(door.kind, protocol), `${door.slotKey} . ${first + index}`, `${ip} . ${port}`);
     });
     const rules = [...before];
-    if (endpoints.length > 0) rules.push(slotLookup(family, door.kind, protocol, endpoints.length, first));
+    if (endpoints.length > 0) rules.push(...slotLookup(this.#options, door.kind, protocol, endpoints.length, first));
     // A packet that read its verdict just before a commit and its slot just after may find the last slot gone.
-    if (endpoints.length > 1) rules.push(slotLookup(family, door.kind, protocol, 1, first));
+    if (endpoints.length > 1) rules.push(...slotLookup(this.#options, door.kind, protocol, 1, first));
     const chain = `${name}-${protocol}-${endpoints.length}`;
     this.chains.set(chain, rules);
     if (endpoints.length <= KEPT_ENDPOINTS_MAX) this.keptChains.add(chain);

@@ -1,9 +1,12 @@
-import type { Clock } from '@wherry/daemon';
+import type { Clock, NftExpectation } from '@wherry/daemon';
 import type { Family } from './addresses.ts';
 import type { Contribution, Element } from './contribution.ts';
 import { skeleton, type TableOptions, tableName } from './skeleton.ts';
 
 const ELEMENTS_PER_COMMAND = 500;
+
+/** Larger tables are checked without their elements: nft needs about 10 ms to list a thousand. */
+const CHECKED_ELEMENTS_MAX = 5_000;
 
 /** How long the hairpin of a pod outlasts its last endpoint: far longer than a packet is on its way through a node. */
 const HAIRPIN_STAYS_MS = 10_000;
@@ -130,6 +133,16 @@ export class RuleTable {
         [...this.#elements.entries()].map(([, element]) => element),
       ),
     ];
+  }
+
+  /** What the kernel holds after the last take, unless it was flushed. */
+  expectation(): NftExpectation {
+    const fixed = skeleton(this.options).filter((command) => command.startsWith('add rule '));
+    const elements = this.#elements.size > CHECKED_ELEMENTS_MAX ? [] : [...this.#elements.entries()];
+    return {
+      rules: [...this.#chains.entries()].reduce((sum, [, rules]) => sum + rules.length, fixed.length),
+      filledSets: [...new Set(elements.map(([, { set }]) => set))],
+    };
   }
 
   /** How many elements and chains services have in the table, for metrics. */

@@ -8,7 +8,7 @@ export function tableName(family: Family): string {
 }
 
 /** The packet mark that asks for masquerading, the bit upstream uses too. */
-const MASQUERADE_MARK = '0x4000';
+export const MASQUERADE_MARK = '0x4000';
 
 /** The endpoint maps' second range of slots: all endpoints of a service whose first range holds only local ones. */
 export const SHORTCUT_SLOT_FIRST = 65_536;
@@ -31,7 +31,15 @@ export interface Ranges {
 /** What the table of one family rests on. */
 export interface TableOptions extends Ranges {
   readonly family: Family;
+  /** @default 'numgen' */
+  readonly slotSource?: SlotSource;
 }
+
+/**
+ * How the random slot becomes part of a map's key. nft 1.0.2 refuses `numgen` in a concatenation; there the number passes
+ * through the priority of a connection's first packet, which neither routing nor filtering reads, unlike its marks.
+ */
+export type SlotSource = 'numgen' | 'priority';
 
 export function tableOptions(family: Family, ranges: Ranges): TableOptions {
   return {
@@ -66,9 +74,7 @@ export function skeleton(options: TableOptions): readonly string[] {
     // A map for each protocol: nft (1.0.6) cannot add a rule later that uses a map of ports of any protocol.
     ...(['tcp', 'udp', 'sctp'] as const).flatMap((protocol) =>
       (['service', 'node-port'] as const).map((door) => {
-        const key = `${slotKey(options.family, door, protocol)} . numgen random mod 2`;
-        const endpoint = slotKey(options.family, 'service', protocol);
-        return `map ${endpointMap(door, protocol)} { typeof ${key} : ${endpoint}; }`;
+        return `map ${endpointMap(door, protocol)} { ${endpointMapType(options, door, protocol)}; }`;
       }),
     ),
   ].map((declaration) => {
@@ -161,11 +167,28 @@ export function endpointMap(door: DoorKind, protocol: Protocol): string {
   return `${door}-endpoints-${protocol}`;
 }
 
-/** Translation to the endpoint in a random one of `count` slots from `first` on. */
-export function slotLookup(family: Family, door: DoorKind, protocol: Protocol, count: number, first: number): string {
-  const { ip } = NFT_WORDS[family];
-  const slot = `${slotKey(family, door, protocol)} . numgen random mod ${count}${first === 0 ? '' : ` offset ${first}`}`;
-  return `meta l4proto ${protocol} dnat ${ip} to ${slot} map @${endpointMap(door, protocol)}`;
+function endpointMapType({ family, slotSource }: TableOptions, door: DoorKind, protocol: Protocol): string {
+  if (slotSource === 'priority') {
+    const endpoint = `${NFT_WORDS[family].address} . inet_service`;
+    return `type ${door === 'service' ? endpoint : 'inet_service'} . classid : ${endpoint}`;
+  }
+  return `typeof ${slotKey(family, door, protocol)} . numgen random mod 2 : ${slotKey(family, 'service', protocol)}`;
+}
+
+/** Rules that translate to the endpoint in a random one of `count` slots from `first` on. */
+export function slotLookup(
+  { family, slotSource }: TableOptions,
+  door: DoorKind,
+  protocol: Protocol,
+  count: number,
+  first: number,
+): readonly string[] {
+  const dnat = `meta l4proto ${protocol} dnat ${NFT_WORDS[family].ip}`;
+  const random = `numgen random mod ${count}${first === 0 ? '' : ` offset ${first}`}`;
+  const lookUp = (slot: string) => `${slotKey(family, door, protocol)} . ${slot} map @${endpointMap(door, protocol)}`;
+  return slotSource === 'priority'
+    ? [`meta priority set ${random}`, `${dnat} addr . port to ${lookUp('meta priority')}`]
+    : [`${dnat} to ${lookUp(random)}`];
 }
 
 function slotKey(family: Family, door: DoorKind, protocol: Protocol): string {

@@ -1,7 +1,6 @@
-import { NftError, type NftSession } from '../dataplane/nftables/nft-session.ts';
-import { presentTables } from '../dataplane/nftables/present-tables.ts';
-import type { RunCommand } from '../dataplane/run-command.ts';
-import { difference, everything, NO_TABLE, type TableContent } from './plan/table-content.ts';
+import { isNftTableIntact, loadNft, nftTables, type RunCommand } from '@wherry/daemon';
+import type { NftSession } from '../dataplane/nftables/nft-session.ts';
+import { difference, everything, expectationOf, NO_TABLE, type TableContent } from './plan/table-content.ts';
 
 type Tables = ReadonlyMap<string, TableContent>;
 
@@ -27,12 +26,13 @@ export class KernelTables {
   async apply(wanted: Tables): Promise<number> {
     const before = this.#tables;
     this.#tables = undefined;
-    const present = before ?? (await presentTables(this.#run));
+    const present = before ?? (await nftTables(this.#run));
     const steps = this.#names
       .filter((name) => wanted.has(name) || present.has(name))
       .map((name) => stepTo(name, before?.get(name), wanted.get(name) ?? NO_TABLE));
     const commands = steps.flatMap((step) => step.commands);
-    if (steps.some(({ isWhole }) => isWhole)) await this.#load(commands);
+    // Whole tables in a process of their own, so that a node without policies has none that waits.
+    if (steps.some(({ isWhole }) => isWhole)) await loadNft(this.#run, commands);
     else await this.#session.transaction(commands);
     this.#tables = wanted;
     return commands.length;
@@ -42,16 +42,12 @@ export class KernelTables {
   async isIntact(): Promise<boolean> {
     const tables = this.#tables;
     if (tables === undefined) return false;
-    const present = await presentTables(this.#run);
-    if ([...tables.keys()].every((name) => present.has(name))) return true;
     this.#tables = undefined;
-    return false;
-  }
-
-  /** In a process of its own, so that a node without policies has none that waits. */
-  async #load(commands: readonly string[]): Promise<void> {
-    const { code, stderr } = await this.#run(['nft', '-f', '-'], `${commands.join('\n')}\n`);
-    if (code !== 0) throw new NftError(stderr, commands);
+    for (const [name, content] of tables) {
+      if (!(await isNftTableIntact(this.#run, name, expectationOf(content)))) return false;
+    }
+    this.#tables = tables;
+    return true;
   }
 }
 

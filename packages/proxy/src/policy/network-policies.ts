@@ -53,6 +53,8 @@ export class NetworkPolicies {
   readonly #known = new WeakMap<Pod, PolicyPod | 'none'>();
   readonly #reasons = new Set<string>();
   #world: World | undefined;
+  #isCheckDue = false;
+  #problem: string | undefined;
   #wake: () => void = () => undefined;
 
   constructor(options: NetworkPoliciesOptions) {
@@ -60,8 +62,13 @@ export class NetworkPolicies {
     this.#policies = options.informers.informer(resources.networkpolicies);
   }
 
+  /** Why the policies cannot be brought into force, while that is so. */
+  get problem(): string | undefined {
+    return this.#problem;
+  }
+
   run(scope: Scope): void {
-    const { nodes, slices, checkPeriodMs, clock, logger, tables } = this.#options;
+    const { nodes, slices, checkPeriodMs, clock } = this.#options;
     this.#policies.onChange(({ kind, key }) => {
       this.#world ??= this.#watchPods();
       this.#touch(`policy ${key} ${kind}`);
@@ -75,11 +82,8 @@ export class NetworkPolicies {
     scope.run('network policies', (signal) => this.#loop(signal));
     scope.run('check policies', async (signal) => {
       while (await pause(clock, checkPeriodMs, signal)) {
-        try {
-          if (!(await tables.isIntact())) this.#touch('rules were removed by somebody else');
-        } catch (error) {
-          logger.warn({ err: error }, 'cannot look at the rules of network policies');
-        }
+        this.#isCheckDue = true;
+        this.#wake();
       }
     });
   }
@@ -123,21 +127,39 @@ export class NetworkPolicies {
     this.#reasons.add('start');
     let retryMs = RETRY_MS_MIN;
     while (!signal.aborted) {
-      if (this.#reasons.size === 0) await this.#changed();
+      if (this.#reasons.size === 0 && !this.#isCheckDue) await this.#changed();
       if (signal.aborted) return;
+      if (this.#isCheckDue) await this.#check();
+      if (this.#reasons.size === 0) continue;
       const reasons = [...this.#reasons];
       this.#reasons.clear();
       try {
         await this.#apply(reasons, signal);
         retryMs = RETRY_MS_MIN;
+        this.#problem = undefined;
       } catch (error) {
         if (signal.aborted) return;
         for (const reason of reasons) this.#reasons.add(reason);
+        // A single failure may be that of a change to a table that was flushed.
+        if (retryMs > RETRY_MS_MIN) this.#problem = error instanceof Error ? error.message : String(error);
         logger.error({ err: error, retryMs }, 'cannot bring network policies into force');
         await pause(clock, retryMs, signal);
         retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
       }
     }
+  }
+
+  /** Between transactions: one that is under way would look like damage. */
+  async #check(): Promise<void> {
+    const { tables, logger } = this.#options;
+    this.#isCheckDue = false;
+    try {
+      if (await tables.isIntact()) return;
+      logger.warn({}, 'rules of network policies were flushed, restoring them');
+    } catch (error) {
+      logger.warn({ err: error }, 'cannot check the rules of network policies, restoring them');
+    }
+    this.#reasons.add('rules were flushed');
   }
 
   async #changed(): Promise<void> {

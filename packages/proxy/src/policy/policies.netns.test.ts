@@ -1,11 +1,10 @@
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { NetworkPolicy } from '@wherry/api';
-import { silentLogger, systemClock } from '@wherry/daemon';
+import { commandRunner, silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ADDRESSES, NetnsWorld, type Place, PODS } from '../dataplane/netns-world.test-support.ts';
 import { NftSession } from '../dataplane/nftables/nft-session.ts';
-import { commandRunner } from '../dataplane/run-command.ts';
 import { FAMILIES, type Family } from '../plan/addresses.ts';
 import { KernelTables } from './kernel-tables.ts';
 import { POLICY_TABLES, planPolicies } from './plan/policy-table.ts';

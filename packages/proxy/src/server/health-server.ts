@@ -8,11 +8,15 @@ export interface ProxyHealth {
   readonly nodeEligible: boolean;
   readonly lastUpdated: string | undefined;
   readonly currentTime: string;
+  /** Why it is not healthy. */
+  readonly reason?: string | undefined;
+  readonly proxyMode?: string;
+  readonly networkPolicy?: { readonly enforced: boolean; readonly reason?: string };
 }
 
 /**
  * Upstream's two probes: `/healthz` (for load balancers: also unhealthy when the node is going away) and `/livez`
- * (the process alone), both with a JSON body.
+ * (the process alone), both with a JSON body. Also `/proxyMode`, which upstream has beside its metrics only.
  * @param host undefined: all addresses of the node
  */
 export async function startHealthServer(
@@ -22,18 +26,22 @@ export async function startHealthServer(
 ): Promise<{ readonly address: AddressInfo; close(): Promise<void> }> {
   const server: Server = createServer((request, response) => {
     const path = new URL(request.url ?? '/', 'http://proxy').pathname;
+    if (path === '/proxyMode') {
+      response.end(look().proxyMode);
+      return;
+    }
     if (path !== '/healthz' && path !== '/livez') {
       response.writeHead(404);
       response.end('404 page not found\n');
       return;
     }
-    const { healthy, nodeEligible, lastUpdated, currentTime } = look();
+    const { healthy, nodeEligible, ...facts } = look();
     const well = healthy && (path === '/livez' || nodeEligible);
     response.writeHead(well ? 200 : 503, {
       'content-type': 'application/json',
       'x-content-type-options': 'nosniff',
     });
-    response.end(JSON.stringify({ lastUpdated, currentTime, ...(path === '/healthz' ? { nodeEligible } : {}) }));
+    response.end(JSON.stringify({ ...facts, ...(path === '/healthz' ? { nodeEligible } : {}) }));
   });
   await new Promise<void>((resolve, reject) => {
     server.once('error', (cause) =>

@@ -51,6 +51,8 @@ export class ServiceProxy {
   readonly #rules = new Map<string, readonly ServiceRule[]>();
   #wake: () => void = () => undefined;
   #needsResync = true;
+  #isCheckDue = false;
+  #problem: string | undefined;
   /** Counts wishes, so that one made while a transaction is under way is not taken for fulfilled by it. */
   #remakes = 0;
   #syncedAtMs: number | undefined;
@@ -69,6 +71,11 @@ export class ServiceProxy {
   get oldestWaitMs(): number {
     const first = this.#dirty.values().next().value;
     return first === undefined ? 0 : this.#options.clock.monotonicMs() - first.sinceMs;
+  }
+
+  /** Why the rules cannot be brought into force, while that is so. */
+  get problem(): string | undefined {
+    return this.#problem;
   }
 
   /** What all rules rest on has changed. */
@@ -92,7 +99,10 @@ export class ServiceProxy {
     });
     scope.run('sync', (signal) => this.#loop(signal));
     scope.run('check', async (signal) => {
-      while (await pause(clock, checkPeriodMs, signal)) await this.#check();
+      while (await pause(clock, checkPeriodMs, signal)) {
+        this.#isCheckDue = true;
+        this.#wake();
+      }
     });
   }
 
@@ -109,9 +119,13 @@ export class ServiceProxy {
     let retryMs = RETRY_MS_MIN;
     while (!signal.aborted) {
       try {
-        await this.#sync();
+        if (this.#isCheckDue) await this.#check();
+        if (this.#dirty.size > 0 || this.#needsResync) await this.#sync();
         retryMs = RETRY_MS_MIN;
+        this.#problem = undefined;
       } catch (error) {
+        // A failed change is no news yet: the rules may have been flushed, and the resync that follows restores them.
+        if (this.#needsResync) this.#problem = error instanceof Error ? error.message : String(error);
         this.#needsResync = true;
         metrics.failed();
         logger.error({ err: error, retryMs }, 'cannot bring service rules into force');
@@ -124,7 +138,7 @@ export class ServiceProxy {
   }
 
   async #changed(signal: AbortSignal): Promise<void> {
-    if (this.#dirty.size > 0 || this.#needsResync || signal.aborted) return;
+    if (this.#dirty.size > 0 || this.#needsResync || this.#isCheckDue || signal.aborted) return;
     await new Promise<void>((resolve) => {
       this.#wake = resolve;
     });
@@ -209,15 +223,16 @@ export class ServiceProxy {
     this.#unserved = unserved;
   }
 
-  /** Rules that others removed (a flushed ruleset) come back without anything having changed in the API. */
+  /** Rules that were flushed come back. Runs between transactions: one that is under way would look like damage. */
   async #check(): Promise<void> {
     const { dataplane, logger } = this.#options;
+    this.#isCheckDue = false;
     if (this.#needsResync) return;
     try {
       if (await dataplane.isIntact()) return;
-      logger.warn({ mode: dataplane.mode }, 'service rules were removed by somebody else, making them again');
+      logger.warn({ mode: dataplane.mode }, 'service rules were flushed, restoring them');
     } catch (error) {
-      logger.warn({ err: error }, 'cannot look at the service rules, making them again');
+      logger.warn({ err: error }, 'cannot check the service rules, restoring them');
     }
     this.remake();
   }

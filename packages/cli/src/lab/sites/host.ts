@@ -35,7 +35,8 @@ export function hostSite(context: Context): FaultSite {
       resume: (kind) => signal(kind, 'SIGCONT'),
       async nft(_host, script) {
         const nft = findProgram('nft', context.environment['PATH']);
-        if (nft === undefined || context.userId !== 0) throw new Failure('Links are broken by root, with nftables');
+        if (nft === undefined) throw new Failure('Network faults on a host need nft: install the package nftables');
+        if (context.userId !== 0) throw new Failure('Network faults on a host need root');
         await runProgram(nft, [script], context);
       },
     },

@@ -1,6 +1,5 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
-import type { Clock, Logger } from '@wherry/daemon';
-import type { RunCommand } from '../run-command.ts';
+import { type Clock, type Logger, loadNft, type RunCommand } from '@wherry/daemon';
 
 /** Larger transactions go to a process of their own: the interactive one reads its line byte by byte. */
 const INTERACTIVE_BYTES_MAX = 64 * 1024;
@@ -10,7 +9,7 @@ const ANSWER_MS_MAX = 10_000;
 const ERROR_TEXT_MAX = 4_000;
 
 /** nft refused a transaction; nothing of it is in force. */
-export class NftError extends Error {
+class NftError extends Error {
   override readonly name = 'NftError';
   constructor(output: string, commands: readonly string[]) {
     super(
@@ -37,6 +36,7 @@ export class NftSession {
   #child: ChildProcessWithoutNullStreams | undefined;
   #transactions = 0;
   #interactive = true;
+  #hasAnswered = false;
   #answer:
     | { readonly mark: string; readonly resolve: (text: string) => void; readonly reject: (e: Error) => void }
     | undefined;
@@ -46,11 +46,11 @@ export class NftSession {
     this.#options = options;
   }
 
-  /** Runs the commands as one atomic transaction. @throws NftError when nft refuses, Error when it cannot be asked */
+  /** Runs the commands as one atomic transaction. @throws when nft refuses or cannot be asked */
   async transaction(commands: readonly string[]): Promise<void> {
     if (commands.length === 0) return;
     const line = commands.join('; ');
-    if (!this.#interactive || line.length > INTERACTIVE_BYTES_MAX) return this.#oneShot(commands);
+    if (!this.#interactive || line.length > INTERACTIVE_BYTES_MAX) return loadNft(this.#options.run, commands);
     const output = await this.#ask(line);
     if (output !== '') throw new NftError(output, commands);
   }
@@ -59,11 +59,6 @@ export class NftSession {
     const child = this.#child;
     this.#child = undefined;
     child?.stdin.end();
-  }
-
-  async #oneShot(commands: readonly string[]): Promise<void> {
-    const { code, stderr } = await this.#options.run(['nft', '-f', '-'], `${commands.join('\n')}\n`);
-    if (code !== 0) throw new NftError(stderr, commands);
   }
 
   async #ask(line: string): Promise<string> {
@@ -97,7 +92,7 @@ export class NftSession {
     const ended = (reason: string) => {
       if (this.#child === child) this.#child = undefined;
       // An nft built without line editing has no interactive mode: each transaction then gets its own process.
-      if (this.#transactions <= 1 && /not (compiled|supported)|without/i.test(this.#output)) {
+      if (!this.#hasAnswered && this.#interactive) {
         this.#interactive = false;
         this.#options.logger.warn({ output: this.#output }, 'nft has no interactive mode, changes will be slower');
       }
@@ -120,8 +115,13 @@ export class NftSession {
     if (at === -1) return;
     const before = this.#output.slice(0, at);
     this.#output = this.#output.slice(at + mark.length + 2);
-    // The last line complains about the mark; a leading one of carets still belongs to the mark before.
-    const lines = before.split('\n').slice(0, -1);
+    this.#hasAnswered = true;
+    // The last complaint is about the mark, and has two lines from nft 1.1 on. Leading carets belong to the mark before.
+    const all = before.split('\n');
+    const lines = all.slice(
+      0,
+      all.findLastIndex((line) => line.includes('Error:')),
+    );
     this.#answer?.resolve(lines.join('\n').replace(/^[\s^~]*\n?/, ''));
   }
 }

@@ -1,5 +1,5 @@
+import type { RunCommand } from '@wherry/daemon';
 import { familyOf } from '../../plan/addresses.ts';
-import type { RunCommand } from '../run-command.ts';
 
 /** Marks the IPv4 addresses that are ours, so that an earlier run's are found again. */
 const LABEL = 'lo:wherry';
@@ -37,6 +37,11 @@ export class LoopbackAddresses {
   /** Learns what an earlier run left. */
   async discover(): Promise<void> {
     this.#held = await this.#list();
+  }
+
+  async removeAll(): Promise<void> {
+    await this.discover();
+    await this.hold(new Set());
   }
 
   has(ip: string): boolean {

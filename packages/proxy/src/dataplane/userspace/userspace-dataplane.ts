@@ -1,11 +1,10 @@
-import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
+import type { Clock, Logger, Random, RunCommand, Scope } from '@wherry/daemon';
 import { blockContains } from '../../plan/address-ranges.ts';
 import { familiesOf, familyOf } from '../../plan/addresses.ts';
 import type { RuleChange } from '../../plan/difference.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 import type { Ranges } from '../../plan/skeleton.ts';
 import type { Dataplane, Unserved } from '../dataplane.ts';
-import type { RunCommand } from '../run-command.ts';
 import { type Door, Load } from './door.ts';
 import { EndpointChooser } from './endpoint-chooser.ts';
 import { LoopbackAddresses } from './loopback-addresses.ts';
@@ -96,9 +95,8 @@ export class UserspaceDataplane implements Dataplane {
     this.#load.endAll();
   }
 
-  async cleanUp(): Promise<void> {
-    await this.#addresses.discover();
-    await this.#addresses.hold(new Set());
+  cleanUp(): Promise<void> {
+    return this.#addresses.removeAll();
   }
 
   async #serve(gone: ReadonlySet<string>, changed: readonly ServiceRule[]): Promise<void> {

@@ -12,6 +12,30 @@ export const POLICY_TABLES = { IPv4: 'ip wherry-policy', IPv6: 'ip6 wherry-polic
 /** No policies. The table is there all the same: a kubelet that starts sees by it that this is known. */
 const NOTHING: TableContent = { sets: new Map(), chains: new Map([['no-policies', { rules: [] }]]) };
 
+/** Lets a kubelet start pods on a node whose policies are not enforced. */
+export const NO_POLICIES: ReadonlyMap<string, TableContent> = new Map([[POLICY_TABLES.IPv4, NOTHING]]);
+
+/** Uses what policies need of nft and of the kernel; for `nft --check`. */
+export const SAMPLE_TABLE: TableContent = {
+  sets: new Map([
+    ['ingress', { kind: 'map', declaration: '{ type ipv4_addr : verdict; }', elements: new Map() }],
+    ['places', { kind: 'set', declaration: '{ type ipv4_addr . inet_proto . inet_service; }', elements: new Map() }],
+  ]),
+  chains: new Map([
+    [
+      'forward-ingress',
+      {
+        hook: 'type filter hook forward priority -10',
+        rules: [
+          'ct direction reply accept',
+          'ip daddr vmap @ingress',
+          'ip daddr . meta l4proto . th dport @places drop',
+        ],
+      },
+    ],
+  ]),
+};
+
 /** The packet's end that is the pod a policy of this direction is about. */
 const OWN_END = { ingress: 'daddr', egress: 'saddr' } as const;
 
@@ -25,7 +49,7 @@ export function planPolicies(view: PolicyView): ReadonlyMap<string, TableContent
       (cidrsOf(family, view.podCidrs).length > 0 || local.some((pod) => pod.ips[family] !== undefined)),
   );
   return new Map([
-    [POLICY_TABLES.IPv4, NOTHING],
+    ...NO_POLICIES,
     ...used.map((family) => [POLICY_TABLES[family], planFamily(view, family, local)] as const),
   ]);
 }

@@ -1,3 +1,5 @@
+import type { NftExpectation } from '@wherry/daemon';
+
 /** The content of an nftables table as a value. */
 export interface TableContent {
   readonly sets: ReadonlyMap<string, SetContent>;
@@ -22,6 +24,14 @@ export interface ChainContent {
 export const NO_TABLE: TableContent = { sets: new Map(), chains: new Map() };
 
 const ELEMENTS_PER_COMMAND = 500;
+
+/** What the kernel holds of this content, unless it was flushed. */
+export function expectationOf({ chains, sets }: TableContent): NftExpectation {
+  return {
+    rules: [...chains.values()].reduce((sum, { rules }) => sum + rules.length, 0),
+    filledSets: [...sets].filter(([, { elements }]) => elements.size > 0).map(([name]) => name),
+  };
+}
 
 /** The table made anew, whatever it holds, in one transaction; removed when there is nothing to be in it. */
 export function everything(table: string, content: TableContent): readonly string[] {

@@ -1,8 +1,7 @@
-import type { Clock, Logger, Timer } from '@wherry/daemon';
-import { FAMILIES, type Family, familyOf } from '../../plan/addresses.ts';
-import { parseFlows, staleFlows } from '../../plan/flows.ts';
-import type { ServiceRule } from '../../plan/service-rules.ts';
-import type { RunCommand } from '../run-command.ts';
+import type { Clock, Logger, RunCommand, Timer } from '@wherry/daemon';
+import { FAMILIES, type Family, familyOf } from '../plan/addresses.ts';
+import { parseFlows, staleFlows } from '../plan/flows.ts';
+import type { ServiceRule } from '../plan/service-rules.ts';
 
 /** One look serves all changes of this time, and comes before a client repeats its SYN, after a second. */
 const TCP_DELAY_MS = 500;

@@ -1,0 +1,65 @@
+// From what iptables-save prints, and what is wanted, to the input of `iptables-restore --noflush`.
+
+/** One owner's part of one table. */
+export interface IptablesTable {
+  /** Rules by chain, without `-A chain`. All names begin with the owner's prefix. */
+  readonly chains: ReadonlyMap<string, readonly string[]>;
+  /** Rules of built-in chains that lead to the owner's, as iptables-save prints them: `OUTPUT -j X`. */
+  readonly jumps: readonly string[];
+}
+
+/** By table: `nat`, `filter`. */
+export type IptablesRules = ReadonlyMap<string, IptablesTable>;
+
+const EMPTY: IptablesTable = { chains: new Map(), jumps: [] };
+
+/** The chains whose names begin with `prefix`, and the rules of other chains that lead to them. */
+export function parseSaved(text: string, prefix: string): IptablesRules {
+  const tables = new Map<string, IptablesTable>();
+  let table = { chains: new Map<string, string[]>(), jumps: [] as string[] };
+  for (const line of text.split('\n')) {
+    if (line.startsWith('*')) {
+      table = { chains: new Map(), jumps: [] };
+      tables.set(line.slice(1), table);
+    } else if (line.startsWith(`:${prefix}`)) table.chains.set(line.slice(1, line.indexOf(' ')), []);
+    else if (line.startsWith(`-A ${prefix}`)) {
+      const end = line.indexOf(' ', 3);
+      table.chains.get(line.slice(3, end))?.push(line.slice(end + 1));
+    } else if (line.startsWith('-A ') && line.includes(` -j ${prefix}`)) table.jumps.push(line.slice(3));
+  }
+  return tables;
+}
+
+/** Rules are counted, not compared: iptables prints them in a form of its own. */
+export function isComplete(saved: IptablesRules, wanted: IptablesRules): boolean {
+  return [...wanted].every(([name, { chains, jumps }]) => {
+    const present = saved.get(name) ?? EMPTY;
+    return (
+      jumps.every((jump) => present.jumps.includes(jump)) &&
+      [...chains].every(([chain, rules]) => present.chains.get(chain)?.length === rules.length)
+    );
+  });
+}
+
+/** Writes only the chains that differ; empty when none does. Declaring a chain creates or empties it. */
+export function restoreScript(before: IptablesRules, after: IptablesRules): string {
+  return [...new Set([...after.keys(), ...before.keys()])]
+    .flatMap((name) => {
+      const [old, next] = [before.get(name) ?? EMPTY, after.get(name) ?? EMPTY];
+      const changed = [...next.chains].filter(([chain, rules]) => !sameRules(old.chains.get(chain), rules));
+      const gone = [...old.chains.keys()].filter((chain) => !next.chains.has(chain));
+      const lines = [
+        ...[...changed.map(([chain]) => chain), ...gone].map((chain) => `:${chain} - [0:0]`),
+        ...changed.flatMap(([chain, rules]) => rules.map((rule) => `-A ${chain} ${rule}`)),
+        ...old.jumps.filter((jump) => !next.jumps.includes(jump)).map((jump) => `-D ${jump}`),
+        ...next.jumps.filter((jump) => !old.jumps.includes(jump)).map((jump) => `-I ${jump}`),
+        ...gone.map((chain) => `-X ${chain}`),
+      ];
+      return lines.length === 0 ? [] : [`*${name}\n${lines.join('\n')}\nCOMMIT\n`];
+    })
+    .join('');
+}
+
+function sameRules(left: readonly string[] | undefined, right: readonly string[]): boolean {
+  return left === right || left?.join('\n') === right.join('\n');
+}

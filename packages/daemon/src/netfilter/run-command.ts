@@ -1,0 +1,86 @@
+import { spawn } from 'node:child_process';
+
+/** Output of a program is read up to here; none of ours prints more. */
+const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
+/** Loading the rules of 10,000 Services takes seconds. */
+const COMMAND_MS_MAX = 120_000;
+/** The exit code of a shell that cannot find a program. */
+const NOT_FOUND = 127;
+
+export interface CommandResult {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Runs a program of the node: argv, text for its standard input. A missing program is a result: see `isNotInstalled`. */
+export type RunCommand = (argv: readonly string[], input?: string) => Promise<CommandResult>;
+
+/**
+ * Runs programs on this machine. Node's own pipes are sockets, which nft 1.0.9 refuses to read, so input passes through
+ * a real pipe.
+ * @param prefix put before each command, for example `nsenter --net=…` or `ip netns exec x`
+ */
+export function commandRunner(prefix: readonly string[] = []): RunCommand {
+  return async (argv, input) => {
+    const script = input === undefined ? 'exec "$@" </dev/null' : 'cat | "$@"';
+    const [command = '', ...rest] = [...prefix, '/bin/sh', '-c', script, 'sh', ...argv];
+    // In a process group of its own, so that the whole pipeline can be ended.
+    const child = spawn(command, rest, { stdio: 'pipe', detached: true });
+    const done = Promise.withResolvers<number>();
+    const overdue = AbortSignal.timeout(COMMAND_MS_MAX);
+    const abandon = () => done.reject(new Error(`${argv.join(' ')} has not ended after ${COMMAND_MS_MAX} ms`));
+    overdue.addEventListener('abort', abandon);
+    child.once('error', (cause) => done.reject(new Error(`Cannot run ${command}: ${cause.message}`, { cause })));
+    child.once('close', (code) => done.resolve(code ?? -1));
+    // A program that ends early closes its input; its exit code tells why.
+    child.stdin.on('error', () => child.stdin.destroy());
+    child.stdin.end(input);
+    try {
+      const [code, stdout, stderr] = await Promise.all([done.promise, readAll(child.stdout), readAll(child.stderr)]);
+      return { code, stdout, stderr };
+    } finally {
+      overdue.removeEventListener('abort', abandon);
+      const isRunning = child.exitCode === null && child.signalCode === null;
+      if (child.pid !== undefined && isRunning) process.kill(-child.pid, 'SIGKILL');
+    }
+  };
+}
+
+export function isNotInstalled({ code }: CommandResult): boolean {
+  return code === NOT_FOUND;
+}
+
+/** The program is missing, or the kernel lacks what it talks to: no rules of that kind can exist. */
+export function isUnavailable(result: CommandResult): boolean {
+  return isNotInstalled(result) || /not supported/i.test(result.stderr);
+}
+
+/** Why a program cannot be used. */
+export interface Refusal {
+  readonly isInstalled: boolean;
+  /** One line. */
+  readonly reason: string;
+}
+
+const REASON_CHARACTERS_MAX = 300;
+
+export function refusalOf(program: string, result: CommandResult): Refusal {
+  if (isNotInstalled(result)) return { isInstalled: false, reason: `${program} is not installed` };
+  const lines = result.stderr.split('\n').map((line) => line.trim());
+  // nft repeats the command below its complaint, and underlines it.
+  const words = lines.filter((line) => !/^[\s^~]*$/.test(line)).slice(0, 2);
+  const reason = words.join(' ').slice(0, REASON_CHARACTERS_MAX) || `exit code ${result.code}`;
+  return { isInstalled: true, reason: `${program} refused: ${reason}` };
+}
+
+async function readAll(stream: AsyncIterable<Buffer>): Promise<string> {
+  const chunks: Buffer[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of stream) {
+    sizeBytes += chunk.byteLength;
+    if (sizeBytes > OUTPUT_BYTES_MAX) throw new Error(`A command printed more than ${OUTPUT_BYTES_MAX} bytes`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString('utf8');
+}

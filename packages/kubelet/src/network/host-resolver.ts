@@ -1,0 +1,20 @@
+import { readFile } from 'node:fs/promises';
+import { parseResolvConf, type ResolverConfig } from '../plan/name-resolution.ts';
+
+/** The servers that systemd-resolved itself asks; kubeadm points the kubelet there. */
+const uplinksFile = '/run/systemd/resolve/resolv.conf';
+const resolvedStub = /^\s*nameserver\s+127\.0\.0\.5[34]\b/m;
+
+/** The node's resolver configuration, with the name servers that pods can reach. @param path empty: none, as upstream */
+export async function readHostResolver(path: string, uplinksPath = uplinksFile): Promise<ResolverConfig> {
+  const text = path === '' ? '' : await readFile(path, 'utf8');
+  const given = parseResolvConf(text);
+  if (given.nameservers.length > 0 || !resolvedStub.test(text)) return given;
+  try {
+    return parseResolvConf(await readFile(uplinksPath, 'utf8'));
+  } catch (error) {
+    // A container may have a copy of its host's resolv.conf, and not this file.
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return given;
+    throw error;
+  }
+}

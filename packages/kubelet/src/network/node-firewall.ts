@@ -1,0 +1,139 @@
+// Masquerading and host ports, by the packet filter that works on this machine: nftables, else iptables.
+import {
+  findIptables,
+  IptablesChains,
+  type IptablesVariant,
+  isNftTableIntact,
+  type Logger,
+  loadNft,
+  nftRefusal,
+  type RunCommand,
+  removeIptablesChains,
+  removeNftTables,
+} from '@wherry/daemon';
+import { familyOf, type IpFamily, ipv4, ipv6 } from '../plan/ip-family.ts';
+import { nodeChainPrefix, nodeChains, sampleNodeChains } from '../plan/node-chains.ts';
+import { type NodeRules, nodeExpectation, nodeRuleset, nodeTable, sampleNodeRuleset } from '../plan/node-ruleset.ts';
+
+type Backend =
+  | { readonly kind: 'nftables'; readonly noHostPorts?: string }
+  | { readonly kind: 'iptables'; readonly variant: IptablesVariant; readonly noHostPorts?: undefined }
+  | { readonly kind: 'none'; readonly noHostPorts: string };
+
+const tableOf = ({ nft }: IpFamily): string => `${nft} ${nodeTable}`;
+
+export class NodeFirewall {
+  readonly #run: RunCommand;
+  readonly #logger: Logger;
+  /** Chosen again after a failure. */
+  #backend: Backend | undefined;
+  /** Undefined: unknown. */
+  #inForce: readonly NodeRules[] | undefined;
+  readonly #chains = new Map<IpFamily, IptablesChains>();
+
+  constructor(run: RunCommand, logger: Logger) {
+    this.#run = run;
+    this.#logger = logger;
+  }
+
+  /** Why pods cannot have host ports on this node, if so. */
+  get noHostPorts(): string | undefined {
+    return this.#backend?.noHostPorts;
+  }
+
+  /** @throws when nft or iptables is installed, and none of them works */
+  async prepare(): Promise<void> {
+    await this.#chosen();
+  }
+
+  /** Does nothing while the rules are known to be in force. */
+  async set(wanted: readonly NodeRules[]): Promise<void> {
+    const backend = await this.#chosen();
+    const rules = backend.noHostPorts === undefined ? wanted : wanted.map((one) => ({ ...one, hostPorts: [] }));
+    if (rules.map(nodeRuleset).join() === this.#inForce?.map(nodeRuleset).join()) return;
+    const isFirst = this.#inForce === undefined;
+    this.#inForce = undefined;
+    try {
+      if (backend.kind === 'nftables') await loadNft(this.#run, rules.map(nodeRuleset));
+      if (backend.kind === 'iptables') {
+        for (const one of rules) await this.#chainsOf(backend.variant, one).write(nodeChains(one));
+      }
+    } catch (error) {
+      this.#backend = undefined;
+      throw error;
+    }
+    this.#inForce = rules;
+    if (isFirst) await this.#removeOthers(backend);
+  }
+
+  /** If the rules were flushed, the next `set` writes them again. */
+  async check(): Promise<void> {
+    const [backend, rules] = [this.#backend, this.#inForce];
+    if (backend === undefined || rules === undefined) return;
+    this.#inForce = undefined;
+    for (const one of rules) {
+      if (await this.#isIntact(backend, one)) continue;
+      this.#logger.warn({ backend: backend.kind }, 'the rules of the node were flushed, restoring them');
+      this.#chains.clear();
+      return;
+    }
+    this.#inForce = rules;
+  }
+
+  async #isIntact(backend: Backend, rules: NodeRules): Promise<boolean> {
+    if (backend.kind === 'none') return true;
+    if (backend.kind === 'iptables') return this.#chainsOf(backend.variant, rules).isIntact();
+    return isNftTableIntact(this.#run, tableOf(familyOf(rules.podCidr)), nodeExpectation(rules));
+  }
+
+  #chainsOf(variant: IptablesVariant, { podCidr }: NodeRules): IptablesChains {
+    const family = familyOf(podCidr);
+    const chains = this.#chains.get(family) ?? new IptablesChains(this.#run, variant, family.name, nodeChainPrefix);
+    this.#chains.set(family, chains);
+    return chains;
+  }
+
+  async #chosen(): Promise<Backend> {
+    if (this.#backend !== undefined) return this.#backend;
+    this.#chains.clear();
+    this.#backend = await this.#probe();
+    return this.#backend;
+  }
+
+  async #probe(): Promise<Backend> {
+    const [run, logger] = [this.#run, this.#logger];
+    const nft = await nftRefusal(run, [sampleNodeRuleset({ hasHostPort: true })]);
+    if (nft === undefined) {
+      logger.info({}, 'using nftables for masquerading and host ports');
+      return { kind: 'nftables' };
+    }
+    const iptables = await findIptables(run, ['IPv4'], nodeChainPrefix, sampleNodeChains);
+    if (typeof iptables === 'string') {
+      logger.info({ program: iptables, passedOver: [nft.reason] }, 'using iptables for masquerading and host ports');
+      return { kind: 'iptables', variant: iptables };
+    }
+    const reason = `${nft.reason}; ${iptables.reason}`;
+    if (!nft.isInstalled && !iptables.isInstalled) {
+      logger.warn(
+        { reason },
+        'no masquerading and no host ports: install nftables or iptables and restart the kubelet',
+      );
+      return { kind: 'none', noHostPorts: reason };
+    }
+    // Only host ports need the kernel's `fib`.
+    if ((await nftRefusal(run, [sampleNodeRuleset({ hasHostPort: false })])) !== undefined) throw new Error(reason);
+    logger.warn({ reason }, 'using nftables for masquerading, without host ports');
+    return { kind: 'nftables', noHostPorts: reason };
+  }
+
+  /** Of an earlier run with another back end. They stay until the new rules are in force. */
+  async #removeOthers(backend: Backend): Promise<void> {
+    const outcomes = await Promise.allSettled([
+      backend.kind === 'nftables' || removeNftTables(this.#run, [ipv4, ipv6].map(tableOf)),
+      removeIptablesChains(this.#run, nodeChainPrefix, backend.kind === 'iptables' ? backend.variant : undefined),
+    ]);
+    for (const outcome of outcomes) {
+      if (outcome.status === 'rejected') this.#logger.warn({ err: outcome.reason }, 'cannot remove earlier rules');
+    }
+  }
+}

@@ -1,0 +1,71 @@
+import type { IptablesVariant, RunCommand } from '@wherry/daemon';
+import { FAMILIES, familiesOf } from '../plan/addresses.ts';
+import type { Dataplane, ProxyMode } from './dataplane.ts';
+import { IptablesRules, probeIptables, removeIptablesRules } from './iptables/iptables-rules.ts';
+import { KernelDataplane, type KernelDataplaneOptions } from './kernel-dataplane.ts';
+import { NftablesRules, probeNftables, removeNftablesRules } from './nftables/nftables-rules.ts';
+import { LoopbackAddresses } from './userspace/loopback-addresses.ts';
+import { UserspaceDataplane, type UserspaceDataplaneOptions } from './userspace/userspace-dataplane.ts';
+
+export type DataplaneOptions = KernelDataplaneOptions & UserspaceDataplaneOptions;
+
+/**
+ * The data plane that was asked for, or with `auto` the first that works here: nftables, iptables, userspace. Removes
+ * what an earlier run left in another mode.
+ * @throws when a mode that was asked for by name cannot work; no rule is changed then
+ */
+export async function chooseDataplane(wanted: ProxyMode | 'auto', options: DataplaneOptions): Promise<Dataplane> {
+  const { run, logger } = options;
+  const { dataplane, iptables, passedOver } = await probe(wanted, options);
+  const fields = { mode: dataplane.mode, program: iptables, passedOver };
+  logger[passedOver.length === 0 ? 'info' : 'warn'](fields, `using proxy mode ${dataplane.mode}`);
+  for (const error of await removeRules(run, dataplane.mode, iptables)) {
+    logger.warn({ err: error }, 'cannot remove the rules of another proxy mode');
+  }
+  return dataplane;
+}
+
+interface Choice {
+  readonly dataplane: Dataplane;
+  readonly iptables?: IptablesVariant;
+  /** Why not the better ones. */
+  readonly passedOver: readonly string[];
+}
+
+async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Promise<Choice> {
+  const { run, ranges, localAddresses } = options;
+  const [ofPods, ofNode] = [familiesOf(ranges.clusterCidrs), familiesOf(localAddresses())];
+  const common = FAMILIES.filter((family) => ofPods.has(family) && ofNode.has(family));
+  const families = common.length > 0 ? common : (['IPv4'] as const);
+  const passedOver: string[] = [];
+  if (wanted === 'auto' || wanted === 'nftables') {
+    const found = await probeNftables(run, families);
+    if (typeof found === 'string') {
+      return { dataplane: new KernelDataplane(new NftablesRules(options, found), options), passedOver };
+    }
+    passedOver.push(found.reason);
+  }
+  if (wanted === 'auto' || wanted === 'iptables') {
+    const found = await probeIptables(run, families);
+    if (typeof found === 'string') {
+      return {
+        dataplane: new KernelDataplane(new IptablesRules(options, found), options),
+        iptables: found,
+        passedOver,
+      };
+    }
+    passedOver.push(found.reason);
+  }
+  if (wanted === 'auto' || wanted === 'userspace') return { dataplane: new UserspaceDataplane(options), passedOver };
+  throw new Error(`Cannot use --proxy-mode=${wanted}: ${passedOver.join()}. --proxy-mode=auto chooses one that works`);
+}
+
+/** Removes the rules and addresses of all modes but the one in use. @returns what failed; the rest is done all the same */
+export async function removeRules(run: RunCommand, inUse?: ProxyMode, iptables?: IptablesVariant): Promise<Error[]> {
+  const outcomes = await Promise.allSettled([
+    inUse === 'nftables' || removeNftablesRules(run),
+    removeIptablesRules(run, iptables),
+    inUse === 'userspace' || new LoopbackAddresses(run).removeAll(),
+  ]);
+  return outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason] : []));
+}

@@ -1,0 +1,101 @@
+import {
+  findIptables,
+  IptablesChains,
+  type IptablesVariant,
+  type Refusal,
+  type RunCommand,
+  removeIptablesChains,
+} from '@wherry/daemon';
+import { FAMILIES, type Family, familyOf } from '../../plan/addresses.ts';
+import type { RuleChange } from '../../plan/difference.ts';
+import {
+  CHAIN_PREFIX,
+  iptablesRules,
+  SAMPLE_RULES,
+  type ServiceChains,
+  serviceChains,
+} from '../../plan/iptables-rules.ts';
+import type { ServiceRule } from '../../plan/service-rules.ts';
+import { type TableOptions, tableOptions } from '../../plan/skeleton.ts';
+import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts';
+
+export function probeIptables(run: RunCommand, families: readonly Family[]): Promise<IptablesVariant | Refusal> {
+  return findIptables(run, families, CHAIN_PREFIX, SAMPLE_RULES);
+}
+
+/** @param inUse the one whose rules stay */
+export function removeIptablesRules(run: RunCommand, inUse?: IptablesVariant): Promise<void> {
+  return removeIptablesChains(run, CHAIN_PREFIX, inUse);
+}
+
+interface FamilyRules {
+  readonly options: TableOptions;
+  readonly services: Map<string, ServiceChains>;
+  readonly kernel: IptablesChains;
+}
+
+/** Services as chains of iptables and ip6tables. A change rewrites only the chains that differ. */
+export class IptablesRules implements KernelRules {
+  readonly mode = 'iptables';
+  readonly #options: KernelDataplaneOptions;
+  readonly #variant: IptablesVariant;
+  readonly #families = new Map<Family, FamilyRules>();
+
+  constructor(options: KernelDataplaneOptions, variant: IptablesVariant) {
+    this.#options = options;
+    this.#variant = variant;
+  }
+
+  async resync(rules: readonly ServiceRule[], families: readonly Family[]): Promise<void> {
+    this.#families.clear();
+    for (const rule of rules) this.#put(rule);
+    for (const family of families) await write(this.#rulesOf(family));
+    for (const family of FAMILIES) if (!families.includes(family)) await this.#chainsOf(family).remove();
+  }
+
+  async apply(changes: readonly RuleChange[]): Promise<void> {
+    const touched = changes.map((change) => {
+      if (change.kind !== 'remove') return this.#put(change.rule);
+      const rules = this.#rulesOf(familyOf(change.previous.clusterIp));
+      rules.services.delete(change.previous.key);
+      return rules;
+    });
+    for (const rules of new Set(touched)) await write(rules);
+  }
+
+  async isIntact(): Promise<boolean> {
+    for (const { kernel } of this.#families.values()) if (!(await kernel.isIntact())) return false;
+    return true;
+  }
+
+  /** No process stays between changes. */
+  close(): void {}
+
+  cleanUp(): Promise<void> {
+    return removeIptablesRules(this.#options.run);
+  }
+
+  #put(rule: ServiceRule): FamilyRules {
+    const rules = this.#rulesOf(familyOf(rule.clusterIp));
+    rules.services.set(rule.key, serviceChains(rule, rules.options));
+    return rules;
+  }
+
+  #rulesOf(family: Family): FamilyRules {
+    const rules = this.#families.get(family) ?? {
+      options: tableOptions(family, this.#options.ranges),
+      services: new Map(),
+      kernel: this.#chainsOf(family),
+    };
+    this.#families.set(family, rules);
+    return rules;
+  }
+
+  #chainsOf(family: Family): IptablesChains {
+    return new IptablesChains(this.#options.run, this.#variant, family, CHAIN_PREFIX);
+  }
+}
+
+function write({ kernel, services, options }: FamilyRules): Promise<void> {
+  return kernel.write(iptablesRules([...services.values()], options));
+}

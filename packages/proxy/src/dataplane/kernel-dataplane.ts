@@ -1,0 +1,110 @@
+import type { Clock, Logger, RunCommand } from '@wherry/daemon';
+import { type Family, familiesOf, familyOf } from '../plan/addresses.ts';
+import type { RuleChange } from '../plan/difference.ts';
+import type { ServiceRule } from '../plan/service-rules.ts';
+import type { Ranges } from '../plan/skeleton.ts';
+import type { Dataplane, Unserved } from './dataplane.ts';
+import { FlowSweeper } from './flow-sweeper.ts';
+
+export interface KernelDataplaneOptions {
+  /** Read whenever all rules are made anew. */
+  readonly ranges: Ranges;
+  readonly run: RunCommand;
+  readonly localAddresses: () => ReadonlySet<string>;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/** Rules in the kernel, by nftables or by iptables. It is given only families that the node has. */
+export interface KernelRules {
+  readonly mode: 'nftables' | 'iptables';
+  /** Replaces everything. @param families in use, by one of the rules or by a ServiceCIDR */
+  resync(rules: readonly ServiceRule[], families: readonly Family[]): Promise<void>;
+  apply(changes: readonly RuleChange[]): Promise<void>;
+  isIntact(): Promise<boolean>;
+  close(): void;
+  cleanUp(): Promise<void>;
+}
+
+/** What the data planes in the kernel share: the node's address families, and the connection table. */
+export class KernelDataplane implements Dataplane {
+  readonly mode: KernelRules['mode'];
+  readonly #kernel: KernelRules;
+  readonly #options: KernelDataplaneOptions;
+  readonly #rules = new Map<string, ServiceRule>();
+  /** Of this node, when all rules were last made. */
+  #families = familiesOf([]);
+  /** Those that rules have and the node has not. */
+  readonly #foreign = new Set<Family>();
+  readonly #sweeper: FlowSweeper;
+
+  constructor(kernel: KernelRules, options: KernelDataplaneOptions) {
+    this.mode = kernel.mode;
+    this.#kernel = kernel;
+    this.#options = options;
+    this.#sweeper = new FlowSweeper(options, this.#rules);
+  }
+
+  async resync(rules: readonly ServiceRule[]): Promise<void> {
+    const { ranges, localAddresses } = this.#options;
+    this.#families = familiesOf(localAddresses());
+    this.#foreign.clear();
+    this.#rules.clear();
+    const served = rules.filter(({ clusterIp }) => this.#serves(familyOf(clusterIp)));
+    for (const rule of served) this.#rules.set(rule.key, rule);
+    const used = familiesOf([...ranges.serviceCidrs, ...served.map(({ clusterIp }) => clusterIp)]);
+    await this.#kernel.resync(
+      served,
+      [...used].filter((family) => this.#serves(family)),
+    );
+    await this.#sweeper.after(served);
+  }
+
+  async apply(all: readonly RuleChange[]): Promise<void> {
+    const changes = all.filter((change) => this.#serves(familyOf(ruleOf(change).clusterIp)));
+    for (const change of changes) {
+      if (change.kind === 'remove') this.#rules.delete(change.previous.key);
+      else this.#rules.set(change.rule.key, change.rule);
+    }
+    await this.#kernel.apply(changes);
+    await this.#sweeper.after(changes.map(ruleOf), removedRules(changes));
+  }
+
+  async isIntact(): Promise<boolean> {
+    return familiesOf(this.#options.localAddresses()).size === this.#families.size && this.#kernel.isIntact();
+  }
+
+  unserved(): readonly Unserved[] {
+    const foreign = [...this.#foreign].map((family) => ({
+      key: `services of ${family}`,
+      why: 'this node has no such address',
+    }));
+    const flows = this.#sweeper.problem;
+    return flows === undefined ? foreign : [...foreign, { key: 'stale flows', why: flows }];
+  }
+
+  async close(): Promise<void> {
+    this.#sweeper.close();
+    this.#kernel.close();
+  }
+
+  cleanUp(): Promise<void> {
+    return this.#kernel.cleanUp();
+  }
+
+  #serves(family: Family): boolean {
+    if (!this.#families.has(family)) this.#foreign.add(family);
+    return this.#families.has(family);
+  }
+}
+
+function ruleOf(change: RuleChange): ServiceRule {
+  return change.kind === 'remove' ? change.previous : change.rule;
+}
+
+function removedRules(changes: readonly RuleChange[]): readonly ServiceRule[] {
+  const nothing = { kind: 'reject' } as const;
+  return changes.flatMap((change) =>
+    change.kind === 'remove' ? [{ ...change.previous, internal: nothing, external: nothing, shortcut: nothing }] : [],
+  );
+}

@@ -1,0 +1,104 @@
+import {
+  isNftTableIntact,
+  loadNft,
+  nftRefusal,
+  nftTables,
+  type Refusal,
+  type RunCommand,
+  removeNftTables,
+} from '@wherry/daemon';
+import { FAMILIES, type Family, familyOf } from '../../plan/addresses.ts';
+import { contributionOf } from '../../plan/contribution.ts';
+import type { RuleChange } from '../../plan/difference.ts';
+import { RuleTable, removeTable } from '../../plan/rule-table.ts';
+import { sampleTable } from '../../plan/sample-table.ts';
+import type { ServiceRule } from '../../plan/service-rules.ts';
+import { type SlotSource, tableName, tableOptions } from '../../plan/skeleton.ts';
+import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts';
+import { NftSession } from './nft-session.ts';
+
+/** The first form of the rules that this machine's nft and kernel accept. */
+export async function probeNftables(run: RunCommand, families: readonly Family[]): Promise<SlotSource | Refusal> {
+  const refusalOf = (source: SlotSource) =>
+    nftRefusal(
+      run,
+      families.flatMap((family) => sampleTable(family, source)),
+    );
+  if ((await refusalOf('numgen')) === undefined) return 'numgen';
+  return (await refusalOf('priority')) ?? 'priority';
+}
+
+export function removeNftablesRules(run: RunCommand): Promise<void> {
+  return removeNftTables(run, FAMILIES.map(tableName));
+}
+
+/** Services in a table of our own for each address family in use; each change is one transaction. */
+export class NftablesRules implements KernelRules {
+  readonly mode = 'nftables';
+  readonly #options: KernelDataplaneOptions;
+  readonly #slotSource: SlotSource;
+  readonly #session: NftSession;
+  #tables = new Map<Family, RuleTable>();
+
+  constructor(options: KernelDataplaneOptions, slotSource: SlotSource) {
+    this.#options = options;
+    this.#slotSource = slotSource;
+    this.#session = new NftSession({ ...options, prefix: [] });
+  }
+
+  async resync(rules: readonly ServiceRule[], families: readonly Family[]): Promise<void> {
+    const { run } = this.#options;
+    const before = this.#tables;
+    this.#tables = new Map();
+    for (const family of families) this.#tableOf(family);
+    for (const rule of rules) this.#put(rule, before);
+    const present = await nftTables(run);
+    const unused = FAMILIES.filter((family) => !this.#tables.has(family) && present.has(tableName(family)));
+    await loadNft(run, [...unused.flatMap(removeTable), ...this.#takeChanges()]);
+  }
+
+  async apply(changes: readonly RuleChange[]): Promise<void> {
+    for (const change of changes) {
+      if (change.kind !== 'remove') this.#put(change.rule, this.#tables);
+      else this.#tables.get(familyOf(change.previous.clusterIp))?.replace(change.previous.key, undefined);
+    }
+    await this.#session.transaction(this.#takeChanges());
+  }
+
+  async isIntact(): Promise<boolean> {
+    for (const [family, table] of this.#tables) {
+      if (!(await isNftTableIntact(this.#options.run, tableName(family), table.expectation()))) return false;
+    }
+    return true;
+  }
+
+  close(): void {
+    this.#session.close();
+  }
+
+  cleanUp(): Promise<void> {
+    return removeNftablesRules(this.#options.run);
+  }
+
+  /** @param before the tables in which the rule's endpoints have their slots */
+  #put(rule: ServiceRule, before: ReadonlyMap<Family, RuleTable>): void {
+    const family = familyOf(rule.clusterIp);
+    const slots = before.get(family)?.contribution(rule.key)?.slots;
+    const table = this.#tableOf(family);
+    table.replace(rule.key, contributionOf(rule, table.options, slots));
+  }
+
+  /** Made when the first rule or range needs it. */
+  #tableOf(family: Family): RuleTable {
+    const { ranges, clock } = this.#options;
+    const table =
+      this.#tables.get(family) ??
+      new RuleTable({ ...tableOptions(family, ranges), slotSource: this.#slotSource }, clock);
+    this.#tables.set(family, table);
+    return table;
+  }
+
+  #takeChanges(): readonly string[] {
+    return [...this.#tables.values()].flatMap((table) => table.take());
+  }
+}

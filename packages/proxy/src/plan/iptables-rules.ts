@@ -1,0 +1,174 @@
+// Services as iptables chains, laid out as upstream's: one chain for each way into a Service port, one for each endpoint.
+import type { IptablesRules } from '@wherry/daemon';
+import { endpointsOf } from './difference.ts';
+import { endpointKey } from './endpoints.ts';
+import { fingerprint } from './fingerprint.ts';
+import type { ServiceRule, Target } from './service-rules.ts';
+import { MASQUERADE_MARK, type TableOptions } from './skeleton.ts';
+
+/** Of all chains of the proxy. With a letter and a fingerprint it makes the 28 characters that a name may have. */
+export const CHAIN_PREFIX = 'WHERRY-SVC-';
+
+const SERVICES = `${CHAIN_PREFIX}SERVICES`;
+const NODE_PORTS = `${CHAIN_PREFIX}NODEPORTS`;
+const POSTROUTING = `${CHAIN_PREFIX}POSTROUTING`;
+const REFUSED = `${CHAIN_PREFIX}REFUSED`;
+const UNKNOWN = `${CHAIN_PREFIX}UNKNOWN`;
+const REJECT = `${CHAIN_PREFIX}REJECT`;
+const INPUT = `${CHAIN_PREFIX}INPUT`;
+const FORWARD = `${CHAIN_PREFIX}FORWARD`;
+const OUTPUT = `${CHAIN_PREFIX}OUTPUT`;
+
+const MARK = `-j MARK --or-mark ${MASQUERADE_MARK}`;
+const IS_NEW = '-m conntrack --ctstate NEW';
+
+/** Every match and target that the rules use, for either family. */
+export const SAMPLE_RULES = {
+  nat: [
+    `-m addrtype --dst-type LOCAL -m statistic --mode random --probability 0.5 ${MARK}`,
+    `-m recent --name ${CHAIN_PREFIX}PROBE --set`,
+    '-p tcp --dport 80 -j DNAT --to-destination :8080',
+    `-m mark --mark ${MASQUERADE_MARK} -j MASQUERADE --random-fully`,
+  ],
+  filter: [`${IS_NEW} -j REJECT`],
+} as const;
+
+/** What one Service port adds to the tables. */
+export interface ServiceChains {
+  readonly clusterIp: string;
+  /** Its own, in the nat table. */
+  readonly chains: ReadonlyMap<string, readonly string[]>;
+  /** Its rules in the shared chains of the nat table. */
+  readonly services: readonly string[];
+  readonly nodePorts: readonly string[];
+  /** The same in the filter table, which sees only what was not translated. */
+  readonly refusedServices: readonly string[];
+  readonly refusedNodePorts: readonly string[];
+}
+
+export function serviceChains(rule: ServiceRule, { clusterCidrs }: TableOptions): ServiceChains {
+  const { key, protocol, port, clusterIp, nodePort, internal, external, shortcut, sourceRanges } = rule;
+  const chains = new Map<string, readonly string[]>();
+  const jumpTo = (letter: string, rules: readonly string[]): string => {
+    const name = `${CHAIN_PREFIX}${letter}${fingerprint(key)}`;
+    chains.set(name, rules);
+    return `-j ${name}`;
+  };
+  const balance = (target: Target) => balancingRules(rule, target, chains);
+  const at = (ip: string): string => `-d ${ip} -p ${protocol} --dport ${port}`;
+  const services: string[] = [];
+  const nodePorts: string[] = [];
+  const refusedServices: string[] = [];
+  const refusedNodePorts: string[] = [];
+
+  if (internal.kind === 'forward') {
+    const fromElsewhere = clusterCidrs.map((cidr) => `! -s ${cidr} ${MARK}`);
+    services.push(`${at(clusterIp)} ${jumpTo('C', [...fromElsewhere, ...balance(internal)])}`);
+  } else refusedServices.push(`${at(clusterIp)} ${refusal(internal)}`);
+
+  const externalIps = new Set([...rule.externalIps, ...rule.loadBalancerIps]);
+  let enter: string | undefined;
+  if (shortcut.kind === 'forward' && (externalIps.size > 0 || nodePort !== 0)) {
+    // Under externalTrafficPolicy Local, pods and processes of this node may still use every endpoint.
+    const fromInside = (all: string) => [
+      ...clusterCidrs.map((cidr) => `-s ${cidr} ${all}`),
+      `-m addrtype --src-type LOCAL ${MARK}`,
+      `-m addrtype --src-type LOCAL ${all}`,
+    ];
+    const before = rule.keepsClientAddress ? fromInside(jumpTo('A', balance(shortcut))) : [MARK];
+    enter = jumpTo('X', [...before, ...balance(external)]);
+  }
+  const admit = (match: string, translated: string[], refused: string[]): void => {
+    if (enter !== undefined) translated.push(`${match} ${enter}`);
+    if (external.kind !== 'forward') refused.push(`${match} ${refusal(external)}`);
+  };
+  for (const ip of externalIps) {
+    if (sourceRanges.length > 0 && rule.loadBalancerIps.includes(ip)) {
+      for (const range of sourceRanges) admit(`-s ${range} ${at(ip)}`, services, refusedServices);
+      refusedServices.push(`${at(ip)} -j DROP`);
+    } else admit(at(ip), services, refusedServices);
+  }
+  if (nodePort !== 0) admit(`-p ${protocol} --dport ${nodePort}`, nodePorts, refusedNodePorts);
+  return { clusterIp, chains, services, nodePorts, refusedServices, refusedNodePorts };
+}
+
+/** Rules that lead to one of the endpoints, whose chains are added to `chains`. */
+function balancingRules(
+  { key, protocol, affinitySeconds }: ServiceRule,
+  target: Target,
+  chains: Map<string, readonly string[]>,
+): readonly string[] {
+  const names = endpointsOf(target).map((endpoint) => {
+    const name = `${CHAIN_PREFIX}E${fingerprint(`${key} ${endpointKey(endpoint)}`)}`;
+    const remember = affinitySeconds > 0 ? ` -m recent --name ${name} --set` : '';
+    chains.set(name, [
+      // A pod that reaches itself through its own Service would see its own address as the client's.
+      `-s ${endpoint.ip} ${MARK}`,
+      `-p ${protocol}${remember} -j DNAT --to-destination ${endpointKey(endpoint)}`,
+    ]);
+    return name;
+  });
+  const remembered = (name: string) => `-m recent --name ${name} --rcheck --seconds ${affinitySeconds} --reap`;
+  const chance = (left: number) =>
+    left === 1 ? '' : `-m statistic --mode random --probability ${(1 / left).toFixed(10)} `;
+  return [
+    ...(affinitySeconds > 0 ? names.map((name) => `${remembered(name)} -j ${name}`) : []),
+    ...names.map((name, index) => `${chance(names.length - index)}-j ${name}`),
+  ];
+}
+
+function refusal({ kind }: Target): string {
+  return kind === 'drop' ? '-j DROP' : `-j ${REJECT}`;
+}
+
+/** All chains of one family. */
+export function iptablesRules(services: readonly ServiceChains[], options: TableOptions): IptablesRules {
+  const { family, serviceCidrs } = options;
+  const mask = `${MASQUERADE_MARK}/${MASQUERADE_MARK}`;
+  const nat = new Map<string, readonly string[]>([
+    [SERVICES, [...services.flatMap((one) => one.services), ...toNodePorts(options)]],
+    [NODE_PORTS, services.flatMap((one) => one.nodePorts)],
+    [
+      POSTROUTING,
+      [`-m mark ! --mark ${mask} -j RETURN`, `-j MARK --xor-mark ${MASQUERADE_MARK}`, '-j MASQUERADE --random-fully'],
+    ],
+    ...services.flatMap((one) => [...one.chains]),
+  ]);
+  const clusterIps = [...new Set(services.map((one) => one.clusterIp))];
+  const filter = new Map<string, readonly string[]>([
+    [INPUT, [`-j ${REFUSED}`, ...toNodePorts(options)]],
+    // What the connection table cannot place would reach the client untranslated, which would reset its connection.
+    [FORWARD, ['-m conntrack --ctstate INVALID -j DROP', `${IS_NEW} -j ${OUTPUT}`]],
+    [OUTPUT, [`-j ${REFUSED}`, `-j ${UNKNOWN}`]],
+    [REFUSED, ['-m conntrack --ctstate DNAT -j RETURN', ...services.flatMap((one) => one.refusedServices)]],
+    [NODE_PORTS, services.flatMap((one) => one.refusedNodePorts)],
+    [
+      UNKNOWN,
+      [...clusterIps.map((ip) => `-d ${ip} -j ${REJECT}`), ...serviceCidrs.map((cidr) => `-d ${cidr} -j DROP`)],
+    ],
+    // An ICMPv6 answer often comes too early to end a client's first attempt.
+    [REJECT, [...(family === 'IPv6' ? ['-p tcp -j REJECT --reject-with tcp-reset'] : []), '-j REJECT']],
+  ]);
+  return new Map([
+    [
+      'nat',
+      { chains: nat, jumps: [`PREROUTING -j ${SERVICES}`, `OUTPUT -j ${SERVICES}`, `POSTROUTING -j ${POSTROUTING}`] },
+    ],
+    [
+      'filter',
+      {
+        chains: filter,
+        jumps: [`INPUT ${IS_NEW} -j ${INPUT}`, `FORWARD -j ${FORWARD}`, `OUTPUT ${IS_NEW} -j ${OUTPUT}`],
+      },
+    ],
+  ]);
+}
+
+/** The last rules of a chain. */
+function toNodePorts({ family, nodePortCidrs }: TableOptions): readonly string[] {
+  const places = nodePortCidrs.length === 0 ? [''] : nodePortCidrs.map((cidr) => `-d ${cidr} `);
+  return [
+    `-d ${family === 'IPv4' ? '127.0.0.0/8' : '::1'} -j RETURN`,
+    ...places.map((place) => `${place}-m addrtype --dst-type LOCAL -j ${NODE_PORTS}`),
+  ];
+}

@@ -1,0 +1,53 @@
+import { nftRefusal, type RunCommand, type Scope } from '@wherry/daemon';
+import type { ProxyMode } from '../dataplane/dataplane.ts';
+import { NftSession } from '../dataplane/nftables/nft-session.ts';
+import { KernelTables } from './kernel-tables.ts';
+import { NetworkPolicies, type NetworkPoliciesOptions } from './network-policies.ts';
+import { NO_POLICIES, POLICY_TABLES, SAMPLE_TABLE } from './plan/policy-table.ts';
+import { everything } from './plan/table-content.ts';
+
+export interface EnforcementOptions {
+  readonly mode: ProxyMode;
+  readonly isWanted: boolean;
+  readonly run: RunCommand;
+  readonly scope: Scope;
+}
+
+export interface Enforcement {
+  readonly status: { readonly enforced: boolean; readonly reason?: string };
+  /** Why policies that should be enforced are not in force now. */
+  problem(): string | undefined;
+}
+
+/**
+ * Enforces NetworkPolicies where this node can. They need less of nftables than Services do, so they also hold in
+ * iptables mode on a kernel without `numgen` and `fib`.
+ */
+export async function startEnforcement(
+  { mode, isWanted, run, scope }: EnforcementOptions,
+  options: Omit<NetworkPoliciesOptions, 'tables'>,
+): Promise<Enforcement> {
+  const { clock, logger } = options;
+  const session = new NftSession({ prefix: [], run, clock, logger });
+  scope.onClose(() => session.close());
+  const tables = new KernelTables(Object.values(POLICY_TABLES), run, session);
+  const refusal = await nftRefusal(run, everything(`${POLICY_TABLES.IPv4}-probe`, SAMPLE_TABLE));
+  let reason = refusal?.reason;
+  if (mode === 'userspace') reason = "in userspace mode endpoints see the node's address instead of the client's";
+  if (!isWanted) reason = '--network-policy=false';
+  if (reason === undefined) {
+    const policies = new NetworkPolicies({ ...options, tables });
+    policies.run(scope);
+    return {
+      status: { enforced: true },
+      problem: () => policies.problem && `Cannot program the rules of NetworkPolicies: ${policies.problem}`,
+    };
+  }
+  logger[isWanted ? 'warn' : 'info'](
+    { mode, reason },
+    'network policies are not enforced: NetworkPolicy objects have no effect',
+  );
+  // Ends what an earlier run enforced, and the kubelet's wait. Where nft does not work, the kubelet does not wait.
+  if (refusal === undefined) await tables.apply(NO_POLICIES);
+  return { status: { enforced: false, reason }, problem: () => undefined };
+}
