@@ -1,3 +1,4 @@
+import dns from 'node:dns';
 import type { Clock } from '../clock/clock.ts';
 import type { FaultKind } from '../faults/fault.ts';
 import { FaultBook } from '../faults/fault-book.ts';
@@ -6,6 +7,7 @@ import { setFaultPoints } from '../faults/fault-points.ts';
 import { faultyClock } from '../faults/faulty-clock.ts';
 import { describeFlags, FlagError, type FlagSpec, type FlagValues, parseFlags } from '../flags/flags.ts';
 import type { Logger, LogLevel } from '../logging/logger.ts';
+import { sharedLookup } from '../names/shared-lookup.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
 import type { Random } from '../random/random.ts';
 import { Scope } from '../scope/scope.ts';
@@ -102,6 +104,8 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
   const clock = breakable(daemon, flags['enable-fault-injection'] as string | undefined, logger, scope);
   const host: Host = { clock, random: systemRandom, logger, metrics, scope, exit, restart };
   collectWhenIdle();
+  // For the whole process, as the thread pool is: every socket without a `lookup` of its own calls this one.
+  Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
   daemon.start(flags, host).catch((error: unknown) => {
     if (!ending) crash(error, 'start failed');
   });
