@@ -86,6 +86,9 @@ describe.each(families)('$name', ({ one, two }) => {
     const client = `const s = require('net').connect({ host: '${two.pod}', port: 8080, localAddress: '${one.pod}' });
     let size = 0; s.on('data', (d) => { size += d.length; }); s.on('end', () => { process.stdout.write(String(size)); s.end(); });`;
     expect(inside('one', process.execPath, '-e', client)).toBe('100000');
+    inside('one', 'ip', 'link', 'del', rangeOf(one.cidr).family.overlayDevice);
+    await wirings.one.setRoutes([{ cidr: two.cidr, via: two.address }], rangeOf(one.cidr));
+    expect(inside('one', process.execPath, '-e', client)).toBe('100000');
     await wirings.one.setRoutes([], rangeOf(one.cidr));
     expect(inside('one', 'ip', 'link')).not.toContain('vxlan');
   });
@@ -130,4 +133,8 @@ it('wires a running pod again whose link went with the node’s former network, 
   await wiring.reattach(pods, ranges);
   for (const address of pods.flatMap(({ ips }) => ips)) expect(knock(address)).toBe('ECONNREFUSED');
   expect(ownLinks()).toContain(before);
+  for (const address of kept.ips) inside('one', 'ip', 'route', 'del', address);
+  for (const range of ranges)
+    await wiring.setRoutes([], range, [...pods, { id: 'ended', pid: 0, ips: ['10.244.9.9'] }]);
+  for (const address of kept.ips) expect(knock(address)).toBe('ECONNREFUSED');
 });

@@ -27,6 +27,7 @@ export class NodeFirewall {
   readonly #logger: Logger;
   /** Chosen again after a failure. */
   #backend: Backend | undefined;
+  #hasChosen = false;
   /** Undefined: unknown. */
   #inForce: readonly NodeRules[] | undefined;
   readonly #chains = new Map<IpFamily, IptablesChains>();
@@ -97,6 +98,7 @@ export class NodeFirewall {
     if (this.#backend !== undefined) return this.#backend;
     this.#chains.clear();
     this.#backend = await this.#probe();
+    this.#hasChosen = true;
     return this.#backend;
   }
 
@@ -113,7 +115,8 @@ export class NodeFirewall {
       return { kind: 'iptables', variant: iptables };
     }
     const reason = `${nft.reason}; ${iptables.reason}`;
-    if (!nft.isInstalled && !iptables.isInstalled) {
+    // Programs that were there and are gone are a failure, which may pass: they are being upgraded, for one.
+    if (!nft.isInstalled && !iptables.isInstalled && !this.#hasChosen) {
       logger.warn(
         { reason },
         'no masquerading and no host ports: install nftables or iptables and restart the kubelet',

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { NodeRoute } from '../plan/node-routes.ts';
 import type { NodeRules } from '../plan/node-ruleset.ts';
 import { PodNetwork } from './pod-network.ts';
-import type { Wiring } from './wiring.ts';
+import { PeerRouteError, type Wiring } from './wiring.ts';
 
 const node = (name: string, podCIDR: string, address: string): Node => ({
   metadata: { name },
@@ -127,4 +127,72 @@ it('PodNetwork serves both families alike: addresses, routes, masquerading and h
     [8080, 'fd00:10:244:1::2'],
     [8081, 'fd00:10:244:1::2'],
   ]);
+});
+
+/** A network that works, on a kernel whose parts the test can replace. */
+async function working(more = {}) {
+  const nothing = async () => {};
+  const wiring = { prepare: nothing, attach: nothing, detach: nothing, setRoutes: nothing, setRules: nothing, ...more };
+  const network = new PodNetwork({ wiring, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
+  await network.start();
+  await network.recoverPorts([]);
+  await network.setPodCidrs(['10.244.1.0/24']);
+  await network.setNodes([]);
+  return { wiring, network };
+}
+const refuse = () => Promise.reject(new Error('nft refused'));
+const notReady =
+  'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: nft refused';
+
+it('PodNetwork is not ready from its start while the node cannot be prepared', async () => {
+  const wiring = { prepare: refuse, setRoutes: async () => {} };
+  const network = new PodNetwork({ wiring, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
+  await network.start();
+  await expect(network.setPodCidrs(['10.244.1.0/24'])).rejects.toThrow('nft refused');
+  expect(network.problem).toBe(notReady);
+  wiring.prepare = async () => {};
+  await network.setNodes([]);
+  expect(network.problem).toBeUndefined();
+});
+
+it.each(['setRules', 'setRoutes'])('PodNetwork is not ready after %s has failed twice, and recovers', async (part) => {
+  const { wiring, network } = await working();
+  wiring[part] = refuse;
+  for (const problem of [undefined, notReady]) {
+    await expect(network.setNodes([])).rejects.toThrow('nft refused');
+    expect(network.problem).toBe(problem);
+  }
+  wiring[part] = async () => {};
+  await network.setNodes([]);
+  expect(network.problem).toBeUndefined();
+});
+
+it('PodNetwork stays ready, and writes its rules, while the route to another node cannot be set', async () => {
+  const { wiring, network } = await working();
+  let written = 0;
+  wiring.setRoutes = () => Promise.reject(new PeerRouteError('invalid gateway'));
+  wiring.setRules = async () => void written++;
+  for (const _ of [1, 2]) await expect(network.setNodes([])).rejects.toThrow('invalid gateway');
+  expect([network.problem, written]).toEqual([undefined, 2]);
+});
+
+it.each([
+  ['a hostIP that is no address', '1.2.3.4 accept', {}, 'hostIP "1.2.3.4 accept" is not an IP address'],
+  ['a node without a firewall', '', { noHostPorts: () => 'no nft' }, 'cannot publish host ports: no nft'],
+  [
+    'a rule that is refused',
+    '',
+    { setRules: async ([{ hostPorts }]) => hostPorts.length > 0 && refuse() },
+    'nft refused',
+  ],
+])('PodNetwork fails the pod and not the node for %s', async (_, hostIP, more, message) => {
+  const { network } = await working(more);
+  const pod = {
+    metadata: { uid: 'u' },
+    spec: { containers: [{ ports: [{ containerPort: 80, hostPort: 80, hostIP }] }] },
+  };
+  for (const id of ['first', 'second']) {
+    await expect(network.attach(pod, { id, pid: 7, ips: ['10.244.1.2'] })).rejects.toThrow(message);
+  }
+  expect(network.problem).toBeUndefined();
 });

@@ -40,12 +40,19 @@ const name = '${name}';
 require('net').createServer((s) => { s.on('error', () => 0); s.write(name + ' ' + s.remoteAddress.replace('::ffff:', '') + '\\n'); s.on('data', (d) => s.write(name + ' ' + d)); s.on('end', () => s.end()); }).listen(8080, '::', () => process.stdout.write('up'));
 for (const type of ['udp4', 'udp6']) { const u = require('dgram').createSocket({ type, ipv6Only: type === 'udp6' }).on('message', (m, r) => u.send(name + ' ' + r.address, r.port, r.address)); u.bind(8080); }`;
 
+interface Prober {
+  readonly child: ChildProcess;
+  readonly lines: AsyncIterator<string>;
+}
+
 const UNDER_PARENT = ['setpriv', '--pdeathsig', 'KILL', '--'];
 
 /** A node with three pods, wired as the kubelet does it, and a machine beside it; all in namespaces of their own. */
 export class NetnsWorld {
   readonly #id: string;
   readonly #children: ChildProcess[] = [];
+  /** Kept: starting Node takes longer than most probes. */
+  readonly #idleProbers = new Map<Place, Prober[]>();
   #runner:
     | { readonly child: ChildProcess; readonly lines: AsyncIterator<string>; readonly reader: Interface }
     | undefined;
@@ -140,17 +147,20 @@ export class NetnsWorld {
     count = 1,
     waitMs = 1000,
   ): Promise<string[]> {
-    const child = this.#spawn(from, [
-      join(import.meta.dirname, 'netns-probe.mjs'),
-      protocol,
-      host,
-      `${port}`,
-      `${count}`,
-      `${waitMs}`,
-    ]);
-    let text = '';
-    for await (const chunk of child.stdout ?? []) text += String(chunk);
-    return JSON.parse(text) as string[];
+    const idle = this.#idleProbers.get(from) ?? [];
+    this.#idleProbers.set(from, idle);
+    const prober = idle.pop() ?? this.#startProber(from);
+    prober.child.stdin?.write(`${JSON.stringify({ protocol, host, port, count, waitMs })}\n`);
+    const { value, done } = await prober.lines.next();
+    if (done === true) throw new Error(`The prober at ${from} has ended`);
+    idle.push(prober);
+    return JSON.parse(value) as string[];
+  }
+
+  #startProber(place: Place): Prober {
+    const child = this.#spawn(place, [join(import.meta.dirname, 'netns-probe.mjs')]);
+    if (child.stdout === null) throw new Error('A prober has no output');
+    return { child, lines: createInterface({ input: child.stdout })[Symbol.asyncIterator]() };
   }
 
   spawn(from: Place, script: string, ...argv: string[]): ChildProcess {

@@ -220,10 +220,12 @@ it.each(
 
 it('stops nothing without policies, notices when its table is gone, and removes it when told to', async () => {
   for (const name of Object.values(POLICY_TABLES)) {
-    await tables.apply(planPolicies(view({ podSelector: {} })));
-    expect(await tables.isIntact()).toBe(true);
-    await run(['nft', 'delete', 'table', ...name.split(' ')]);
-    expect(await tables.isIntact()).toBe(false);
+    for (const damage of [`delete table ${name}`, `flush table ${name}`, `flush map ${name} ingress`]) {
+      await tables.apply(planPolicies(view({ podSelector: {} })));
+      expect(await tables.isIntact()).toBe(true);
+      await run(['nft', damage]);
+      expect(await tables.isIntact()).toBe(false);
+    }
   }
   await tables.apply(planPolicies(view()));
   expect((await run(['nft', 'list', 'ruleset'])).stdout).not.toContain('hook');

@@ -129,6 +129,18 @@ describe('ServiceProxy', () => {
     expect(proxy.oldestWaitMs).toBe(0);
   });
 
+  it('names the problem while even a resync fails', async () => {
+    await start();
+    failures = 2;
+    slices.upsert(slice('a', '10.244.0.2'));
+    const problems = [];
+    for (const ms of [0, 100, 200]) {
+      await clock.advance(ms);
+      problems.push(proxy.problem);
+    }
+    expect(problems).toEqual([undefined, 'nft says no', undefined]);
+  });
+
   it('makes everything anew when asked, also while it is doing so', async () => {
     services.replace([service], '1');
     slices.replace([slice('a', '10.244.0.1')], '1');
