@@ -90,8 +90,8 @@ describe('the kubelet', () => {
   });
 
   it.each([
-    ['1.0.9', 'nftables', 'nft flush table ip wherry-node'],
     ['iptables-legacy-only', 'iptables-legacy', 'ip6tables-legacy -t nat -F'],
+    ['1.0.9', 'nftables', 'nft flush table ip wherry-node'],
     ['no-numgen', 'iptables-nft', 'nft flush ruleset'],
     ['1.0.2', 'nftables', 'nft flush ruleset'],
   ])('on %s has masquerading and host ports by %s, also after `%s`', async (machine, place, flush) => {
