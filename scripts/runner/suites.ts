@@ -22,6 +22,7 @@ const forEveryUser: readonly Omit<Suite, 'group'>[] = [
   { name: 'oracle', seconds: 80, cores: 0.7, needsKubectl: true },
   { name: 'clients', seconds: 120, cores: 0.6, needsKubectl: true },
   { name: 'package', seconds: 70, cores: 1 },
+  { name: 'upgrade', seconds: 25, cores: 0.8 },
   { name: 'lab-faults', ...among('lab', ['faults']), seconds: 100, cores: 0.6 },
 ];
 

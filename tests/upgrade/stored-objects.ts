@@ -1,0 +1,30 @@
+import { readFileSync } from 'node:fs';
+import { type ApiClient, createClient, loadKubeconfig, readBody } from '@wherry/client';
+
+export function clientOf(kubeconfig: string): ApiClient {
+  const read = (path: string) => readFileSync(path, 'utf8');
+  return createClient(loadKubeconfig(read(kubeconfig), read).connection);
+}
+
+export async function getJson(client: ApiClient, path: string) {
+  return JSON.parse((await readBody(await client.raw({ method: 'GET', path }))).toString('utf8'));
+}
+
+/** Every object of every resource that the API server stores, by `resource.group/namespace/name`. */
+export async function storedObjects(client: ApiClient) {
+  const { groups } = await getJson(client, '/apis');
+  const versions = groups
+    .filter(({ name }) => name !== 'metrics.k8s.io')
+    .map(({ preferredVersion }) => `/apis/${preferredVersion.groupVersion}`);
+  const objects = {};
+  for (const version of ['/api/v1', ...versions]) {
+    const group = version === '/api/v1' ? '' : `.${version.split('/')[2]}`;
+    const { resources } = await getJson(client, version);
+    for (const { name } of resources.filter(({ verbs }) => verbs.includes('watch'))) {
+      const { items } = await getJson(client, `${version}/${name}`);
+      for (const item of items)
+        objects[`${name}${group}/${item.metadata.namespace ?? ''}/${item.metadata.name}`] = item;
+    }
+  }
+  return objects;
+}

@@ -1,0 +1,146 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { FORMAT_VERSION } from '../../packages/cli/src/cluster/format-version.ts';
+import { stateOf } from '../../packages/cli/src/daemons/process-identity.ts';
+import { eventually } from '../harness/eventually.ts';
+import { ReleasedCluster } from './released-cluster.ts';
+import { clientOf, getJson, storedObjects } from './stored-objects.ts';
+
+const commit = '2d6f076';
+const cluster = new ReleasedCluster();
+/** Loopback only: the keys of this cluster are in the repository. */
+const up = ['up', '--bind-address', '127.0.0.1'];
+let released = {};
+
+afterAll(() => cluster.remove());
+
+async function withClient(work) {
+  const client = clientOf(cluster.kubeconfig);
+  try {
+    return await work(client);
+  } finally {
+    await client.close();
+  }
+}
+
+/** The store and the API server alone: no controller changes an object before it is compared. */
+async function startServers() {
+  const started = [await cluster.startAsReleased('store-1'), await cluster.startAsReleased('apiserver-1')];
+  await withClient((client) => eventually('the API server', () => client.raw({ method: 'GET', path: '/readyz' })));
+  return started;
+}
+
+/** The API server writes its own address and port into these when it starts. */
+const ofApiServer = /^(services|endpoints|endpointslices\.discovery\.k8s\.io)\/default\/kubernetes$/;
+
+/** Each object that the release stored is there, and `view` of it is unchanged. */
+async function expectReleasedObjects(view = (object, _key) => object, expected = Object.entries(released)) {
+  const found = await withClient(storedObjects);
+  expect(expected.length).toBeGreaterThan(400);
+  expect(expected.map(([key]) => key).filter((key) => !(key in found))).toEqual([]);
+  for (const [key, object] of expected) {
+    if (ofApiServer.test(key)) expect(found[key].metadata.uid, key).toBe(object.metadata.uid);
+    else expect.soft(view(found[key], key), key).toEqual(view(object, key));
+  }
+}
+
+/** Without what running daemons update: statuses, leases, repeated events, and the addresses of pods in their slices. */
+function atRest({ status: _, metadata: { resourceVersion: __, managedFields: ___, ...metadata }, ...rest }, key) {
+  const isLive = /^(leases|events|endpoints|endpointslices)[./]|^configmaps\/kube-public\/cluster-info$/.test(key);
+  return isLive ? metadata.uid : { metadata, ...rest };
+}
+
+function expectReleasedObjectsAfterUp() {
+  // --bind-address makes the metrics-server's Service an ExternalName, which has no IPAddress.
+  const ofMetrics = ([key, { spec }]) =>
+    key === 'services/kube-system/metrics-server' || spec?.parentRef?.name === 'metrics-server';
+  return expectReleasedObjects(
+    atRest,
+    Object.entries(released).filter((entry) => !ofMetrics(entry)),
+  );
+}
+
+describe(`the folder of a cluster that ${commit} runs`, () => {
+  let processes = [];
+  beforeAll(async () => {
+    released = await cluster.unpack(commit);
+    processes = await startServers();
+  });
+
+  it('has every object as it was, from a snapshot and the WAL after it', async () => {
+    await expectReleasedObjects();
+    expect(released['configmaps/shop/settings'].data.mode).toBe('only-in-the-wal');
+  });
+
+  it('is taken over by "up", which restarts every daemon and keeps objects, flags and authorities', async () => {
+    for (const name of cluster.daemons.filter((name) => !/^(store|apiserver)-/.test(name)))
+      processes.push(await cluster.startAsReleased(name));
+    // Every daemon works with the release's flags.
+    await eventually('the daemons', async () => {
+      const { daemons } = JSON.parse(await cluster.wherry('status', '-o', 'json'));
+      expect(daemons.filter(({ healthy }) => !healthy)).toEqual([]);
+    });
+    const [authority, config] = [cluster.read('pki/ca.crt'), JSON.parse(cluster.read('cluster.json'))];
+    expect(config).not.toHaveProperty('formatVersion');
+
+    await cluster.wherry(...up);
+
+    expect(processes.map(stateOf)).toEqual(cluster.daemons.map(() => 'gone'));
+    expect(cluster.read('pki/ca.crt')).toBe(authority);
+    const { ingress: _, ...ports } = config.ports;
+    expect(JSON.parse(cluster.read('cluster.json'))).toMatchObject({ ...config, ports, formatVersion: FORMAT_VERSION });
+    await expectReleasedObjectsAfterUp();
+  });
+
+  it("accepts the release's service account token, with its rights", async () => {
+    const token = Buffer.from(released['secrets/shop/reader-token'].data.token, 'base64').toString();
+    const get = (name) => cluster.wherry('get', '-n', 'shop', name, '-o', 'name', '--token', token);
+    expect(await get('configmap/settings')).toBe('configmap/settings\n');
+    await expect(get('secret/password')).rejects.toThrow('"system:serviceaccount:shop:reader" cannot get');
+  });
+
+  it.each([
+    ['/apis/example.com/v1', 'widgets', { kind: 'Widget', spec: { size: 101 } }, 'large', 'self.size <= 100'],
+    ['/apis/example.com/v1', 'widgets', { kind: 'Widget', spec: {} }, 'forbidden', "Policy 'no-forbidden'"],
+    [
+      '/api/v1',
+      'services',
+      { kind: 'Service', spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 30080 }] } },
+      'second',
+      'port is already allocated',
+    ],
+  ])('still refuses in %s/%s what the stored objects forbid (%#)', async (version, resource, object, name, refusal) => {
+    const body = JSON.stringify({ apiVersion: version.replace(/^\/apis?\//, ''), metadata: { name }, ...object });
+    const request = { method: 'POST', path: `${version}/namespaces/shop/${resource}`, body };
+    await withClient((client) =>
+      expect(client.raw({ ...request, headers: { 'content-type': 'application/json' } })).rejects.toThrow(refusal),
+    );
+  });
+
+  it("goes on with the release's ReplicaSet", async () => {
+    await cluster.wherry('scale', '-n', 'shop', 'deployment/web', '--replicas', '4');
+    await cluster.wherry('rollout', 'status', '-n', 'shop', 'deployment/web');
+    const { items } = await withClient((client) => getJson(client, '/apis/apps/v1/namespaces/shop/replicasets'));
+    const before = Object.keys(released).filter((key) => key.startsWith('replicasets.apps/shop/'));
+    expect(items.map(({ metadata }) => `replicasets.apps/shop/${metadata.name}`)).toEqual(before);
+    expect(items.map(({ status }) => status.readyReplicas ?? 0).sort()).toEqual([0, 4]);
+  });
+});
+
+describe(`what ${commit} left when it was killed`, () => {
+  beforeAll(async () => {
+    released = await cluster.unpack(commit);
+  });
+
+  it('is resumed by "up"', async () => {
+    await cluster.wherry(...up);
+    await expectReleasedObjectsAfterUp();
+  });
+
+  it('is restored from its backup, with every object as it was', async () => {
+    await cluster.wherry('delete', '-n', 'shop', 'secret/password', 'widget/odd');
+    await cluster.wherry('down');
+    await cluster.wherry('store', 'snapshot', 'restore', cluster.backup);
+    await startServers();
+    await expectReleasedObjects();
+  });
+});
