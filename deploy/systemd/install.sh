@@ -1,7 +1,9 @@
 #!/bin/sh
-# Puts the environment files of this host's daemons into /etc/wherry, and the unit that runs them into systemd:
+# Puts the environment files of this host's daemons into /etc/wherry, and the unit that runs them into systemd. The unit
+# runs the wherry that this script is part of, an installed package or a checkout. Nothing else is installed or removed.
 #   HOSTS='host-1=192.0.2.11 host-2=192.0.2.12 host-3=192.0.2.13' sh deploy/systemd/install.sh host-2 store kubelet proxy
-# HOSTS are all hosts with a store. With two addresses each (192.0.2.11,2001:db8::11) the cluster has both IP families. Files that are there already are kept: they may have been changed by hand.
+# HOSTS are all hosts with a store. With two addresses each (192.0.2.11,2001:db8::11) the cluster has both IP families.
+# Environment files that are there already are kept: they may have been changed by hand. The unit is always written.
 # On a host without a store ADDRESS is enough, and JOINED=1 says that "wherry join --out" has let it in:
 #   JOINED=1 ADDRESS=192.0.2.14 sh deploy/systemd/install.sh host-4 kubelet proxy
 set -eu
@@ -44,11 +46,19 @@ case $address in
 esac
 
 here=$(cd "$(dirname "$0")" && pwd -P)
+root=${here%/deploy/systemd}
+[ -x "$root/wherry" ] || fail "there is no $root/wherry: run this script where it was installed, not a copy of it"
+case $root in
+  *[!A-Za-z0-9_@+=:,./-]*) fail "cannot write \"$root\" into a unit: install wherry to a path without spaces and special characters" ;;
+esac
+for daemon in "$@"; do
+  [ -f "$here/env/$daemon.env" ] || fail "there is no daemon $daemon"
+done
+
 mkdir -p "$ETC" "$STATE" "$UNITS"
 chmod 0700 "$ETC" "$STATE"
 for daemon in "$@"; do
   template=$here/env/$daemon.env
-  [ -f "$template" ] || fail "there is no daemon $daemon"
   if [ -n "${JOINED:-}" ] && [ -f "$here/env/joined/$daemon.env" ]; then template=$here/env/joined/$daemon.env; fi
   if [ -e "$ETC/$daemon.env" ]; then
     echo "$ETC/$daemon.env: kept"
@@ -61,4 +71,6 @@ for daemon in "$@"; do
   mv "$ETC/$daemon.env.new" "$ETC/$daemon.env"
   echo "$ETC/$daemon.env: written"
 done
-cp "$here/wherry@.service" "$UNITS/"
+sed "s|/opt/wherry|$root|" "$here/wherry@.service" >"$UNITS/wherry@.service.new"
+mv "$UNITS/wherry@.service.new" "$UNITS/wherry@.service"
+echo "$UNITS/wherry@.service: runs $root/wherry"

@@ -87,13 +87,13 @@ export class Host {
   /** Starts a daemon as its unit does: environment file, `wherry daemon exec`, and further flags. */
   async start(daemon: DaemonKind, flags: readonly string[] = []): Promise<void> {
     const unit = readFileSync(join(this.folder, 'units', 'wherry@.service'), 'utf8');
-    const command = /^ExecStart=\/opt\/wherry\/wherry (.+) %i$/m.exec(unit)?.[1]?.split(' ') ?? [];
+    const command = /^ExecStart=(.+) %i$/m.exec(unit)?.[1]?.split(' ') ?? [];
     const text = readFileSync(join(this.etc, `${daemon}.env`), 'utf8');
     const environment = Object.fromEntries(
       [...text.matchAll(/^(WHERRY_[A-Z_]+)=(.*)$/gm)].map(([, name = '', value = '']) => [name, value]),
     );
     const engine = daemon === 'kubelet' ? [`--container-runtime-endpoint=${this.#socket}`] : [];
-    const program = ['sh', join(repository, 'wherry'), ...command, daemon, ...engine, ...flags];
+    const program = [...command, daemon, ...engine, ...flags];
     await this.#spawn(daemon, program, environment);
   }
 

@@ -3,6 +3,7 @@ import { hostname } from 'node:os';
 import { join as joinPath, resolve } from 'node:path';
 import { isNotFound, isUnauthorized, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient } from '@wherry/client';
+import { shippedPath } from '../bundles/invocation.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
 import { readConfig } from '../cluster/stored-config.ts';
@@ -137,7 +138,7 @@ async function joinByHand(context: Context, attempt: Attempt, folder: string): P
   for (const path of Object.values(files)) context.terminal.out(`${path}: written`);
   const address = attempt.flags.nodeIp ?? (await addressTowards(attempt.endpoint));
   context.terminal.err(
-    `Now start the kubelet with --bootstrap-kubeconfig, for example: JOINED=1 ADDRESS=${address} sh deploy/systemd/install.sh ${name} kubelet proxy`,
+    `Now start the kubelet with --bootstrap-kubeconfig, for example: JOINED=1 ADDRESS=${address} sh ${shippedPath(context, 'deploy/systemd/install.sh')} ${name} kubelet proxy`,
   );
 }
 
@@ -152,7 +153,9 @@ async function checkEngine(context: Context, flags: JoinFlags): Promise<string> 
       'Only root on Linux can be a node: kubelet and proxy change routes, rules and mounts of this host',
     );
   if ((await engineVersion(engine)) === undefined)
-    throw new Failure(`No Docker engine answers at ${engine}: docs/three-hosts.md says how to set one up`);
+    throw new Failure(
+      `No Docker engine answers at ${engine}: ${shippedPath(context, 'docs/three-hosts.md')} says how to set one up`,
+    );
   return engine;
 }
 
