@@ -2,7 +2,8 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Node, NodeList } from '@wherry/api';
-import { ensureProgram } from '../harness/debian.ts';
+import { DockerComposeEnvironment, type StartedDockerComposeEnvironment, Wait } from 'testcontainers';
+import { condaPrograms } from '../harness/conda-programs.ts';
 import { KubectlUser } from '../harness/kubectl-user.ts';
 import { repository } from '../harness/repository.ts';
 import { run, succeed } from '../harness/run.ts';
@@ -10,6 +11,7 @@ import { type BaseImages, ensureBaseImages } from './images.ts';
 
 /** Fixed names: what an earlier run left when it was killed is found and removed. */
 const PROJECT = 'wherry-compose-test';
+const FILE = 'docker-compose.yml';
 const OCCUPIED = `${PROJECT}-occupied`;
 const PORT = 17643;
 const ECHO_PORT = 17680;
@@ -22,7 +24,14 @@ export class ComposeCluster extends KubectlUser {
   /** The node port of examples/echo.yaml on this host. */
   readonly echoUrl = `http://127.0.0.1:${ECHO_PORT}`;
   #images: BaseImages | undefined;
-  #program: Promise<readonly string[]> | undefined;
+  #started: StartedDockerComposeEnvironment | undefined;
+  readonly #program: string;
+
+  /** @param program see `composeProgram` */
+  constructor(program: string) {
+    super();
+    this.#program = program;
+  }
 
   async prepare(): Promise<void> {
     await succeed('sh', [join(repository, 'wherry'), 'engine', 'start'], {
@@ -37,13 +46,21 @@ export class ComposeCluster extends KubectlUser {
     await succeed('docker', ['image', 'prune', '-f', '--filter', 'label=io.wherry.image', '--filter', 'until=1h']);
   }
 
-  up(): Promise<string> {
-    return this.compose(['up', '-d']);
+  async up(): Promise<void> {
+    this.#started = await new DockerComposeEnvironment(repository, FILE)
+      .withProjectName(PROJECT)
+      .withEnvironment(this.#variables())
+      .withClientOptions({ executable: { standalone: true, executablePath: this.#program } })
+      // The default waits for every published port, but the node port answers only when a Service has it.
+      .withDefaultWaitStrategy(Wait.forAll([]))
+      .up();
   }
 
   /** Ends the cluster and keeps its volumes. */
-  down(): Promise<string> {
-    return this.compose(['down']);
+  async down(): Promise<void> {
+    if (this.#started === undefined) throw new Error('The cluster is not up');
+    await this.#started.down({ removeVolumes: false });
+    this.#started = undefined;
   }
 
   /** Keeps the next `up` from getting the network, and so the addresses, that the cluster has now. */
@@ -70,21 +87,21 @@ export class ComposeCluster extends KubectlUser {
     rmSync(this.home, { recursive: true, force: true });
   }
 
-  async compose(args: readonly string[]): Promise<string> {
-    this.#program ??= composeProgram();
-    const [program = '', ...words] = await this.#program;
-    return succeed(program, [...words, '-p', PROJECT, '-f', join(repository, 'docker-compose.yml'), ...args], {
-      ...SLOW,
-      cwd: repository,
-      environment: {
-        WHERRY_IMAGE: 'wherry-test/compose:latest',
-        WHERRY_BASE_IMAGE: this.#images?.base,
-        WHERRY_BUILD_IMAGE: this.#images?.build,
-        WHERRY_PORT: String(PORT),
-        WHERRY_ECHO_PORT: String(ECHO_PORT),
-        WHERRY_HOST_FOLDER: this.home,
-      },
-    });
+  /** For the commands that testcontainers does not offer. */
+  compose(args: readonly string[]): Promise<string> {
+    const options = { ...SLOW, cwd: repository, environment: this.#variables() };
+    return succeed(this.#program, ['-p', PROJECT, '-f', FILE, ...args], options);
+  }
+
+  #variables(): Record<string, string> {
+    return {
+      WHERRY_IMAGE: 'wherry-test/compose:latest',
+      WHERRY_BASE_IMAGE: this.#images?.base ?? '',
+      WHERRY_BUILD_IMAGE: this.#images?.build ?? '',
+      WHERRY_PORT: String(PORT),
+      WHERRY_ECHO_PORT: String(ECHO_PORT),
+      WHERRY_HOST_FOLDER: this.home,
+    };
   }
 
   /** `wherry fault …` on this cluster. */
@@ -98,7 +115,7 @@ export class ComposeCluster extends KubectlUser {
     return `${await this.compose(['ps'])}\n${await this.compose(['logs', '--no-color', '--tail', '15'])}`;
   }
 
-  /** Runs a shell's line in a service's container. Past docker-compose, which takes seconds to start. */
+  /** Runs a shell's line in a service's container. */
   async inside(service: string, line: string): Promise<string> {
     const labels = [`com.docker.compose.project=${PROJECT}`, `com.docker.compose.service=${service}`];
     const filters = labels.flatMap((label) => ['--filter', `label=${label}`]);
@@ -113,13 +130,10 @@ export class ComposeCluster extends KubectlUser {
   }
 }
 
-/** Debian's docker-compose where there is one, or else Docker's plugin; installed when there is neither. */
-async function composeProgram(): Promise<readonly string[]> {
-  const hasPlugin = (await run('docker', ['compose', 'version'])).code === 0;
-  const hasProgram = (await run('sh', ['-c', 'command -v docker-compose'])).code === 0;
-  if (hasPlugin && !hasProgram) return ['docker', 'compose'];
-  await ensureProgram('docker-compose', 'docker-compose');
-  return ['docker-compose'];
+/** Compose of conda-forge; undefined where it cannot be had. */
+export async function composeProgram(): Promise<string | undefined> {
+  const folder = await condaPrograms(['docker-compose=5.5.1']);
+  return folder === undefined ? undefined : join(folder, 'docker-compose');
 }
 
 function isReady({ status }: Node): boolean {

@@ -3,9 +3,10 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { echoPods, everyPodAnswers, fetchInPod, fetchText, isReady } from '../docker/echo-app.ts';
 import { eventually } from '../harness/eventually.ts';
 import { echoRequestsIn, PINGS, pingLine } from '../harness/pings.ts';
-import { ComposeCluster } from './compose-cluster.ts';
+import { ComposeCluster, composeProgram } from './compose-cluster.ts';
 
-const cluster = new ComposeCluster();
+const program = await composeProgram();
+const cluster = new ComposeCluster(program ?? '');
 const workers = ['worker-1', 'worker-2', 'worker-3'];
 const nameOf = (pod: Pod | undefined): string => pod?.metadata?.name ?? '';
 
@@ -30,7 +31,7 @@ function serves(pods: number): Promise<void> {
   });
 }
 
-describe('the cluster of docker-compose.yml', () => {
+describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () => {
   beforeAll(async () => {
     await cluster.prepare();
     try {

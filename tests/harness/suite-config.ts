@@ -9,6 +9,8 @@ export function suiteConfig({ exclude = [], ...test }: TestUserConfig): ViteUser
       pool: 'forks',
       fileParallelism: false,
       exclude: [...configDefaults.exclude, '**/*.long.test.ts', ...exclude],
+      // The reaper of testcontainers is an image from a registry; tests remove their containers themselves.
+      env: { TESTCONTAINERS_RYUK_DISABLED: 'true' },
       ...test,
     },
   });
