@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { canInstall, install, missingPackages } from '../../tests/harness/debian.ts';
 import { findKubectl, NO_KUBECTL } from '../../tests/harness/official-kubectl.ts';
 import { repository } from '../../tests/harness/repository.ts';
-import { succeed } from '../../tests/harness/run.ts';
+import { run, succeed } from '../../tests/harness/run.ts';
 import { testFolder } from '../../tests/harness/test-folder.ts';
 import type { Suite } from './suite.ts';
 
@@ -24,6 +24,15 @@ export async function provideFor(suites: readonly Suite[]): Promise<ReadonlyMap<
     else if (suite.needsKubectl && lacksKubectl) obstacles.set(suite, NO_KUBECTL);
   }
   return obstacles;
+}
+
+/**
+ * Tests start these daemons from source many times and end them with SIGKILL, but Node writes its compile cache only at
+ * a normal exit. With the cache a start takes less than half the CPU time.
+ */
+export async function fillCompileCache(): Promise<void> {
+  const help = (daemon: string) => run(process.execPath, [join(repository, 'packages', daemon, 'src/main.ts'), '--help']);
+  await Promise.all(['store', 'apiserver'].map(help));
 }
 
 /** Runs `work` with a Docker engine if a suite needs one. An engine that was running before is left running. */

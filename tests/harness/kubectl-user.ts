@@ -1,6 +1,9 @@
 import { officialKubectl } from './official-kubectl.ts';
 import { type Finished, type RunOptions, run } from './run.ts';
 
+/** A quarter of a short call's CPU time would go into collecting garbage. */
+const SHORT_LIVED = { GOGC: 'off', GOMEMLIMIT: '512MiB' };
+
 /** A cluster as the official kubectl sees it, however it was started. */
 export abstract class KubectlUser {
   /** The administrator's. */
@@ -9,7 +12,7 @@ export abstract class KubectlUser {
   abstract readonly home: string;
 
   async kubectl(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
-    const environment = { KUBECONFIG: this.kubeconfig, HOME: this.home, ...options.environment };
+    const environment = { KUBECONFIG: this.kubeconfig, HOME: this.home, ...SHORT_LIVED, ...options.environment };
     return run(await officialKubectl(), args, { ...options, environment });
   }
 
