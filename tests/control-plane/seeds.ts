@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { runOnAllCores } from '../simulation/all-cores.ts';
+import { type Outcome, replayCommand } from './outcome.ts';
+import type { Order } from './worker.ts';
+
+/** In plain Node.js: to have the whole control plane transformed first would take longer than the runs. */
+export async function resultsOf<Result>(orders: readonly Order[]): Promise<readonly Result[]> {
+  const results: Result[] = [];
+  const worker = new URL('./worker.ts', import.meta.url);
+  await runOnAllCores(worker, orders, (result: Result) => void results.push(result));
+  return results;
+}
+
+/** Seeds from 1 on; 16 are most of an hour of a cluster's life. */
+export function testSeeds(count: number): void {
+  it(`controllers, scheduler, API servers and nodes keep their promises in ${count} runs, and repeat a run event by event`, async () => {
+    const seeds = Array.from({ length: count }, (_, index) => index + 1);
+    const outcomes = await resultsOf<Outcome>([1, ...seeds]);
+    for (const { seed, failure } of outcomes) {
+      if (failure !== undefined) throw new Error(`Seed ${seed}: ${failure}\nReplay: ${replayCommand(seed)}`);
+    }
+    const sum = (key: 'faults' | 'requests') => outcomes.reduce((total, outcome) => total + outcome[key], 0);
+    // Runs in which nothing happened would prove nothing.
+    expect(sum('faults')).toBeGreaterThan(5 * count);
+    expect(sum('requests')).toBeGreaterThan(1_000 * count);
+    const hashes = outcomes.filter(({ seed }) => seed === 1).map(({ hash }) => hash);
+    expect(hashes).toHaveLength(2);
+    expect(new Set(hashes).size).toBe(1);
+    expect(new Set(outcomes.map(({ hash }) => hash)).size).toBe(count);
+  });
+}
