@@ -2,8 +2,11 @@
 import type { Suite } from './suite.ts';
 
 const nodes = ['docker.io', 'nftables', 'iptables', 'iproute2', 'conntrack', 'busybox-static'];
-/** The machine's own engine, with its networks and images. Other suites with containers start engines of their own. */
+// Locks for suites that share the machine's engine. The others with containers start engines of their own.
+/** The engine's sample images, and this machine's routes and rules for pods. */
 const ENGINE = 'engine';
+/** The address ranges that the engine picks for new networks. */
+const ADDRESS_POOLS = 'address pools';
 
 const among = (folder: string, names: readonly string[]): Pick<Suite, 'config' | 'files'> => ({
   config: `tests/${folder}/vitest.config.ts`,
@@ -14,35 +17,35 @@ const forEveryUser: readonly Omit<Suite, 'group'>[] = [
   { name: 'types', program: ['node_modules/.bin/tsc', '-p', '.'], seconds: 15, cores: 'spare' },
   { name: 'lint', program: ['node_modules/.bin/biome', 'check', '--error-on-warnings'], seconds: 15, cores: 'spare' },
   { name: 'dead-code', program: [process.execPath, 'node_modules/knip/bin/knip.js'], seconds: 15, cores: 'spare' },
-  { name: 'simulation', seconds: 90, cores: 'spare' },
-  { name: 'control-plane', seconds: 90, cores: 'spare' },
+  { name: 'simulation', seconds: 45, cores: 'spare' },
+  { name: 'control-plane', seconds: 40, cores: 'spare' },
   { name: 'unit', config: 'vitest.config.ts', seconds: 170, cores: 0.7 },
   { name: 'integration', seconds: 300, cores: 0.6, needsKubectl: true },
   { name: 'robustness', seconds: 60, cores: 0.7 },
   { name: 'oracle', seconds: 80, cores: 0.7, needsKubectl: true },
   { name: 'clients', seconds: 120, cores: 0.6, needsKubectl: true },
-  { name: 'package', seconds: 70, cores: 1 },
-  { name: 'upgrade', seconds: 25, cores: 0.8 },
+  { name: 'upgrade', seconds: 25, cores: 0.7 },
+  { name: 'package', seconds: 70, cores: 0.7 },
   { name: 'lab-faults', ...among('lab', ['faults']), seconds: 100, cores: 0.6 },
 ];
 
 const forRoot: readonly Omit<Suite, 'group'>[] = [
-  { name: 'docker', seconds: 480, cores: 0.8, locks: [ENGINE], packages: nodes, needsKubectl: true },
+  { name: 'docker', seconds: 420, cores: 0.7, locks: [ENGINE], packages: nodes, needsKubectl: true },
   { name: 'engines', seconds: 35, cores: 0.2, locks: [ENGINE], packages: nodes },
-  { name: 'kubelet', seconds: 150, cores: 0.5, locks: [ENGINE], packages: nodes },
+  { name: 'kubelet', seconds: 150, cores: 0.3, locks: [ENGINE], packages: nodes },
   {
     name: 'compose',
     seconds: 360,
     cores: 1,
-    locks: [ENGINE],
+    locks: [ADDRESS_POOLS],
     packages: [...nodes, 'debootstrap'],
     needsKubectl: true,
   },
-  { name: 'lab', seconds: 240, cores: 0.8, locks: [ENGINE], packages: nodes },
+  { name: 'lab', seconds: 200, cores: 0.7, locks: [ENGINE], packages: nodes },
   { name: 'lab-nodes', ...among('lab', ['node-faults']), seconds: 90, cores: 0.5, packages: nodes },
-  { name: 'faults', inside: 'tests/faults/inside.ts', seconds: 260, cores: 1, packages: nodes, needsKubectl: true },
-  { name: 'hosts', seconds: 200, cores: 1, packages: nodes, needsKubectl: true },
-  { name: 'netns', seconds: 120, cores: 0.4, packages: ['nftables', 'iptables', 'iproute2', 'conntrack'] },
+  { name: 'faults', inside: 'tests/faults/inside.ts', seconds: 260, cores: 1.1, packages: nodes, needsKubectl: true },
+  { name: 'hosts', seconds: 180, cores: 0.7, packages: nodes, needsKubectl: true },
+  { name: 'netns', seconds: 120, cores: 0.3, packages: ['nftables', 'iptables', 'iproute2', 'conntrack'] },
   {
     name: 'etcd',
     ...among('integration', [

@@ -2,5 +2,6 @@ import { suiteConfig } from '../harness/suite-config.ts';
 
 export default suiteConfig({
   include: ['tests/control-plane/**/*.test.ts'],
-  testTimeout: 600_000,
+  // It gets only the CPU time that other suites leave.
+  testTimeout: 1_200_000,
 });
