@@ -31,7 +31,8 @@ export async function provideFor(suites: readonly Suite[]): Promise<ReadonlyMap<
  * a normal exit. With the cache a start takes less than half the CPU time.
  */
 export async function fillCompileCache(): Promise<void> {
-  const help = (daemon: string) => run(process.execPath, [join(repository, 'packages', daemon, 'src/main.ts'), '--help']);
+  const help = (daemon: string) =>
+    run(process.execPath, [join(repository, 'packages', daemon, 'src/main.ts'), '--help']);
   await Promise.all(['store', 'apiserver'].map(help));
 }
 

@@ -4,6 +4,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
+import { leaveOut } from '../harness/left-out.ts';
+import { officialKubectl } from '../harness/official-kubectl.ts';
+import { succeed } from '../harness/run.ts';
 
 /** wherry's verbs beside the official kubectl, on a control plane with one simulated node. */
 const cluster = new Cluster({ name: 'wherry-cli', nodes: 1, port: 17_545, flags: ['--runtime', 'hollow'] });
@@ -80,6 +83,17 @@ function words(line: string): readonly string[] {
   return [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? '');
 }
 
+async function agree(line: string): Promise<void> {
+  const [official, own] = await both(words(line));
+  expect(own).toEqual(official);
+  expect(own.code).toBe(line.startsWith('auth can-i') ? 1 : line.startsWith('drain') ? 1 : 0);
+}
+
+// Later versions describe a pod's ports and projected volumes differently.
+const isSameVersion = (await succeed(await officialKubectl(), ['version', '--client'])).includes('v1.32.');
+if (!isSameVersion)
+  leaveOut('the descriptions of pods are compared with those of kubectl 1.32, which micromamba fetches');
+
 describe('wherry beside kubectl', () => {
   beforeAll(async () => {
     await cluster.up();
@@ -114,8 +128,6 @@ describe('wherry beside kubectl', () => {
     `get nodes -o 'jsonpath={.items[*].status.conditions[?(@.type=="Ready")].status}'`,
     'get deploy web -o jsonpath={.spec.template.spec}',
     'get --raw /healthz',
-    'describe deployment web',
-    'describe pods -l app=web',
     'describe service web',
     'describe job once',
     'describe configmap kube-root-ca.crt',
@@ -137,11 +149,9 @@ describe('wherry beside kubectl', () => {
     'create role r --verb=get,list --resource=pods,deployments.apps --dry-run=server -o jsonpath={.rules}',
     'expose deployment web --name=other --port=80 --dry-run=server',
     'drain node-1 --ignore-daemonsets --dry-run=client',
-  ])('agrees about: %s', async (line) => {
-    const [official, own] = await both(words(line));
-    expect(own).toEqual(official);
-    expect(own.code).toBe(line.startsWith('auth can-i') ? 1 : line.startsWith('drain') ? 1 : 0);
-  });
+  ])('agrees about: %s', agree);
+
+  it.runIf(isSameVersion).each(['describe deployment web', 'describe pods -l app=web'])('agrees about: %s', agree);
 
   it.each([
     'get pods nobody nothing',
