@@ -13,7 +13,7 @@ export interface ClusterOptions {
   readonly nodes?: number | undefined;
   /** Members of the store: 1, 3 or 5. @default 1 */
   readonly stores?: number | undefined;
-  /** Several stand behind a balancer, and need root on Linux. @default 1 */
+  /** Several stand behind a balancer; Linux only. @default 1 */
   readonly apiservers?: number | undefined;
   /** @default 1 */
   readonly schedulers?: number | undefined;
