@@ -8,7 +8,9 @@ import { node24, root } from './node24.mjs';
 const { npm_command: command, INIT_CWD: calledIn = root, npm_config_global_prefix: prefix = '' } = process.env;
 
 // npm also runs this after installing a checkout's own dependencies. A checkout does not use lib/.
-const isOwnInstall = !['pack', 'publish', 'run', 'run-script'].includes(command) && realpathSync(calledIn) === root;
+const isForOthers =
+  ['pack', 'publish', 'link', 'run', 'run-script'].includes(command) || process.env.npm_config_install_links === 'true';
+const isOwnInstall = !isForOthers && realpathSync(calledIn) === root;
 
 if (!isOwnInstall) {
   const destination = restoreGlobalDestination();

@@ -2,9 +2,10 @@ import { createHash, randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
-import { type BuildResult, build } from 'esbuild';
+import type { BuildResult } from 'esbuild';
 import { BUNDLER_VERSION, type Bundle, type BundleManifest } from './bundles.ts';
 import { bundleCache } from './cache-folders.ts';
+import { compilerOf } from './compiler.ts';
 import { inAscii, leanPlugin, requiredBuiltins } from './lean.ts';
 
 /** Older ones are kept because a running daemon may still load a part of its bundle. */
@@ -40,7 +41,7 @@ export async function buildBundle(root: string, name: string, entry: string): Pr
 type Compiled = BuildResult<{ write: false; metafile: true }>;
 
 async function compile(root: string, entry: string): Promise<Compiled> {
-  return build({
+  return compilerOf(root).build({
     absWorkingDir: root,
     entryPoints: { main: entry },
     outdir: 'out',
@@ -55,8 +56,6 @@ async function compile(root: string, entry: string): Promise<Compiled> {
     keepNames: false,
     legalComments: 'none',
     logLevel: 'silent',
-    // The compiler finds its native program beside its own files.
-    external: ['esbuild'],
     plugins: [leanPlugin(root), requiredBuiltins],
     banner: { js: moduleBanner },
     define: { __dirname: 'wherryFolder', __filename: 'wherryFile' },

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { build } from 'esbuild';
+import { compilerOf } from './compiler.ts';
 
 const sources = 'packages/cli/src/library';
 /** As deep as the sources, so that both find the root the same way. package.json exports these files. */
@@ -8,7 +8,7 @@ const target = 'lib/library/node20/cjs';
 
 /** The library and its declarations, by path in a release. CommonJS, which both `import` and `require` can load. */
 export async function libraryFiles(root: string): Promise<readonly (readonly [path: string, content: string])[]> {
-  const { outputFiles } = await build({
+  const { outputFiles } = await compilerOf(root).build({
     absWorkingDir: root,
     entryPoints: [`${sources}/index.ts`],
     bundle: true,

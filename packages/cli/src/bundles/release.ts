@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { libraryFiles } from './library.ts';
 import { licenseNotices } from './license-notices.ts';
 import { isCheckout, programBundle, programNames, programsFolder } from './programs.ts';
 import { type ReleaseRecord, readRelease, releaseFile, releaseVersion } from './release-version.ts';
@@ -54,8 +55,6 @@ export async function writeFiles(out: string, files: readonly ReleaseFile[]): Pr
 async function build(root: string): Promise<{ files: readonly ReleaseFile[]; record: ReleaseRecord }> {
   const bundles = await Promise.all(programNames.map((name) => programBundle(root, name)));
   const libraries = bundles.flatMap((bundle) => bundle.libraries);
-  // Imported here: it needs the compiler, which a release does not have.
-  const { libraryFiles } = await import('./library.ts');
   const files = [
     ...listedFiles(root),
     ...bundles.flatMap(({ name, file }) =>
