@@ -71,7 +71,7 @@ services:
       - credentials-worker-1:/credentials/worker-1
       - credentials-worker-2:/credentials/worker-2
       - credentials-worker-3:/credentials/worker-3
-      - ${WHERRY_HOST_FOLDER:-./deploy/compose}:/host
+      - ${WHERRY_HOST_FOLDER:-./deploy/compose}:/host:z
 
   store-1:
     <<: *control-plane

@@ -1,9 +1,29 @@
-# One image for every process of a cluster; deploy/entrypoint.sh finds out which one to be.
+# One image for every process of a cluster; deploy/entrypoint.sh finds out which one to be. docker-compose builds all of
+# it. `wherry up` builds stage `base` for a cluster inside a container, and copies its own release into that container.
 
 # Any Debian or Ubuntu. What it already has is not installed again, so a base that has everything needs no mirror.
 ARG BASE_IMAGE=debian:trixie-slim
 # Any image with Node.js 20 or newer and npm; with the modules in /wherry/node_modules it needs no npm registry either.
 ARG BUILD_IMAGE=node:24-trixie-slim
+
+FROM ${BASE_IMAGE} AS base
+RUN missing= && \
+    for program in dockerd docker nft iptables ip conntrack nsenter busybox; do \
+      command -v "$program" >/dev/null || missing=yes; \
+    done && \
+    if [ -n "$missing" ] && command -v apt-get >/dev/null; then \
+      apt-get update -qq && \
+      # Newer releases have the engine's command line in a package of its own.
+      cli=$(apt-cache --names-only search '^docker-cli$' | cut -d' ' -f1) && \
+      DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends \
+        docker.io $cli nftables iptables iproute2 conntrack util-linux busybox ca-certificates && \
+      rm -rf /var/lib/apt/lists/*; \
+    fi && \
+    # A new volume takes over the owner of the folder it is mounted on.
+    mkdir -p /var/lib/wherry/store && chown 65532:65532 /var/lib/wherry/store
+COPY deploy/entrypoint.sh deploy/worker.sh /opt/wherry/
+ENV PATH=/opt/wherry/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+ENTRYPOINT ["/opt/wherry/entrypoint.sh"]
 
 FROM ${BUILD_IMAGE} AS programs
 LABEL io.wherry.image=programs
@@ -12,23 +32,6 @@ COPY . .
 RUN [ -d node_modules/esbuild ] || npm ci --ignore-scripts --include=dev --no-audit --no-fund
 RUN node scripts/node24.mjs deploy/programs.ts /out
 
-FROM ${BASE_IMAGE}
+FROM base
 LABEL io.wherry.image=compose
-RUN missing= && \
-    for program in dockerd docker nft iptables ip conntrack nsenter busybox; do \
-      command -v "$program" >/dev/null || missing=yes; \
-    done && \
-    if [ -n "$missing" ]; then \
-      apt-get update -qq && \
-      # Newer releases have the engine's command line in a package of its own.
-      cli=$(apt-cache --names-only search '^docker-cli$' | cut -d' ' -f1) && \
-      DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends \
-        docker.io $cli nftables iptables iproute2 conntrack util-linux busybox ca-certificates && \
-      rm -rf /var/lib/apt/lists/*; \
-    fi
-# A new volume takes over the owner of the folder it is mounted on.
-RUN mkdir -p /var/lib/wherry/store && chown 65532:65532 /var/lib/wherry/store
 COPY --from=programs /out /opt/wherry
-COPY deploy/entrypoint.sh deploy/worker.sh /opt/wherry/
-ENV PATH=/opt/wherry/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-ENTRYPOINT ["/opt/wherry/entrypoint.sh"]

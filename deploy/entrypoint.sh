@@ -197,10 +197,66 @@ pki() {
   chown --reference=/host /host/kubeconfig
 }
 
-role=${1:?name a role: pki, store, apiserver, balancer, scheduler, controller-manager, dns, metrics-server, addons or worker}
+# On cgroup v2 only a group without processes of its own can hand controllers to groups below it.
+delegate_cgroups() {
+  group=/sys/fs/cgroup
+  [ -f $group/cgroup.controllers ] || return 0
+  mkdir -p $group/init
+  while read -r process; do
+    echo "$process" >$group/init/cgroup.procs 2>/dev/null || : # it has ended meanwhile
+  done <$group/cgroup.procs
+  for controller in $(cat $group/cgroup.controllers); do echo "+$controller" >$group/cgroup.subtree_control; done
+}
+
+prepare_for_engine() {
+  # Volumes of pods that ask for it see what others mount.
+  mount --make-rshared /
+  delegate_cgroups
+}
+
+# A machine for a whole cluster, where the user is not root on the engine's host: `wherry up` runs in it as on any other.
+cluster() {
+  prepare_for_engine
+  # Docker switches IPv6 off in a container whose network has none; a dual-stack cluster makes its own.
+  for setting in /proc/sys/net/ipv6/conf/all/disable_ipv6 /proc/sys/net/ipv6/conf/default/disable_ipv6; do
+    if [ -f $setting ]; then echo 0 >$setting; fi
+  done
+  trap 'wherry down || :; wherry engine stop; exit' TERM INT
+  : >/run/ready
+  # As process 1 this shell reaps the daemons that end.
+  while :; do
+    sleep 86400 &
+    wait $! || :
+  done
+}
+
+# run FOLDER WORD…: a wherry command in that machine. The end of standard input interrupts it: an exec gets no signals.
+run() {
+  until [ -e /run/ready ]; do sleep 0.05; done
+  if mkdir -p "$1" 2>/dev/null; then cd "$1"; fi
+  shift
+  exec 3<&0
+  # $$ becomes wherry. Once that has ended, the engine closes standard input and there is nothing left to signal.
+  { read -r _ <&3 || kill -TERM $$; } >/dev/null 2>&1 &
+  exec wherry "$@" </dev/null 3<&-
+}
+
+# dial PORT|SOCKET: joins standard input and output to a port of 127.0.0.1 or a Unix socket
+dial() {
+  exec node -e '
+    const [, target] = process.argv;
+    const place = target.startsWith("/") ? { path: target } : { host: "127.0.0.1", port: target };
+    const socket = require("node:net").connect({ ...place, allowHalfOpen: true, noDelay: true });
+    socket.on("error", (error) => { console.error(error.message); process.exit(1); });
+    socket.on("end", () => process.stdout.write("", () => process.exit()));
+    process.stdin.pipe(socket).pipe(process.stdout);
+  ' "$1"
+}
+
+role=${1:?name a role: cluster, pki, store, apiserver, balancer, scheduler, controller-manager, dns, metrics-server, addons or worker}
 shift
 case $role in
-  pki | store | apiserver | balancer | scheduler | dns | addons) "$role" "$@" ;;
+  pki | store | apiserver | balancer | scheduler | dns | addons | cluster | run | dial) "$role" "$@" ;;
   controller-manager) controller_manager "$@" ;;
   metrics-server) metrics_server "$@" ;;
   worker) . "$home/worker.sh" ;;

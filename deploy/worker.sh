@@ -29,23 +29,10 @@ stop() {
   exit 0
 }
 
-# On cgroup v2 only a group without processes of its own can hand controllers to groups below it.
-delegate_cgroups() {
-  group=/sys/fs/cgroup
-  [ -f $group/cgroup.controllers ] || return 0
-  mkdir -p $group/init
-  while read -r process; do
-    echo "$process" >$group/init/cgroup.procs 2>/dev/null || : # it has ended meanwhile
-  done <$group/cgroup.procs
-  for controller in $(cat $group/cgroup.controllers); do echo "+$controller" >$group/cgroup.subtree_control; done
-}
-
 node=$(hostname)
 engine= kubelet= proxy= volumes=
 trap stop TERM INT
-# Volumes of pods that ask for it see what others mount.
-mount --make-rshared /
-delegate_cgroups
+prepare_for_engine
 
 # The kubelet wires pods, so the engine makes no network and no rule. Its data are on a volume: overlays cannot be stacked.
 keep engine dockerd \

@@ -42,6 +42,7 @@ const forRoot: readonly Omit<Suite, 'group'>[] = [
     needsKubectl: true,
   },
   { name: 'lab', seconds: 200, cores: 0.7, locks: [ENGINE], packages: nodes },
+  { name: 'containers', seconds: 120, cores: 1, locks: [ENGINE], packages: nodes },
   { name: 'lab-nodes', ...among('lab', ['node-faults']), seconds: 90, cores: 0.5, packages: nodes },
   { name: 'faults', inside: 'tests/faults/inside.ts', seconds: 260, cores: 1.1, packages: nodes, needsKubectl: true },
   { name: 'hosts', seconds: 180, cores: 0.7, packages: nodes, needsKubectl: true },

@@ -48,3 +48,10 @@ test('a cluster that is taken down leaves no dead engine behind', async () => {
   await machine.wherry('down');
   expect(await containers()).toBe('');
 });
+
+test("up names the host's firewall when it keeps nodes from the API server", async () => {
+  await machine.run('iptables', '-A', 'INPUT', '-i', 'br-+', '-p', 'tcp', '--syn', '-j', 'REJECT');
+  await expect(machine.wherry('up')).rejects.toThrow(
+    /nodes cannot reach the API server.*Cure: .*iptables -I INPUT -s 172\.30/,
+  );
+});

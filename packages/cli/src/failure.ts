@@ -6,6 +6,16 @@ export class Failure extends Error {
   override readonly name = 'Failure';
 }
 
+/** The command has said all there is to say, and ends with this code. */
+export class Exit extends Error {
+  readonly code: number;
+
+  constructor(code: number) {
+    super(`exit code ${code}`);
+    this.code = code;
+  }
+}
+
 /** The message of an error with those of its causes, outermost first. */
 export function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);

@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import type { Context } from './context.ts';
-import { describeError, Failure, isUnreachable, unixSocketOf } from './failure.ts';
+import { describeError, Exit, Failure, isUnreachable, unixSocketOf } from './failure.ts';
 import { errorText, isRefusal } from './kube/error-text.ts';
 import { VerbError } from './kube/verb-error.ts';
 import { readableWords } from './kube/words.ts';
@@ -45,11 +45,12 @@ try {
     const release = releaseVersion(context.root);
     terminal.out(`wherry v${release.version} (${describeCommit(release)})`);
   } else {
-    const program = createProgram(context);
+    const program = createProgram(context, words);
     await program.parseAsync(readableWords(words, program), { from: 'user' });
   }
 } catch (error) {
-  if (interruption.signal.aborted) {
+  if (error instanceof Exit) process.exitCode = error.code;
+  else if (interruption.signal.aborted) {
     terminal.err('wherry: interrupted');
     process.exitCode = INTERRUPTED;
   } else {
@@ -58,7 +59,7 @@ try {
     const isDefect = !(error instanceof Failure) && !isSpoken && !isUnreachable(error) && engine === undefined;
     if (isSpoken) terminal.err(errorText(error));
     else if (engine !== undefined)
-      terminal.err(`wherry: Cannot reach the Docker engine at ${engine}: ${describeError(error)}. See "wherry engine"`);
+      terminal.err(`wherry: Cannot reach the Docker engine at ${engine}: ${describeError(error)}. See "wherry doctor"`);
     else if (isUnreachable(error))
       terminal.err(`wherry: Cannot reach the API server: ${describeError(error)}. Does it run? See "wherry status"`);
     else terminal.err(`wherry: ${describeError(error)}`);

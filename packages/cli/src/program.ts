@@ -3,10 +3,11 @@ import { checkFormat, unknownFormat } from './cluster/format-version.ts';
 import { clusterLayout } from './cluster/layout.ts';
 import { readConfig } from './cluster/stored-config.ts';
 import { commands } from './commands/registry.ts';
+import { runInsideIfNeeded } from './container/forward-hook.ts';
 import type { Context } from './context.ts';
 
-/** The whole command line. Importing it loads no command's inner parts. */
-export function createProgram(context: Context): Command {
+/** The whole command line. Importing it loads no command's inner parts. @param words as they were typed */
+export function createProgram(context: Context, words: readonly string[] = []): Command {
   const program = new Command('wherry')
     .description('Kubernetes small enough to read and real enough to trust.')
     .helpOption('-h, --help', 'show help')
@@ -15,6 +16,7 @@ export function createProgram(context: Context): Command {
   for (const define of commands) define(program, context);
   program.hook('preAction', (_, action) => refuseUnknownFormat(context, action));
   program.hook('preAction', (_, action) => warnAboutHollowNodes(context, action));
+  program.hook('preAction', (_, action) => runInsideIfNeeded(context, action, words));
   return program;
 }
 

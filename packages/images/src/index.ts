@@ -5,4 +5,4 @@ export { pauseElf } from './pause/elf.ts';
 export type { Architecture } from './pause/program.ts';
 export { ProgressError, type ProgressMessage, readProgress } from './progress.ts';
 export { sandboxImage, sandboxImageReference } from './sandbox-image.ts';
-export type { Content, LayerEntry } from './tar.ts';
+export { type Content, type LayerEntry, tarPieces } from './tar.ts';

@@ -156,6 +156,11 @@ async function chooseRuntime(
   if (wanted === 'hollow') return { runtime: 'hollow' };
   const outcome = await engine();
   if (outcome.kind === 'ready') return { runtime: 'docker' };
+  if (outcome.kind === 'container') {
+    throw new Failure(
+      `Cannot run this cluster's nodes on this host, as ${outcome.reason}. A new cluster runs inside a container: use another --name, or start over with "wherry down --delete"`,
+    );
+  }
   if (wanted === 'docker') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
   return { runtime: 'hollow', hollowReason: outcome.reason };
 }

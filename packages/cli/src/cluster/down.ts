@@ -64,9 +64,10 @@ async function endContainers(
   remove: boolean,
   progress: Progress,
 ): Promise<void> {
+  const needsEngine = config !== undefined && config.nodes > 0 && config.runtime === 'docker';
+  if (config !== undefined && !needsEngine) return;
   const host = dockerHost(context);
   const answers = (await engineVersion(host)) !== undefined;
-  const needsEngine = config !== undefined && config.nodes > 0 && config.runtime === 'docker';
   if (!answers) {
     // Without an engine no container runs; but what it keeps of the cluster could not be removed.
     if (needsEngine && remove)

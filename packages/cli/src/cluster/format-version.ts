@@ -4,7 +4,7 @@ import { writeWhole } from '@wherry/pki';
 import { Failure } from '../failure.ts';
 
 /**
- * The format of a cluster's folder, recorded in its cluster.json or joined.json; a file without one has format 1.
+ * The format of a cluster's folder, recorded in its cluster.json, joined.json or container.json; a file without one has format 1.
  * Raise it when an older release would misread the folder, and add a row to the table in docs/upgrading.md.
  */
 export const FORMAT_VERSION = 1;
@@ -30,7 +30,7 @@ export async function writeVersioned(file: string, fields: object): Promise<void
 
 /** @returns why this release must leave the folder alone; undefined also when its files are missing or damaged */
 export function unknownFormat(folder: string): UnknownFormat | undefined {
-  for (const name of ['cluster.json', 'joined.json']) {
+  for (const name of ['cluster.json', 'joined.json', 'container.json']) {
     try {
       readVersioned(join(folder, name));
     } catch (error) {

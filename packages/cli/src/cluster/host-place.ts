@@ -14,7 +14,10 @@ export interface HostPlace {
 
 export function hostPlace(context: Context): HostPlace {
   return {
-    dockerHost: dockerHost(context),
+    // Lazily: a cluster without real nodes does not depend on Docker's files.
+    get dockerHost() {
+      return dockerHost(context);
+    },
     address: hostAddresses()[0],
     hasLoopbackNetwork: context.platform === 'linux',
   };

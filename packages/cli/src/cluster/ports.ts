@@ -51,7 +51,8 @@ export async function choosePorts(wishes: PortWishes): Promise<Ports> {
   const { recorded, isDefault, held } = wishes;
   const chooser = new Chooser(wishes);
   for (const { port } of wishes.published ?? []) chooser.take(port);
-  const apiserver = wishes.apiserver ?? recorded?.apiserver ?? (await chooser.apiserver());
+  const apiserver =
+    wishes.apiserver ?? recorded?.apiserver ?? (await chooseApiserverPort(isDefault, wishes.random, wishes.isFree));
   chooser.take(apiserver);
   const usual = (port: number, offset = 0): number | undefined => (isDefault ? port + offset : undefined);
   const stores: StorePorts[] = [];
@@ -103,6 +104,20 @@ export async function choosePorts(wishes: PortWishes): Promise<Ports> {
   };
 }
 
+/** People type it, so the cluster "default" has the usual one, or the next; others might be starting at the same moment. */
+export async function chooseApiserverPort(
+  isDefault: boolean,
+  random: Random,
+  isPortFree?: PortWishes['isFree'],
+): Promise<number> {
+  for (let tries = 0; tries < TRIES_MAX; tries++) {
+    const port = isDefault ? usualPorts.apiserver + tries : RANDOM_PORTS_FROM + random.integer(RANDOM_PORTS_COUNT - 1);
+    if (isPortFree === undefined ? (await reservePort(port)) && (await isFree(port)) : await isPortFree(port))
+      return port;
+  }
+  throw new Failure(`Cannot find a free port from ${isDefault ? usualPorts.apiserver : RANDOM_PORTS_FROM} on`);
+}
+
 async function published(wishes: PortWishes, chooser: Chooser): Promise<Pick<Ports, 'published'>> {
   const ports = [];
   for (const { port, target, health } of wishes.published ?? [])
@@ -150,15 +165,6 @@ class Chooser {
 
   take(port: number): void {
     this.#chosen.add(port);
-  }
-
-  /** People type it, so the cluster "default" has the usual one, or the next; others might be starting at the same moment. */
-  async apiserver(): Promise<number> {
-    if (!this.#wishes.isDefault) return this.port('apiserver', undefined, undefined);
-    for (let port = usualPorts.apiserver; port < usualPorts.apiserver + TRIES_MAX; port++) {
-      if (await this.#isFree(port)) return port;
-    }
-    throw new Failure(`Cannot find a free port from ${usualPorts.apiserver} on`);
   }
 
   /** First of `count` free ports in a row. */

@@ -1,10 +1,16 @@
 import { existsSync } from 'node:fs';
+import { ClusterContainer } from '../container/cluster-container.ts';
+import { downContainer, findLostContainer } from '../container/life-cycle.ts';
+import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
+import { engineVersion } from '../engine/docker.ts';
+import { findEndpoint } from '../engine/endpoint.ts';
 import { Failure } from '../failure.ts';
 import { readJoined } from '../joining/joined-node.ts';
 import { Progress } from '../terminal/progress.ts';
+import { removeSharedKubeconfig } from './calling-user.ts';
 import { down } from './down.ts';
-import { clusterLayout } from './layout.ts';
+import { type ClusterLayout, clusterLayout } from './layout.ts';
 import { withLock } from './lock.ts';
 
 /** `wherry down`: the work, and what is said about it. */
@@ -15,14 +21,33 @@ export async function runDown(context: Context, name: string, remove: boolean): 
     throw new Failure(
       `"${name}" is a node that joined a cluster elsewhere: "wherry reset --name ${name}" takes that back`,
     );
-  // A removal also looks for what is left on the engine of a cluster whose folder somebody deleted.
+  // A removal also looks for what is left on the engine of a cluster whose folder was deleted by hand.
   if (!existsSync(layout.folder) && !remove) {
     terminal.err(`There is no cluster "${name}" in ${context.home}`);
     return;
   }
-  const { killed } = await withLock(layout, context.pid, () =>
-    down(context, layout, remove, new Progress(terminal, clock)),
-  );
-  if (killed.length > 0) terminal.err(`  ! did not end when asked to, and were killed: ${killed.join(', ')}`);
+  const progress = new Progress(terminal, clock);
+  await withLock(layout, context.pid, async () => {
+    if (remove) removeSharedKubeconfig(context, layout);
+    const container = await containerOf(context, layout, remove);
+    if (container !== undefined) {
+      const done = () => `container ${container.record.container} ${remove ? 'removed with its volumes' : 'stopped'}`;
+      return progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
+    }
+    const { killed } = await down(context, layout, remove, progress);
+    if (killed.length > 0) terminal.err(`  ! did not end when asked to, and were killed: ${killed.join(', ')}`);
+  });
   terminal.err(remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; "wherry up" resumes it`);
+}
+
+async function containerOf(
+  context: Context,
+  layout: ClusterLayout,
+  remove: boolean,
+): Promise<ClusterContainer | undefined> {
+  const record = readContainerRecord(layout);
+  if (record !== undefined) return new ClusterContainer(context, layout, record);
+  if (!remove || existsSync(layout.config)) return undefined;
+  const engine = findEndpoint(context);
+  return (await engineVersion(engine.host)) === undefined ? undefined : findLostContainer(context, layout, engine);
 }

@@ -1,34 +1,87 @@
-import type { Node } from '@wherry/api';
+import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
+import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
+import { engineFinder, type FindEngine } from '../engine/provider.ts';
+import { Failure } from '../failure.ts';
 import { ensureSampleImages } from '../images/samples.ts';
 import { hollowWarning } from '../program.ts';
 import { Progress } from '../terminal/progress.ts';
-import { table } from '../terminal/table.ts';
-import type { ClusterConfig, UpFlags } from './config.ts';
+import { shareKubeconfig } from './calling-user.ts';
+import { checkFlags, NODES_DEFAULT, type UpFlags } from './config.ts';
+import { dataPlaneNotes } from './data-plane.ts';
 import { type ClusterLayout, clusterLayout } from './layout.ts';
 import { withLock } from './lock.ts';
+import { readConfig } from './stored-config.ts';
 import { up } from './up.ts';
+import { showSummary, summaryOf, type UpSummary } from './up-summary.ts';
 
-/** `wherry up`: the work, and what is said about it. */
+/** `wherry up`: on this host, or inside a container where nodes cannot run on this host. */
 export async function runUp(context: Context, name: string, flags: UpFlags): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, name);
   const startedMs = clock.monotonicMs();
   terminal.err(`Cluster "${name}" in ${layout.folder}`);
   const progress = new Progress(terminal, clock);
-  const { config, nodes, actions } = await withLock(layout, context.pid, async () => {
-    const result = await up(context, layout, flags, progress);
-    if (result.config.runtime === 'docker' && result.config.nodes > 0) await ensureSampleImages(context, progress);
-    return result;
+  const findEngine = engineFinder(context, progress, flags.yes);
+  const summary = await withLock(layout, context.pid, async () => {
+    const engine = await containerEngine(context, layout, flags, findEngine);
+    if (engine === undefined) return upOnHost(context, layout, flags, progress, findEngine);
+    const { upInContainer } = await import('../container/life-cycle.ts');
+    return upInContainer(context, layout, flags, engine, progress);
   });
-  for (const line of describeActions(actions)) terminal.err(`  ✓ ${line}`);
+  const kubeconfig = await shareKubeconfig(context, layout);
   const seconds = ((clock.monotonicMs() - startedMs) / 1000).toFixed(1);
   terminal.err(`Cluster "${name}" is up (${seconds} s)\n`);
-  if (config.hollowReason !== undefined) terminal.err(hollowWarning(config.hollowReason));
-  showNodes(context, nodes);
-  if (config.hollowNodes !== undefined) terminal.out(`${config.hollowNodes} hollow nodes: docs/hollow-nodes.md\n`);
-  showNextSteps(context, config, layout);
+  if (summary.config.hollowReason !== undefined) terminal.err(hollowWarning(summary.config.hollowReason));
+  showSummary(context, summary, kubeconfig, readContainerRecord(layout)?.container);
+}
+
+/** The part of `wherry up` that runs inside a cluster's container. */
+export async function runUpInside(context: Context, name: string, flags: UpFlags): Promise<void> {
+  const layout = clusterLayout(context.home, name);
+  const progress = new Progress(context.terminal, context.clock);
+  const findEngine = engineFinder(context, progress, true);
+  const summary = await withLock(layout, context.pid, () => upOnHost(context, layout, flags, progress, findEngine));
+  context.terminal.out(JSON.stringify(summary));
+}
+
+/** The engine on which the cluster runs inside a container; undefined when it runs on this host. Decided by the first `up`. */
+async function containerEngine(
+  context: Context,
+  layout: ClusterLayout,
+  flags: UpFlags,
+  findEngine: FindEngine,
+): Promise<Endpoint | undefined> {
+  const recorded = readContainerRecord(layout);
+  if (recorded !== undefined) return recorded.engine;
+  if (readConfig(layout) !== undefined) {
+    if (flags.inContainer !== true) return undefined;
+    throw new Failure(
+      `Cannot move cluster "${layout.name}" into a container: use another --name, or start over with "wherry down --delete"`,
+    );
+  }
+  checkFlags(flags, undefined);
+  const hasRealNodes = (flags.nodes ?? NODES_DEFAULT) > 0 && flags.runtime !== 'hollow';
+  if (!hasRealNodes && flags.inContainer !== true) return undefined;
+  const outcome = await findEngine();
+  if (outcome.kind === 'unavailable' && flags.inContainer === true)
+    throw new Failure(`Cannot run the cluster inside a container: ${outcome.reason}`);
+  return outcome.kind === 'container' || flags.inContainer === true ? findEndpoint(context) : undefined;
+}
+
+async function upOnHost(
+  context: Context,
+  layout: ClusterLayout,
+  flags: UpFlags,
+  progress: Progress,
+  findEngine: FindEngine,
+): Promise<UpSummary> {
+  const result = await up(context, layout, flags, progress, findEngine);
+  if (result.config.runtime === 'docker' && result.config.nodes > 0) await ensureSampleImages(context, progress);
+  for (const line of describeActions(result.actions)) context.terminal.err(`  ✓ ${line}`);
+  for (const note of await dataPlaneNotes(layout)) progress.note(note);
+  return summaryOf(result);
 }
 
 function describeActions(actions: readonly DaemonAction[]): readonly string[] {
@@ -49,36 +102,5 @@ function describeChange(action: DaemonAction): string | undefined {
       return `resumed ${action.running.record.spec.name}: ${action.why}`;
     case 'stop':
       return `stopped ${action.running.record.spec.name}: ${action.why}`;
-  }
-}
-
-function showNodes({ terminal }: Context, nodes: readonly Node[]): void {
-  if (nodes.length === 0) return;
-  const rows = nodes.map(({ metadata, status }) => [
-    metadata?.name ?? '',
-    status?.conditions?.some(({ type, status: value }) => type === 'Ready' && value === 'True') === true
-      ? 'Ready'
-      : 'NotReady',
-    status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '<none>',
-    status?.nodeInfo?.kubeletVersion ?? '',
-    status?.nodeInfo?.containerRuntimeVersion ?? '',
-  ]);
-  terminal.out(table(['NAME', 'STATUS', 'INTERNAL-IP', 'VERSION', 'CONTAINER-RUNTIME'], rows));
-  terminal.out('');
-}
-
-function showNextSteps({ terminal }: Context, config: ClusterConfig, layout: ClusterLayout): void {
-  const name = config.name === 'default' ? '' : ` --name ${config.name}`;
-  terminal.out('Next:');
-  terminal.out(`  export KUBECONFIG=${layout.kubeconfig}`);
-  if (config.nodes > 0) {
-    terminal.out('  ./wherry apply -f examples/echo.yaml    # or: kubectl apply -f examples/echo.yaml');
-    terminal.out('  ./wherry get pods -o wide');
-  } else if (config.hollowNodes !== undefined) {
-    terminal.out('  ./wherry create deployment many --image=any --replicas=100');
-    terminal.out('  ./wherry get nodes -l type=hollow');
-  } else {
-    terminal.out('  ./wherry get namespaces                 # or: kubectl get namespaces');
-    terminal.out(`  ./wherry status${name}`);
   }
 }

@@ -5,6 +5,7 @@ import { removeContainersAndNetwork } from '../nodes/containers.ts';
 import { claimIpv6Gateway, ensureNetwork } from '../nodes/network.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetworks } from './config.ts';
 import type { ClusterLayout } from './layout.ts';
+import { LOOPBACK } from './places.ts';
 import { together } from './together.ts';
 import type { Undo } from './undo.ts';
 
@@ -20,7 +21,7 @@ export async function startNodes(
 ): Promise<AnchorPids> {
   const prepareNetwork = async (): Promise<void> => {
     const networks = nodeNetworks(config);
-    const made = await ensureNetwork(docker, layout, networks);
+    const made = await ensureNetwork(docker, layout, networks, config.bindAddress !== LOOPBACK);
     if (made) undo.add('containers and network', () => removeContainersAndNetwork(docker, layout.name));
     if (networks.length > 1) await claimIpv6Gateway(docker, layout.name);
   };

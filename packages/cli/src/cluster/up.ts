@@ -12,8 +12,10 @@ import type { DaemonSpec } from '../daemons/spec.ts';
 import { daemonProgram } from '../daemons/start.ts';
 import { endOrphans } from '../daemons/stop.ts';
 import { tryFlags } from '../daemons/try-flags.ts';
+import { describeCheck } from '../doctor/check.ts';
+import { checkWayToApi, preflight } from '../doctor/preflight.ts';
 import { dockerAt } from '../engine/docker.ts';
-import { type EngineOutcome, ensureEngine } from '../engine/provider.ts';
+import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import { Failure } from '../failure.ts';
 import type { ClusterInfo } from '../joining/cluster-info.ts';
 import type { Progress } from '../terminal/progress.ts';
@@ -57,10 +59,11 @@ export async function up(
   layout: ClusterLayout,
   flags: UpFlags,
   progress: Progress,
+  findEngine: FindEngine = engineFinder(context, progress),
 ): Promise<UpResult> {
   const undo = new Undo();
   try {
-    return await new Start(context, layout, progress, undo).run(flags);
+    return await new Start(context, layout, progress, undo, findEngine).run(flags);
   } catch (error) {
     if (!(error instanceof Unhealthy)) await undo.run((problem) => context.terminal.err(problem));
     throw error;
@@ -72,9 +75,10 @@ class Start {
   readonly #layout: ClusterLayout;
   readonly #progress: Progress;
   readonly #undo: Undo;
-  #engine: Promise<EngineOutcome> | undefined;
+  readonly #findEngine: FindEngine;
 
-  constructor(context: Context, layout: ClusterLayout, progress: Progress, undo: Undo) {
+  constructor(context: Context, layout: ClusterLayout, progress: Progress, undo: Undo, findEngine: FindEngine) {
+    this.#findEngine = findEngine;
     this.#context = context;
     this.#layout = layout;
     this.#progress = progress;
@@ -87,7 +91,8 @@ class Start {
     const living = observeDaemons(this.#layout).filter(({ state }) => state !== 'gone');
     const held = new Set(living.map(({ record }) => record.spec.name));
     const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0 };
-    const config = await configure(this.#layout.name, flags, recorded, known, () => this.#findEngine());
+    const config = await configure(this.#layout.name, flags, recorded, known, this.#findEngine);
+    preflight(this.#context, config, this.#progress);
     await checkPorts(this.#layout, config);
     const changed = await this.#tryExtraFlags(config, flags);
     // Taken back last, when the configuration is the old one again.
@@ -122,7 +127,7 @@ class Start {
   async #startAsRecorded(): Promise<void> {
     this.#progress.note('going back to the flags that the daemons had before');
     const context = { ...this.#context, signal: new AbortController().signal };
-    await new Start(context, this.#layout, this.#progress, new Undo()).run({});
+    await new Start(context, this.#layout, this.#progress, new Undo(), this.#findEngine).run({});
   }
 
   async #record(config: ClusterConfig, recorded: ClusterConfig | undefined): Promise<void> {
@@ -166,8 +171,15 @@ class Start {
         undo,
       ),
     );
-    const started = await together([servers, clients]);
-    return [...stopped, ...started.flat()];
+    const way = together([anchors, api]).then(([pids]) => this.#checkFirewall(config, pids));
+    const [first, second] = await together([servers, clients, way]);
+    return [...stopped, ...first, ...second];
+  }
+
+  /** Nodes that cannot reach the API would only never register. */
+  async #checkFirewall(config: ClusterConfig, [first]: AnchorPids): Promise<void> {
+    const check = first && (await checkWayToApi(this.#context, config, first[1]));
+    if (check?.verdict === 'fail') throw new Failure(describeCheck(check));
   }
 
   /** First of all: API servers listen at them. */
@@ -200,21 +212,11 @@ class Start {
     );
   }
 
-  #findEngine(): Promise<EngineOutcome> {
-    this.#engine ??= this.#progress.step(
-      'looking for a Docker engine',
-      () => ensureEngine(this.#context, (what) => this.#progress.note(what)),
-      (outcome) =>
-        outcome.kind === 'ready' ? `Docker engine ${outcome.engine.version} at ${outcome.engine.host}` : undefined,
-    );
-    return this.#engine;
-  }
-
   /** @returns undefined when no node of the cluster needs an engine */
   async #engineHost(config: ClusterConfig): Promise<string | undefined> {
     if (config.nodes === 0 || config.runtime === 'hollow') return undefined;
     const outcome = await this.#findEngine();
-    if (outcome.kind === 'unavailable') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
+    if (outcome.kind !== 'ready') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
     return outcome.engine.host;
   }
 

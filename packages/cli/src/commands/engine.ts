@@ -6,9 +6,10 @@ export const engineCommands: CommandDefinition = (parent, context) => {
   group
     .command('start')
     .description('find a Docker engine, or install and start one')
-    .action(async () => {
+    .option('-y, --yes', 'install missing packages without asking')
+    .action(async ({ yes }: { readonly yes?: true }) => {
       const { provideEngine } = await import('../engine/actions.ts');
-      await provideEngine(context);
+      await provideEngine(context, yes);
     });
   group
     .command('stop')

@@ -1,31 +1,30 @@
 import type { CommandDefinition } from '../context.ts';
+import { type ClusterFlag, clusterCommand } from './options.ts';
 
-interface ImportFlags {
+interface ImportFlags extends ClusterFlag {
   readonly entrypoint: string;
   readonly env: readonly string[];
 }
 
 const several = (value: string, before: readonly string[]): readonly string[] => [...before, value];
 
-/** `wherry image …`: images without a registry. All nodes of this machine share its engine, and so its images. */
+/** `wherry image …`: images without a registry. Nodes share their engine's images; a cluster inside a container has an engine of its own. */
 export const imageCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('image').description('make and load images without a registry');
   const actions = () => import('../images/actions.ts');
-  group
-    .command('samples')
-    .description('make the images of the tour: wherry/echo:1 and wherry/echo:2')
-    .action(async () => (await actions()).makeSamples(context));
-  group
-    .command('load <archive>')
-    .description('load images from an archive that "docker save" wrote')
-    .action(async (archive: string) => (await actions()).loadArchive(context, archive));
-  group
-    .command('import <folder> <reference>')
-    .description('make an image of the files in a folder')
+  clusterCommand(group, 'samples', 'make the images of the tour: wherry/echo:1 and wherry/echo:2').action(
+    async ({ name }: ClusterFlag) => (await actions()).makeSamples(context, name),
+  );
+  clusterCommand(
+    group,
+    'load <image-or-archive>',
+    'give the nodes an image of your Docker engine, or those of a "docker save" archive',
+  ).action(async (source: string, { name }: ClusterFlag) => (await actions()).loadImage(context, name, source));
+  clusterCommand(group, 'import <folder> <reference>', 'make an image of the files in a folder')
     .requiredOption('--entrypoint <words>', 'program and arguments, separated by spaces')
     .option('--env <name=value>', 'environment variable; may be repeated', several, [])
     .action(async (folder: string, reference: string, flags: ImportFlags) => {
       const entrypoint = flags.entrypoint.split(' ').filter((word) => word !== '');
-      await (await actions()).importFolder(context, folder, reference, { entrypoint, env: flags.env });
+      await (await actions()).importFolder(context, flags.name, folder, reference, { entrypoint, env: flags.env });
     });
 };

@@ -35,7 +35,9 @@ import { topCommand } from '../verbs/top.ts';
 import { waitCommand } from '../verbs/wait.ts';
 import { whyCommand } from '../verbs/why.ts';
 import { addonsCommands } from './addons.ts';
+import { containerCommands } from './container.ts';
 import { daemonCommands } from './daemon.ts';
+import { doctorCommand } from './doctor.ts';
 import { downCommand } from './down.ts';
 import { engineCommands } from './engine.ts';
 import { faultCommands } from './fault.ts';
@@ -103,6 +105,7 @@ export const commands: readonly CommandDefinition[] = [
   upCommand,
   downCommand,
   statusCommand,
+  doctorCommand,
   daemonCommands,
   nodeCommands,
   imageCommands,
@@ -110,6 +113,7 @@ export const commands: readonly CommandDefinition[] = [
   pkiCommands,
   storeCommands,
   addonsCommands,
+  containerCommands,
   heading('Failure lab:'),
   labCommands,
   faultCommands,

@@ -53,6 +53,8 @@ export const upCommand: CommandDefinition = (parent, context) => {
       'reach a NodePort, or ingress port 80 or 443, at 127.0.0.1:port; port- takes it back',
       collect,
     )
+    .option('--in-container', 'run the cluster inside a container (default: where it cannot run on the host)')
+    .option('-y, --yes', 'install missing packages without asking')
     .option('--timeout <duration>', 'how long to wait for each step (default: 30s to 60s, env: WHERRY_TIMEOUT)')
     .addHelpText('after', profiles)
     .action(async ({ name, timeout, ...flags }: ClusterFlag & UpFlags & { readonly timeout?: string }) => {

@@ -6,11 +6,11 @@ import { ensureEngine } from './provider.ts';
 import { runtimeFlags, stopEngine } from './start-engine.ts';
 
 /** @throws Failure when this machine cannot have an engine */
-export async function provideEngine(context: Context): Promise<void> {
+export async function provideEngine(context: Context, yes: boolean | undefined): Promise<void> {
   const progress = new Progress(context.terminal, context.clock);
   const outcome = await progress.step(
     'looking for a Docker engine',
-    () => ensureEngine(context, (what) => progress.note(what)),
+    () => ensureEngine(context, { say: (what) => progress.note(what), yes }),
     () => undefined,
   );
   if (outcome.kind === 'unavailable') throw new Failure(`Cannot provide a Docker engine: ${outcome.reason}`);

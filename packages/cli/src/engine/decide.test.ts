@@ -1,77 +1,137 @@
 import { expect, test } from 'vitest';
 import { missingCapabilities } from './capabilities.ts';
-import { decideEngine, type EngineDecision } from './decide.ts';
-import type { HostFacts } from './host-facts.ts';
+import { decideEngine } from './decide.ts';
 
-const facts: HostFacts = {
+const facts = {
   platform: 'linux',
   isRoot: true,
   kernel: '6.1.0-18-amd64',
+  hostname: 'laptop',
   missingCapabilities: [],
   hasApt: true,
   hasSystemd: false,
   missingPrograms: [],
 };
-const host = 'unix:///var/run/docker.sock';
+const usual = { host: 'unix:///var/run/docker.sock' };
+const other = { host: 'unix:///tmp/other.sock' };
+const answers = (changed = {}) => ({
+  kind: 'answers',
+  info: { OSType: 'linux', KernelVersion: facts.kernel, Name: facts.hostname, ...changed },
+});
+const absent = { kind: 'absent', why: 'ENOENT' };
+const because = (kind, reason) => ({ kind, reason: expect.stringMatching(reason) });
 
-test.each<{
-  name: string;
-  changed: Partial<HostFacts>;
-  host?: string;
-  answers?: boolean;
-  decision: EngineDecision['kind'];
-  says?: RegExp;
-  install?: string[];
-}>([
-  { name: 'an engine answers', changed: {}, answers: true, decision: 'use', install: [] },
-  { name: 'nothing answers but all is installed', changed: {}, decision: 'start', install: [] },
-  {
-    name: 'a bare Debian',
-    changed: { missingPrograms: ['dockerd', 'nft'] },
-    decision: 'start',
-    install: ['docker.io', 'nftables'],
-  },
-  {
-    name: 'an engine answers, tools are missing',
-    changed: { missingPrograms: ['dockerd', 'ip'] },
-    answers: true,
-    decision: 'use',
-    install: ['iproute2'],
-  },
-  {
-    name: 'no apt',
-    changed: { missingPrograms: ['dockerd'], hasApt: false },
-    decision: 'unavailable',
-    says: /dockerd is not installed, and this is no Debian/,
-  },
-  { name: 'not root', changed: { isRoot: false }, answers: true, decision: 'unavailable', says: /only root/ },
-  { name: 'macOS', changed: { platform: 'darwin' }, answers: true, decision: 'unavailable', says: /this is darwin/ },
-  {
-    name: 'an old kernel',
-    changed: { kernel: '4.19.0' },
-    decision: 'unavailable',
-    says: /Linux 4\.19\.0 is too old: nodes need 5\.4/,
-  },
-  { name: 'a kernel just new enough', changed: { kernel: '5.4.1' }, answers: true, decision: 'use' },
-  {
-    name: 'no right to wire',
-    changed: { missingCapabilities: ['NET_ADMIN'] },
-    decision: 'unavailable',
-    says: /lacks CAP_NET_ADMIN/,
-  },
-  {
-    name: 'an engine elsewhere',
-    changed: {},
-    host: 'tcp://10.0.0.1:2375',
-    answers: true,
-    decision: 'unavailable',
-    says: /another machine/,
-  },
-])('decideEngine: $name', ({ changed, host: at = host, answers = false, decision, says, install }) => {
-  const found = decideEngine({ ...facts, ...changed }, { host: at, answers });
-  expect(found.kind).toBe(decision);
-  if (says !== undefined) expect(found.kind === 'unavailable' && found.reason).toMatch(says);
-  if (install !== undefined) expect(found.kind !== 'unavailable' && found.install).toEqual(install);
+test.each([
+  ['root beside an engine', {}, usual, answers(), { kind: 'use', install: [] }],
+  [
+    'an engine whose program is elsewhere',
+    { missingPrograms: ['dockerd'] },
+    other,
+    answers(),
+    { kind: 'use', install: [] },
+  ],
+  ['an engine and no nft', { missingPrograms: ['nft'] }, usual, answers(), { kind: 'use', install: ['nftables'] }],
+  [
+    'no nft and no apt',
+    { missingPrograms: ['nft', 'conntrack'], hasApt: false },
+    usual,
+    answers(),
+    { kind: 'use', install: [] },
+  ],
+  [
+    'no ip and no apt',
+    { missingPrograms: ['ip'], hasApt: false },
+    usual,
+    answers(),
+    because('container', /ip not found/),
+  ],
+  ['a member of group docker', { isRoot: false }, usual, answers(), because('container', /not run as root/)],
+  [
+    'a Mac',
+    { platform: 'darwin', isRoot: false },
+    other,
+    answers({ KernelVersion: '6.12.5-linuxkit' }),
+    because('container', /not on this host/),
+  ],
+  [
+    'root and Docker Desktop for Linux',
+    {},
+    other,
+    answers({ Name: 'docker-desktop' }),
+    because('container', /not on this host/),
+  ],
+  ['root and a remote engine', {}, { host: 'ssh://far' }, answers(), because('container', /not on this host/)],
+  [
+    'root and a rootless engine',
+    {},
+    other,
+    answers({ SecurityOptions: ['name=rootless'] }),
+    because('container', /rootless/),
+  ],
+  [
+    'root without CAP_NET_ADMIN',
+    { missingCapabilities: ['NET_ADMIN'] },
+    usual,
+    answers(),
+    because('container', /CAP_NET_ADMIN/),
+  ],
+  [
+    'an engine for Windows containers',
+    {},
+    usual,
+    answers({ OSType: 'windows' }),
+    because('refused', /Switch it to Linux/),
+  ],
+  ['an engine on an old kernel', {}, usual, answers({ KernelVersion: '4.19.0' }), because('unavailable', /too old/)],
+  ['all installed, nothing running', {}, usual, absent, { kind: 'start', install: [] }],
+  [
+    'a bare Debian',
+    { missingPrograms: ['dockerd', 'nft'] },
+    usual,
+    absent,
+    { kind: 'start', install: ['docker.io', 'nftables'] },
+  ],
+  [
+    'a bare Fedora',
+    { missingPrograms: ['dockerd'], hasApt: false },
+    usual,
+    absent,
+    because('unavailable', /dockerd not found/),
+  ],
+  ['no engine and an old kernel', { kernel: '4.19.0' }, usual, absent, because('unavailable', /too old/)],
+  [
+    'no engine and no CAP_SYS_ADMIN',
+    { missingCapabilities: ['SYS_ADMIN'] },
+    usual,
+    absent,
+    because('unavailable', /CAP_SYS_ADMIN/),
+  ],
+  ['a user without an engine', { isRoot: false }, usual, absent, because('unavailable', /join the group "docker"/)],
+  [
+    'a user outside group docker',
+    { isRoot: false },
+    usual,
+    { kind: 'denied' },
+    because('unavailable', /usermod -aG docker/),
+  ],
+  [
+    'a Mac without an engine',
+    { platform: 'darwin', isRoot: false },
+    usual,
+    absent,
+    because('unavailable', /Docker Desktop or Colima/),
+  ],
+  ['root and a silent DOCKER_HOST', { missingPrograms: ['dockerd'] }, other, absent, because('refused', /other\.sock/)],
+  ['a user and a silent DOCKER_HOST', { isRoot: false }, other, absent, because('unavailable', /other\.sock/)],
+  [
+    'a silent context',
+    { isRoot: false },
+    { ...other, context: 'colima' },
+    absent,
+    because('refused', /context "colima"/),
+  ],
+])('decideEngine: %s', (_, changed, endpoint, engine, decision) => {
+  expect(decideEngine({ ...facts, ...changed }, endpoint, engine)).toEqual(decision);
 });
 
 test('missingCapabilities reads the effective set', () => {

@@ -1,42 +1,177 @@
+import { spawn } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { Agent } from 'node:http';
+import { join } from 'node:path';
+import { Duplex } from 'node:stream';
+import { connect } from 'node:tls';
 import Docker from 'dockerode';
-import { Failure } from '../failure.ts';
-
-export const usualDockerHost = 'unix:///var/run/docker.sock';
+import { describeError, Failure, hasCode } from '../failure.ts';
+import type { Endpoint } from './endpoint.ts';
 
 const SOCKET = 'unix://';
 
+export const isLocalSocket = (host: string): boolean => host.startsWith(SOCKET);
+
+/** dockerode takes what it is not given from $DOCKER_HOST. */
+const unset = { host: undefined, protocol: 'http', ca: undefined, cert: undefined, key: undefined } as const;
+
 /**
- * A client of the engine at this address; the API version is the engine's own choice.
+ * A client of the engine that has the nodes; the API version is the engine's own choice.
  * @throws Failure for engines on other machines: nodes live in this one's network namespaces
  */
-export function dockerAt(host: string, timeoutMs?: number): Docker {
-  if (!host.startsWith(SOCKET))
+export function dockerAt(host: string): Docker {
+  if (!isLocalSocket(host))
     throw new Failure(`Cannot use the Docker engine at ${host}: nodes need one on this machine (unix://…)`);
-  const limit = timeoutMs === undefined ? {} : { timeout: timeoutMs };
-  return new Docker({ socketPath: host.slice(SOCKET.length), ...limit });
+  return new Docker({ ...unset, socketPath: host.slice(SOCKET.length) });
 }
 
-const ANSWER_MS_MAX = 3000;
+/** A client of any engine. @throws Failure for a kind of address that is not supported */
+export function connectEngine({ host, tls }: Endpoint): Docker {
+  if (isLocalSocket(host)) return dockerAt(host);
+  const url = URL.parse(host);
+  const hostname = url?.hostname.replace(/^\[|\]$/g, '') ?? '';
+  if (url?.protocol === 'ssh:') return dockerThrough(async () => sshConnection(url, hostname));
+  if (url?.protocol !== 'tcp:')
+    throw new Failure(`Cannot use the Docker engine at ${host}: only unix://, tcp:// and ssh:// are supported`);
+  if (tls === undefined) return new Docker({ ...unset, host: hostname, port: url.port });
+  const [ca, cert, key] = ['ca.pem', 'cert.pem', 'key.pem']
+    .map((name) => join(tls.folder, name))
+    .map((path) => (existsSync(path) ? readFileSync(path) : undefined));
+  const options = { host: hostname, port: Number(url.port), ca, cert, key, rejectUnauthorized: tls.verify };
+  return dockerThrough(async () => connect(options));
+}
 
-/** The engine's version, or undefined when none answers; one on another machine is not asked. */
-export async function engineVersion(host: string): Promise<string | undefined> {
-  if (!host.startsWith(SOCKET)) return undefined;
+/** A client that speaks HTTP over connections that `open` makes. */
+export function dockerThrough(open: () => Promise<Duplex>): Docker {
+  const agent = new Agent();
+  agent.createConnection = (_, done) => {
+    open().then(
+      (connection) => done?.(null, connection),
+      (error: Error) => done?.(error, new Duplex()),
+    );
+    return undefined;
+  };
+  const options = { ...unset, host: 'docker', port: 80, agent };
+  return new Docker(options);
+}
+
+/** Of what ssh complains about, this much is shown. */
+const COMPLAINT_CHARACTERS_MAX = 1000;
+
+/** As the `docker` command does it: through the user's own ssh, with its keys and configuration. */
+function sshConnection({ username, port, pathname }: URL, hostname: string): Duplex {
+  const socket = pathname.length > 1 ? ['--host', `${SOCKET}${pathname}`] : [];
+  const login = [...(username ? ['-l', decodeURIComponent(username)] : []), ...(port ? ['-p', port] : [])];
+  const command = ['docker', ...socket, 'system', 'dial-stdio'].map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+  const ssh = spawn('ssh', [...login, '-o', 'ConnectTimeout=30', '-T', '--', hostname, command.join(' ')]);
+  let complaint = '';
+  ssh.stderr.setEncoding('utf8').on('data', (text: string) => {
+    complaint = (complaint + text).slice(-COMPLAINT_CHARACTERS_MAX);
+  });
+  const ended = new Promise<number | Error | null>((resolve) => ssh.once('error', resolve).once('close', resolve));
+  async function* output(): AsyncGenerator<Buffer> {
+    yield* ssh.stdout;
+    const end = await ended;
+    if (end instanceof Error) throw new Failure('Cannot start ssh', { cause: end });
+    if (end !== 0 && end !== null) throw new Failure(`ssh ended with ${end}: ${complaint.trim()}`);
+  }
+  // When ssh has ended, its exit code tells why.
+  ssh.stdin.on('error', () => undefined);
+  return duplexOf(output(), ssh.stdin, () => ssh.kill());
+}
+
+/** A connection made of two streams. Its writing side may end first, as a TCP connection's may. */
+export function duplexOf(input: AsyncIterator<Buffer>, output: NodeJS.WritableStream, close: () => void): Duplex {
+  return new Duplex({
+    read() {
+      input.next().then(
+        ({ done, value }) => this.push(done ? null : value),
+        (error: Error) => this.destroy(error),
+      );
+    },
+    write: (bytes, _, done) => void output.write(bytes, () => done()),
+    final(done) {
+      output.end();
+      done();
+    },
+    destroy(error, done) {
+      close();
+      done(error);
+    },
+  });
+}
+
+/** What `docker info` tells, as far as it matters here. */
+export interface EngineInfo {
+  readonly ServerVersion: string;
+  readonly Name: string;
+  readonly OSType: string;
+  readonly Architecture: string;
+  readonly KernelVersion: string;
+  readonly OperatingSystem: string;
+  readonly DefaultRuntime?: string;
+  readonly CgroupVersion?: string;
+  readonly CgroupDriver?: string;
+  readonly SecurityOptions?: readonly string[] | null;
+}
+
+export type EngineState =
+  | { readonly kind: 'answers'; readonly info: EngineInfo }
+  /** Its socket is there, and this user may not open it. */
+  | { readonly kind: 'denied' }
+  | { readonly kind: 'absent'; readonly why: string };
+
+/** `info` runs several programs, and a remote engine needs a login first. */
+const INFO_MS_MAX = 35_000;
+
+export async function probeEngine(endpoint: Endpoint, signal: AbortSignal): Promise<EngineState> {
+  const abortSignal = AbortSignal.any([signal, AbortSignal.timeout(INFO_MS_MAX)]);
+  const docker = connectEngine(endpoint);
   try {
-    const version = await dockerAt(host, ANSWER_MS_MAX).version();
-    return version.Version;
+    return { kind: 'answers', info: await ask(docker, '/info', abortSignal) };
   } catch (error) {
-    if (isNoAnswer(error)) return undefined;
+    signal.throwIfAborted();
+    return hasCode(error, 'EACCES') ? { kind: 'denied' } : { kind: 'absent', why: describeError(error) };
+  }
+}
+
+const VERSION_MS_MAX = 3000;
+
+/** The version of the engine on this machine, or undefined when none answers; one on another machine is not asked. */
+export async function engineVersion(host: string): Promise<string | undefined> {
+  if (!isLocalSocket(host)) return undefined;
+  try {
+    const { Version: version } = await ask<Docker.DockerVersion>(
+      dockerAt(host),
+      '/version',
+      AbortSignal.timeout(VERSION_MS_MAX),
+    );
+    return version;
+  } catch (error) {
+    if (['ENOENT', 'ECONNREFUSED', 'EACCES', 'ECONNRESET', 'ABORT_ERR'].some((code) => hasCode(error, code)))
+      return undefined;
     throw error;
   }
 }
 
-function isNoAnswer(error: unknown): boolean {
-  if (!(error instanceof Error)) return false;
-  const code = 'code' in error ? String(error.code) : '';
-  return ['ENOENT', 'ECONNREFUSED', 'EACCES', 'ECONNRESET', 'ETIMEDOUT', 'ENOTFOUND'].includes(code);
+function ask<T>({ modem }: Docker, path: string, abortSignal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const request = { path, method: 'GET', abortSignal, statusCodes: { 200: true } };
+    modem.dial(request, (error, answer) => (error ? reject(error) : resolve(answer as T)));
+  });
 }
 
 /** Whether the engine answered with this HTTP status. */
 export function hasStatus(error: unknown, status: number): boolean {
   return error instanceof Error && 'statusCode' in error && error.statusCode === status;
+}
+
+/** @returns undefined when the engine has no such object */
+export async function unlessMissing<T>(request: Promise<T>): Promise<T | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    if (hasStatus(error, 404)) return undefined;
+    throw error;
+  }
 }

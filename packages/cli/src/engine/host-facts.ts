@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { release } from 'node:os';
+import { hostname, release } from 'node:os';
 import { delimiter, join } from 'node:path';
 import type { Context } from '../context.ts';
 import { hasCode } from '../failure.ts';
@@ -11,16 +11,17 @@ export interface HostFacts {
   readonly isRoot: boolean;
   /** For example "6.1.0-18-amd64". */
   readonly kernel: string;
+  readonly hostname: string;
   readonly missingCapabilities: readonly Capability[];
   /** Whether apt-get can install packages here. */
   readonly hasApt: boolean;
   readonly hasSystemd: boolean;
-  /** Programs of `neededPrograms` that are not on the PATH. */
+  /** Programs of `nodePrograms` that are not on the PATH. */
   readonly missingPrograms: readonly string[];
 }
 
-/** What virtual nodes need on the host, and the Debian package that brings it. */
-export const neededPrograms: Readonly<Record<string, string>> = {
+/** What virtual nodes use on the host, and the Debian package that brings it. */
+export const nodePrograms: Readonly<Record<string, string>> = {
   dockerd: 'docker.io',
   nsenter: 'util-linux',
   ip: 'iproute2',
@@ -34,11 +35,12 @@ export function readHostFacts(context: Context): HostFacts {
     platform: context.platform,
     isRoot: context.userId === 0,
     kernel: release(),
+    hostname: hostname(),
     missingCapabilities:
       context.platform === 'linux' ? missingCapabilities(readFileSync('/proc/self/status', 'utf8')) : capabilityNames,
     hasApt: existsSync('/usr/bin/apt-get'),
     hasSystemd: existsSync('/run/systemd/system'),
-    missingPrograms: Object.keys(neededPrograms).filter(
+    missingPrograms: Object.keys(nodePrograms).filter(
       (name) => findProgram(name, context.environment['PATH']) === undefined,
     ),
   };

@@ -1,74 +1,80 @@
 import type { Context } from '../context.ts';
-import { runProgram } from '../daemons/run-program.ts';
 import { Failure } from '../failure.ts';
-import { decideEngine } from './decide.ts';
-import { dockerAt, engineVersion, usualDockerHost } from './docker.ts';
-import { findProgram, readHostFacts } from './host-facts.ts';
+import type { Progress } from '../terminal/progress.ts';
+import { decideEngine, indispensable } from './decide.ts';
+import { engineVersion, probeEngine } from './docker.ts';
+import { describeEndpoint, type Endpoint, findEndpoint } from './endpoint.ts';
+import { readHostFacts } from './host-facts.ts';
+import { type InstallOptions, installPackages } from './install.ts';
 import { runtimeName, startEngine } from './start-engine.ts';
 
-export interface Engine {
-  /** For example "unix:///var/run/docker.sock". */
-  readonly host: string;
+export interface Engine extends Endpoint {
   readonly version: string;
   readonly startedByUs: boolean;
 }
 
 export type EngineOutcome =
+  /** Nodes can run on this host. */
   | { readonly kind: 'ready'; readonly engine: Engine }
-  /** Nodes can only pretend to run containers here, and why. */
+  /** They can run only in a cluster inside a container, and why. */
+  | { readonly kind: 'container'; readonly engine: Engine; readonly reason: string }
+  /** They can only be simulated, and why. */
   | { readonly kind: 'unavailable'; readonly reason: string };
 
 /** Where this user's Docker engine is. */
 export function dockerHost(context: Context): string {
-  return context.environment['DOCKER_HOST'] ?? usualDockerHost;
+  return findEndpoint(context).host;
+}
+
+export type FindEngine = () => Promise<EngineOutcome>;
+
+/** `ensureEngine` as a step of `up`: done when it is first needed, and once. @param yes install without asking */
+export function engineFinder(context: Context, progress: Progress, yes?: boolean): FindEngine {
+  let outcome: Promise<EngineOutcome> | undefined;
+  const find = (): Promise<EngineOutcome> => ensureEngine(context, { say: (what) => progress.note(what), yes });
+  return () => {
+    outcome ??= progress.step('looking for a Docker engine', find, describeOutcome);
+    return outcome;
+  };
+}
+
+function describeOutcome(outcome: EngineOutcome): string | undefined {
+  if (outcome.kind === 'unavailable') return undefined;
+  const found = `Docker engine ${outcome.engine.version} at ${describeEndpoint(outcome.engine)}`;
+  return outcome.kind === 'ready' ? found : `${found}; nodes need a container, as ${outcome.reason}`;
 }
 
 /**
  * Finds the Docker engine, or provides one: as root on Debian and Ubuntu, what is missing is installed and started.
- * @param say told what takes long, and what will not work
- * @throws Failure when installing or starting was tried and failed
+ * @throws Failure when the engine that the user named cannot be used, or installing or starting failed
  */
-export async function ensureEngine(context: Context, say: (what: string) => void): Promise<EngineOutcome> {
-  const host = dockerHost(context);
+export async function ensureEngine(context: Context, options: InstallOptions): Promise<EngineOutcome> {
+  const endpoint = findEndpoint(context);
   const facts = readHostFacts(context);
-  const version = await engineVersion(host);
-  const decision = decideEngine(facts, { host, answers: version !== undefined });
-  if (decision.kind === 'unavailable') return decision;
-  if (decision.install.length > 0) {
-    // Nodes do without it, but the sample images would have no shell.
-    const shell = findProgram('busybox', context.environment['PATH']) === undefined ? ['busybox-static'] : [];
-    const packages = [...decision.install, ...shell];
-    say(`installing ${packages.join(', ')}`);
-    await install(context, packages);
+  const state = await probeEngine(endpoint, context.signal);
+  const decision = decideEngine(facts, endpoint, state);
+  if (decision.kind === 'refused') throw new Failure(`Cannot run nodes on Docker: ${decision.reason}`);
+  if (decision.kind === 'unavailable') return { kind: 'unavailable', reason: decision.reason };
+  if (decision.kind !== 'container' && decision.install.length > 0) {
+    const canDoWithout = indispensable(facts, decision.kind === 'start' ? ['dockerd'] : []).length === 0;
+    await installPackages(context, decision.install, options).catch((error: unknown) => {
+      if (!canDoWithout || !(error instanceof Failure) || context.signal.aborted) throw error;
+      options.say(`${error.message}. Going on without: "wherry doctor" tells what is lost`);
+    });
   }
-  if (version !== undefined) {
-    if (facts.missingCapabilities.includes('SYS_RESOURCE') && !(await usesWrapper(host))) {
-      say('this machine lacks CAP_SYS_RESOURCE, and its Docker engine does not know: privileged containers will fail');
-    }
-    return { kind: 'ready', engine: { host, version, startedByUs: false } };
+  if (state.kind === 'answers') {
+    const engine = { ...endpoint, version: state.info.ServerVersion, startedByUs: false };
+    if (decision.kind === 'container') return { kind: 'container', engine, reason: decision.reason };
+    if (facts.missingCapabilities.includes('SYS_RESOURCE') && state.info.DefaultRuntime !== runtimeName)
+      options.say(
+        'this machine lacks CAP_SYS_RESOURCE, and its Docker engine does not know: privileged containers will fail',
+      );
+    return { kind: 'ready', engine };
   }
-  if (host !== usualDockerHost) throw new Failure(`No Docker engine answers at DOCKER_HOST=${host}`);
-  say('starting the Docker engine');
+  options.say('starting the Docker engine');
   await startEngine(context, facts);
-  const started = await engineVersion(host);
-  if (started === undefined) throw new Failure(`The Docker engine at ${host} stopped answering right after its start`);
-  return { kind: 'ready', engine: { host, version: started, startedByUs: true } };
-}
-
-/** Whether the engine's containers go through our wrapper, which asks for no more than this machine has. */
-async function usesWrapper(host: string): Promise<boolean> {
-  const info: { readonly DefaultRuntime?: string } = await dockerAt(host).info();
-  return info.DefaultRuntime === runtimeName;
-}
-
-async function install(context: Context, packages: readonly string[]): Promise<void> {
-  // RUNLEVEL=1 keeps a Debian without systemd from starting the engine itself, without the runtime that it needs.
-  const environment = { ...context.environment, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' };
-  const options = { environment, signal: context.signal };
-  try {
-    await runProgram('apt-get', ['-qq', 'update'], options);
-    await runProgram('apt-get', ['-qq', '-y', '--no-install-recommends', 'install', ...packages], options);
-  } catch (error) {
-    throw new Failure(`Cannot install ${packages.join(', ')}`, { cause: error });
-  }
+  const version = await engineVersion(endpoint.host);
+  if (version === undefined)
+    throw new Failure(`The Docker engine at ${endpoint.host} stopped answering right after its start`);
+  return { kind: 'ready', engine: { ...endpoint, version, startedByUs: true } };
 }

@@ -9,7 +9,8 @@ import { identify, type ProcessIdentity, signalProcess, stateOf } from '../daemo
 import { runProgram } from '../daemons/run-program.ts';
 import { Failure, hasCode } from '../failure.ts';
 import { waitLimitMs } from '../wait-limit.ts';
-import { engineVersion, usualDockerHost } from './docker.ts';
+import { engineVersion } from './docker.ts';
+import { usualDockerHost } from './endpoint.ts';
 import { findProgram, type HostFacts } from './host-facts.ts';
 import { runtimeWrapper } from './runtime-wrapper.ts';
 

@@ -1,37 +1,54 @@
 import { randomUUID } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { createReadStream, existsSync } from 'node:fs';
 import { lstat, readdir, readFile, readlink } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
-import { ensureImages, type ImageEngine, type LayerEntry } from '@wherry/images';
+import { ensureImages, type LayerEntry, readProgress } from '@wherry/images';
+import type Docker from 'dockerode';
+import { clusterLayout } from '../cluster/layout.ts';
+import { ClusterContainer } from '../container/cluster-container.ts';
+import { dialIn } from '../container/exec.ts';
+import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
-import { dockerAt, engineVersion } from '../engine/docker.ts';
-import { dockerHost } from '../engine/provider.ts';
+import { connectEngine, dockerThrough, engineVersion, isLocalSocket, unlessMissing } from '../engine/docker.ts';
+import { findEndpoint } from '../engine/endpoint.ts';
 import { Failure } from '../failure.ts';
 import { echoImages } from './echo-image.ts';
 
 /** Makes the sample images, or says that they are there. */
-export async function makeSamples(context: Context): Promise<void> {
-  const engine = await engineOf(context);
+export async function makeSamples(context: Context, cluster: string): Promise<void> {
+  const engine = await engineOf(context, cluster);
   const sources = await echoImages(context);
   const made = new Set(await ensureImages(engine, sources));
   for (const { reference } of sources)
     context.terminal.out(`${reference} ${made.has(reference) ? 'made' : 'is there already'}`);
 }
 
-/** Loads an archive as `docker save` writes it; every node of this machine has its images then. */
-export async function loadArchive(context: Context, path: string): Promise<void> {
-  const engine = dockerAt(await hostOf(context));
-  const answer = await engine.loadImage(createReadStream(path));
-  for await (const piece of answer) {
-    for (const line of piece
-      .toString()
-      .split('\n')
-      .filter((text: string) => text !== '')) {
-      const { stream, error }: { stream?: string; error?: string } = JSON.parse(line);
-      if (error !== undefined) throw new Failure(`Cannot load ${path}: ${error}`);
+/**
+ * Gives the nodes the images of an archive as `docker save` writes it, or an image of the user's engine.
+ * @param source a file, or else the name of an image
+ */
+export async function loadImage(context: Context, cluster: string, source: string): Promise<void> {
+  const engine = await engineOf(context, cluster);
+  const archive = existsSync(source) ? createReadStream(source) : await savedImage(context, cluster, source);
+  if (archive === undefined) return context.terminal.out(`${source} is there already: the nodes use this engine`);
+  try {
+    await readProgress(await engine.loadImage(archive, { quiet: true }), ({ stream }) => {
       if (stream !== undefined) context.terminal.out(stream.trim());
-    }
+    });
+  } catch (cause) {
+    throw new Failure(`Cannot load ${source}`, { cause });
   }
+}
+
+/** @returns undefined when the nodes have it already, for they share the user's engine */
+async function savedImage(context: Context, cluster: string, name: string): Promise<NodeJS.ReadableStream | undefined> {
+  const record = readContainerRecord(clusterLayout(context.home, cluster));
+  const image = connectEngine(record?.engine ?? findEndpoint(context)).getImage(name);
+  const isName = /^[a-z0-9][\w.:/@-]*$/i.test(name) && !name.includes('..');
+  const found = isName ? await unlessMissing(image.inspect()) : undefined;
+  if (found === undefined)
+    throw new Failure(`Cannot load ${name}: it is neither a file nor an image of the Docker engine`);
+  return record && image.get();
 }
 
 export interface ImportOptions {
@@ -42,11 +59,12 @@ export interface ImportOptions {
 /** Makes an image of a folder's contents. */
 export async function importFolder(
   context: Context,
+  cluster: string,
   folder: string,
   reference: string,
   options: ImportOptions,
 ): Promise<void> {
-  const engine = await engineOf(context);
+  const engine = await engineOf(context, cluster);
   const root = resolve(folder);
   await ensureImages(engine, [
     {
@@ -78,13 +96,17 @@ async function entriesBelow(root: string, folder: string): Promise<readonly Laye
   return entries;
 }
 
-async function engineOf(context: Context): Promise<ImageEngine> {
-  return dockerAt(await hostOf(context));
-}
-
-async function hostOf(context: Context): Promise<string> {
-  const host = dockerHost(context);
-  if ((await engineVersion(host)) === undefined)
-    throw new Failure(`No Docker engine answers at ${host}: "wherry engine start" provides one`);
-  return host;
+/** The engine that has the cluster's pods: the one inside its container, or else the user's. */
+async function engineOf(context: Context, cluster: string): Promise<Docker> {
+  const layout = clusterLayout(context.home, cluster);
+  const record = readContainerRecord(layout);
+  if (record !== undefined) {
+    const container = new ClusterContainer(context, layout, record);
+    if (!(await container.isRunning())) throw new Failure(`Cluster "${cluster}" is down: "wherry up" resumes it`);
+    return dockerThrough(() => dialIn(container.handle, '/var/run/docker.sock'));
+  }
+  const endpoint = findEndpoint(context);
+  if (isLocalSocket(endpoint.host) && (await engineVersion(endpoint.host)) === undefined)
+    throw new Failure(`No Docker engine answers at ${endpoint.host}: "wherry engine start" provides one`);
+  return connectEngine(endpoint);
 }

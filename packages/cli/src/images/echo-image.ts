@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import { open, readFile, stat } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@wherry/images';
 import type { Context } from '../context.ts';
-import { runProgram } from '../daemons/run-program.ts';
 import { findProgram } from '../engine/host-facts.ts';
 import { Failure } from '../failure.ts';
+import { librariesOf } from './linked-libraries.ts';
 
 /** The versions that the tour rolls between. They differ only in what they answer. */
 const versions = ['1', '2'] as const;
@@ -28,11 +28,6 @@ const applets = [
   'mount',
   'vi',
 ];
-
-const HEAD_BYTES = 4096;
-
-/** Name services that the C library loads by itself, where they are not part of it. */
-const loadedLibraries = ['libnss_files.so.2', 'libnss_dns.so.2', 'libresolv.so.2'];
 
 /**
  * The sample images, made of files on this machine: this Node, the libraries it is linked with, busybox where there is
@@ -76,42 +71,12 @@ async function filesOf(context: Context): Promise<readonly FileToPack[]> {
   if (context.platform !== 'linux')
     throw new Failure(`this is ${context.platform}, and the image needs a Node for Linux`);
   const busybox = findProgram('busybox', context.environment['PATH']);
-  const libraries = new Set(await librariesOf(context, context.node));
-  for (const path of busybox === undefined ? [] : await librariesOf(context, busybox)) libraries.add(path);
-  const folder = dirname([...libraries].find((path) => path.includes('/libc.')) ?? '/lib/libc.so');
-  for (const name of loadedLibraries) {
-    const found = await stat(join(folder, name)).then(
-      () => true,
-      () => false,
-    );
-    if (found) libraries.add(join(folder, name));
-  }
+  const libraries = await librariesOf(context, [context.node, ...(busybox === undefined ? [] : [busybox])]);
   return [
     { from: context.node, to: 'bin/node' },
     ...(busybox === undefined ? [] : [{ from: busybox, to: 'bin/busybox' }]),
-    ...[...libraries].map((path) => ({ from: path, to: path.slice(1) })),
+    ...libraries.map((path) => ({ from: path, to: path.slice(1) })),
   ];
-}
-
-/** Shared libraries of a program, as the dynamic linker finds them here; none for a static one. */
-async function librariesOf(context: Context, program: string): Promise<readonly string[]> {
-  if (!(await isDynamic(program))) return [];
-  const listing = await runProgram('ldd', [program], context);
-  return listing
-    .split('\n')
-    .map((line) => /(?:=> )?(\/\S+) \(0x/.exec(line)?.[1])
-    .filter((path) => path !== undefined);
-}
-
-/** A program that needs shared libraries names its dynamic linker near its beginning. */
-async function isDynamic(program: string): Promise<boolean> {
-  const file = await open(program, 'r');
-  try {
-    const { buffer } = await file.read(Buffer.alloc(HEAD_BYTES), 0, HEAD_BYTES, 0);
-    return /\/ld-(linux|musl)/.test(buffer.toString('latin1'));
-  } finally {
-    await file.close();
-  }
 }
 
 async function baseLayer(files: readonly FileToPack[]): Promise<Layer> {

@@ -19,9 +19,11 @@ export function allExperiments(context: Context): readonly Experiment[] {
     .map((file) => read(join(folder, file)));
 }
 
+export const isExperimentFile = (name: string): boolean => name.endsWith(ENDING) || name.endsWith('.yml');
+
 /** @param name of an experiment, or the path of a file */
 export function findExperiment(context: Context, name: string): Experiment {
-  if (name.endsWith(ENDING) || name.endsWith('.yml')) {
+  if (isExperimentFile(name)) {
     const path = resolve(name);
     if (!existsSync(path)) throw new Failure(`There is no file ${path}`);
     return read(path);

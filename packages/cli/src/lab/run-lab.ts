@@ -16,10 +16,11 @@ import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { LOOPBACK } from '../cluster/places.ts';
 import { requireConfig } from '../cluster/stored-config.ts';
 import type { RunFlags } from '../commands/lab.ts';
+import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
-import { Failure } from '../failure.ts';
-import { findExperiment } from './experiments.ts';
+import { Exit, Failure } from '../failure.ts';
+import { findExperiment, isExperimentFile } from './experiments.ts';
 import { beginFault, endFault } from './fault-desk.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
 import { labCluster } from './lab-cluster.ts';
@@ -35,7 +36,6 @@ export async function runLab(context: Context, name: string, flags: RunFlags): P
   const experiment = findExperiment(context, name);
   const seed = flags.seed === undefined ? context.random.integer(SEEDS) : Number(flags.seed);
   if (!Number.isSafeInteger(seed) || seed < 0) throw new Failure(`--seed is "${flags.seed}", must be a whole number`);
-  context.terminal.out(`${experiment.title}\n`);
   const run = { name, seed, flags };
   if (flags.kubeconfig === undefined) await runHere(context, experiment, run);
   else await runElsewhere(context, experiment, run, flags.kubeconfig);
@@ -54,9 +54,16 @@ async function runHere(context: Context, experiment: Experiment, run: Wanted): P
   const stays = !own || flags.keep !== undefined;
   const layout = clusterLayout(context.home, flags.cluster ?? `lab-${experiment.name}`.slice(0, 30).replace(/-$/, ''));
   if (own) await start(context, layout, experiment, flags.profile);
-  else checkCluster(layout, experiment);
   // Ctrl-C ends the experiment, not what has to be done afterwards.
   const afterwards: Context = { ...context, signal: new AbortController().signal };
+  const record = readContainerRecord(layout);
+  if (record !== undefined) {
+    const { forward } = await import('../container/forward.ts');
+    const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(run.seed), '--', run.name];
+    const command = { words, changes: 'runs', ...(isExperimentFile(run.name) ? { reads: run.name } : {}) } as const;
+    throw new Exit(await forward(context, layout, record, command).finally(() => stays || remove(afterwards, layout)));
+  }
+  if (!own) checkCluster(layout, experiment);
   const cluster = labCluster(afterwards, layout);
   const before = stays ? await cluster.members() : [];
   const { profile } = requireConfig(layout);
@@ -145,6 +152,7 @@ async function carryOut(
   { name, seed }: Wanted,
   { where, ...place }: Place,
 ): Promise<void> {
+  context.terminal.out(`${experiment.title}\n`);
   const result = await runExperiment(experiment, {
     ...place,
     clock: context.clock,

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { sandboxImageReference } from '@wherry/images';
+import { createRequest, sandboxImageReference } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { ClusterLayout } from '../cluster/layout.ts';
-import { hasStatus } from '../engine/docker.ts';
+import { unlessMissing } from '../engine/docker.ts';
 import { Failure, hasCode } from '../failure.ts';
 import { anchorName } from './anchor-name.ts';
 import { clusterLabel, homeLabel, networkName, nodeLabel, roleLabel } from './network.ts';
@@ -27,7 +27,7 @@ export async function ensureAnchor(
   addresses: readonly string[],
 ): Promise<Anchor> {
   const container = docker.getContainer(anchorName(layout.name, node));
-  const found = await inspect(container);
+  const found = await unlessMissing(container.inspect());
   if (found?.State.Running === true) return { node, pid: checkedPid(found), started: false };
   if (found === undefined) await create(docker, layout, node, addresses);
   await container.start();
@@ -36,17 +36,8 @@ export async function ensureAnchor(
 
 /** Process id of the node's anchor, or undefined when it does not run. */
 export async function anchorPid(docker: Docker, cluster: string, node: string): Promise<number | undefined> {
-  const found = await inspect(docker.getContainer(anchorName(cluster, node)));
+  const found = await unlessMissing(docker.getContainer(anchorName(cluster, node)).inspect());
   return found?.State.Running === true ? checkedPid(found) : undefined;
-}
-
-async function inspect(container: Docker.Container): Promise<Docker.ContainerInspectInfo | undefined> {
-  try {
-    return await container.inspect();
-  } catch (error) {
-    if (hasStatus(error, 404)) return undefined;
-    throw error;
-  }
 }
 
 async function create(
@@ -55,34 +46,38 @@ async function create(
   node: string,
   [IPv4Address = '', IPv6Address]: readonly string[],
 ): Promise<void> {
-  await docker.createContainer({
-    name: anchorName(layout.name, node),
-    Image: sandboxImageReference,
-    Hostname: node,
-    Labels: { [clusterLabel]: layout.name, [nodeLabel]: node, [roleLabel]: 'anchor', [homeLabel]: layout.folder },
-    HostConfig: {
-      NetworkMode: networkName(layout.name),
-      CapDrop: ['ALL'],
-      ReadonlyRootfs: true,
-      // The node forwards for its pods, whose answers may take another way than the questions came.
-      Sysctls: {
-        'net.ipv4.ip_forward': '1',
-        'net.ipv4.conf.all.rp_filter': '0',
-        'net.ipv4.conf.default.rp_filter': '0',
-        // A pod that reaches itself by its service goes out where it came in: to tell it of a shorter way is wrong, and
-        // uses up what the kernel allows of ICMP, so that refusals to that pod are late.
-        'net.ipv4.conf.all.send_redirects': '0',
-        'net.ipv4.conf.default.send_redirects': '0',
-        ...(IPv6Address !== undefined && forwardIpv6),
+  await docker.createContainer(
+    createRequest({
+      name: anchorName(layout.name, node),
+      Image: sandboxImageReference,
+      Hostname: node,
+      Labels: { [clusterLabel]: layout.name, [nodeLabel]: node, [roleLabel]: 'anchor', [homeLabel]: layout.folder },
+      HostConfig: {
+        NetworkMode: networkName(layout.name),
+        CapDrop: ['ALL'],
+        ReadonlyRootfs: true,
+        // The node forwards for its pods, whose answers may take another way than the questions came.
+        Sysctls: {
+          'net.ipv4.ip_forward': '1',
+          'net.ipv4.conf.all.rp_filter': '0',
+          'net.ipv4.conf.default.rp_filter': '0',
+          // A pod that reaches itself by its service goes out where it came in: to tell it of a shorter way is wrong, and
+          // uses up what the kernel allows of ICMP, so that refusals to that pod are late.
+          'net.ipv4.conf.all.send_redirects': '0',
+          'net.ipv4.conf.default.send_redirects': '0',
+          ...(IPv6Address !== undefined && forwardIpv6),
+        },
+        RestartPolicy: { Name: 'no' },
       },
-      RestartPolicy: { Name: 'no' },
-    },
-    NetworkingConfig: {
-      EndpointsConfig: {
-        [networkName(layout.name)]: { IPAMConfig: { IPv4Address, ...(IPv6Address !== undefined && { IPv6Address }) } },
+      NetworkingConfig: {
+        EndpointsConfig: {
+          [networkName(layout.name)]: {
+            IPAMConfig: { IPv4Address, ...(IPv6Address !== undefined && { IPv6Address }) },
+          },
+        },
       },
-    },
-  });
+    }),
+  );
 }
 
 /** The engine switches IPv6 off for all links but its own, and the kubelet adds one for each pod. */

@@ -13,6 +13,8 @@ export const roleLabel = 'io.wherry.role';
 /** Whose cluster it is: two users of one engine may both have a cluster "default". */
 export const homeLabel = 'io.wherry.home';
 
+const GATEWAY_MODE = 'com.docker.network.bridge.gateway_mode';
+
 export const networkName = (cluster: string): string => `wherry-${cluster}`;
 
 /**
@@ -49,6 +51,7 @@ export function routes(table: string): readonly string[] {
 /**
  * Makes the cluster's network if it is missing.
  * @param subnets one, or one of each family
+ * @param isPublic whether other machines that have a route to it may reach it
  * @returns whether it was made
  * @throws Failure when a network of that name is not this cluster's
  */
@@ -56,6 +59,7 @@ export async function ensureNetwork(
   docker: Docker,
   layout: ClusterLayout,
   subnets: readonly Subnet[],
+  isPublic: boolean,
 ): Promise<boolean> {
   const name = networkName(layout.name);
   try {
@@ -71,6 +75,7 @@ export async function ensureNetwork(
   } catch (error) {
     if (!hasStatus(error, 404)) throw error;
   }
+  const routed = isPublic && Number.parseInt((await docker.version()).Version, 10) >= 28;
   await docker.createNetwork({
     Name: name,
     Driver: 'bridge',
@@ -80,6 +85,10 @@ export async function ensureNetwork(
       Config: subnets.map(({ cidr, gateway }) => ({ Subnet: cidr, Gateway: gateway })),
     },
     Labels: { [clusterLabel]: layout.name, [homeLabel]: layout.folder },
+    // Docker 28 and later drop what other machines route to a bridge in any other mode.
+    ...(routed && {
+      Options: { [`${GATEWAY_MODE}_ipv4`]: 'nat-unprotected', [`${GATEWAY_MODE}_ipv6`]: 'nat-unprotected' },
+    }),
     CheckDuplicate: true,
   });
   return true;

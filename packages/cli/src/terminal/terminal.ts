@@ -8,12 +8,15 @@ export interface Terminal {
   readonly interactive: boolean;
   /** Replaces the current line on an interactive terminal; nothing elsewhere. */
   status(text: string): void;
+  /** Whether there is a person to ask. */
+  readonly canAsk: boolean;
   /** Asks a person; undefined when there is none, or no answer. */
   ask(question: string): Promise<string | undefined>;
 }
 
 export function processTerminal(): Terminal {
   const interactive = process.stderr.isTTY === true;
+  const canAsk = (): boolean => interactive && process.stdin.isTTY === true;
   let hasStatus = false;
   const clear = (): void => {
     if (hasStatus) process.stderr.write('\r\x1b[2K');
@@ -26,6 +29,10 @@ export function processTerminal(): Terminal {
   });
   return {
     interactive,
+    // Lazily: looking at standard input opens it.
+    get canAsk() {
+      return canAsk();
+    },
     out: (line) => {
       clear();
       process.stdout.write(`${line}\n`);
@@ -45,7 +52,7 @@ export function processTerminal(): Terminal {
       hasStatus = true;
     },
     ask: async (question) => {
-      if (!interactive || !process.stdin.isTTY) return undefined;
+      if (!canAsk()) return undefined;
       clear();
       const { createInterface } = await import('node:readline/promises');
       const asking = createInterface({ input: process.stdin, output: process.stderr });

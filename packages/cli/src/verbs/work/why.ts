@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
 import { getCondition, type Pod } from '@wherry/api';
 import { readBody, undiciTransport } from '@wherry/client';
-import { type ClusterLayout, clusterLayout } from '../../cluster/layout.ts';
+import { layoutOfKubeconfig } from '../../cluster/kubeconfig-cluster.ts';
+import type { ClusterLayout } from '../../cluster/layout.ts';
 import { readConfig } from '../../cluster/stored-config.ts';
 import type { Context } from '../../context.ts';
-import { Failure } from '../../failure.ts';
 import { attemptText, type PlacementAttempt } from '../../kube/attempt-text.ts';
 import { parseSelection } from '../../kube/selection.ts';
 import { kubeconfigFile, type Session, withSession } from '../../kube/session.ts';
@@ -96,15 +95,7 @@ function schedulersOf(context: Context, flags: WhyFlags): readonly string[] {
   return (config?.ports.schedulers ?? []).map((port) => `https://127.0.0.1:${port}`);
 }
 
-/** A kubeconfig that `wherry up` wrote lies in the folder of its cluster, and so does what the cluster consists of. */
 function clusterOf(context: Context, flags: WhyFlags): ClusterLayout | undefined {
-  const folder = dirname(resolve(kubeconfigFile(context, flags)));
-  try {
-    const layout = clusterLayout(dirname(folder), basename(folder));
-    return existsSync(layout.logs) ? layout : undefined;
-  } catch (error) {
-    // Another folder, with a name that no cluster can have.
-    if (error instanceof Failure) return undefined;
-    throw error;
-  }
+  const layout = layoutOfKubeconfig(kubeconfigFile(context, flags));
+  return layout !== undefined && existsSync(layout.logs) ? layout : undefined;
 }

@@ -1,0 +1,109 @@
+import type { Duplex } from 'node:stream';
+import type Docker from 'dockerode';
+import type { Context } from '../context.ts';
+import { duplexOf } from '../engine/docker.ts';
+import { Failure } from '../failure.ts';
+
+export const ENTRYPOINT = '/opt/wherry/entrypoint.sh';
+
+export interface ExecOptions {
+  readonly environment?: readonly string[];
+  /** Standard input. Without it that stays open until `signal` aborts. */
+  readonly input?: AsyncIterable<Uint8Array>;
+  readonly signal?: AbortSignal;
+  readonly onOutput: (bytes: Buffer) => Promise<void> | void;
+  /** Called for each line of standard error. */
+  readonly onError: (line: string) => void;
+}
+
+const EXIT_POLL_MS = 20;
+const EXIT_MS_MAX = 10_000;
+/** A longer line of standard error is passed on in pieces. */
+const LINE_CHARACTERS_MAX = 1 << 16;
+
+/** Runs a program in a container to its end. @returns its exit code */
+export async function execIn(
+  { clock }: Pick<Context, 'clock'>,
+  container: Docker.Container,
+  command: readonly string[],
+  { environment = [], input, signal, onOutput, onError }: ExecOptions,
+): Promise<number> {
+  signal?.throwIfAborted();
+  const { exec, socket } = await begin(container, command, environment);
+  const endInput = (): void => void socket.end();
+  if (signal?.aborted) endInput();
+  signal?.addEventListener('abort', endInput, { once: true });
+  const receive = async (): Promise<void> => {
+    const decoder = new TextDecoder();
+    let rest = '';
+    for await (const { isError, bytes } of framesOf(socket)) {
+      if (!isError) await onOutput(bytes);
+      else {
+        const lines = (rest + decoder.decode(bytes, { stream: true })).split('\n');
+        rest = (lines.at(-1)?.length ?? 0) > LINE_CHARACTERS_MAX ? '' : (lines.pop() ?? '');
+        for (const line of lines) onError(line);
+      }
+    }
+    if (rest !== '') onError(rest);
+  };
+  const send = async (chunks: AsyncIterable<Uint8Array>): Promise<void> => {
+    // A program that stops reading tells why by its exit code.
+    for await (const bytes of chunks) await new Promise((resolve) => socket.write(bytes, resolve));
+    endInput();
+  };
+  try {
+    await Promise.all([receive(), input && send(input)]);
+  } finally {
+    signal?.removeEventListener('abort', endInput);
+    socket.destroy();
+  }
+  // The engine ends the stream a moment before it records the exit code.
+  for (const deadlineMs = clock.monotonicMs() + EXIT_MS_MAX; clock.monotonicMs() < deadlineMs; ) {
+    const { Running: isRunning, ExitCode: code } = await exec.inspect();
+    if (!isRunning && code !== null) return code;
+    await clock.sleep(EXIT_POLL_MS);
+  }
+  throw new Failure(`Lost the connection to "${command.join(' ')}" in the cluster's container`);
+}
+
+/** A connection to a TCP port of the container's loopback address, or to a Unix socket in it. */
+export async function dialIn(container: Docker.Container, target: number | string): Promise<Duplex> {
+  const { socket } = await begin(container, [ENTRYPOINT, 'dial', String(target)], []);
+  async function* output(): AsyncGenerator<Buffer> {
+    for await (const { isError, bytes } of framesOf(socket)) {
+      if (isError) throw new Failure(`Cannot reach ${target} in the cluster's container: ${bytes.toString().trim()}`);
+      yield bytes;
+    }
+  }
+  return duplexOf(output(), socket, () => socket.destroy());
+}
+
+async function begin(
+  container: Docker.Container,
+  command: readonly string[],
+  environment: readonly string[],
+): Promise<{ readonly exec: Docker.Exec; readonly socket: Duplex }> {
+  const streams = { AttachStdin: true, AttachStdout: true, AttachStderr: true };
+  const exec = await container.exec({ Cmd: [...command], Env: [...environment], ...streams });
+  return { exec, socket: await exec.start({ hijack: true, stdin: true }) };
+}
+
+const HEADER_BYTES = 8;
+const STANDARD_OUTPUT = 1;
+
+/** Docker's multiplexed stream. dockerode's own reader has no back pressure. */
+export async function* framesOf(
+  stream: AsyncIterable<Buffer>,
+): AsyncGenerator<{ readonly isError: boolean; readonly bytes: Buffer }> {
+  let pending: Buffer = Buffer.alloc(0);
+  for await (const chunk of stream) {
+    pending = pending.length === 0 ? chunk : Buffer.concat([pending, chunk]);
+    while (pending.length >= HEADER_BYTES) {
+      const end = HEADER_BYTES + pending.readUInt32BE(4);
+      if (pending.length < end) break;
+      if (end > HEADER_BYTES)
+        yield { isError: pending[0] !== STANDARD_OUTPUT, bytes: pending.subarray(HEADER_BYTES, end) };
+      pending = pending.subarray(end);
+    }
+  }
+}

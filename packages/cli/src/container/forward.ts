@@ -1,0 +1,82 @@
+// Commands that work on a cluster's processes and files run inside its container, with the words that the user typed.
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import type { ClusterLayout } from '../cluster/layout.ts';
+import { withLock } from '../cluster/lock.ts';
+import { chooseApiserverPort } from '../cluster/ports.ts';
+import type { Context } from '../context.ts';
+import { Failure } from '../failure.ts';
+import { ClusterContainer } from './cluster-container.ts';
+import type { Forwarded } from './forwarded-commands.ts';
+import { copyKubeconfig } from './life-cycle.ts';
+import type { ContainerRecord } from './record.ts';
+import { openTunnel } from './tunnel.ts';
+
+/** @returns the command's exit code */
+export async function forward(
+  context: Context,
+  layout: ClusterLayout,
+  record: ContainerRecord,
+  command: Forwarded,
+): Promise<number> {
+  const container = new ClusterContainer(context, layout, record);
+  const found = await container.inspect();
+  if (found?.State.Running) return run(context, container, command);
+  if (found === undefined || !command.worksWhenDown)
+    throw new Failure(`Cluster "${layout.name}" is down: "wherry up" resumes it`);
+  return withLock(layout, context.pid, async () => {
+    await container.start();
+    return run(context, container, command).finally(() => container.stop());
+  });
+}
+
+async function run(context: Context, container: ClusterContainer, command: Forwarded): Promise<number> {
+  const [reads, writes] = [command.reads, command.writes].map((path) => path && resolve(path));
+  if (reads && !existsSync(reads)) throw new Failure(`There is no file ${reads}`);
+  const { pagePort } = command;
+  const port = pagePort === 0 ? await chooseApiserverPort(false, context.random) : pagePort;
+  const closeTunnel = port === undefined ? undefined : await openTunnel(container, [port], context.terminal.err);
+  try {
+    if (reads) await container.copyIn(reads);
+    if (writes) await container.shell('mkdir -p "$(dirname "$1")"', [writes]);
+    const code = await container.wherry([...command.words, ...(port === undefined ? [] : ['--port', String(port)])]);
+    if (writes && code === 0) await container.copyOut(writes, writes);
+    if (command.changes === 'kubeconfig') await copyKubeconfig(container);
+    if (command.changes === 'runs') await copyRuns(context, container);
+    return code;
+  } finally {
+    closeTunnel?.();
+    const copies = [reads, writes].filter((path): path is string => !!path && !path.startsWith(`${container.folder}/`));
+    if (copies.length > 0) await container.shell('rm -f "$@"', copies);
+  }
+}
+
+/** Reports of the lab are kept outside, where a browser finds them and they outlast the cluster. */
+async function copyRuns(context: Context, container: ClusterContainer): Promise<void> {
+  const inside = join(container.record.home, '.lab');
+  const runs = await container.shell('if [ -d "$1" ]; then ls "$1"; fi', [inside]);
+  for (const run of runs.split('\n').filter((name) => name !== '')) {
+    const outside = join(context.home, '.lab', run);
+    await mkdir(outside, { recursive: true, mode: 0o700 });
+    for (const file of ['run.json', 'report.html'])
+      await container.copyOut(join(inside, run, file), join(outside, file));
+    await container.shell('rm -r "$1"', [join(inside, run)]);
+  }
+}
+
+/** `wherry container tunnel`: until it is ended. */
+export async function runTunnel(
+  context: Context,
+  container: ClusterContainer,
+  ports: readonly number[],
+): Promise<void> {
+  let last = '';
+  // The same problem again and again would fill the log.
+  const close = await openTunnel(container, ports, (problem) => {
+    if (problem !== last) context.terminal.err(problem);
+    last = problem;
+  });
+  await once(context.signal, 'abort').finally(close);
+}

@@ -1,0 +1,115 @@
+// A base image made of this machine's own programs: it needs no registry, no package mirror and no root.
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import type { ImageSource, LayerEntry } from '@wherry/images';
+import type { Context } from '../context.ts';
+import { findProgram } from '../engine/host-facts.ts';
+import { librariesOf } from '../images/linked-libraries.ts';
+
+const words = (text: string): readonly string[] => text.trim().split(/\s+/);
+
+/** What the engine, the kubelet and the scripts of deploy/ run. */
+const required = words(`
+  dockerd containerd containerd-shim-runc-v2 runc iptables ip nsenter mount umount
+  sh bash ldd cat chmod chown cp cut dirname du find grep id ls mkdir mkfifo mv readlink rm sed sleep stat wc`);
+/** Without these NetworkPolicies are not enforced, UDP flows outlive their endpoints and the sample images have no shell. */
+const recommended = words('nft conntrack busybox docker');
+const optional = [
+  ...words('docker-init docker-proxy blkid env head hostname ps tail tar unpigz unshare xz'),
+  ...['iptables', 'ip6tables'].flatMap((name) =>
+    ['', '-nft', '-legacy'].flatMap((variant) => ['', '-save', '-restore'].map((use) => name + variant + use)),
+  ),
+];
+
+/** Before the user's PATH, which may hold wrappers that need more than their libraries. */
+const SYSTEM_PATH = '/usr/sbin:/usr/bin:/sbin:/bin:/usr/libexec/docker:/usr/local/libexec/docker';
+const dataFiles = words('/etc/ld.so.cache /etc/protocols /etc/services');
+const trustedCertificates = words('/etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt');
+
+export interface HostImage {
+  /** Programs without which no such image can be made. */
+  readonly lacking: readonly string[];
+  /** Whether it has all that an image from a registry would have. */
+  readonly isComplete: boolean;
+  source(): Promise<ImageSource>;
+}
+
+export function hostImage(context: Pick<Context, 'environment' | 'node' | 'signal'>): HostImage {
+  const path = `${SYSTEM_PATH}:${context.environment['PATH'] ?? ''}`;
+  const programs = new Map([['node', context.node]]);
+  for (const name of [...required, ...recommended, ...optional]) {
+    const found = findProgram(name, path);
+    if (found !== undefined) programs.set(name, realpathSync(found));
+  }
+  return {
+    lacking: required.filter((name) => !programs.has(name)),
+    isComplete: [...required, ...recommended].every((name) => programs.has(name)),
+    source: () => sourceOf(context, programs),
+  };
+}
+
+async function sourceOf(
+  context: Pick<Context, 'environment' | 'signal'>,
+  programs: ReadonlyMap<string, string>,
+): Promise<ImageSource> {
+  /** Path in the image → file on this machine. */
+  const files = new Map<string, string>();
+  const links: LayerEntry[] = [];
+  for (const [name, file] of programs) {
+    // A program with several names is stored once.
+    const stored = `usr/bin/${name === 'node' ? name : basename(file)}`;
+    files.set(stored, file);
+    if (stored !== `usr/bin/${name}`) links.push({ kind: 'link', path: `usr/bin/${name}`, target: basename(stored) });
+  }
+  const linked = await librariesOf(context, [...new Set(programs.values())]);
+  const extensions = linked.filter((library) => library.includes('/libxtables.')).flatMap(iptablesExtensions);
+  const others = [...linked, ...extensions, ...(await librariesOf(context, extensions)), ...dataFiles];
+  for (const file of others.filter(existsSync)) files.set(file.slice(1), file);
+  const certificates = trustedCertificates.find(existsSync);
+  if (certificates !== undefined) files.set('etc/ssl/certs/ca-certificates.crt', certificates);
+  const stamps = [...files].map(([to, from]) => [to, statSync(from).size, statSync(from).mtimeMs]);
+  const contentKey = createHash('sha256')
+    .update(JSON.stringify([stamps, links, skeleton]))
+    .digest('hex')
+    .slice(0, 16);
+  const entryOf = async ([path, from]: readonly [string, string]): Promise<LayerEntry> => ({
+    kind: 'file',
+    path,
+    mode: 0o755,
+    content: await readFile(from),
+  });
+  return {
+    reference: `wherry/host:${contentKey}`,
+    contentKey,
+    config: { Env: ['PATH=/usr/bin'] },
+    layers: async () => [[...skeleton, ...(await Promise.all([...files].map(entryOf))), ...links]],
+  };
+}
+
+/** iptables loads a library for each match and target, from a folder beside its own library. */
+function iptablesExtensions(library: string): readonly string[] {
+  const folder = join(dirname(realpathSync(library)), 'xtables');
+  return existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
+}
+
+const text = (path: string, content: string): LayerEntry => ({
+  kind: 'file',
+  path,
+  mode: 0o644,
+  content: Buffer.from(content),
+});
+
+const skeleton: readonly LayerEntry[] = [
+  { kind: 'link', path: 'bin', target: 'usr/bin' },
+  { kind: 'link', path: 'sbin', target: 'usr/bin' },
+  { kind: 'link', path: 'var/run', target: '../run' },
+  { kind: 'folder', path: 'run', mode: 0o755 },
+  { kind: 'folder', path: 'root', mode: 0o700 },
+  { kind: 'folder', path: 'tmp', mode: 0o1777 },
+  text('etc/passwd', 'root:x:0:0:root:/root:/bin/sh\n'),
+  text('etc/group', 'root:x:0:\ndocker:x:999:\n'),
+  text('etc/nsswitch.conf', 'hosts: files dns\n'),
+  text('etc/os-release', 'ID=linux\nPRETTY_NAME="Wherry container"\n'),
+];

@@ -1,0 +1,95 @@
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { architectureOf, ensureImages, type LayerEntry, readProgress, tarPieces } from '@wherry/images';
+import type Docker from 'dockerode';
+import { releaseFiles } from '../bundles/release.ts';
+import type { Context } from '../context.ts';
+import { unlessMissing } from '../engine/docker.ts';
+import { describeError, Failure } from '../failure.ts';
+import type { Progress } from '../terminal/progress.ts';
+import { type HostImage, hostImage } from './host-image.ts';
+
+/** Debian with a Node.js for the engine's architecture. */
+const REGISTRY_BASE = 'node:24-trixie-slim';
+
+/**
+ * The image of a cluster's container: stage `base` of deploy/Dockerfile, which has an engine and the programs that nodes
+ * need. It is built on $WHERRY_BASE_IMAGE; else on this machine's own programs if it has them all; else on an image from
+ * the registry; and when that fails, on as much as this machine has.
+ * @returns its reference
+ */
+export async function ensureClusterImage(context: Context, docker: Docker, progress: Progress): Promise<string> {
+  const build = (base: string): Promise<string> => buildOn(context, docker, base, progress);
+  const buildOnHost = async (host: HostImage): Promise<string> => {
+    const source = await host.source();
+    await progress.step(
+      "making an image of this machine's programs",
+      () => ensureImages(docker, [source]),
+      (made) => (made.length === 0 ? undefined : `image ${source.reference} made from programs on this machine`),
+    );
+    return build(source.reference);
+  };
+  const chosen = context.environment['WHERRY_BASE_IMAGE'];
+  if (chosen) return build(chosen);
+  const host = (await runsOwnPrograms(context, docker)) ? hostImage(context) : undefined;
+  if (host?.isComplete) return buildOnHost(host);
+  try {
+    return await build(REGISTRY_BASE);
+  } catch (error) {
+    context.signal.throwIfAborted();
+    if (host?.lacking.length === 0) {
+      progress.note(`${describeError(error)}. Using this machine's programs instead`);
+      return buildOnHost(host);
+    }
+    const own = host === undefined ? 'cannot run on the engine' : `lack ${host.lacking.join(', ')}`;
+    throw new Failure(
+      `${describeError(error)}. This machine's own programs ${own}. Without a registry, load a base image and name it in WHERRY_BASE_IMAGE`,
+    );
+  }
+}
+
+/** Copies this release of Wherry into a container that has not started yet. Images hold none, so they outlast upgrades. */
+export async function copyRelease(context: Context, docker: Docker, container: Docker.Container): Promise<void> {
+  const entries: LayerEntry[] = (await releaseFiles(context.root)).map((file) => ({ kind: 'file', ...file }));
+  entries.push({ kind: 'link', path: 'bin/wherry', target: '../wherry' });
+  // A base of the user's need not have a Node.js.
+  if (context.environment['WHERRY_BASE_IMAGE'] && (await runsOwnPrograms(context, docker)))
+    entries.push({ kind: 'file', path: 'bin/node', mode: 0o755, content: await readFile(context.node) });
+  await container.putArchive(archiveOf(entries), { path: '/opt/wherry' });
+}
+
+async function runsOwnPrograms({ platform }: Context, docker: Docker): Promise<boolean> {
+  return platform === 'linux' && architectureOf((await docker.version()).Arch) === architectureOf(process.arch);
+}
+
+const archiveOf = (entries: readonly LayerEntry[]): Readable =>
+  Readable.from(tarPieces(entries), { objectMode: false });
+
+async function buildOn(context: Context, docker: Docker, base: string, progress: Progress): Promise<string> {
+  const hash = createHash('sha256').update(base);
+  const files: LayerEntry[] = [];
+  for (const path of ['deploy/Dockerfile', 'deploy/entrypoint.sh', 'deploy/worker.sh']) {
+    const content = await readFile(join(context.root, path));
+    hash.update(content);
+    files.push({ kind: 'file', path, mode: 0o755, content });
+  }
+  const reference = `wherry/cluster:${hash.digest('hex').slice(0, 16)}`;
+  if ((await unlessMissing(docker.getImage(reference).inspect())) !== undefined) return reference;
+  const options = { t: reference, dockerfile: 'deploy/Dockerfile', target: 'base', forcerm: true };
+  const build = async (): Promise<void> => {
+    const buildargs = { BASE_IMAGE: base };
+    const output = await docker.buildImage(archiveOf(files), { ...options, buildargs, abortSignal: context.signal });
+    await readProgress(output, ({ stream, status }) => {
+      const line = (stream ?? status ?? '').replace(/\p{Cc}+/gu, ' ').trim();
+      if (line !== '') progress.detail(line.slice(0, 70));
+    });
+  };
+  try {
+    await progress.step(`building an image on ${base}`, build, () => `image ${reference} built on ${base}`);
+  } catch (cause) {
+    throw new Failure(`Cannot build the cluster's image on ${base}`, { cause });
+  }
+  return reference;
+}

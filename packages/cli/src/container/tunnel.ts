@@ -1,0 +1,93 @@
+// Ports of 127.0.0.1 that lead into a cluster's container through the engine's API, for engines on other machines.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { open } from 'node:fs/promises';
+import { connect, createServer, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { commandLineFile } from '../bundles/programs.ts';
+import { LOOPBACK } from '../cluster/places.ts';
+import type { Context } from '../context.ts';
+import { identify, type ProcessIdentity, stateOf } from '../daemons/process-identity.ts';
+import { describeError, Failure } from '../failure.ts';
+import { waitLimitMs } from '../wait-limit.ts';
+import type { ClusterContainer } from './cluster-container.ts';
+import { dialIn } from './exec.ts';
+
+/** For each port. Every connection is a process in the container. */
+const CONNECTIONS_MAX = 100;
+const START_MS_MAX = 30_000;
+const POLL_MS = 50;
+
+/** Forwards these ports to the same ones inside. @returns stops it */
+export async function openTunnel(
+  container: ClusterContainer,
+  ports: readonly number[],
+  onProblem: (text: string) => void,
+): Promise<() => void> {
+  const clients = new Set<Socket>();
+  const relay = async (client: Socket, port: number): Promise<void> => {
+    // Reported by the pipeline, or the client has left before it began.
+    client.on('error', () => undefined);
+    clients.add(client);
+    try {
+      const inside = await dialIn(container.handle, port);
+      await Promise.all([pipeline(client, inside), pipeline(inside, client)]).finally(() => inside.destroy());
+    } catch (error) {
+      // A connection that either side breaks off is no problem of the tunnel.
+      if (!client.destroyed || error instanceof Failure) onProblem(`port ${port}: ${describeError(error)}`);
+    } finally {
+      clients.delete(client);
+      client.destroy();
+    }
+  };
+  const servers = ports.map((port) => {
+    const server = createServer({ allowHalfOpen: true, noDelay: true }, (client) => void relay(client, port));
+    server.maxConnections = CONNECTIONS_MAX;
+    return server.listen(port, LOOPBACK);
+  });
+  const close = (): void => {
+    for (const server of servers) server.close();
+    for (const client of clients) client.destroy();
+  };
+  try {
+    await Promise.all(servers.map((server) => once(server, 'listening')));
+  } catch (cause) {
+    close();
+    throw new Failure(`Cannot forward ports ${ports.join(', ')}`, { cause });
+  }
+  return close;
+}
+
+/** Starts `wherry container tunnel` in a session of its own, and waits until it listens. */
+export async function startTunnel(context: Context, { layout, record }: ClusterContainer): Promise<ProcessIdentity> {
+  const path = join(layout.folder, 'tunnel.log');
+  const log = await open(path, 'w', 0o600);
+  const child = spawn(context.node, [commandLineFile(context.root), 'container', 'tunnel', '--name', layout.name], {
+    cwd: '/',
+    detached: true,
+    stdio: ['ignore', log.fd, log.fd],
+    env: { ...context.environment, WHERRY_HOME: context.home },
+  });
+  await once(child, 'spawn').finally(() => log.close());
+  child.unref();
+  const identity = identify(child.pid ?? 0);
+  const deadlineMs = context.clock.monotonicMs() + waitLimitMs(context, START_MS_MAX);
+  while (identity !== undefined && stateOf(identity) !== 'gone' && context.clock.monotonicMs() < deadlineMs) {
+    if (await accepts(record.port)) return identity;
+    await context.clock.sleep(POLL_MS);
+  }
+  child.kill('SIGKILL');
+  throw new Failure(`Cannot forward the cluster's ports to this machine: see ${path}`);
+}
+
+/** Whether something listens on this port of 127.0.0.1. */
+export function accepts(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect(port, LOOPBACK, () => {
+      socket.destroy();
+      resolve(true);
+    });
+    socket.on('error', () => resolve(false));
+  });
+}

@@ -1,0 +1,131 @@
+import { getCondition, type Pod, resources } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
+import { clusterDomain } from '../cluster/config.ts';
+import type { ClusterLayout } from '../cluster/layout.ts';
+import { adminClient, notReadyReason, problemOf } from '../cluster/wait.ts';
+import type { Context } from '../context.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { describeError } from '../failure.ts';
+import { waitLimitMs } from '../wait-limit.ts';
+import { type Check, fail, ok, skip } from './check.ts';
+
+const NAMED_MAX = 3;
+const REQUEST_MS_MAX = 10_000;
+const POD_MS_MAX = 45_000;
+const POLL_MS = 200;
+
+const some = (problems: readonly string[]): string =>
+  problems.slice(0, NAMED_MAX).join('; ') +
+  (problems.length > NAMED_MAX ? `; ${problems.length - NAMED_MAX} more` : '');
+
+/** Daemons, nodes and a Service, of a cluster whose daemons were started. */
+export async function checkCluster(
+  context: Context,
+  layout: ClusterLayout,
+  hasRealNodes: boolean,
+): Promise<readonly Check[]> {
+  const daemons = await checkDaemons(layout);
+  const client = adminClient(layout);
+  const asking = (name: string, msMax: number, check: (signal: AbortSignal) => Promise<Check>): Promise<Check> =>
+    check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
+      context.signal.throwIfAborted();
+      return fail(name, `the API server does not tell: ${describeError(error)}`, 'see "wherry daemon logs apiserver"');
+    });
+  try {
+    const nodes = await asking('nodes', waitLimitMs(context, REQUEST_MS_MAX), (signal) => checkNodes(client, signal));
+    const podMsMax = waitLimitMs(context, POD_MS_MAX);
+    const service = hasRealNodes
+      ? await asking('service', podMsMax + REQUEST_MS_MAX, (signal) => checkService(context, client, podMsMax, signal))
+      : skip('service', 'no node runs containers');
+    return [daemons, nodes, service];
+  } finally {
+    await client.close();
+  }
+}
+
+async function checkDaemons(layout: ClusterLayout): Promise<Check> {
+  const daemons = observeDaemons(layout);
+  const found = await Promise.all(daemons.map((daemon) => problemOf(layout, daemon)));
+  const problems = found.filter((one) => one !== undefined).map(({ name, problem }) => `${name}: ${problem}`);
+  if (problems.length === 0) return ok('daemons', `all ${daemons.length} are healthy`);
+  return fail('daemons', some(problems), '"wherry up" starts and resumes daemons; see "wherry daemon logs <name>"');
+}
+
+async function checkNodes(client: ApiClient, signal: AbortSignal): Promise<Check> {
+  const { items } = await client.list(resources.nodes, { signal });
+  const problems = items.flatMap((node) => {
+    const reason = notReadyReason(node);
+    return reason === undefined ? [] : [`${node.metadata?.name} is not Ready: ${reason}`];
+  });
+  if (problems.length > 0)
+    return fail('nodes', some(problems), 'see "wherry daemon logs kubelet-<node>", or "wherry node start <node>"');
+  return items.length === 0 ? skip('nodes', 'the cluster has none') : ok('nodes', `all ${items.length} are Ready`);
+}
+
+const SERVICE = `kubernetes.default.svc.${clusterDomain}`;
+const NAMESPACE = 'kube-system';
+
+/** The final dot keeps the name from being tried with the host's search domains. */
+const probeScript = `
+const end = (code, problem) => { console.log(problem); process.exit(code); };
+require('node:net').connect(443, '${SERVICE}.', () => end(0, '')).on('error', ({ message }) => end(1, message));
+setTimeout(end, 20000, 1, 'no answer within 20 s');`;
+
+const probePod: Pod = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { generateName: 'wherry-doctor-', namespace: NAMESPACE },
+  spec: {
+    restartPolicy: 'Never',
+    automountServiceAccountToken: false,
+    terminationGracePeriodSeconds: 1,
+    affinity: {
+      nodeAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: {
+          nodeSelectorTerms: [{ matchExpressions: [{ key: 'type', operator: 'NotIn', values: ['hollow'] }] }],
+        },
+      },
+    },
+    containers: [
+      {
+        name: 'probe',
+        image: 'wherry/echo:1',
+        imagePullPolicy: 'Never',
+        command: ['/bin/node', '-e', probeScript],
+        terminationMessagePolicy: 'FallbackToLogsOnError',
+      },
+    ],
+  },
+};
+
+async function checkService({ clock }: Context, client: ApiClient, msMax: number, signal: AbortSignal): Promise<Check> {
+  const deadlineMs = clock.monotonicMs() + msMax;
+  let pod = await client.create(resources.pods, probePod, { namespace: NAMESPACE, signal });
+  const name = pod.metadata?.name ?? '';
+  try {
+    while (!['Succeeded', 'Failed'].includes(pod.status?.phase ?? '') && clock.monotonicMs() < deadlineMs) {
+      await clock.sleep(POLL_MS, signal);
+      pod = await client.get(resources.pods, name, { namespace: NAMESPACE, signal });
+    }
+    return judgeProbe(pod);
+  } finally {
+    await client.delete(resources.pods, name, { namespace: NAMESPACE, signal: AbortSignal.timeout(REQUEST_MS_MAX) });
+  }
+}
+
+function judgeProbe({ spec, status }: Pod): Check {
+  if (status?.phase === 'Succeeded') return ok('service', `a pod on ${spec?.nodeName} reaches ${SERVICE}`);
+  const { terminated, waiting } = status?.containerStatuses?.[0]?.state ?? {};
+  if (terminated !== undefined) {
+    const logs = `see "wherry daemon logs proxy-${spec?.nodeName}" and "wherry daemon logs dns"`;
+    return fail('service', `a pod on ${spec?.nodeName} cannot reach ${SERVICE}: ${terminated.message?.trim()}`, logs);
+  }
+  const why =
+    waiting?.message ??
+    waiting?.reason ??
+    getCondition(status?.conditions, 'PodScheduled')?.message ??
+    'no reason given';
+  const cure =
+    waiting?.reason === 'ErrImageNeverPull' ? 'run "wherry image samples"' : `see "wherry events -n ${NAMESPACE}"`;
+  return fail('service', `the pod that would ask did not run: ${why}`, cure);
+}

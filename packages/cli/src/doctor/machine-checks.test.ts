@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { describeCheck, fail } from './check.ts';
+import {
+  checkCgroups,
+  checkDisk,
+  checkEngine,
+  checkFirewall,
+  checkKernel,
+  checkPacketFilters,
+  checkResolver,
+} from './machine-checks.ts';
+
+const GIB = 2 ** 30;
+const disk = { folder: '/home/me', freeBytes: 50 * GIB, sizeBytes: 500 * GIB, isWritable: true };
+const filters = { nft: 'nftables v1.0.9', iptables: 'iptables v1.8.10', hasConntrack: true };
+const denied = { kind: 'unavailable', reason: 'this user may not. Run "usermod" and log in again' };
+const unenforced = { proxyMode: 'iptables', networkPolicy: { enforced: false, reason: 'nft refused' } };
+
+test.each([
+  [checkEngine({ kind: 'use', install: [] }, '29.0', false), 'ok', /Docker 29.0/],
+  [checkEngine(denied, '', false), 'warn', /may not\. Cure: Run "usermod"/],
+  [checkEngine(denied, '', true), 'fail', /may not/],
+  [checkEngine({ kind: 'start', install: ['docker.io'] }, '', false), 'warn', /after installing docker.io/],
+  [checkKernel('5.4.0-1'), 'ok', /5.4.0/],
+  [checkKernel('5.3.18'), 'fail', /too old/],
+  [checkPacketFilters(filters, undefined), 'ok', /v1.0.9/],
+  [checkPacketFilters({ ...filters, nft: undefined }, undefined), 'warn', /NetworkPolicies are not enforced/],
+  [checkPacketFilters(filters, unenforced), 'warn', /proxy mode iptables.*nft refused/],
+  [checkPacketFilters({ ...filters, hasConntrack: false }, undefined), 'warn', /package conntrack/],
+  [checkCgroups({ version: 2, controllers: ['cpu', 'memory', 'pids'] }), 'ok', /v2/],
+  [checkCgroups({ version: 2, controllers: ['cpu', 'pids'] }), 'warn', /cgroup_enable=memory/],
+  [checkFirewall({ hasUfw: false, dropsInput: false }), 'ok', /none/],
+  [checkFirewall({ hasUfw: true, dropsInput: undefined }), 'warn', /ufw allow from 172.30.0.0\/16/],
+  [checkFirewall({ hasUfw: false, dropsInput: true }), 'warn', /iptables -I INPUT/],
+  [checkResolver({ servers: ['127.0.0.53'], uplinks: ['192.0.2.1'] }), 'ok', /systemd-resolved for 192.0.2.1/],
+  [checkResolver({ servers: [], uplinks: [] }), 'warn', /resolv.conf/],
+  [checkDisk(disk), 'ok', /50.0 GiB/],
+  [checkDisk({ ...disk, freeBytes: 4 * GIB }), 'warn', /evict/],
+  [checkDisk({ ...disk, freeBytes: 1 << 20 }), 'fail', /WHERRY_HOME/],
+  [checkDisk({ ...disk, isWritable: false }), 'fail', /not writable/],
+])('check %#', (check, verdict, text) => {
+  expect(check.verdict).toBe(verdict);
+  expect(describeCheck(check)).toMatch(text);
+  expect(check.cure === undefined).toBe(verdict === 'ok');
+});
+
+test("a pod's text stays on one line and cannot steer the terminal", () => {
+  expect(describeCheck(fail('service', 'a\n\x1b[2Jb', 'c'))).toBe('a [2Jb. Cure: c');
+});

@@ -1,0 +1,36 @@
+import { existsSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { Context } from '../context.ts';
+import { runProgram } from '../daemons/run-program.ts';
+
+/** Name services that the C library loads by itself, where they are not part of it. */
+const loadedLibraries = ['libnss_files.so.2', 'libnss_dns.so.2', 'libresolv.so.2'];
+
+/** The shared libraries that these programs and libraries need, as the dynamic linker finds them here. */
+export async function librariesOf(
+  context: Pick<Context, 'environment' | 'signal'>,
+  files: readonly string[],
+): Promise<readonly string[]> {
+  const areDynamic = await Promise.all(files.map(isDynamic));
+  const dynamic = files.filter((_, index) => areDynamic[index]);
+  if (dynamic.length === 0) return [];
+  const listing = await runProgram('ldd', dynamic, context);
+  const linked = [...listing.matchAll(/(\/\S+) \(0x/g)].map(([, path = '']) => path);
+  const libc = linked.find((path) => path.includes('/libc.'));
+  const loaded = libc === undefined ? [] : loadedLibraries.map((name) => join(dirname(libc), name));
+  return [...new Set([...linked, ...loaded.filter(existsSync)])];
+}
+
+const HEAD_BYTES = 4096;
+
+/** A program that needs shared libraries names its dynamic linker near its beginning. */
+async function isDynamic(path: string): Promise<boolean> {
+  const file = await open(path, 'r');
+  try {
+    const head = (await file.read(Buffer.alloc(HEAD_BYTES), 0, HEAD_BYTES, 0)).buffer.toString('latin1');
+    return head.startsWith('\x7fELF') && (path.endsWith('.so') || /\/ld-(linux|musl)/.test(head));
+  } finally {
+    await file.close();
+  }
+}
