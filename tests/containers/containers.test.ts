@@ -1,6 +1,6 @@
 // Wherry from its tarball, for users who are not root on the engine's host.
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -122,9 +122,9 @@ describe('a member of group docker', () => {
     await answers('Hello from');
   });
 
-  test('down --delete leaves nothing, even when the folder was deleted by hand', async () => {
+  test('down --delete leaves nothing, even when the record is damaged', async () => {
     expect(await leftOnEngine(NAME)).not.toBe('');
-    rmSync(join(member.home, '.wherry', NAME), { recursive: true });
+    writeFileSync(join(member.home, '.wherry', NAME, 'container.json'), '{');
     await wherry('down --delete');
     expect(await leftOnEngine(NAME)).toBe('');
   });
@@ -153,6 +153,7 @@ describe('a member of group docker', () => {
     writeFileSync(join(member.home, 'own.yaml'), JSON.stringify(experiment));
     const report = /Report: (.*)/.exec(await member.ok('lab run own.yaml --profile fast'))?.[1] ?? '';
     expect(readFileSync(report, 'utf8')).toContain('A pod runs');
+    expect(readFileSync(report, 'utf8')).toContain('wherry lab run own.yaml --profile fast');
     expect(await member.ok('lab report')).toBe(`${report}\n`);
     expect(await leftOnEngine('lab-own')).toBe('');
   });
@@ -213,6 +214,10 @@ test("after sudo the kubeconfig is the calling user's, also when root's folder i
   );
   expect(statSync(kubeconfig)).toMatchObject({ uid: USER_ID, mode: 0o100600 });
   expect(await member.ok('get namespaces -o name', { KUBECONFIG: kubeconfig })).toContain('namespace/default');
+  chmodSync(closed, 0o711);
+  const rootsOwn = { WHERRY_HOME: environment.WHERRY_HOME, WHERRY_CLUSTER: 'sudo' };
+  expect(await member.ok('get namespaces -o name', rootsOwn)).toContain('namespace/default');
+  expect((await member.wherry(['status'], rootsOwn)).stderr).toContain('belongs to another user');
   await succeed(installed.command, ['down', '--delete'], { environment });
   expect(existsSync(kubeconfig)).toBe(false);
 });

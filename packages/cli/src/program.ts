@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { checkFormat, unknownFormat } from './cluster/format-version.ts';
 import { clusterLayout } from './cluster/layout.ts';
-import { readConfig } from './cluster/stored-config.ts';
+import { isOwnCluster, readConfig } from './cluster/stored-config.ts';
 import { commands } from './commands/registry.ts';
 import { runInsideIfNeeded } from './container/forward-hook.ts';
 import type { Context } from './context.ts';
@@ -32,7 +32,7 @@ function warnAboutHollowNodes(context: Context, action: Command): void {
   const isChange = ['up', 'down'].includes(action.name()) && action.parent?.parent === null;
   if (isChange) return;
   const layout = clusterLayout(context.home, name ?? 'default');
-  const config = unknownFormat(layout.folder) === undefined ? readConfig(layout) : undefined;
+  const config = isOwnCluster(layout) && unknownFormat(layout.folder) === undefined ? readConfig(layout) : undefined;
   if (config?.hollowReason !== undefined) context.terminal.err(hollowWarning(config.hollowReason));
 }
 

@@ -17,8 +17,15 @@ export class Locked extends Failure {}
  */
 export async function withLock<T>(layout: Lockable, pid: number, work: () => Promise<T>): Promise<T> {
   checkFormat(layout.folder);
-  await mkdir(layout.folder, { recursive: true, mode: 0o700 });
-  acquire(layout, pid);
+  try {
+    await mkdir(layout.folder, { recursive: true, mode: 0o700 });
+    acquire(layout, pid);
+  } catch (cause) {
+    if (!['EACCES', 'EROFS'].some((code) => hasCode(cause, code))) throw cause;
+    throw new Failure(
+      `Cannot write to ${layout.folder}: use sudo if root made it, or set WHERRY_HOME to a folder of yours`,
+    );
+  }
   try {
     return await work();
   } finally {

@@ -222,7 +222,12 @@ function isFreeOnLoopback(port: number): Promise<boolean> {
 }
 
 /** Whether nobody on this host listens on the port. */
-export function isFree(port: number): Promise<boolean> {
+export async function isFree(port: number): Promise<boolean> {
+  // macOS lets a server listen on all addresses beside one that listens on loopback.
+  return (await isFreeEverywhere(port)) && (await isFreeOnLoopback(port));
+}
+
+function isFreeEverywhere(port: number): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once('error', (error: NodeJS.ErrnoException) => {

@@ -45,8 +45,13 @@ async function containerOf(
   layout: ClusterLayout,
   remove: boolean,
 ): Promise<ClusterContainer | undefined> {
-  const record = readContainerRecord(layout);
-  if (record !== undefined) return new ClusterContainer(context, layout, record);
+  try {
+    const record = readContainerRecord(layout);
+    if (record !== undefined) return new ClusterContainer(context, layout, record);
+  } catch (error) {
+    // A damaged record must not keep anyone from removing a cluster.
+    if (!remove || !(error instanceof Failure && error.cause instanceof SyntaxError)) throw error;
+  }
   if (!remove || existsSync(layout.config)) return undefined;
   const engine = findEndpoint(context);
   return (await engineVersion(engine.host)) === undefined ? undefined : findLostContainer(context, layout, engine);

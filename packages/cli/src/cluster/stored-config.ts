@@ -1,3 +1,4 @@
+import { accessSync, constants } from 'node:fs';
 import { Failure, hasCode } from '../failure.ts';
 import type { ClusterConfig } from './config.ts';
 import { readVersioned, UnknownFormat, writeVersioned } from './format-version.ts';
@@ -10,10 +11,25 @@ export function readConfig(layout: ClusterLayout): ClusterConfig | undefined {
   } catch (error) {
     if (hasCode(error, 'ENOENT')) return undefined;
     if (error instanceof UnknownFormat) throw error;
-    throw new Failure(
-      `Cannot read ${layout.config}: "wherry down --delete --name ${layout.name}" removes what is left of the cluster`,
-      { cause: error },
-    );
+    throw unreadable(layout, layout.config, error);
+  }
+}
+
+export function unreadable({ name }: ClusterLayout, file: string, cause: unknown): Failure {
+  const advice = hasCode(cause, 'EACCES')
+    ? 'the cluster belongs to another user. Use sudo, or another WHERRY_HOME'
+    : `"wherry down --delete --name ${name}" removes what is left of the cluster`;
+  return new Failure(`Cannot read ${file}: ${advice}`, { cause });
+}
+
+/** Whether this user may read what the cluster consists of. After `sudo wherry up` they have the kubeconfig only. */
+export function isOwnCluster({ config }: ClusterLayout): boolean {
+  try {
+    accessSync(config, constants.R_OK);
+    return true;
+  } catch (error) {
+    if (['ENOENT', 'ENOTDIR', 'EACCES'].some((code) => hasCode(error, code))) return false;
+    throw error;
   }
 }
 

@@ -9,6 +9,8 @@ export interface RunFlags {
   readonly cluster?: string;
   readonly kubeconfig?: string;
   readonly keep?: true;
+  /** Inside a container: the cluster of --cluster was made for this run. */
+  readonly ownCluster?: true;
 }
 
 /** `wherry lab …`: experiments on a real control plane, and what came of them. */
@@ -40,6 +42,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
       ),
     )
     .option('--keep', 'leave the cluster running afterwards')
+    .addOption(new Option('--own-cluster').hideHelp())
     .addHelpText('after', outcome)
     .action(async (name: string, flags: RunFlags) => (await import('../lab/run-lab.ts')).runLab(context, name, flags));
   clusterCommand(group, 'watch', 'show what all daemons of a cluster decide and do, as it happens')

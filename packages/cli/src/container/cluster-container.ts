@@ -23,6 +23,8 @@ const digestLabel = 'io.wherry.digest';
 const STOP_SECONDS = 60;
 /** Wherry's own, and the proxies that the engine inside pulls images through. */
 const passedOn = /^(WHERRY_TIMEOUT|(HTTPS?|NO)_PROXY|(https?|no)_proxy)$/;
+const MTU_OPTION = 'com.docker.network.driver.mtu';
+const NOT_MODIFIED = 304;
 const volumes = ['home', 'docker'] as const;
 
 /** The container that a cluster runs in, with its network and volumes. */
@@ -152,7 +154,12 @@ export class ClusterContainer {
     const { prefix, home } = record;
     const labels = { [roleLabel]: 'cluster', [homeLabel]: this.folder };
     if ((await unlessMissing(docker.getNetwork(prefix).inspect())) === undefined)
-      await docker.createNetwork({ Name: prefix, Labels: labels, CheckDuplicate: true });
+      await docker.createNetwork({
+        Name: prefix,
+        Labels: labels,
+        Options: await networkOptions(docker),
+        CheckDuplicate: true,
+      });
     // On another machine published ports would be of no use here, and might be taken.
     const ports = isLocalSocket(record.engine.host) ? portsOf(record) : [];
     const each = <T>(value: (port: number) => T) =>
@@ -189,4 +196,8 @@ export class ClusterContainer {
   }
 }
 
-const NOT_MODIFIED = 304;
+/** An engine that was given an MTU, as behind a VPN, applies it to its default bridge only. */
+async function networkOptions(docker: Docker): Promise<Record<string, string>> {
+  const mtu = (await unlessMissing(docker.getNetwork('bridge').inspect()))?.Options?.[MTU_OPTION];
+  return mtu === undefined ? {} : { [MTU_OPTION]: mtu };
+}

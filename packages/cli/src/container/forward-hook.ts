@@ -22,6 +22,8 @@ export async function runInsideIfNeeded(context: Context, action: Command, words
 }
 
 async function clusterOf(context: Context, action: Command): Promise<ClusterLayout | undefined> {
+  // It must work with a damaged record, too.
+  if (pathOf(action) === 'down') return undefined;
   if (action.options.some(({ flags }) => flags === '--name <cluster>'))
     return clusterLayout(context.home, action.opts<{ name: string }>().name);
   if (pathOf(action) !== 'why') return undefined;

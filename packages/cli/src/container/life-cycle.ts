@@ -130,7 +130,8 @@ async function checkPorts(container: ClusterContainer, recorded: ContainerRecord
   const bound = (await container.inspect())?.NetworkSettings.Ports ?? {};
   const tunnelled = recorded !== undefined && hasTunnel(recorded) ? portsOf(recorded) : [];
   for (const port of portsOf(container.record)) {
-    if (bound[`${port}/tcp`] || tunnelled.includes(port) || (await isFree(port))) continue;
+    // The engine may open a privileged port, which this user cannot even try.
+    if (port < 1024 || bound[`${port}/tcp`] || tunnelled.includes(port) || (await isFree(port))) continue;
     throw portInUse(port, port === container.record.port ? '--port' : '--publish');
   }
 }

@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import type { PublishedPort } from '../cluster/config.ts';
 import { readVersioned, UnknownFormat, writeVersioned } from '../cluster/format-version.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
+import { unreadable } from '../cluster/stored-config.ts';
 import type { ProcessIdentity } from '../daemons/process-identity.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
-import { Failure, hasCode } from '../failure.ts';
+import { hasCode } from '../failure.ts';
 
 /** What this machine knows of a cluster that runs inside a container. Everything else is in the container's volumes. */
 export interface ContainerRecord {
@@ -42,7 +43,7 @@ export function readContainerRecord(layout: ClusterLayout): ContainerRecord | un
   } catch (cause) {
     if (hasCode(cause, 'ENOENT')) return undefined;
     if (cause instanceof UnknownFormat) throw cause;
-    throw new Failure(`Cannot read ${fileOf(layout)}`, { cause });
+    throw unreadable(layout, fileOf(layout), cause);
   }
 }
 

@@ -8,6 +8,7 @@ import { observeDaemons } from '../daemons/records.ts';
 import { describeError } from '../failure.ts';
 import { waitLimitMs } from '../wait-limit.ts';
 import { type Check, fail, ok, skip } from './check.ts';
+import { connectArguments } from './connect-script.ts';
 
 const NAMED_MAX = 3;
 const REQUEST_MS_MAX = 10_000;
@@ -43,7 +44,7 @@ export async function checkCluster(
   }
 }
 
-async function checkDaemons(layout: ClusterLayout): Promise<Check> {
+export async function checkDaemons(layout: ClusterLayout): Promise<Check> {
   const daemons = observeDaemons(layout);
   const found = await Promise.all(daemons.map((daemon) => problemOf(layout, daemon)));
   const problems = found.filter((one) => one !== undefined).map(({ name, problem }) => `${name}: ${problem}`);
@@ -65,13 +66,9 @@ async function checkNodes(client: ApiClient, signal: AbortSignal): Promise<Check
 const SERVICE = `kubernetes.default.svc.${clusterDomain}`;
 const NAMESPACE = 'kube-system';
 
-/** The final dot keeps the name from being tried with the host's search domains. */
-const probeScript = `
-const end = (code, problem) => { console.log(problem); process.exit(code); };
-require('node:net').connect(443, '${SERVICE}.', () => end(0, '')).on('error', ({ message }) => end(1, message));
-setTimeout(end, 20000, 1, 'no answer within 20 s');`;
+const CONNECT_MS_MAX = 20_000;
 
-const probePod: Pod = {
+const probePod = (root: string): Pod => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { generateName: 'wherry-doctor-', namespace: NAMESPACE },
@@ -91,16 +88,22 @@ const probePod: Pod = {
         name: 'probe',
         image: 'wherry/echo:1',
         imagePullPolicy: 'Never',
-        command: ['/bin/node', '-e', probeScript],
+        // The final dot keeps the name from being tried with the host's search domains.
+        command: ['/bin/node', ...connectArguments(root, `${SERVICE}.`, 443, CONNECT_MS_MAX)],
         terminationMessagePolicy: 'FallbackToLogsOnError',
       },
     ],
   },
-};
+});
 
-async function checkService({ clock }: Context, client: ApiClient, msMax: number, signal: AbortSignal): Promise<Check> {
+async function checkService(
+  { clock, root }: Context,
+  client: ApiClient,
+  msMax: number,
+  signal: AbortSignal,
+): Promise<Check> {
   const deadlineMs = clock.monotonicMs() + msMax;
-  let pod = await client.create(resources.pods, probePod, { namespace: NAMESPACE, signal });
+  let pod = await client.create(resources.pods, probePod(root), { namespace: NAMESPACE, signal });
   const name = pod.metadata?.name ?? '';
   try {
     while (!['Succeeded', 'Failed'].includes(pod.status?.phase ?? '') && clock.monotonicMs() < deadlineMs) {

@@ -14,9 +14,10 @@ import { dockerAt, type EngineInfo, probeEngine } from '../engine/docker.ts';
 import { describeEndpoint, findEndpoint } from '../engine/endpoint.ts';
 import { readHostFacts } from '../engine/host-facts.ts';
 import { Exit } from '../failure.ts';
+import { readJoined } from '../joining/joined-node.ts';
 import { anchorPid } from '../nodes/anchors.ts';
 import { type Check, describeCheck, fail, ok, skip, warn } from './check.ts';
-import { checkCluster } from './cluster-checks.ts';
+import { checkCluster, checkDaemons } from './cluster-checks.ts';
 import * as checks from './machine-checks.ts';
 import * as facts from './machine-facts.ts';
 import { checkWayToApi } from './preflight.ts';
@@ -59,20 +60,14 @@ async function examine(context: Context, layout: ClusterLayout): Promise<readonl
         checks.checkResolver(facts.readResolver()),
       ]
     : checksOfEngine(info);
-  const exists = config !== undefined || record !== undefined;
-  return [
-    engine,
-    ...ofNodes,
-    await checkPorts(chosenPorts(config, record), isRunning),
-    checks.checkDisk(facts.readDisk(context.home)),
-    ...(isRunning
-      ? await checkCluster(context, layout, hasRealNodes)
-      : [
-          exists
-            ? warn('cluster', `"${layout.name}" is down`, '"wherry up" resumes it')
-            : skip('cluster', `there is no cluster "${layout.name}"`),
-        ]),
-  ];
+  const ports = await checkPorts(chosenPorts(config, record), isRunning);
+  const machine = [engine, ...ofNodes, ports, checks.checkDisk(facts.readDisk(context.home))];
+  if (isRunning) return [...machine, ...(await checkCluster(context, layout, hasRealNodes))];
+  // A host that has joined has no administrator's kubeconfig to ask more with.
+  if (readJoined(layout) !== undefined) return [...machine, await checkDaemons(layout)];
+  if (config === undefined && record === undefined)
+    return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
+  return [...machine, warn('cluster', `"${layout.name}" is down`, '"wherry up" resumes it')];
 }
 
 /** The checks inside, but for those that only this side can make. */
@@ -132,7 +127,7 @@ async function checkPorts(ports: readonly number[], isRunning: boolean): Promise
   const usual = usualPorts.apiserver;
   if (ports.length === 0)
     return ok('ports', (await isFree(usual)) ? `${usual} is free` : `${usual} is in use; "wherry up" takes another`);
-  const areGood = await Promise.all(ports.map(isRunning ? accepts : isFree));
+  const areGood = await Promise.all(ports.map((port) => (isRunning ? accepts(port) : port < 1024 || isFree(port))));
   const bad = ports.filter((_, index) => !areGood[index]).join(', ');
   if (bad === '') return ok('ports', `${isRunning ? 'listening on' : 'free'}: ${ports.join(', ')}`);
   return isRunning

@@ -1,11 +1,11 @@
 // The part of `wherry doctor` that `up` runs.
+import { commandRunner } from '@wherry/daemon';
 import { type ClusterConfig, clusterCidrsOf, nodeNetwork } from '../cluster/config.ts';
 import type { Context } from '../context.ts';
-import { runProgram } from '../daemons/run-program.ts';
 import { Failure } from '../failure.ts';
 import type { Progress } from '../terminal/progress.ts';
-import { waitLimitMs } from '../wait-limit.ts';
 import { type Check, describeCheck, fail, ok } from './check.ts';
+import { connectArguments } from './connect-script.ts';
 import { checkCgroups, checkDisk, checkResolver, firewallCure } from './machine-checks.ts';
 import { hasUfw, readCgroups, readDisk, readResolver } from './machine-facts.ts';
 
@@ -18,23 +18,20 @@ export function preflight(context: Context, config: ClusterConfig, progress: Pro
   }
 }
 
+/** The kernel completes a connection without the server, so a busy server does not decide this. */
 const CONNECT_MS_MAX = 5000;
-
-/** The kernel completes a connection without the server, so load does not decide this. Prints why it failed, if it did. */
-const connectScript = `
-const [, host, port, limitMs] = process.argv;
-const end = (problem) => { console.log(problem); process.exit(); };
-require('node:net').connect({ host, port }, () => end('')).on('error', ({ code }) => end(code));
-setTimeout(() => setImmediate(end, 'no answer'), Number(limitMs));`;
 
 /** Connects from inside a node to the running API server. @param anchor process id of the node's anchor */
 export async function checkWayToApi(context: Context, config: ClusterConfig, anchor: number): Promise<Check> {
   const { gateway = '', cidr = '' } = nodeNetwork(config) ?? {};
-  const words = [gateway, config.ports.apiserver, waitLimitMs(context, CONNECT_MS_MAX)].map(String);
-  const enter = [`--net=/proc/${anchor}/ns/net`, '--', context.node, '-e', connectScript];
-  const problem = (await runProgram('nsenter', [...enter, ...words], context)).trim();
+  const connect = connectArguments(context.root, gateway, config.ports.apiserver, CONNECT_MS_MAX);
+  const { code, stdout, stderr } = await commandRunner(['nsenter', `--net=/proc/${anchor}/ns/net`, '--'])([
+    context.node,
+    ...connect,
+  ]);
+  if (code !== 0 && stdout === '') throw new Failure(`Cannot enter a node's network namespace: ${stderr.trim()}`);
   const api = `the API server at ${gateway}:${config.ports.apiserver}`;
-  if (problem === '') return ok('firewall', `nodes reach ${api}`);
+  if (code === 0) return ok('firewall', `nodes reach ${api}`);
   const cure = firewallCure(hasUfw(), [cidr, ...clusterCidrsOf(config).split(',', 1)]);
-  return fail('firewall', `nodes cannot reach ${api} (${problem}): this host's firewall is in the way`, cure);
+  return fail('firewall', `nodes cannot reach ${api} (${stdout}): this host's firewall is in the way`, cure);
 }

@@ -59,7 +59,17 @@ async function runHere(context: Context, experiment: Experiment, run: Wanted): P
   const record = readContainerRecord(layout);
   if (record !== undefined) {
     const { forward } = await import('../container/forward.ts');
-    const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(run.seed), '--', run.name];
+    const words = [
+      'lab',
+      'run',
+      '--cluster',
+      layout.name,
+      '--seed',
+      String(run.seed),
+      ...(own ? ['--own-cluster'] : []),
+      '--',
+      run.name,
+    ];
     const command = { words, changes: 'runs', ...(isExperimentFile(run.name) ? { reads: run.name } : {}) } as const;
     throw new Exit(await forward(context, layout, record, command).finally(() => stays || remove(afterwards, layout)));
   }
@@ -67,7 +77,7 @@ async function runHere(context: Context, experiment: Experiment, run: Wanted): P
   const cluster = labCluster(afterwards, layout);
   const before = stays ? await cluster.members() : [];
   const { profile } = requireConfig(layout);
-  const where = flags.cluster === undefined ? `--profile ${profile}` : `--cluster ${flags.cluster}`;
+  const where = own || flags.ownCluster ? `--profile ${profile}` : `--cluster ${flags.cluster}`;
   try {
     // Not before the cluster is up, which may have started the engine.
     if (experiment.steps.some((step) => step.kind === 'fault' && killsEngine(step.request))) requireOwnEngine(context);

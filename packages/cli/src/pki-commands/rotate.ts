@@ -1,5 +1,6 @@
 import { resources } from '@wherry/api';
 import { advanceRotation, authorities, beginRotation, type RotationPhase, rotationPhases } from '@wherry/pki';
+import { shareKubeconfig } from '../cluster/calling-user.ts';
 import { type ClusterConfig, nodeNames } from '../cluster/config.ts';
 import { hollowNodeNames } from '../cluster/hollow-nodes.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
@@ -58,6 +59,7 @@ async function carryOut(context: Context, layout: ClusterLayout, phase: Rotation
   const managers = observeDaemons(layout).filter(({ record }) => record.spec.kind === 'controller-manager');
   await stopDaemons(context, layout, managers);
   await up(context, layout, {}, progress);
+  await shareKubeconfig(context, layout);
   // Pods must know the new authority before the API server shows a certificate of it; they may forget the old one later.
   await progress.step(
     'publishing kube-root-ca.crt',

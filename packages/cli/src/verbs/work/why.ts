@@ -1,9 +1,8 @@
-import { existsSync } from 'node:fs';
 import { getCondition, type Pod } from '@wherry/api';
 import { readBody, undiciTransport } from '@wherry/client';
 import { layoutOfKubeconfig } from '../../cluster/kubeconfig-cluster.ts';
 import type { ClusterLayout } from '../../cluster/layout.ts';
-import { readConfig } from '../../cluster/stored-config.ts';
+import { isOwnCluster, readConfig } from '../../cluster/stored-config.ts';
 import type { Context } from '../../context.ts';
 import { attemptText, type PlacementAttempt } from '../../kube/attempt-text.ts';
 import { parseSelection } from '../../kube/selection.ts';
@@ -97,5 +96,5 @@ function schedulersOf(context: Context, flags: WhyFlags): readonly string[] {
 
 function clusterOf(context: Context, flags: WhyFlags): ClusterLayout | undefined {
   const layout = layoutOfKubeconfig(kubeconfigFile(context, flags));
-  return layout !== undefined && existsSync(layout.logs) ? layout : undefined;
+  return layout !== undefined && isOwnCluster(layout) ? layout : undefined;
 }
