@@ -18,7 +18,7 @@ const forEveryUser: readonly Omit<Suite, 'group'>[] = [
   { name: 'lint', program: ['node_modules/.bin/biome', 'check', '--error-on-warnings'], seconds: 15, cores: 'spare' },
   { name: 'dead-code', program: [process.execPath, 'node_modules/knip/bin/knip.js'], seconds: 15, cores: 'spare' },
   { name: 'simulation', seconds: 45, cores: 'spare' },
-  { name: 'control-plane', seconds: 40, cores: 'spare' },
+  { name: 'control-plane', seconds: 20, cores: 'spare' },
   { name: 'unit', config: 'vitest.config.ts', seconds: 170, cores: 0.7 },
   { name: 'integration', seconds: 300, cores: 0.6, needsKubectl: true },
   { name: 'robustness', seconds: 60, cores: 0.7 },

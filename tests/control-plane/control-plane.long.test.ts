@@ -1,3 +1,13 @@
-import { testSeeds } from './seeds.ts';
+import { expect, it } from 'vitest';
+import type { Hunt } from './bugs.ts';
+import { resultsOf, testSeeds } from './seeds.ts';
+
+/** In `bugs.ts`. */
+const MISTAKES = 8;
 
 testSeeds(16);
+
+it('the checkers find every planted mistake', async () => {
+  const hunts = await resultsOf<Hunt>(Array.from({ length: MISTAKES }, (_, mistake) => ({ mistake })));
+  expect(hunts.filter(({ failure }) => failure === undefined)).toEqual([]);
+});

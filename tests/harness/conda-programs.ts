@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { cachedFolder } from './cached-folder.ts';
 import { leaveOut } from './left-out.ts';
@@ -12,12 +14,14 @@ import { pathOf, succeed } from './run.ts';
 export async function fetchFromConda(packages: readonly string[]): Promise<string> {
   const folder = await cachedFolder(packages.join('+'), async (tree, scratch) => {
     if ((await pathOf('micromamba')) === undefined) throw new Error('micromamba is not installed');
-    // It would keep its downloads, locks and list of environments in the user's home.
+    // It would keep its downloads, locks and list of environments in the user's home. Their settings still count.
+    const settings = ['.mambarc', '.condarc'].map((name) => join(homedir(), name)).find(existsSync);
     const environment = {
+      HOME: scratch,
+      XDG_CACHE_HOME: scratch,
       MAMBA_ROOT_PREFIX: scratch,
       CONDA_PKGS_DIRS: join(scratch, 'pkgs'),
-      XDG_CACHE_HOME: scratch,
-      MAMBA_REGISTER_ENVS: 'false',
+      CONDARC: process.env['CONDARC'] ?? settings,
     };
     const args = ['create', '-y', '-q', '-p', tree, '--override-channels', '-c', 'conda-forge', ...packages];
     await succeed('micromamba', args, { environment, timeoutMs: 600_000 });
