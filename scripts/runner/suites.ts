@@ -5,7 +5,7 @@ const nodes = ['docker.io', 'nftables', 'iptables', 'iproute2', 'conntrack', 'bu
 // Locks for suites that share the machine's engine. The others with containers start engines of their own.
 /** The engine's sample images, and this machine's routes and rules for pods. */
 const ENGINE = 'engine';
-/** The address ranges that the engine picks for new networks. */
+/** The address ranges that the engine picks for new networks, and the image of this machine's programs. */
 const ADDRESS_POOLS = 'address pools';
 
 const among = (folder: string, names: readonly string[]): Pick<Suite, 'config' | 'files'> => ({
@@ -35,14 +35,14 @@ const forRoot: readonly Omit<Suite, 'group'>[] = [
   { name: 'kubelet', seconds: 150, cores: 0.3, locks: [ENGINE], packages: nodes },
   {
     name: 'compose',
-    seconds: 360,
+    seconds: 270,
     cores: 1,
     locks: [ADDRESS_POOLS],
-    packages: [...nodes, 'debootstrap'],
+    packages: nodes,
     needsKubectl: true,
   },
   { name: 'lab', seconds: 200, cores: 0.7, locks: [ENGINE], packages: nodes },
-  { name: 'containers', seconds: 120, cores: 1, locks: [ENGINE], packages: nodes },
+  { name: 'containers', seconds: 120, cores: 1, locks: [ADDRESS_POOLS], packages: nodes },
   { name: 'lab-nodes', ...among('lab', ['node-faults']), seconds: 90, cores: 0.5, packages: nodes },
   { name: 'faults', inside: 'tests/faults/inside.ts', seconds: 260, cores: 1.1, packages: nodes, needsKubectl: true },
   { name: 'hosts', seconds: 180, cores: 0.7, packages: nodes, needsKubectl: true },

@@ -38,9 +38,9 @@ export class ComposeCluster extends KubectlUser {
       ...SLOW,
       environment: { WHERRY_HOME: this.home },
     });
-    this.#images = await ensureBaseImages();
     await this.remove();
     mkdirSync(this.home, { recursive: true });
+    this.#images = await ensureBaseImages(this.home);
     await this.compose(['build']);
     // What the image was called before; recent layers stay, they make the next build fast.
     await succeed('docker', ['image', 'prune', '-f', '--filter', 'label=io.wherry.image', '--filter', 'until=1h']);

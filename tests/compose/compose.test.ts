@@ -62,7 +62,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     expect(status).toMatch(/^Uid:\t65532\t/m);
     for (const set of ['CapEff', 'CapPrm', 'CapBnd']) expect(status).toContain(`${set}:\t0000000000000000`);
     expect(status).toContain('NoNewPrivs:\t1');
-    expect(await cluster.inside(service, 'touch /x /tmp/x /credentials/x 2>&1 || :')).toMatch(
+    expect(await cluster.inside(service, 'busybox touch /x /tmp/x /credentials/x 2>&1 || :')).toMatch(
       /(Read-only file system[\s\S]*){3}/,
     );
   });
@@ -195,7 +195,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     });
 
     it('kills a node, which is back by itself when the time is over', async () => {
-      await cluster.inside('worker-3', 'touch /run/before');
+      await cluster.inside('worker-3', 'busybox touch /run/before');
       await cluster.fault('add', 'kill-node', 'worker-3', '--for', '1s');
       await eventually('it is over', async () => expect(await cluster.fault('list')).toContain('No faults'));
       expect(await cluster.inside('worker-3', 'ls /run')).not.toContain('before');
