@@ -63,13 +63,13 @@ describe('the schedule', () => {
   };
 
   it.each([
-    ['the longest first', ['short', 'long'], [], 2, 'long'],
-    ['a queue for a lock counts as one suite', ['long', 'second', 'first'], [], 2, 'first'],
+    ['the largest first', ['short', 'long'], [], 2, 'long'],
     ['a lock is held by one suite', ['second', 'short'], ['first'], 2, 'short'],
     ['what fits runs beside', ['short'], ['long'], 2, 'short'],
-    ['nothing overtakes a suite that waits for cores', ['first', 'short'], ['long'], 2, undefined],
+    ['a small suite fills a gap', ['first', 'short'], ['long'], 2, 'short'],
+    ['what does not fit waits', ['first'], ['long'], 2, undefined],
     ['a suite that is too large runs alone', ['long'], ['sums'], 1, 'long'],
-    ['computation needs no free core', ['sums'], ['long', 'short'], 2, 'sums'],
+    ['computation needs no free core', ['sums'], ['long'], 1, 'sums'],
     ['one computation at a time', ['moreSums'], ['sums'], 2, undefined],
   ])('%s', (_, waiting, running, cores, expected) => {
     const named = (names) => names.map((name) => all[name]);

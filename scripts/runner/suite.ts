@@ -18,7 +18,7 @@ export interface Suite {
   readonly program?: readonly string[];
   /** A script that runs vitest, given as its arguments, in namespaces that it makes and removes. */
   readonly inside?: string;
-  /** Its usual duration on two cores. The longest suites start first. */
+  /** Its usual duration on two cores. */
   readonly seconds: number;
   /**
    * Cores to keep free for it; suites run side by side while the sum fits the machine. `spare` is for pure computation

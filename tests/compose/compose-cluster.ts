@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Node, NodeList } from '@wherry/api';
@@ -47,7 +47,7 @@ export class ComposeCluster extends KubectlUser {
   }
 
   async up(): Promise<void> {
-    this.#started = await new DockerComposeEnvironment(repository, FILE)
+    this.#started = await new DockerComposeEnvironment(repository, [FILE, await this.#ownCpuShares()])
       .withProjectName(PROJECT)
       .withEnvironment(this.#variables())
       .withClientOptions({ executable: { standalone: true, executablePath: this.#program } })
@@ -91,6 +91,20 @@ export class ComposeCluster extends KubectlUser {
   compose(args: readonly string[]): Promise<string> {
     const options = { ...SLOW, cwd: repository, environment: this.#variables() };
     return succeed(this.#program, ['-p', PROJECT, '-f', FILE, ...args], options);
+  }
+
+  /**
+   * Below the engine's cgroup all containers together get the CPU share of one process, and beside other suites the API
+   * servers miss the balancer's health checks. At the root each has a share of its own.
+   * @returns a Compose file that overrides nothing else
+   */
+  async #ownCpuShares(): Promise<string> {
+    const driver = (await succeed('docker', ['info', '--format', '{{.CgroupDriver}}'])).trim();
+    const names = driver === 'cgroupfs' ? (await this.compose(['config', '--services'])).trim().split('\n') : [];
+    const services = Object.fromEntries(names.map((name) => [name, { cgroup_parent: '/' }]));
+    const file = join(this.home, 'cpu-shares.json');
+    writeFileSync(file, JSON.stringify({ services }));
+    return file;
   }
 
   #variables(): Record<string, string> {
