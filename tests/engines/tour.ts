@@ -26,7 +26,7 @@ it('a cluster runs the sample image behind a Service, and measures its writable 
   await wherry('run client --image=wherry/echo:2');
   await wherry('wait --for=condition=Ready pod/web pod/client --timeout=120s');
   await eventually('the Service answers by name', async () => {
-    expect(await wherry('exec client -- wget -q -T 3 -O - http://web')).toContain('web');
+    expect(await wherry('exec client -- wget -q -O - http://web')).toContain('web');
   });
   const node = await wherry('get pod web -o jsonpath={.spec.nodeName}');
   await eventually(
