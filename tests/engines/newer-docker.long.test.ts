@@ -1,10 +1,10 @@
 // The kubelet's tests, pulling, loading and a whole cluster on the Docker and containerd of Debian testing.
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { run, succeed } from '../harness/run.ts';
+import { testFolder } from '../harness/test-folder.ts';
 import { unpackedPackage } from '../harness/unpacked-package.ts';
 
 const timeoutMs = 1_800_000;
@@ -21,12 +21,18 @@ it.runIf(process.getuid?.() === 0).each([
     ];
     // The namespace reaches no mirror.
     await unpackedPackage('docker-registry', 'bookworm');
-    const folder = mkdtempSync(join(tmpdir(), 'wherry-engine-'));
+    const folder = testFolder(`engine-${store}`);
     const group = `wherry-engine-${store}`;
-    onTestFinished(async () => {
-      rmSync(folder, { recursive: true });
-      await succeed('find', ['/sys/fs/cgroup', '-depth', '-type', 'd', '-path', `*/${group}*`, '-delete']);
-    });
+    const cleanUp = async () => {
+      rmSync(folder, { recursive: true, force: true });
+      // Other tests' cgroups come and go meanwhile, so find does not walk through them.
+      const remove =
+        'for top in /sys/fs/cgroup/$1 /sys/fs/cgroup/*/$1; do [ ! -d "$top" ] || find "$top" -depth -type d -delete; done';
+      await succeed('sh', ['-ec', remove, 'sh', group]);
+    };
+    await cleanUp();
+    onTestFinished(cleanUp);
+    mkdirSync(folder);
     const runtimeFlags = await succeed('sh', [join(repository, 'wherry'), 'engine', 'runtime']);
     const flags = `${storeFlags} --exec-opt=native.cgroupdriver=cgroupfs --cgroup-parent=/${group} ${runtimeFlags}`;
     const namespaces = ['--pdeathsig=KILL', 'unshare', '--pid', '--fork', '--kill-child', '--mount-proc', '--net'];
