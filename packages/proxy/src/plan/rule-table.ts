@@ -5,8 +5,8 @@ import { skeleton, type TableOptions, tableName } from './skeleton.ts';
 
 const ELEMENTS_PER_COMMAND = 500;
 
-/** Larger tables are checked without their elements: nft needs about 10 ms to list a thousand. */
-const CHECKED_ELEMENTS_MAX = 5_000;
+/** Larger tables are checked without their elements, which nft is slow to list. */
+const CHECKED_ELEMENTS_MAX = 1_000;
 
 /** How long the hairpin of a pod outlasts its last endpoint: far longer than a packet is on its way through a node. */
 const HAIRPIN_STAYS_MS = 10_000;
