@@ -32,6 +32,7 @@ const forEveryUser: readonly Omit<Suite, 'group'>[] = [
 const forRoot: readonly Omit<Suite, 'group'>[] = [
   { name: 'docker', seconds: 420, cores: 0.7, locks: [ENGINE], packages: nodes, needsKubectl: true },
   { name: 'engines', seconds: 35, cores: 0.2, locks: [ENGINE], packages: nodes },
+  { name: 'firewalls', seconds: 70, cores: 0.4, locks: [ENGINE], packages: nodes, needsKubectl: true },
   { name: 'kubelet', seconds: 150, cores: 0.3, locks: [ENGINE], packages: nodes },
   // Its balancer drops an API server that is silent for 650 ms, so only suites that mostly wait may run beside it.
   { name: 'compose', seconds: 270, cores: 1.7, locks: [ADDRESS_POOLS], packages: nodes, needsKubectl: true },

@@ -26,6 +26,9 @@ esac`;
 const NO_NUMGEN = refusing('\\b(numgen|fib)\\b', 'Could not process rule: No such file or directory');
 const NOT_PERMITTED = `echo 'Operation not permitted' >&2; exit 1`;
 
+/** `wherry up` would install what seems to be missing. */
+const OFFLINE = { 'apt-get': `echo 'E: this machine is offline' >&2; exit 100` };
+
 interface Machine {
   /** The body of the wrapper of nft. */
   readonly nft?: string;
@@ -81,7 +84,7 @@ export function pathWith(name: MachineName, folder: string, path = process.env['
   );
   const real = programs.get('nft');
   if (real === undefined) throw new Error('These tests need nft on the PATH');
-  const wrappers = { ...others, ...(nft !== undefined && { nft: `nft='${realpathSync(real)}'\n${nft}` }) };
+  const wrappers = { ...OFFLINE, ...others, ...(nft !== undefined && { nft: `nft='${realpathSync(real)}'\n${nft}` }) };
   mkdirSync(folder, { recursive: true });
   const links = [...programs].filter(([program]) => !(program in wrappers) && !without?.test(program));
   const present = new Set(readdirSync(folder));

@@ -146,7 +146,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     checkPeriodMs: flags[dataplane.mode === 'iptables' ? 'iptables-sync-period' : 'nftables-sync-period'],
     clock,
     logger,
-    metrics: createSyncMetrics(metrics),
+    metrics: createSyncMetrics(metrics, dataplane.mode),
   });
   await serve(flags, host, () => {
     const updatedMs = proxy.lastUpdatedMs;

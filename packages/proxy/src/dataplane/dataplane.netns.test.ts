@@ -429,13 +429,18 @@ describe.each(DATAPLANES)('%s', (mode) => {
     it('serves without a gap while endpoints change', async () => {
       let current = rule(to('pod1', 'pod2', 'pod3'));
       await world.call('resync', [current]);
-      const probing = world.probe('pod1', 'tcp', clusterIp, 80, 1500);
+      let changes = 0;
       let done = false;
+      // A change takes iptables as long as many connections do.
+      const probing = (async () => {
+        const all: string[] = [];
+        while (all.length < 1500 || changes <= 20) all.push(...(await world.probe('pod1', 'tcp', clusterIp, 80, 500)));
+        return all;
+      })();
       void probing.then(() => {
         done = true;
       });
       const turns = [to('pod1'), to('pod2', 'pod3'), to('pod1', 'pod3'), to('pod1', 'pod2', 'pod3')];
-      let changes = 0;
       while (!done) {
         const next = rule(turns[changes++ % turns.length] as Target);
         await world.call('apply', ruleChanges([current], [next]));

@@ -1,4 +1,5 @@
 import type { Metrics } from '@wherry/daemon';
+import type { ProxyMode } from '../dataplane/dataplane.ts';
 
 /** The proxy's metrics under upstream's names. */
 export interface SyncMetrics {
@@ -11,7 +12,7 @@ export interface SyncMetrics {
 const SYNC_BUCKETS_SECONDS = [0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1, 2, 4, 8, 16];
 const PROGRAMMING_BUCKETS_SECONDS = [0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 30, 60];
 
-export function createSyncMetrics(metrics: Metrics): SyncMetrics {
+export function createSyncMetrics(metrics: Metrics, mode: ProxyMode = 'nftables'): SyncMetrics {
   const duration = metrics.histogram(
     'kubeproxy_sync_proxy_rules_duration_seconds',
     'SyncProxyRules latency in seconds',
@@ -27,7 +28,7 @@ export function createSyncMetrics(metrics: Metrics): SyncMetrics {
     'The last time proxy rules were successfully synced',
   );
   const failures = metrics.counter(
-    'kubeproxy_sync_proxy_rules_nftables_sync_failures_total',
+    `kubeproxy_sync_proxy_rules_${mode === 'iptables' ? 'iptables_restore' : 'nftables_sync'}_failures_total`,
     'Cumulative proxy rules sync failures',
   );
   const programming = metrics.histogram(
