@@ -41,7 +41,7 @@ const forRoot: readonly Omit<Suite, 'group'>[] = [
   { name: 'lab-nodes', ...among('lab', ['node-faults']), seconds: 90, cores: 0.5, packages: nodes },
   { name: 'faults', inside: 'tests/faults/inside.ts', seconds: 260, cores: 1.1, packages: nodes, needsKubectl: true },
   { name: 'hosts', seconds: 180, cores: 0.7, packages: nodes, needsKubectl: true },
-  { name: 'netns', seconds: 120, cores: 0.3, packages: ['nftables', 'iptables', 'iproute2', 'conntrack'] },
+  { name: 'netns', seconds: 200, cores: 0.3, packages: ['nftables', 'iptables', 'iproute2', 'conntrack'] },
   {
     name: 'etcd',
     ...among('integration', [
