@@ -1,5 +1,5 @@
 # Three pods that say who they are, and a Service in front of them.
-#   ./wherry apply -f examples/echo.yaml
+#   wherry apply -f examples/echo.yaml
 #   curl http://<address of any node>:30080
 apiVersion: apps/v1
 kind: Deployment

@@ -105,7 +105,9 @@ test('bad options, bad manifests and a cancelled start give clear errors and lea
     const cancel = new AbortController();
     const starting = startCluster({ signal: cancel.signal });
     cancel.abort(new Error('enough'));
-    await assert.rejects(starting, /enough/);`,
+    await assert.rejects(starting, /enough/);
+    process.env.WHERRY_HOME = 'broken.yaml/home';
+    await assert.rejects(startCluster(), /set WHERRY_HOME to a folder that you can write to/);`,
   );
   expect(user.leftovers()).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { existsSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { reservePorts } from '../cluster/port-reservations.ts';
 import { faultSocket } from '../cluster/specs.ts';
@@ -88,6 +89,10 @@ export class SupervisedCluster {
   async #start(request: StartRequest): Promise<void> {
     // A mistake in a file is reported before anything starts.
     const manifests = await loadManifests(request.manifests);
+    const { home } = this.#context;
+    await mkdir(home, { recursive: true, mode: 0o700 }).catch((cause: unknown) => {
+      throw new Failure(`Cannot make ${home} (set WHERRY_HOME to a folder that you can write to)`, { cause });
+    });
     this.#started = request;
     if (!request.hasRealNodes) {
       // `down` would ask the user's engine for containers, and wait for one that hangs.
