@@ -106,7 +106,9 @@ test('bad options, bad manifests and a cancelled start give clear errors and lea
     const starting = startCluster({ signal: cancel.signal });
     cancel.abort(new Error('enough'));
     await assert.rejects(starting, /enough/);
-    process.env.WHERRY_HOME = 'broken.yaml/home';
+    // A folder that not even root can make.
+    (await import('node:fs')).symlinkSync('missing/target', 'dangling');
+    process.env.WHERRY_HOME = 'dangling';
     await assert.rejects(startCluster(), /set WHERRY_HOME to a folder that you can write to/);`,
   );
   expect(user.leftovers()).toEqual([]);

@@ -30,15 +30,20 @@ export class SupervisorClient {
     });
     this.#channel = child.stdio[CHANNEL_FD] as Socket;
     this.#errors = child.stderr as Socket;
-    const note = (text: string): void => {
+    this.#errors.setEncoding('utf8').on('data', (text: string) => {
       this.#errorText = (this.#errorText + text).slice(-ERROR_CHARACTERS_MAX);
-    };
-    this.#errors.setEncoding('utf8').on('data', note);
+    });
     const lines = createInterface({ input: this.#channel }).on('line', (line) => this.#receive(line));
-    for (const source of [child, lines, this.#channel])
-      source.on('error', (error: Error) => note(`${error.message}\n`));
+    let failure = '';
+    for (const source of [child, lines, this.#channel]) {
+      source.on('error', (error: Error) => {
+        failure = error.message;
+      });
+    }
     this.#ended = new Promise<void>((resolve) => child.on('close', () => resolve())).then(() => {
       this.#state = 'ended';
+      // The supervisor's own words say more than the reset socket that follows them.
+      this.#errorText ||= failure;
       for (const [id, settle] of this.#waiting) settle({ id, error: this.#endMessage() });
     });
   }
