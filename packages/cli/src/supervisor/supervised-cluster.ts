@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { reservePorts } from '../cluster/port-reservations.ts';
 import { faultSocket } from '../cluster/specs.ts';
@@ -57,33 +58,43 @@ export class SupervisedCluster {
   /** @throws Failure when something is left, with the command that removes it */
   async remove(): Promise<void> {
     if (this.#started === undefined) return;
-    const context = { ...this.#context, signal: new AbortController().signal };
     const { name, folder } = this.#layout;
     // An `up` that failed has removed what it made. Only an engine may still have something then.
     if (!this.#isUp && !this.#started.hasRealNodes && !existsSync(folder)) return;
-    await this.#killFaultKeepers();
+    try {
+      await this.#killProcesses(this.#started).finally(() => this.#down());
+    } catch (cause) {
+      const failure = new Failure(`Cannot remove the cluster; try "wherry down --delete --name ${name}"`, { cause });
+      // The test's process may be gone, and then the reply has no reader.
+      if (existsSync(folder)) await writeFile(join(folder, 'removal-error.log'), `${describeError(failure)}\n`);
+      throw failure;
+    }
+  }
+
+  async #killProcesses({ hasRealNodes }: StartRequest): Promise<void> {
+    // The processes of a cluster inside a container are visible here too, but are root's, and end with the container.
+    if (!existsSync(this.#layout.config)) return;
+    // The process that ends faults on time starts daemons, and would outlive the cluster by a moment.
+    const keepers = listProcesses()
+      .filter(({ command }) => command.join(' ').trimEnd().endsWith(` fault keep --name=${this.#layout.name}`))
+      .flatMap(({ pid }) => identify(pid) ?? []);
+    await Promise.all(keepers.map((keeper) => killProcess(this.#context, keeper)));
     // Their data is about to be deleted, and under a fault each would wait out its grace period.
-    if (!this.#started.hasRealNodes)
-      await Promise.all(observeDaemons(this.#layout).map((daemon) => killDaemon(context, daemon)));
+    if (!hasRealNodes) await Promise.all(observeDaemons(this.#layout).map((each) => killDaemon(this.#context, each)));
+  }
+
+  async #down(): Promise<void> {
+    const context = { ...this.#context, signal: new AbortController().signal };
     const deadlineMs = context.clock.monotonicMs() + REMOVAL_MS_MAX;
     for (;;) {
       try {
         await runCommand(context, ['down', '--delete'], '/');
         return;
-      } catch (cause) {
-        if (!describeError(cause).includes('Another command') || context.clock.monotonicMs() > deadlineMs)
-          throw new Failure(`Cannot remove the cluster; try "wherry down --delete --name ${name}"`, { cause });
+      } catch (error) {
+        if (!describeError(error).includes('Another command') || context.clock.monotonicMs() > deadlineMs) throw error;
       }
       await context.clock.sleep(REMOVAL_RETRY_MS);
     }
-  }
-
-  /** The process that ends faults on time starts daemons, and would outlive the cluster by a moment. */
-  async #killFaultKeepers(): Promise<void> {
-    const keepers = listProcesses()
-      .filter(({ command }) => command.join(' ').trimEnd().endsWith(` fault keep --name=${this.#layout.name}`))
-      .flatMap(({ pid }) => identify(pid) ?? []);
-    await Promise.all(keepers.map((keeper) => killProcess(this.#context, keeper)));
   }
 
   async #start(request: StartRequest): Promise<void> {
