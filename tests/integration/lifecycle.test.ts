@@ -57,7 +57,7 @@ describe('a control plane without nodes', () => {
       expect(Object.keys(daemon).sort()).toEqual(['addresses', 'healthy', 'kind', 'leader', 'name', 'pid']);
       expect(lives(daemon.pid), daemon.name).toBe(true);
     }
-    expect(daemons.find(({ kind }) => kind === 'apiserver')?.addresses).toContain('127.0.0.1:17443');
+    expect(daemons.find(({ kind }) => kind === 'apiserver')?.addresses).toContain('0.0.0.0:17443');
     await eventually('leaders are elected', async () => {
       const leaders = (await statusOf(cluster)).filter(({ leader }) => leader).map(({ kind }) => kind);
       expect(leaders).toEqual([...store, 'scheduler', 'controller-manager']);
@@ -207,7 +207,7 @@ describe('refusals are one sentence and leave nothing', () => {
     });
     expect(code).toBe(1);
     expect(stderr).toContain(
-      'wherry: Cannot run nodes on Docker: the Docker engine at tcp://127.0.0.1:1 is on another machine',
+      'wherry: Cannot run nodes on Docker: no Docker engine answers at tcp://127.0.0.1:1 (connect ECONNREFUSED 127.0.0.1:1)',
     );
     expect(existsSync(join(cluster.home, 'refused'))).toBe(false);
   });
