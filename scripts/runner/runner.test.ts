@@ -64,6 +64,7 @@ describe('the schedule', () => {
 
   it.each([
     ['the largest first', ['short', 'long'], [], 2, 'long'],
+    ['a queue for a lock before all others', ['long', 'second', 'first'], [], 2, 'first'],
     ['a lock is held by one suite', ['second', 'short'], ['first'], 2, 'short'],
     ['what fits runs beside', ['short'], ['long'], 2, 'short'],
     ['a small suite fills a gap', ['first', 'short'], ['long'], 2, 'short'],

@@ -7,7 +7,10 @@ const locksOf = ({ cores, locks = [] }: Demand): readonly string[] => (cores ===
 /** Sums of tenths are not exact. */
 const ROUNDING = 1e-6;
 
-/** The suite to start now, if any: of those that fit, the one that needs most, so that small ones fill the gaps. */
+/**
+ * The suite to start now, if any, of those that fit. The longest queue for a lock goes first, or it would be left over at
+ * the end; then the suite that needs most, so that small ones fill the gaps.
+ */
 export function nextSuite<T extends Demand>(
   waiting: readonly T[],
   running: readonly T[],
@@ -16,9 +19,14 @@ export function nextSuite<T extends Demand>(
   const held = new Set(running.flatMap(locksOf));
   const used = running.reduce((total, suite) => total + coresOf(suite), 0);
   const fits = (suite: T): boolean => used === 0 || coresOf(suite) === 0 || used + coresOf(suite) <= cores + ROUNDING;
+  const workOf = (suite: T): number => suite.seconds * coresOf(suite);
+  const queuedWork = ({ locks = [] }: T): number =>
+    waiting
+      .filter((other) => other.locks?.some((lock) => locks.includes(lock)))
+      .reduce((total, other) => total + workOf(other), 0);
   return waiting
     .filter((suite) => fits(suite) && !locksOf(suite).some((lock) => held.has(lock)))
-    .toSorted((a, b) => b.seconds * coresOf(b) - a.seconds * coresOf(a))[0];
+    .toSorted((a, b) => queuedWork(b) - queuedWork(a) || workOf(b) - workOf(a))[0];
 }
 
 /** Runs all suites, as many at a time as `nextSuite` allows. After `signal` it starts no more. */
