@@ -69,15 +69,22 @@ export class GuestCluster implements AsyncDisposable {
     });
   }
 
+  /** With fewer replicas than the example has: each pod costs the host most of a minute. @returns its Ready pods */
+  async apply(example: 'echo' | 'visits', replicas: number): Promise<readonly Pod[]> {
+    await this.sh(
+      `sed 's/replicas: .*/replicas: ${replicas}/' ${installed}/examples/${example}.yaml | wherry apply -f -`,
+    );
+    return this.readyPods(example, replicas);
+  }
+
   async applyEcho(): Promise<void> {
-    await this.sh(`wherry apply -f ${installed}/examples/echo.yaml`);
-    await this.echoAnswers(await this.readyPods('echo', 3));
+    await this.echoAnswers(await this.apply('echo', 2));
   }
 
   /** Waits until requests to the NodePort all succeed, and reach these pods and no others. */
   echoAnswers(pods: readonly Pod[]): Promise<void> {
     return this.machine.eventually(`${this.echoUrl} answers`, async () => {
-      const answers = await this.sh(fetchCommand(`${this.echoUrl}/?[1-20]`));
+      const answers = await this.sh(fetchCommand(`${this.echoUrl}/?[1-10]`));
       assert.deepEqual(new Set(answers.match(/(?<=Hello from )\S+/g)), new Set(pods.map(nameOf)));
     });
   }

@@ -38,7 +38,7 @@ export async function installUnits(cluster: GuestCluster): Promise<void> {
 
 export async function systemd(cluster: GuestCluster, report: Report): Promise<void> {
   const { machine } = cluster;
-  const pods = await cluster.readyPods('echo', 3);
+  const pods = await cluster.readyPods('echo', 2);
   await report.step('systemd starts a killed kubelet again, which keeps its containers', async () => {
     const [containers, pid] = [await machine.ok('docker ps -q'), 'systemctl show --value -p MainPID wherry@kubelet'];
     const before = await machine.ok(pid);

@@ -104,14 +104,14 @@ export class Machine implements AsyncDisposable {
 
   /** Tries until `attempt` does not throw, for at most that many of the guest's seconds. */
   async eventually<T>(what: string, attempt: () => Promise<T>, seconds = 180): Promise<T> {
-    const uptime = async () => Number.parseFloat(await this.ok('read -r up </proc/uptime; echo $up'));
-    const deadline = (await uptime()) + seconds;
+    let deadline: number | undefined;
     for (;;) {
       try {
         return await attempt();
       } catch (cause) {
-        if ((await uptime()) > deadline) throw new Error(`${what}: not within ${seconds} s`, { cause });
-        await this.ok('sleep 2');
+        const uptime = Number.parseFloat(await this.ok('sleep 2; read -r up </proc/uptime; echo $up'));
+        deadline ??= uptime + seconds;
+        if (uptime > deadline) throw new Error(`${what}: not within ${seconds} s`, { cause });
       }
     }
   }

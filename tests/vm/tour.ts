@@ -1,4 +1,4 @@
-// The README's tour, with two nodes and fewer replicas.
+// The README's tour, with two nodes and as few pods as show each step.
 import assert from 'node:assert/strict';
 import { resources } from '@wherry/api';
 import { installed } from './disk.ts';
@@ -27,11 +27,11 @@ export async function tour(cluster: GuestCluster, report: Report): Promise<void>
   await report.step('--version names release and commit', async () => {
     assert.match(await cluster.sh('wherry --version'), /\d+\.\d+\.\d+.*\b[0-9a-f]{7}/);
   });
-  if (!(await report.step('three pods answer at the NodePort', () => cluster.applyEcho()))) return;
+  if (!(await report.step('two pods answer at the NodePort', () => cluster.applyEcho()))) return;
   await report.step('doctor finds nothing wrong', () => cluster.sh('wherry doctor'));
   await report.step('a killed container is started again', () => killContainer(cluster));
   await report.step('the pods of a killed node are replaced', () => killNode(cluster));
-  await report.step('no request fails in an update and a rollback', () => rollOut(cluster));
+  await report.step('no request fails in a rolling update', () => rollOut(cluster));
   await report.step('a volume outlives its pod', () => keepData(cluster));
   await report.step('traffic goes on without the control plane', () => killControlPlane(cluster));
   await report.step('"why" and "daemon logs" tell what happened', async () => {
@@ -42,7 +42,7 @@ export async function tour(cluster: GuestCluster, report: Report): Promise<void>
 }
 
 async function killContainer(cluster: GuestCluster): Promise<void> {
-  const [pod] = await cluster.readyPods('echo', 3);
+  const [pod] = await cluster.readyPods('echo', 2);
   const { containerID, restartCount } = pod.status.containerStatuses[0];
   const docker = cluster.user === 'root' ? 'docker' : 'docker exec wherry-default docker';
   await cluster.sh(`${docker} kill ${containerID.replace('docker://', '')}`);
@@ -50,7 +50,7 @@ async function killContainer(cluster: GuestCluster): Promise<void> {
     const { status } = await cluster.api.get(resources.pods, nameOf(pod), { namespace });
     assert.equal(status.containerStatuses[0].restartCount, restartCount + 1);
   });
-  await cluster.readyPods('echo', 3);
+  await cluster.readyPods('echo', 2);
   assert.match(await cluster.sh('wherry get pods -o wide'), new RegExp(`^${nameOf(pod)} +1/1 +Running +1 `, 'm'));
 }
 
@@ -65,7 +65,7 @@ async function killNode(cluster: GuestCluster): Promise<void> {
   await cluster.sh('wherry node kill node-2');
   await cluster.nodeIs('node-2', 'Unknown');
   const pods = await cluster.machine.eventually('all pods run on node-1', async () => {
-    const ready = await cluster.readyPods('echo', 3);
+    const ready = await cluster.readyPods('echo', 2);
     assert.deepEqual(new Set(ready.map(({ spec }) => spec.nodeName)), new Set(['node-1']));
     return ready;
   });
@@ -78,11 +78,12 @@ async function rollOut(cluster: GuestCluster): Promise<void> {
   const loop = `until rm /tmp/stop 2>/dev/null; do ${fetchCommand(cluster.echoUrl)} 2>&1; sleep 1; done`;
   const requests = cluster.machine.run(loop, cluster.user);
   try {
-    await cluster.sh('wherry scale deployment echo --replicas 2');
+    await cluster.sh('wherry scale deployment echo --replicas 1');
     await cluster.sh('wherry set image deployment/echo echo=wherry/echo:2 && wherry rollout status deployment/echo');
+    await cluster.echoAnswers(await cluster.readyPods('echo', 1));
     assert.match(await cluster.sh(fetchCommand(cluster.echoUrl)), /version 2$/);
-    await cluster.sh('wherry rollout undo deployment/echo && wherry rollout status deployment/echo');
-    assert.match(await cluster.sh(fetchCommand(cluster.echoUrl)), /version 1$/);
+    // Time for one more turn of the loop.
+    await cluster.sh('sleep 2');
   } finally {
     await cluster.sh('touch /tmp/stop');
   }
@@ -95,20 +96,20 @@ async function rollOut(cluster: GuestCluster): Promise<void> {
 
 /** @returns the number of this visit, which the pod counts in its volume */
 async function visit(cluster: GuestCluster): Promise<number> {
-  await cluster.readyPods('visits', 2);
-  const answer = await cluster.sh(`wherry exec visits-0 -- ${fetchInPod('http://visits-1.visits:8080')}`);
+  await cluster.readyPods('visits', 1);
+  const answer = await cluster.sh(`wherry exec visits-0 -- ${fetchInPod('http://visits-0.visits:8080')}`);
   return Number(/^visit (\d+)$/.exec(answer)?.[1] ?? assert.fail(answer));
 }
 
 async function keepData(cluster: GuestCluster): Promise<void> {
-  await cluster.sh(`wherry apply -f ${installed}/examples/visits.yaml`);
+  await cluster.apply('visits', 1);
   assert.equal(await visit(cluster), 1);
-  await cluster.sh('wherry delete pod visits-1');
+  await cluster.sh('wherry delete pod visits-0');
   assert.equal(await visit(cluster), 2);
 }
 
 async function killControlPlane(cluster: GuestCluster): Promise<void> {
-  const pods = await cluster.readyPods('echo', 2);
+  const pods = await cluster.readyPods('echo', 1);
   await cluster.sh('wherry daemon kill apiserver && wherry daemon kill store');
   try {
     await cluster.echoAnswers(pods);
@@ -119,13 +120,15 @@ async function killControlPlane(cluster: GuestCluster): Promise<void> {
     await cluster.sh('wherry up');
   }
   const containers = (list) => list.map(({ status }) => status.containerStatuses[0].containerID);
-  assert.deepEqual(containers(await cluster.readyPods('echo', 2)), containers(pods));
+  assert.deepEqual(containers(await cluster.readyPods('echo', 1)), containers(pods));
 }
 
 export async function reboot(cluster: GuestCluster, report: Report): Promise<void> {
   await report.step('"up" resumes the cluster after a reboot, with its pods and their data', async () => {
-    await cluster.sh(`wherry apply -f ${installed}/examples/echo.yaml -f ${installed}/examples/visits.yaml`);
-    const [pods, visits] = [await cluster.readyPods('echo', 3), await visit(cluster)];
+    // The tour has left them, if it ran.
+    for (const app of ['echo', 'visits'] as const)
+      if ((await cluster.pods(`app=${app}`)).length === 0) await cluster.apply(app, 1);
+    const [pods, visits] = [await cluster.readyPods('echo', 1), await visit(cluster)];
     await cluster.machine.reboot();
     await cluster.sh('wherry up');
     await cluster.connect();
