@@ -189,7 +189,8 @@ test('DOCKER_HOST may name an engine by TCP', async () => {
   await once(relay, 'listening');
   onTestFinished(() => void relay.close());
   const host = `tcp://127.0.0.1:${relay.address().port}`;
-  const { stdout } = await member.wherry(['doctor'], { DOCKER_HOST: host }, false);
+  const { stdout, stderr } = await member.wherry(['doctor'], { DOCKER_HOST: host }, false);
+  expect(stderr).toBe('');
   expect(stdout).toContain(`at ${host}; clusters run inside a container`);
 });
 

@@ -1,5 +1,6 @@
 import { parseDuration } from '@wherry/daemon';
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { shippedPath } from '../bundles/invocation.ts';
 import type { CommandDefinition } from '../context.ts';
 import type { PlaceOptions } from '../pki-commands/folder.ts';
 import type { InitOptions } from '../pki-commands/init.ts';
@@ -54,7 +55,8 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .action(async (names: readonly string[], flags: RenewOptions) =>
       (await import('../pki-commands/renew.ts')).renewCertificates(context, names, flags),
     );
-  clusterCommand(group, 'rotate-ca', 'replace the authorities of a cluster of "wherry up": docs/certificates.md')
+  clusterCommand(group, 'rotate-ca', 'replace the authorities of a cluster of "wherry up"')
+    .addHelpText('after', () => `\nSee ${shippedPath(context, 'docs/certificates.md')}.`)
     .addOption(new Option('--until <phase>', 'stop after this phase').choices(['trust', 'reissue']))
     .option('--force', 'also when nodes have joined from other hosts; they have to join again')
     .action(async (flags: RotateOptions) =>

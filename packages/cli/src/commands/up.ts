@@ -1,5 +1,6 @@
 import { isIPv4 } from 'node:net';
 import { InvalidArgumentError, Option } from 'commander';
+import { shippedPath } from '../bundles/invocation.ts';
 import type { UpFlags } from '../cluster/config.ts';
 import { extraFlagOptions } from '../cluster/extra-flags.ts';
 import type { CommandDefinition } from '../context.ts';
@@ -17,7 +18,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--nodes <count>', 'virtual nodes; 0 starts a control plane alone, without Docker (default: 3)', parseCount)
     .option('--hollow-nodes <count>', 'simulated nodes beside them, in one process (default: 0)', parseCount)
     .option('--stores <count>', 'members of the store: 1, 3 or 5, for good (default: 1)', parseCount)
-    .option('--etcd-servers <urls>', 'keep the objects in this etcd instead of a store of our own: docs/etcd.md')
+    .option('--etcd-servers <urls>', 'keep the objects in this etcd instead of a store of our own')
     .option('--etcd-cafile <file>', 'CA of the etcd (PEM)')
     .option('--etcd-certfile <file>', 'client certificate for the etcd (PEM)')
     .option('--etcd-keyfile <file>', 'key of that certificate (PEM)')
@@ -40,7 +41,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
       ]),
     )
     .option('--enable-fault-injection', 'let "wherry fault" and the failure lab break its daemons from inside')
-    .option('--vertical-pod-autoscaler', 'size pods by what they use: docs/vertical-pod-autoscaling.md')
+    .option('--vertical-pod-autoscaler', 'size pods by what they use')
     .option('--no-vertical-pod-autoscaler', 'do not, or no longer (default)')
     .option('--port <port>', 'port of the API server, or of the balancer (default: 6443, or a free one)', parsePort)
     .option(
@@ -56,7 +57,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--in-container', 'run the cluster inside a container (default: where it cannot run on the host)')
     .option('-y, --yes', 'install missing packages without asking')
     .option('--timeout <duration>', 'how long to wait for each step (default: 30s to 60s, env: WHERRY_TIMEOUT)')
-    .addHelpText('after', profiles)
+    .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
     .action(async ({ name, timeout, ...flags }: ClusterFlag & UpFlags & { readonly timeout?: string }) => {
       const { runUp } = await import('../cluster/run-up.ts');
       const environment = { ...context.environment, ...(timeout === undefined ? {} : { WHERRY_TIMEOUT: timeout }) };

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { Agent } from 'node:http';
+import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
@@ -33,7 +34,7 @@ export function connectEngine({ host, tls }: Endpoint): Docker {
   if (url?.protocol === 'ssh:') return dockerThrough(async () => sshConnection(url, hostname));
   if (url?.protocol !== 'tcp:')
     throw new Failure(`Cannot use the Docker engine at ${host}: only unix://, tcp:// and ssh:// are supported`);
-  if (tls === undefined) return new Docker({ ...unset, host: hostname, port: url.port });
+  if (tls === undefined) return dockerThrough(async () => createConnection(Number(url.port), hostname));
   const [ca, cert, key] = ['ca.pem', 'cert.pem', 'key.pem']
     .map((name) => join(tls.folder, name))
     .map((path) => (existsSync(path) ? readFileSync(path) : undefined));
@@ -51,7 +52,8 @@ export function dockerThrough(open: () => Promise<Duplex>): Docker {
     );
     return undefined;
   };
-  const options = { ...unset, host: 'docker', port: 80, agent };
+  // Never opened. Given a host instead, dockerode would call url.parse(), of which Node warns.
+  const options = { ...unset, socketPath: 'agent', agent };
   return new Docker(options);
 }
 
