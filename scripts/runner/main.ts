@@ -62,7 +62,7 @@ function elsewhere({ group, isNamed }: Run): readonly string[] {
   if (group !== 'test' || isNamed) return [];
   return [
     ...(isRoot ? [] : ['skipped tests in packages/kubelet/src/volumes: only root may mount, or give files away']),
-    `${namesIn('system', suites)}: they need root, and a Docker engine or Debian's packages (${commandOf.system})`,
+    `${namesIn('system', suites)}: they need root and a Docker engine, Debian's packages or large downloads (${commandOf.system})`,
     `the long random runs: a seeded sample of them ran (${commandOf.long})`,
   ];
 }

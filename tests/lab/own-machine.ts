@@ -7,9 +7,6 @@ import { ensureProgram } from '../harness/debian.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
 
-const NAME = 'lab-nodes';
-const folder = join(tmpdir(), `wherry-test-${NAME}`);
-
 /** Its first process: takes orphans' remains away, and ends, with all others, when the test's end of the pipe closes. */
 const init = `
 mount -t tmpfs tmpfs /run
@@ -22,8 +19,14 @@ exit`;
 
 /** Network, processes, /run and /var/lib/docker of its own: wherry starts "the machine's" engine there, and may kill it. */
 export class OwnMachine {
-  readonly clusterName = NAME;
+  readonly clusterName: string;
+  readonly #folder: string;
   #holder: ChildProcess | undefined;
+
+  constructor(name = 'lab-nodes') {
+    this.clusterName = name;
+    this.#folder = join(tmpdir(), `wherry-test-${name}`);
+  }
 
   async start(): Promise<void> {
     // There is no way out from inside.
@@ -35,24 +38,35 @@ export class OwnMachine {
       iptables: 'iptables',
     };
     for (const [program, name] of Object.entries(programs)) await ensureProgram(program, name);
-    rmSync(folder, { recursive: true, force: true });
-    mkdirSync(join(folder, 'docker'), { recursive: true });
+    rmSync(this.#folder, { recursive: true, force: true });
+    mkdirSync(join(this.#folder, 'docker'), { recursive: true });
     const own = ['--net', '--pid', '--fork', '--mount-proc'];
-    const holder = spawn('unshare', [...own, 'sh', '-ec', init, folder], { stdio: ['pipe', 'pipe', 'inherit'] });
+    const holder = spawn('unshare', [...own, 'sh', '-ec', init, this.#folder], { stdio: ['pipe', 'pipe', 'inherit'] });
     await once(holder.stdout, 'data');
     this.#holder = holder;
   }
 
   run(...command: readonly string[]): Promise<string> {
-    const spaces = `/proc/${this.#holder?.pid}/ns`;
-    const enter = [`--net=${spaces}/net`, `--mount=${spaces}/mnt`, `--pid=${spaces}/pid_for_children`];
     const environment = {
-      WHERRY_HOME: folder,
-      WHERRY_CLUSTER: NAME,
-      KUBECONFIG: join(folder, NAME, 'kubeconfig'),
+      WHERRY_HOME: this.#folder,
+      WHERRY_CLUSTER: this.clusterName,
+      KUBECONFIG: join(this.#folder, this.clusterName, 'kubeconfig'),
       DOCKER_HOST: undefined,
     };
-    return succeed('nsenter', [...enter, '--', ...command], { environment, timeoutMs: 220_000 });
+    return succeed('nsenter', this.#inside(command), { environment, timeoutMs: 220_000 });
+  }
+
+  /** With this process's output, in the checkout. @returns its exit code */
+  async runAttached(...command: readonly string[]): Promise<number> {
+    const inCheckout = ['sh', '-c', 'cd "$0" && exec "$@"', repository, ...command];
+    const env = { ...process.env, DOCKER_HOST: undefined };
+    const [code] = await once(spawn('nsenter', this.#inside(inCheckout), { stdio: 'inherit', env }), 'exit');
+    return code ?? 1;
+  }
+
+  #inside(command: readonly string[]): readonly string[] {
+    const spaces = `/proc/${this.#holder?.pid}/ns`;
+    return [`--net=${spaces}/net`, `--mount=${spaces}/mnt`, `--pid=${spaces}/pid_for_children`, '--', ...command];
   }
 
   wherry(...args: readonly string[]): Promise<string> {
@@ -67,7 +81,7 @@ export class OwnMachine {
     } finally {
       this.#holder.stdin?.end();
       await once(this.#holder, 'exit');
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(this.#folder, { recursive: true, force: true });
     }
   }
 }

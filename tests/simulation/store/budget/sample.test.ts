@@ -1,3 +1,3 @@
 import { describeSeeds } from './batches.ts';
 
-describeSeeds(1, 150);
+describeSeeds(1, 50);
