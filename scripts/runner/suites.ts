@@ -39,7 +39,7 @@ const forRoot: readonly Omit<Suite, 'group'>[] = [
   { name: 'lab', inside: 'tests/lab/inside.ts', seconds: 220, cores: 0.7, packages: nodes },
   { name: 'containers', seconds: 150, cores: 1.3, locks: [ADDRESS_POOLS], packages: nodes },
   { name: 'lab-nodes', ...among('lab', ['node-faults']), seconds: 90, cores: 0.5, packages: nodes },
-  { name: 'faults', inside: 'tests/faults/inside.ts', seconds: 260, cores: 1.1, packages: nodes, needsKubectl: true },
+  { name: 'faults', inside: 'tests/faults/inside.ts', seconds: 310, cores: 1.3, packages: nodes, needsKubectl: true },
   { name: 'hosts', seconds: 180, cores: 0.7, packages: nodes, needsKubectl: true },
   { name: 'netns', seconds: 200, cores: 0.3, packages: ['nftables', 'iptables', 'iproute2', 'conntrack'] },
   {

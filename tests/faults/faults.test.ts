@@ -80,7 +80,10 @@ describe('a cluster in use: three stores, two of each server, three nodes with r
   ])('SIGTERM ends %s in time, with exit code 0 and last words; it resumes where it was', async (name) => {
     const before = await placement();
     const lostBefore = experiment.requests.lost.length;
-    const { exitCode, tookMs, said } = await stopAndResume(experiment, name, () => sleep(AWAY_MS));
+    // The balancer refuses new clients for the three seconds that it drains. Away for longer afterwards, it would keep the
+    // nodes from renewing their leases for the fast profile's four seconds, and their pods would rightly be evicted.
+    const awayMs = name === 'balancer' ? 0 : AWAY_MS;
+    const { exitCode, tookMs, said } = await stopAndResume(experiment, name, () => sleep(awayMs));
     expect(exitCode).toBe(0);
     expect(tookMs).toBeLessThan(GRACE_MS);
     expect(said.find(({ msg }) => msg === 'stopping')).toMatchObject({ reason: 'SIGTERM', code: 0 });
