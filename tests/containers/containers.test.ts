@@ -93,14 +93,14 @@ describe('a member of group docker', () => {
     await eventually('all daemons are healthy', () => wherry('status'));
   });
 
-  test("an image of the user's engine is loaded into the cluster", async () => {
+  test("an image of the user's engine is loaded into a cluster that is not named", async () => {
     const image = 'wherry-test/local:1';
     const folder = join(installed.folder, 'image');
     mkdirSync(folder);
     writeFileSync(join(folder, 'busybox'), readFileSync((await succeed('which', ['busybox'])).trim()), { mode: 0o755 });
     await succeed('sh', ['-c', 'tar -C "$1" -c . | docker import - "$2"', 'sh', folder, image]);
     onTestFinished(() => docker('rmi', image));
-    expect(await wherry(`image load ${image}`)).toContain(image);
+    expect(await member.ok(`image load ${image}`)).toContain(image);
     await wherry(`run local --image=${image} --restart=Never --command -- /busybox echo loaded`);
     await eventually('the pod has run', async () => expect(await wherry('logs local')).toBe('loaded\n'));
     expect((await member.wherry(['image', 'load', 'no/such:image'], own)).stderr).toContain(

@@ -30,7 +30,10 @@ export async function makeSamples(context: Context, cluster: string): Promise<vo
 export async function loadImage(context: Context, cluster: string, source: string): Promise<void> {
   const engine = await engineOf(context, cluster);
   const archive = existsSync(source) ? createReadStream(source) : await savedImage(context, cluster, source);
-  if (archive === undefined) return context.terminal.out(`${source} is there already: the nodes use this engine`);
+  if (archive === undefined)
+    return context.terminal.out(
+      `${source} is there already for clusters on this host, whose nodes use the same engine`,
+    );
   try {
     await readProgress(await engine.loadImage(archive, { quiet: true }), ({ stream }) => {
       if (stream !== undefined) context.terminal.out(stream.trim());
