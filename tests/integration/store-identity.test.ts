@@ -2,6 +2,7 @@ import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isStoreError } from '@wherry/store/client';
 import { afterEach, describe, expect, it } from 'vitest';
+import { eventually } from '../harness/eventually.ts';
 import { StoreProcesses } from '../harness/store-processes.ts';
 
 let store: StoreProcesses | undefined;
@@ -19,11 +20,19 @@ async function three(): Promise<StoreProcesses> {
   made.startAll();
   const client = await made.client();
   await afterStart(() => client.put({ key: 'a', value: '1' }));
-  // Two are enough for that: the third may not have made its folder yet.
-  while ((made.output.match(/"msg":"serving"/g) ?? []).length < 3) await sleep(20);
+  // Two are enough for that: the third may not have received anything yet.
+  await Promise.all(all.map((index) => hasApplied(made, index, 2)));
   // Everybody has told its name and addresses once each member has them; a last write stands behind these.
   for (const { clientUrl } of made.members) expect(clientUrl).toContain('https');
   return made;
+}
+
+/** Waits until the member has applied this revision or a later one. */
+function hasApplied({ members }: StoreProcesses, index: number, revision: number): Promise<void> {
+  return eventually(`member ${index} has revision ${revision}`, async () => {
+    const metrics = await (await fetch(`${members[index].metricsUrl}/metrics`)).text();
+    expect(Number(/^etcd_debugging_mvcc_current_revision (\d+)$/m.exec(metrics)?.[1])).toBeGreaterThanOrEqual(revision);
+  });
 }
 
 const stopAll = (processes: StoreProcesses) => Promise.all(all.map((index) => processes.stop(index, 'SIGKILL')));
@@ -102,6 +111,8 @@ describe('a member refuses to start', () => {
     await cp(join(processes.folder, 'store-1'), copy, { recursive: true });
     processes.start(0);
     await processes.client().then((client) => client.put({ key: 'd', value: '4' }));
+    // The others must have heard from the original before they hear from its copy.
+    await hasApplied(processes, 0, 3);
     const other = await StoreProcesses.make(1);
     try {
       const peerUrl = other.members[0]?.peerUrl;
