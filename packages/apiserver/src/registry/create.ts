@@ -1,7 +1,6 @@
 import {
   type ApiObject,
   applyDefaults,
-  badRequest,
   emptyValue,
   forbidden,
   generateNameConflict,
@@ -20,9 +19,10 @@ import { expectedOf, readObject } from './decode.ts';
 import { entriesOfNew, type FieldManager, fieldManagerOf, settledMetadata } from './field-tracking.ts';
 import { inNamespace } from './identity.ts';
 import { generatedName, metadataErrors } from './metadata.ts';
-import { mayHaveHappened } from './object-store.ts';
+import { isTooLarge, mayHaveHappened, withoutManagedFields } from './object-store.ts';
 import { parseWriteOptions } from './options.ts';
 import { withoutRepeatedOwners } from './owner-references.ts';
+import { plainFailure } from './plain-failure.ts';
 import { ruledType } from './recoding.ts';
 import { entryResponse } from './render.ts';
 import type { ServedKind, StoredKind } from './served-kind.ts';
@@ -92,18 +92,31 @@ export async function createObject(registry: Registry, creation: Creation): Prom
 
 async function createNamed(registry: Registry, creation: Creation, admitted: ApiObject, name: string): Promise<Entry> {
   const { stored, dryRun } = creation;
-  const object = await validated(registry, creation, admitted, name);
+  const object = withoutResourceVersion(await validated(registry, creation, admitted, name), dryRun);
   const granted = await registry.allocation.allocate(stored, object, undefined, dryRun);
   try {
     const { recoding } = creation.kind.custom ?? {};
     const storable = recoding === undefined ? granted.object : await recoding.write(granted.object);
-    return await registry.store.create(stored, storable, dryRun);
+    return await registry.store.create(stored, storable, dryRun).catch((error: unknown) => {
+      if (!isTooLarge(error) || 'entries' in creation.managed) throw error;
+      return registry.store.create(stored, withoutManagedFields(storable), dryRun);
+    });
   } catch (error) {
     if (!mayHaveHappened(error)) {
       await granted.giveBack();
     }
     throw error;
   }
+}
+
+/** Upstream's storage refuses a resourceVersion: after admission, not in a dry run, and only if it is a number. */
+function withoutResourceVersion(object: ApiObject, dryRun: boolean): ApiObject {
+  if (object.metadata?.resourceVersion === undefined) return object;
+  const { resourceVersion = '', ...metadata } = object.metadata;
+  if (!dryRun && /^0*[1-9]\d*$/.test(resourceVersion)) {
+    throw plainFailure('resourceVersion should not be set on objects to be created');
+  }
+  return { ...object, metadata };
 }
 
 const attributesOf = ({ stored, namespace, user, dryRun, warnings, from }: Creation) =>
@@ -200,14 +213,9 @@ function withEmptyStatus(object: ApiObject, { alwaysWritten }: ObjectNode): ApiO
 /** Metadata without what only the server sets. @throws StatusError BadRequest */
 function clientMetadata(object: ApiObject, namespace: string): ObjectMeta {
   const given = inNamespace(object, namespace).metadata ?? {};
-  // Upstream overlooks what is no number.
-  if (Number(given.resourceVersion ?? '') > 0) {
-    throw badRequest('resourceVersion should not be set on objects to be created');
-  }
   const {
     managedFields: _managed,
     selfLink: _self,
-    resourceVersion: _revision,
     uid: _uid,
     creationTimestamp: _creation,
     deletionTimestamp: _deletion,

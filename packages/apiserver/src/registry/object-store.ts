@@ -13,8 +13,9 @@ import { UNSTORED } from '../cache/resource-cache.ts';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import { sameEntries } from '../managedfields/managers.ts';
 import { type Json, jsonEqual } from '../patch/json.ts';
-import { type Storage, StorageError, type StoredValue, type WriteOutcome } from '../storage/port.ts';
+import { isStorageError, type Storage, StorageError, type StoredValue, type WriteOutcome } from '../storage/port.ts';
 import { asDamaged } from './damaged-field.ts';
+import { plainFailure } from './plain-failure.ts';
 import type { StoredKind } from './served-kind.ts';
 
 /** A write that keeps losing to others gives up with 409. */
@@ -253,6 +254,16 @@ export function mayHaveHappened(error: unknown): boolean {
   return error instanceof StatusError && error.reason === 'Timeout';
 }
 
+/** The store refused the object for its size. Upstream then tries again without managedFields, unless it is applied. */
+export function isTooLarge(error: unknown): boolean {
+  return error instanceof StatusError && isStorageError(error.cause, 'tooLarge');
+}
+
+export function withoutManagedFields(object: ApiObject): ApiObject {
+  const { managedFields: _managed, ...metadata } = object.metadata ?? {};
+  return { ...object, metadata };
+}
+
 export async function translated<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
@@ -271,6 +282,8 @@ export function translate(error: unknown, operation: string): unknown {
       return timeout(`request did not complete within the allotted time: ${error.message} (${operation})`);
     case 'unavailable':
       return serviceUnavailable(`the store cannot be reached: ${error.message}`, { cause: error });
+    case 'tooLarge':
+      return plainFailure(error.message, error);
     default:
       return internalError(error.message, { cause: error });
   }

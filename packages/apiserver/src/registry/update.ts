@@ -8,7 +8,7 @@ import { expectedOf, readObject } from './decode.ts';
 import { entriesAfter, type FieldManager, fieldManagerOf, settledMetadata } from './field-tracking.ts';
 import { checkIdentity } from './identity.ts';
 import { carryOver, metadataUpdateErrors } from './metadata.ts';
-import { type Change, mayHaveHappened, type Updated } from './object-store.ts';
+import { type Change, isTooLarge, mayHaveHappened, type Updated, withoutManagedFields } from './object-store.ts';
 import { parseWriteOptions } from './options.ts';
 import { withoutRepeatedOwners } from './owner-references.ts';
 import { prepared, ruledObject, ruledType } from './recoding.ts';
@@ -52,10 +52,16 @@ export async function writeUpdate(
   const namespace = stored.namespaced ? info.namespace : '';
   let giveBack = async (): Promise<void> => {};
   let releaseOld = async (): Promise<void> => {};
+  let mayDropManagers = false;
+  let dropsManagers = false;
   const change = async (current: Entry): Promise<Change> => {
     await giveBack();
     await prepared(from.kind, [current]);
-    const decided = await decide(from, current, next(current), dryRun);
+    const wanted = next(current);
+    mayDropManagers = !('entries' in wanted.managed);
+    let decided = await decide(from, current, wanted, dryRun);
+    if (dropsManagers && decided.kind === 'write')
+      decided = { ...decided, object: withoutManagedFields(decided.object) };
     if (decided.kind !== 'write' || info.subresource !== '') {
       return decided;
     }
@@ -65,8 +71,13 @@ export async function writeUpdate(
     return { kind: 'write', object: granted.object };
   };
   const createMissing = missing === undefined ? undefined : () => creating(from, missing(), namespace, dryRun);
+  const write = () => registry.store.update(stored, namespace, info.name, { dryRun, createMissing }, change);
   try {
-    const updated = await registry.store.update(stored, namespace, info.name, { dryRun, createMissing }, change);
+    const updated = await write().catch((error: unknown) => {
+      if (!isTooLarge(error) || !mayDropManagers) throw error;
+      dropsManagers = true;
+      return write();
+    });
     await releaseOld();
     return await afterUpdate(from, updated, dryRun);
   } catch (error) {

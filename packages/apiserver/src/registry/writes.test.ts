@@ -63,12 +63,21 @@ describe('create', () => {
       400,
       'does not match the namespace sent on the request',
     ],
-    ['a resourceVersion', { metadata: { name: 'x', resourceVersion: '1' } }, 400, 'resourceVersion should not be set'],
+    ['a resourceVersion', { metadata: { name: 'x', resourceVersion: '1' } }, 500, 'resourceVersion should not be set'],
+    ['a bad name before its resourceVersion', { metadata: { name: 'X_', resourceVersion: '1' } }, 422, 'metadata.name'],
     ['a wrong type', { metadata: { name: 'x' }, data: { a: 1 } }, 400, 'cannot unmarshal number'],
     ['a list', [], 400, 'cannot unmarshal array'],
   ])('refuses %s', async (_name, body, code, message) => {
     const { status, json } = await create(body);
     expect([status, json.message]).toEqual([code, expect.stringContaining(message)]);
+  });
+
+  it('minds a resourceVersion only after admission, and not in a dry run', async () => {
+    const body = { metadata: { name: 'versioned', resourceVersion: '1' } };
+    expect((await api.request('POST', '/api/v1/namespaces/nowhere/configmaps', { body })).status).toBe(404);
+    expect((await api.request('POST', `${base}?dryRun=All`, { body })).status).toBe(201);
+    const { json } = await create({ metadata: { name: 'versioned', resourceVersion: '1.5' } });
+    expect(json.metadata?.resourceVersion).toMatch(/^\d+$/);
   });
 
   it('names every unknown and repeated field when asked to be strict, warns by default', async () => {

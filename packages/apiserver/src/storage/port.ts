@@ -97,7 +97,14 @@ export interface StorageStatus {
   readonly revision: number;
 }
 
-export type StorageErrorKind = 'compacted' | 'futureRevision' | 'unavailable' | 'unknownOutcome' | 'full' | 'other';
+export type StorageErrorKind =
+  | 'compacted'
+  | 'futureRevision'
+  | 'unavailable'
+  | 'unknownOutcome'
+  | 'full'
+  | 'tooLarge'
+  | 'other';
 
 export class StorageError extends Error {
   override readonly name = 'StorageError';

@@ -260,6 +260,8 @@ function kindOf(error: StoreError): StorageErrorKind {
       return error.kind;
     case 'noSpace':
       return 'full';
+    case 'requestTooLarge':
+      return 'tooLarge';
     case 'unavailable':
     case 'noLeader':
     case 'notLeader':

@@ -8,6 +8,7 @@ import type { MemberId, StatusResponse, WatchRequest } from '../schema/messages.
 import { leaderRequest, nothing, statusResponse, watchBatch, watchRequest, wireError } from '../schema/other-codecs.ts';
 import type { StoreConnection, WatchEvents } from './connection.ts';
 import type { Method } from './methods.ts';
+import { checkRequestSize } from './request-size.ts';
 
 /** A response may be a little larger than its values. */
 const FRAME_BYTES_MAX = RESPONSE_BYTES_MAX * 2;
@@ -82,6 +83,11 @@ export class FramedConnection implements StoreConnection {
         return;
       }
       const id = this.#nextId();
+      this.#send(method.kind, id, (writer) => {
+        const start = writer.length;
+        method.request.write(writer, request, NO_FACTS);
+        checkRequestSize(writer.length - start);
+      });
       const abort = () => {
         this.#calls.delete(id);
         reject(signal.reason);
@@ -98,7 +104,6 @@ export class FramedConnection implements StoreConnection {
         },
       });
       signal.addEventListener('abort', abort, { once: true });
-      this.#send(method.kind, id, (writer) => method.request.write(writer, request, NO_FACTS));
     });
   }
 
@@ -171,7 +176,13 @@ export class FramedConnection implements StoreConnection {
       queueMicrotask(() => this.#flush());
     }
     const start = beginFrame(this.#writer, kind, id);
-    write?.(this.#writer);
+    try {
+      write?.(this.#writer);
+    } catch (error) {
+      // The other requests of this turn are in the same buffer.
+      this.#writer.truncate(start);
+      throw error;
+    }
     endFrame(this.#writer, start);
   }
 

@@ -5,7 +5,9 @@ import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import { deleteRange, grantLease, put, revokeLease, txn } from '../mvcc/txn.ts';
 import { checkKey, checkPutShape, checkTxnShape } from '../mvcc/validate.ts';
 import type { Watcher } from '../mvcc/watch-hub.ts';
+import { encode } from '../schema/codec.ts';
 import { StoreError } from '../schema/errors.ts';
+import { putRequest, txnRequest } from '../schema/kv-codecs.ts';
 import { PROGRESS_INTERVAL_MS, PROGRESS_RETRY_MS, WATCH_WINDOW_BATCHES } from '../schema/limits.ts';
 import type {
   LeaseGrantRequest,
@@ -20,6 +22,7 @@ import type {
 import { toLeaseId } from '../schema/messages.ts';
 import { BatchQueue } from './batch-queue.ts';
 import { plainBatch, plainKeyValue, plainPrevKv, plainRange, plainTxn } from './plain.ts';
+import { checkRequestSize } from './request-size.ts';
 import type { CallOptions, StoreClient, StoreWatch } from './types.ts';
 
 /** Compaction work done at once. */
@@ -59,6 +62,7 @@ class MemoryStore implements StoreClient {
 
   async put(request: Parameters<StoreClient['put']>[0], options?: CallOptions) {
     return this.#answer(options, () => {
+      checkRequestSize(encode(putRequest, request).length);
       const response = checkPutShape(request) ?? put(this.#mvcc, request);
       return isRefusal(response) ? response : plainPrevKv(response);
     });
@@ -73,6 +77,7 @@ class MemoryStore implements StoreClient {
 
   async txn(request: TxnRequest, options?: CallOptions) {
     return this.#answer(options, () => {
+      checkRequestSize(encode(txnRequest, request).length);
       const response = checkTxnShape(request) ?? txn(this.#mvcc, request);
       return isRefusal(response) ? response : plainTxn(response);
     });

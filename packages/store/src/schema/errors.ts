@@ -81,6 +81,8 @@ export interface StoreErrorDetails {
   readonly cause?: unknown;
   /** Appended to the message. */
   readonly detail?: string;
+  /** In place of etcd's text for the kind. */
+  readonly message?: string;
   /** `compacted` only: the oldest revision that can still be read. */
   readonly compactRevision?: number;
 }
@@ -93,7 +95,7 @@ export class StoreError extends Error {
   readonly compactRevision: number | undefined;
 
   constructor(kind: StoreErrorKind, details: StoreErrorDetails = {}) {
-    const message = storeErrors[kind].message;
+    const { message = storeErrors[kind].message } = details;
     super(details.detail === undefined ? message : `${message}: ${details.detail}`, { cause: details.cause });
     this.kind = kind;
     this.outcome = storeErrors[kind].outcome;

@@ -5,7 +5,6 @@ import {
   type CustomResourceDefinition,
   jsonKind,
   type ObjectMeta,
-  StatusError,
   type WebhookConversion,
 } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
@@ -13,6 +12,7 @@ import { isObject, type Json, type JsonObject } from '../../patch/json.ts';
 import { reviewOf } from '../../webhooks/review-type.ts';
 import type { WebhookClient } from '../../webhooks/webhook-client.ts';
 import { annotationErrors, labelErrors } from '../metadata.ts';
+import { plainFailure } from '../plain-failure.ts';
 
 const GROUP = 'apiextensions.k8s.io';
 const TIMEOUT_MS = 30_000;
@@ -52,19 +52,12 @@ async function convert(
     const answer = await client.ask(clientConfig, { body: JSON.stringify(review), timeoutMs: TIMEOUT_MS, signal });
     converted = convertedIn(reviewOf(answer, { group: GROUP, version, kind: review.kind }), version, uid);
   } catch (error) {
-    throw failure(`${about} failed: ${(error as Error).message}`, error);
+    throw plainFailure(`${about} failed: ${(error as Error).message}`, error);
   }
   if (converted.length !== objects.length) {
-    throw failure(`${about} returned ${converted.length} objects, expected ${objects.length}`);
+    throw plainFailure(`${about} returned ${converted.length} objects, expected ${objects.length}`);
   }
   return objects.map((object, index) => restored(about, object, converted[index] as Json, apiVersion));
-}
-
-function failure(message: string, cause?: unknown): StatusError {
-  return new StatusError(
-    { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 500 },
-    { cause },
-  );
 }
 
 function typeText({ apiVersion = '', kind = '' }: ApiObject): string {
@@ -103,14 +96,14 @@ function restored(about: string, object: ApiObject, converted: Json, apiVersion:
   const invalid = `${about} returned invalid object`;
   if (given.apiVersion !== apiVersion) {
     const expected = `expected ${apiVersion}, received ${given.apiVersion ?? ''}`;
-    throw failure(`${invalid} at index 0: invalid groupVersion (${expected})`);
+    throw plainFailure(`${invalid} at index 0: invalid groupVersion (${expected})`);
   }
   if (given.kind !== object.kind) {
-    throw failure(`${invalid} at index 0: invalid kind (expected ${object.kind}, received ${given.kind ?? ''})`);
+    throw plainFailure(`${invalid} at index 0: invalid kind (expected ${object.kind}, received ${given.kind ?? ''})`);
   }
   for (const [field, name] of Object.entries({ name: 'name', namespace: 'namespace', uid: 'UID' } as const)) {
     const [own = '', other = ''] = [metadata, received].map((one) => one[field as 'name' | 'namespace' | 'uid']);
-    if (own !== other) throw failure(`${invalid}: must have the same ${name}: ${own} != ${other}`);
+    if (own !== other) throw plainFailure(`${invalid}: must have the same ${name}: ${own} != ${other}`);
   }
   const { labels: _labels, annotations: _annotations, ...identity } = metadata;
   return { ...given, metadata: { ...identity, ...descriptionOf(about, received) } };
@@ -122,15 +115,15 @@ function descriptionOf(about: string, received: ObjectMeta): Pick<ObjectMeta, 'l
   for (const field of ['labels', 'annotations'] as const) {
     const texts: unknown = received[field];
     if (texts === undefined || texts === null) continue;
-    if (typeof texts !== 'object') throw failure(`${invalid}: invalid metadata.${field} in converted object`);
+    if (typeof texts !== 'object') throw plainFailure(`${invalid}: invalid metadata.${field} in converted object`);
     for (const [key, value] of Object.entries(texts)) {
       if (typeof value === 'string') continue;
       const type = typeof value === 'number' ? 'int64' : typeof value === 'boolean' ? 'bool' : typeof value;
-      throw failure(`${invalid}: metadata.${field}[${key}] must be a string, but is ${type} in converted object`);
+      throw plainFailure(`${invalid}: metadata.${field}[${key}] must be a string, but is ${type} in converted object`);
     }
     description[field] = texts as Record<string, string>;
   }
   const problems = [...labelErrors(description), ...annotationErrors(description)];
-  if (problems.length > 0) throw failure(`${invalid}: ${aggregateText(problems)}`);
+  if (problems.length > 0) throw plainFailure(`${invalid}: ${aggregateText(problems)}`);
   return description;
 }

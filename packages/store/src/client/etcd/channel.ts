@@ -4,6 +4,7 @@ import { MessageReader, PREFIX_BYTES } from '../../grpc/messages.ts';
 import { ByteReader, ByteWriter } from '../../schema/bytes.ts';
 import { type Codec, NO_FACTS } from '../../schema/codec.ts';
 import { RESPONSE_BYTES_MAX } from '../../schema/limits.ts';
+import { checkSendable } from '../request-size.ts';
 
 /** Bytes that a member may send ahead, on one call and on all: lists of many MiB should not wait for our nods. */
 const CALL_WINDOW_BYTES = 4 << 20;
@@ -33,6 +34,7 @@ export interface CallEvents {
 }
 
 export interface OpenCall {
+  /** @throws StoreError requestTooLarge, and then nothing was sent */
   send<Q>(codec: Codec<Q>, made: Q): void;
   /** We have nothing more to say. */
   finish(): void;
@@ -167,8 +169,13 @@ export class GrpcChannel {
           else resolve(response.read(new ByteReader(answer)));
         },
       });
+      try {
+        call.send(request, made);
+      } catch (error) {
+        call.cancel();
+        throw error;
+      }
       signal?.addEventListener('abort', abort, { once: true });
-      call.send(request, made);
       call.finish();
     });
   }
@@ -259,6 +266,7 @@ function encodeRequest<Q>(codec: Codec<Q>, made: Q): Buffer {
   writer.u8(0);
   writer.u32(0);
   codec.write(writer, made, NO_FACTS);
+  checkSendable(writer.length - PREFIX_BYTES);
   writer.u32At(1, writer.length - PREFIX_BYTES);
   return writer.finish();
 }

@@ -86,6 +86,24 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
       await expect(call(store)).rejects.toMatchObject(expected);
     });
 
+    it.each([
+      [1_700_000, /^etcdserver: request is too large$/],
+      [
+        2_500_000,
+        /^rpc error: code = ResourceExhausted desc = trying to send message larger than max \(25000\d\d vs. 2097152\)$/,
+      ],
+    ])('refuses a value of %d bytes, and the writes beside it succeed', async (sizeBytes, text) => {
+      const store = await make();
+      await store.status();
+      const before = store.put({ key: '/before', value: '' });
+      const large = store.put({ key: '/large', value: Buffer.alloc(sizeBytes) });
+      const after = store.put({ key: '/after', value: '' });
+      const refusal = { kind: 'requestTooLarge', outcome: 'none', message: expect.stringMatching(text) };
+      await expect(large).rejects.toMatchObject(refusal);
+      await Promise.all([before, after]);
+      expect((await store.range(all)).kvs.map(({ key }) => String(key))).toEqual(['/after', '/before']);
+    });
+
     it('watches from the past into the future', async () => {
       const store = await make();
       await store.put({ key: '/a', value: '1' });
