@@ -22,7 +22,7 @@ import { asPrefix, dns1123Subdomain } from '../names.ts';
 import { strategyOf } from '../plain.ts';
 import { isNegativeQuantity, isPositiveQuantity } from '../quantities.ts';
 import { checkAccessModes, volumeModes } from './claim-spec.ts';
-import { stableNodeLabels } from './node-labels.ts';
+import { nodeLabelWarning, stableNodeLabels } from './node-labels.ts';
 import { checkNodeSelector } from './pod/affinity.ts';
 import { checkNoBacksteps } from './pod/paths.ts';
 import { deadSourceWarnings } from './pod/volume-warnings.ts';
@@ -145,6 +145,13 @@ function volumeWarnings({ metadata, spec = {} }: PersistentVolume): readonly str
     const advice =
       'The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.';
     warnings.push(`spec.persistentVolumeReclaimPolicy: ${advice}`);
+  }
+  for (const [index, { matchExpressions = [] }] of (spec.nodeAffinity?.required?.nodeSelectorTerms ?? []).entries()) {
+    for (const [position, { key }] of matchExpressions.entries()) {
+      const advice = nodeLabelWarning(key);
+      const at = `spec.nodeAffinity.required.nodeSelectorTerms[${index}].matchExpressions[${position}].key`;
+      if (advice !== undefined) warnings.push(`${at}: ${key} is ${advice}`);
+    }
   }
   return [...warnings, ...deadSourceWarnings(spec, 'spec')];
 }
@@ -277,7 +284,7 @@ function withStableKeys(old: VolumeNodeAffinity, next: PersistentVolumeSpec): Vo
           : {
               matchExpressions: term.matchExpressions.map((requirement, position) => {
                 const key = terms[index]?.matchExpressions?.[position]?.key;
-                const isRenamed = key === (stableNodeLabels[requirement.key] ?? '');
+                const isRenamed = key === (stableNodeLabels.get(requirement.key) ?? '');
                 return isRenamed ? { ...requirement, key } : requirement;
               }),
             }),

@@ -212,6 +212,11 @@ it('warns of what is on its way out', () => {
     'spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.',
     'spec.rbd: deprecated in v1.28, non-functional in v1.31+',
   ]);
+  const matchExpressions = [{ key: 'beta.kubernetes.io/os', operator: 'Exists' }] as const;
+  const placed = volume({ nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } });
+  expect(persistentVolumeStrategy.warnings?.(placed, undefined)).toEqual([
+    'spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].key: beta.kubernetes.io/os is deprecated since v1.14; use "kubernetes.io/os" instead',
+  ]);
   const half = claim({ resources: { requests: { storage: '500m' } } });
   expect(persistentVolumeClaimStrategy.warnings?.(half, undefined)).toEqual([
     'spec.resources.requests[storage]: fractional byte value "500m" is invalid, must be an integer',

@@ -125,6 +125,17 @@ test('a resize changes resources of containers and nothing else', () => {
   expect(rules?.validateUpdate(ready, old, testContext)).toEqual([]);
 });
 
+test.each([
+  ['node-role.kubernetes.io/master', ['use "node-role.kubernetes.io/control-plane" instead']],
+  ['app.kubernetes.io/created-by', ['deprecated since v1.9']],
+  ['scheduler.alpha.kubernetes.io/preferAvoidPods', ['deprecated since v1.22; use Taints and Tolerations instead']],
+  ['constructor', []],
+])('warnings for a node selector on %s', (key, advice) => {
+  expect(podStrategy.warnings?.(pod({ nodeSelector: { [key]: '' } }), undefined)).toEqual(
+    advice.map((text) => `spec.nodeSelector[${key}]: ${text}`),
+  );
+});
+
 test('warnings name what hardly ever is meant', () => {
   const env = [
     { name: 'A', value: '1' },
