@@ -184,19 +184,24 @@ export class ResourceCache {
 
   /** The entry of a write that the store acknowledged. */
   accept(offer: Offer, revision: number): Entry {
-    offer.made ??= this.#build(offer.key, offer.stored, revision, offer.object);
+    offer.made ??= this.#renewed(offer.key, offer.stored, revision, offer.object);
     return offer.made;
   }
 
   /** An entry of bytes that came from the store otherwise: an old revision, or one newer than the cache. */
   decode(item: StoredValue): Entry {
     const { json, object } = readStored(item.key, item.value);
+    return this.#renewed(item.key, json, item.revision, object);
+  }
+
+  /** Our own writes pass through here too: what is stored may lack defaults, such as a new custom object's status. */
+  #renewed(key: string, stored: Buffer, revision: number, object: ApiObject): Entry {
     const renewed = this.resource.renew?.(object) ?? object;
     if (renewed === object) {
       const isOutdated = this.encodingOf(object) !== this.resource.encoding;
-      return this.#build(item.key, json, item.revision, object, isOutdated);
+      return this.#build(key, stored, revision, object, isOutdated);
     }
-    return this.#build(item.key, this.encode(renewed), item.revision, renewed, true);
+    return this.#build(key, this.encode(renewed), revision, renewed, true);
   }
 
   /** The bytes to store. */
@@ -221,7 +226,7 @@ export class ResourceCache {
     return this.decode({ key, value: stored, revision });
   }
 
-  #build(key: string, stored: Buffer, revision: number, object: ApiObject, isOutdated = false): Entry {
+  #build(key: string, stored: Buffer, revision: number, object: ApiObject, isOutdated: boolean): Entry {
     const encoding = this.encodingOf(object);
     const revised = revision === UNSTORED ? {} : { resourceVersion: String(revision) };
     const served: ApiObject = {

@@ -224,3 +224,25 @@ describe('another schema', () => {
     expect(headers['warning']).toEqual(['299 - "shop.example/v1beta1 Map is deprecated; use shop.example/v1 Map"']);
   });
 });
+
+it('has the default of its status from the start, though a create cannot set one', async () => {
+  const status = { type: 'object', default: {}, properties: { state: { type: 'string', default: 'waiting' } } };
+  const schema = { openAPIV3Schema: { type: 'object', properties: { spec, status } } };
+  const other = { name: 'v2', served: true, storage: false, schema, subresources: { status: {} } };
+  await define(definition('gates', { schema, subresources: { status: {} } }, [other]));
+  const watch = await api.watch(`${path('gates')}?watch=1`);
+  const waiting = { status: { state: 'waiting' } };
+  const body = { ...object('Gate', 'a'), status: { state: 'open' } };
+  expect((await api.request('POST', `${path('gates')}?dryRun=All`, { body })).json).toMatchObject(waiting);
+  expect((await api.request('POST', path('gates'), { body })).json).toMatchObject(waiting);
+  expect(await watch.next()).toMatchObject({ type: 'ADDED', object: waiting });
+  watch.close();
+  const applied = await api.request('PATCH', `${path('gates', 'v2')}/b?fieldManager=m`, {
+    body: { ...object('Gate', 'b'), apiVersion: 'shop.example/v2' },
+    contentType: 'application/apply-patch+yaml',
+  });
+  expect(applied.json).toMatchObject(waiting);
+  expect((await api.request('GET', path('gates'))).json.items).toMatchObject([waiting, waiting]);
+  // The default is applied on reading, so a later default shows in objects whose status was never written.
+  expect((await api.storage.get('/registry/shop.example/gates/default/a'))?.value.toString()).not.toContain('waiting');
+});
