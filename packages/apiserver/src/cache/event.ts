@@ -28,6 +28,11 @@ export class ChangeEvent {
     return entry;
   }
 
+  /** The object before and after the change, where there is one. */
+  get entries(): readonly Entry[] {
+    return [this.previous, this.current].filter((entry) => entry !== undefined);
+  }
+
   /** The last state before the object left, under the revision at which it left. */
   get tombstone(): Entry {
     this.#tombstone ??= this.#makeTombstone();

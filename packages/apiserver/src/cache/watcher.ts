@@ -17,6 +17,8 @@ export interface WatchOutput {
 export interface Selection {
   readonly namespace: string | undefined;
   matches(entry: Entry): boolean;
+  /** What to wait for before `matches` can be asked about these entries; undefined: nothing. */
+  readonly prepare?: ((entries: Iterable<Entry>) => Promise<void> | undefined) | undefined;
   /** True if `matches` depends on nothing but the name and namespace, so an object never moves in or out. */
   readonly byIdentityOnly: boolean;
 }
@@ -25,7 +27,7 @@ export interface Selection {
 export type WatchEnd = 'fellBehind' | 'cutOff' | 'failed';
 
 export interface WatcherStart {
-  /** Objects to send as ADDED first. */
+  /** Those of them that the selection matches are sent as ADDED first. */
   readonly initial?: Iterator<Entry>;
   /** Send a bookmark with the initial-events-end annotation after `initial`. */
   readonly bookmarkAfterInitial?: number;
@@ -135,12 +137,16 @@ export class Watcher implements Follower {
         }
         return;
       }
-      if (this.#mustWait(next.value)) {
+      const entry = next.value;
+      const isUndecided = this.#mustWait(this.#selection.prepare?.([entry]));
+      if (!isUndecided && !this.#selection.matches(entry)) {
+        continue;
+      }
+      if (isUndecided || this.#mustWait(this.#form.prepare?.(entry))) {
         this.#heldBack = next;
         return;
       }
-      const added = this.#form.frame('ADDED', next.value);
-      bytes += this.#push(frames, added);
+      bytes += this.#push(frames, this.#form.frame('ADDED', entry));
     }
   }
 
@@ -160,9 +166,13 @@ export class Watcher implements Follower {
         this.#end('fellBehind');
         return;
       }
-      const type = event.revision > this.#afterRevision ? this.#typeOf(event) : undefined;
+      const inScope = this.#isInScope(event);
+      if (inScope && this.#mustWait(this.#selection.prepare?.(event.entries))) {
+        return;
+      }
+      const type = inScope ? this.#typeOf(event) : undefined;
       if (type !== undefined) {
-        if (this.#mustWait(event.shown(type))) {
+        if (this.#mustWait(this.#form.prepare?.(event.shown(type)))) {
           return;
         }
         bytes += this.#push(frames, event.frame(type, this.#form));
@@ -171,9 +181,8 @@ export class Watcher implements Follower {
     }
   }
 
-  /** An entry that cannot be written yet holds this watch up until it can, and no other. */
-  #mustWait(entry: Entry): boolean {
-    const ready = this.#form.prepare?.(entry);
+  /** An entry that cannot be selected or written yet holds this watch up until it can, and no other. */
+  #mustWait(ready: Promise<void> | undefined): boolean {
     if (ready === undefined) {
       return false;
     }
@@ -188,13 +197,14 @@ export class Watcher implements Follower {
     return true;
   }
 
+  #isInScope(event: ChangeEvent): boolean {
+    const { namespace } = this.#selection;
+    return event.revision > this.#afterRevision && (namespace === undefined || event.entry.namespace === namespace);
+  }
+
   /** What the change looks like through the selection: an object that moves out of it is DELETED for this watcher. */
   #typeOf(event: ChangeEvent): EventType | undefined {
     const { current, previous } = event;
-    const { namespace } = this.#selection;
-    if (namespace !== undefined && event.entry.namespace !== namespace) {
-      return undefined;
-    }
     const now = current !== undefined && this.#selection.matches(current);
     const before =
       previous !== undefined &&

@@ -126,16 +126,17 @@ function isExact({ match, limit, resourceVersion }: ListOptions): boolean {
   return match === 'Exact' || (match === '' && limit > 0 && (resourceVersion ?? 0) > 0);
 }
 
-function findInCache(
+async function findInCache(
   from: StoredRequest,
   selection: EntrySelection,
   revision: number,
   start: string,
   limit: number,
-): Found {
+): Promise<Found> {
   const { cache } = from.stored;
   if (selection.name !== undefined && selection.namespace !== undefined) {
     const entry = cache.get(selection.namespace, selection.name);
+    if (entry !== undefined) await selection.prepare?.([entry]);
     return {
       entries: entry !== undefined && selection.matches(entry) ? [entry] : [],
       revision,
@@ -156,13 +157,14 @@ function findInCache(
   return findInSnapshot(from, selection, parts, { revision, start }, limit);
 }
 
-function findInSnapshot(
+async function findInSnapshot(
   { stored: { cache, namespaced } }: StoredRequest,
   selection: EntrySelection,
   parts: Snapshot,
   { revision, start }: ContinueToken,
   limit: number,
-): Found {
+): Promise<Found> {
+  await selection.prepare?.(parts.flat());
   const entries: Entry[] = [];
   for (const [place, part] of parts.entries()) {
     for (let index = startIndex(part, start, namespaced); index < part.length; index += 1) {
@@ -218,8 +220,9 @@ async function findInPast(
   let start = token.start === '' ? prefix : `${cache.resource.prefix}${token.start}`;
   for (;;) {
     const page = await listAt(from, prefix, token, start);
-    for (const [index, item] of page.items.entries()) {
-      const entry = cache.decode(item);
+    const decoded = page.items.map((item) => cache.decode(item));
+    await selection.prepare?.(decoded);
+    for (const [index, entry] of decoded.entries()) {
       if (!selection.matches(entry)) {
         continue;
       }

@@ -28,15 +28,20 @@ export function selectionOf(
   const storedFields = checkFields(kind, stored, fields);
   const byIdentityOnly = labels === undefined && fields.every(({ field }) => field.startsWith('metadata.'));
   const selectsAll = labels === undefined && fields.length === 0;
+  // The cache knows the fields of the stored version. Any other version must be converted first.
+  const recoding = fields.some(({ field }) => !field.startsWith('metadata.')) ? kind.custom?.recoding : undefined;
+  const fieldOf = (entry: Entry, field: string): string =>
+    (recoding && kind.strategy.fieldSelectors?.[field]?.(recoding.read(entry))) ?? entry.attributes.fields[field] ?? '';
   const matches = selectsAll
     ? () => true
     : (entry: Entry) =>
-        fieldsMatch(storedFields, (field) => entry.attributes.fields[field] ?? '') &&
+        fieldsMatch(storedFields, (field) => fieldOf(entry, field)) &&
         (labels === undefined || labelsMatch(labels, entry.attributes.labels));
   return {
     namespace: namespace === '' ? undefined : namespace,
     name: exactFieldValue(fields, 'metadata.name'),
     matches,
+    prepare: recoding?.prepare,
     byIdentityOnly,
     selectsAll,
   };

@@ -26,7 +26,7 @@ export async function watch(from: StoredRequest, bookmarks: Bookmarks): Promise<
   // A server that has just started waits until it knows the past that it can tell, or it would send everybody away.
   await awaitRevision(from, needsState ? options.resourceVersion : 0);
   const form = watchForm(from);
-  if (options.sendInitialEvents === true) await prepared(kind, initialEntries(stored.cache, selection));
+  if (options.sendInitialEvents === true) await prepareInitial(from, selection);
   return {
     kind: 'stream',
     status: 200,
@@ -101,7 +101,8 @@ function startOf(cache: ResourceCache, options: ListOptions, selection: EntrySel
   const { resourceVersion, sendInitialEvents } = options;
   if (sendInitialEvents === true) {
     return {
-      initial: initialEntries(cache, selection),
+      // The snapshot is taken now, not when the generator first runs: what is sent later is still this moment's state.
+      initial: flattened(cache.snapshot(selection.namespace)),
       position: cache.history.end,
       afterRevision: revision,
       ...(options.allowWatchBookmarks ? { bookmarkAfterInitial: revision } : {}),
@@ -119,17 +120,14 @@ function startOf(cache: ResourceCache, options: ListOptions, selection: EntrySel
   return { position, afterRevision: resourceVersion };
 }
 
-/** The arrays are taken now, not when the generator first runs: what is sent later is still this moment's state. */
-function initialEntries(cache: ResourceCache, selection: EntrySelection): Generator<Entry> {
-  return filtered(cache.snapshot(selection.namespace), selection);
+/** Converts the present objects in batches; the watcher would ask the webhook for one at a time. */
+async function prepareInitial({ kind, stored }: StoredRequest, selection: EntrySelection): Promise<void> {
+  if (kind.custom?.recoding === undefined) return;
+  const entries = [...stored.cache.entries(selection.namespace)];
+  await selection.prepare?.(entries);
+  await prepared(kind, entries.filter(selection.matches));
 }
 
-function* filtered(parts: readonly (readonly Entry[])[], selection: EntrySelection): Generator<Entry> {
-  for (const part of parts) {
-    for (const entry of part) {
-      if (selection.matches(entry)) {
-        yield entry;
-      }
-    }
-  }
+function* flattened(parts: readonly (readonly Entry[])[]): Generator<Entry> {
+  for (const part of parts) yield* part;
 }

@@ -25,7 +25,10 @@ const version = (name: string, properties: Record<string, JSONSchemaProps>, stor
   }) satisfies CustomResourceDefinitionVersion;
 const text: JSONSchemaProps = { type: 'string' };
 const v1 = (storage: boolean) => version('v1', { host: text, port: text, note: { ...text, default: 'old' } }, storage);
-const v2 = (storage: boolean) => version('v2', { address: text }, storage);
+const v2 = (storage: boolean) => ({
+  ...version('v2', { address: text }, storage),
+  selectableFields: [{ jsonPath: '.spec.address' }],
+});
 
 /** v1 has a host and a port, v2 an address of both. */
 function convert({ request }: SeenReview): ApiObject[] {
@@ -155,5 +158,61 @@ describe('a conversion webhook', () => {
       `${about} returned invalid object: must have the same name: a != b`,
     ]);
     expect((await api.request('GET', `${path('v1')}/a`)).status).toBe(200);
+  });
+});
+
+describe('a field selector', () => {
+  const selected = (selector: string, more = '') => `${path('v2')}?fieldSelector=spec.address${selector}${more}`;
+  const names = async (target: string, method = 'GET') =>
+    (await api.request(method, target)).json.items?.map(({ metadata }) => metadata?.name);
+  const add = (name: string, host: string) =>
+    api.request('POST', path('v1'), { body: place(name, 'v1', { host, port: '1' }) });
+  const move = (name: string, host: string) =>
+    api.request('PATCH', `${path('v1')}/${name}`, {
+      body: { spec: { host } },
+      contentType: 'application/merge-patch+json',
+    });
+
+  it('lists and deletes by the object in the requested version', async () => {
+    await add('a', 'x');
+    await add('b', 'y');
+    const { resourceVersion } = (await add('c', 'x')).json.metadata ?? {};
+    expect(await names(selected('=y:1', ',metadata.name=b'))).toEqual(['b']);
+    expect(await names(selected('=x:1'))).toEqual(['a', 'c']);
+    expect(await names(selected('!=x:1'))).toEqual(['b']);
+    const page = await api.request('GET', selected('=x:1', '&limit=1'));
+    await move('c', 'z');
+    expect(await names(selected('=x:1', `&limit=1&continue=${page.json.metadata?.continue}`))).toEqual(['c']);
+    await api.server.registry.store.fresh();
+    const past = `&resourceVersion=${resourceVersion}&resourceVersionMatch=Exact`;
+    expect(await names(selected('=x:1', past))).toEqual(['a', 'c']);
+    expect(await names(selected('=z:1'), 'DELETE')).toEqual(['c']);
+    expect(await names(path('v1'))).toEqual(['a', 'b']);
+  });
+
+  it('watches objects enter and leave in the requested version', async () => {
+    await add('a', 'y');
+    await add('b', 'x');
+    const watch = await api.watch(selected('=x:1', '&watch=1'));
+    await add('c', 'z');
+    await move('a', 'x');
+    await move('b', 'y');
+    await api.request('DELETE', `${path('v1')}/a`);
+    for (const [type, name] of [
+      ['ADDED', 'b'],
+      ['ADDED', 'a'],
+      ['DELETED', 'b'],
+      ['DELETED', 'a'],
+    ]) {
+      expect(await watch.next()).toMatchObject({ type, object: { metadata: { name }, spec: { address: 'x:1' } } });
+    }
+    watch.close();
+  });
+
+  it('deletes nothing while the webhook fails', async () => {
+    await add('a', 'x');
+    hooks.answers.set('/convert', () => ({ result: { status: 'Failure', message: 'down' } }));
+    expect((await api.request('DELETE', selected('!=x:1'))).status).toBe(500);
+    expect(await names(path('v1'))).toEqual(['a']);
   });
 });
