@@ -114,7 +114,7 @@ export class ImagePuller {
           runtime.pullImage(reference.text, auth, signal, { pod: identityOf(pod), container }),
         );
         return { keys, pullMs: clock.monotonicMs() - startedAtMs };
-      });
+      }, signal);
       const image = await runtime.image(reference.text);
       if (image === undefined) throw new Error(`the engine does not have image "${name}" after pulling it`);
       await this.#options.keys.pulled(placeOf(image, reference), keys);

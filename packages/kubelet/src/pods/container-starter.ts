@@ -109,8 +109,9 @@ export async function startContainer(
   }
   events.container(pod, name, 'Normal', 'Created', 'Container created');
   try {
-    await environment.runtime.startContainer(created);
+    await environment.runtime.startContainer(created, signal);
   } catch (error) {
+    if (signal.aborted) await environment.runtime.remove(created);
     if (!(error instanceof RuntimeError)) throw error;
     events.container(pod, name, 'Warning', 'Failed', `Error: ${error.message}`);
     return fail(state, name, { reason: 'RunContainerError', message: error.message }, startRetryMs);
@@ -139,7 +140,7 @@ async function create(
     const notOlderThanMs = notOlderThan(state, container, environment);
     const spec = await environment.makeSpec({ ...inputs, notOlderThanMs });
     signal.throwIfAborted();
-    return await environment.runtime.createContainer(spec);
+    return await environment.runtime.createContainer(spec, signal);
   } catch (error) {
     return notCreated(state, inputs, error, environment, signal);
   }

@@ -181,7 +181,7 @@ async function carryOut(
   const tellAddress = (id: string, ips: readonly string[]) =>
     reportAddress(state, pod, now, { id, ips, attempt }, environment);
   const sandbox = actions.createSandbox
-    ? await beginSandbox(pod, state.identity, attempt, environment, tellAddress)
+    ? await beginSandbox(pod, state.identity, attempt, environment, tellAddress, signal)
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
   if (sandbox === undefined) return sandboxRetryMs;
   try {

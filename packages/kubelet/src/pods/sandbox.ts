@@ -74,9 +74,11 @@ export async function beginSandbox(
   attempt: number,
   environment: PodEnvironment,
   onRunning: (id: string, ips: readonly string[]) => void,
+  signal: AbortSignal,
 ): Promise<SandboxInUse | undefined> {
   const { events, logger, network } = environment;
   const refused = (error: unknown): void => {
+    if (signal.aborted && error === signal.reason) return;
     const message = error instanceof Error ? error.message : String(error);
     logger.warn({ err: error, pod: identity }, 'cannot create a sandbox');
     events.pod(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`);
@@ -86,7 +88,7 @@ export async function beginSandbox(
     return undefined;
   }
   try {
-    const { id, podIps, started } = await createSandbox(pod, identity, attempt, environment);
+    const { id, podIps, started } = await createSandbox(pod, identity, attempt, environment, signal);
     const running = started.then(() => onRunning(id, podIps));
     const runs = running.then(
       () => true,
@@ -102,7 +104,13 @@ export async function beginSandbox(
   }
 }
 
-async function createSandbox(pod: Pod, identity: PodIdentity, attempt: number, environment: PodEnvironment) {
+async function createSandbox(
+  pod: Pod,
+  identity: PodIdentity,
+  attempt: number,
+  environment: PodEnvironment,
+  signal: AbortSignal,
+) {
   const { runtime, network, dns, place } = environment;
   if (pod.spec?.hostUsers === false) {
     // Docker maps users for all of its containers or for none.
@@ -114,9 +122,9 @@ async function createSandbox(pod: Pod, identity: PodIdentity, attempt: number, e
   // The files are ready long before the sandbox is.
   const files = writeNameFiles(pod, podIps, environment);
   files.catch(() => undefined);
-  const id = await runtime.createSandbox(sandboxSpec(pod, identity, attempt, ips, dns.domain, handler));
+  const id = await runtime.createSandbox(sandboxSpec(pod, identity, attempt, ips, dns.domain, handler), signal);
   const start = async (): Promise<void> => {
-    const pid = await runtime.startSandbox(id);
+    const pid = await runtime.startSandbox(id, signal);
     if (ips !== undefined) await network.attach(pod, { id, pid, ips });
     await files;
   };

@@ -180,15 +180,18 @@ export interface Runtime {
   /** Calls back until the signal aborts; reconnects by itself. */
   watch(onHint: (hint: RuntimeHint) => void, signal: AbortSignal): Promise<void>;
 
-  /** @returns its id. Containers can be created for it at once, and started when it runs. */
-  createSandbox(spec: SandboxSpec): Promise<string>;
+  /**
+   * @param signal here and in the other calls that create or start: cancels a call that still waits for its turn
+   * @returns its id. Containers can be created for it at once, and started when it runs.
+   */
+  createSandbox(spec: SandboxSpec, signal?: AbortSignal): Promise<string>;
   /** @returns the process whose namespaces others join */
-  startSandbox(id: string): Promise<number>;
+  startSandbox(id: string, signal?: AbortSignal): Promise<number>;
   /** Kills what still runs in it. The sandbox stays listed until removed. */
   stopSandbox(id: string): Promise<void>;
-  createContainer(spec: ContainerSpec): Promise<string>;
+  createContainer(spec: ContainerSpec, signal?: AbortSignal): Promise<string>;
   /** @throws RuntimeError `start` when the runtime refuses, for example because the command does not exist */
-  startContainer(id: string): Promise<void>;
+  startContainer(id: string, signal?: AbortSignal): Promise<void>;
   /** Gives a running container other limits. @throws RuntimeError when the kernel refuses, as less memory than is in use */
   updateContainer(id: string, cgroup: CgroupNumbers): Promise<void>;
   /** Gives a pod other limits. @throws RuntimeError when the kernel refuses */

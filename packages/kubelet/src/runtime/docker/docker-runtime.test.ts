@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import { silentLogger, VirtualClock } from '@wherry/daemon';
 import Docker from 'dockerode';
 import { expect, it, onTestFinished } from 'vitest';
-import { containerSpec, nodeSettings, podIdentity } from '../../testing/specs.ts';
+import { containerSpec, nodeSettings, podIdentity, sandboxSpec } from '../../testing/specs.ts';
 import { DockerRuntime } from './docker-runtime.ts';
 import { containerLabels } from './labels.ts';
 
@@ -65,6 +65,31 @@ it('completes a container’s SELinux options with the level of its sandbox', as
   });
   const { SecurityOpt } = JSON.parse(requests.at(-1)?.body ?? '').HostConfig;
   expect(SecurityOpt).toEqual(['no-new-privileges', 'label=type:a_t', 'label=level:s0:c309,c383']);
+});
+
+it('drops the queued creations and starts of a deleted pod, and starts another pod while removals hang', async () => {
+  const held: ServerResponse[] = [];
+  const { runtime, requests } = await runtimeOn({
+    'POST /containers/slow/start': (response) => held.push(response),
+    'DELETE /containers/old': () => undefined,
+    'POST /containers/new/start': (response) => response.writeHead(204).end(),
+  });
+  const running = Array.from({ length: 6 }, () => runtime.startContainer('slow'));
+  await expect.poll(() => held.length).toBe(6);
+  const deleted = new AbortController();
+  const queued = Promise.allSettled([
+    runtime.createSandbox(sandboxSpec, deleted.signal),
+    runtime.startSandbox('s', deleted.signal),
+    runtime.createContainer(containerSpec, deleted.signal),
+    runtime.startContainer('c', deleted.signal),
+  ]);
+  void Promise.allSettled(Array.from({ length: 20 }, () => runtime.remove('old')));
+  await expect.poll(() => requests.length).toBe(12);
+  deleted.abort('deleted');
+  expect(await queued).toEqual(Array(4).fill({ status: 'rejected', reason: 'deleted' }));
+  for (const response of held) response.writeHead(204).end();
+  await Promise.all([...running, runtime.startContainer('new')]);
+  expect(requests.slice(12).map(({ line }) => line)).toEqual(['POST /containers/new/start']);
 });
 
 it('asks for the size of a writable layer whose folder it cannot see', async () => {

@@ -7,7 +7,7 @@ import type { SELinuxOptions } from '@wherry/api';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { architectureOf, createRequest, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
-import type { ContainerInfo, ContainerInspectInfo } from 'dockerode';
+import type { ContainerCreateOptions, ContainerInfo, ContainerInspectInfo } from 'dockerode';
 import type { RunCommand } from '../../host/commands.ts';
 import { type CgroupLimits, type CgroupNumbers, roundedQuota } from '../../plan/cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../../plan/resource-usage.ts';
@@ -54,7 +54,7 @@ export interface DockerRuntimeOptions extends NodeSettings {
   readonly podLimits: CgroupLimits;
 }
 
-/** Creations, starts and removals at once: the engine has the work of ten a second, more only makes it thrash. */
+/** Calls at once in each of the two queues: the engine has the work of ten a second, more only makes it thrash. */
 const heavyCallsMax = 6;
 const inspectionsMax = 8;
 
@@ -72,7 +72,9 @@ export class DockerRuntime implements Runtime {
   readonly name = 'docker' as const;
   readonly #options: DockerRuntimeOptions;
   readonly #docker: Docker;
-  readonly #heavy = new Gate(heavyCallsMax);
+  readonly #starts = new Gate(heavyCallsMax);
+  /** Kills and removals have their own queue: a new pod does not wait for a hundred deleted ones. */
+  readonly #removals = new Gate(heavyCallsMax);
   readonly #inspections = new Gate(inspectionsMax);
   readonly #known = new Map<string, Known>();
   readonly #controlGroups = new ControlGroups();
@@ -214,29 +216,29 @@ export class DockerRuntime implements Runtime {
     return followEvents(this.#docker, this.#options.owner, forget, { ...this.#options, causes: this.#causes }, signal);
   }
 
-  async createSandbox(spec: SandboxSpec): Promise<string> {
+  async createSandbox(spec: SandboxSpec, signal?: AbortSignal): Promise<string> {
     const group = await this.#groups.newName(spec.cgroup, spec.pod.uid);
     const options = sandboxOptions(this.#options, spec, group);
-    const id = await this.#create(() => this.#docker.createContainer(createRequest(options)), spec.pod);
+    const id = await this.#create(options, spec.pod, signal);
     // Only now: a leftover with the same name takes its group along.
     await this.#groups.make(spec.cgroup, spec.pod.uid);
     this.#groups.note(id, group);
     return id;
   }
 
-  async startSandbox(id: string): Promise<number> {
-    await this.#start(id);
+  async startSandbox(id: string, signal?: AbortSignal): Promise<number> {
+    await this.#start(id, signal);
     const info = await this.#docker.getContainer(id).inspect();
     this.#known.set(id, { listedState: info.State.Status, info });
     return info.State.Pid;
   }
 
-  async createContainer(spec: ContainerSpec): Promise<string> {
+  async createContainer(spec: ContainerSpec, signal?: AbortSignal): Promise<string> {
     const group = this.#groups.nameOf(spec.sandboxId);
     const cgroup = roundedQuota(spec.cgroup, this.#groups.quotaStepMicros);
     const security = { ...spec.security, seLinux: await this.#withSandboxLevel(spec) };
     const options = containerOptions(this.#options, { ...spec, cgroup, security }, group);
-    const id = await this.#create(() => this.#docker.createContainer(createRequest(options)), spec.pod);
+    const id = await this.#create(options, spec.pod, signal);
     this.#groups.note(id, group);
     return id;
   }
@@ -252,10 +254,12 @@ export class DockerRuntime implements Runtime {
   }
 
   /** A name in use is a leftover of an attempt whose answer was lost: if it is ours, it goes. */
-  async #create(create: () => Promise<Docker.Container>, pod: PodIdentity): Promise<string> {
+  async #create(options: ContainerCreateOptions, pod: PodIdentity, signal: AbortSignal | undefined): Promise<string> {
+    const create = () => this.#starts.run(() => this.#docker.createContainer(createRequest(options)), signal);
     try {
-      return (await this.#heavy.run(create)).id;
+      return (await create()).id;
     } catch (error) {
+      signal?.throwIfAborted();
       const conflicting =
         statusOf(error) === 409 ? /by container "?([0-9a-f]{64})/.exec(String(error))?.[1] : undefined;
       if (conflicting === undefined) throw asRuntimeError(error, 'refused');
@@ -263,20 +267,21 @@ export class DockerRuntime implements Runtime {
       if (!isOwned(this.#options.owner, labels) || podOf(labels).uid !== pod.uid)
         throw asRuntimeError(error, 'refused');
       await this.remove(conflicting);
-      return (await this.#heavy.run(create)).id;
+      return (await create()).id;
     }
   }
 
-  async startContainer(id: string): Promise<void> {
+  async startContainer(id: string, signal?: AbortSignal): Promise<void> {
     this.#trackOomKills(id);
-    await this.#start(id);
+    await this.#start(id, signal);
     await this.#enforceOomGroup(id);
   }
 
-  async #start(id: string): Promise<void> {
+  async #start(id: string, signal: AbortSignal | undefined): Promise<void> {
     try {
-      await this.#heavy.run(() => this.#docker.getContainer(id).start());
+      await this.#starts.run(() => this.#docker.getContainer(id).start(), signal);
     } catch (error) {
+      signal?.throwIfAborted();
       // 304: it runs already.
       if (statusOf(error) !== 304) throw asRuntimeError(error, 'start');
     }
@@ -285,7 +290,7 @@ export class DockerRuntime implements Runtime {
   async updateContainer(id: string, cgroup: CgroupNumbers): Promise<void> {
     const limits = limitOptions(roundedQuota(cgroup, this.#groups.quotaStepMicros));
     try {
-      await this.#heavy.run(() => this.#docker.getContainer(id).update(limits));
+      await this.#starts.run(() => this.#docker.getContainer(id).update(limits));
     } catch (error) {
       throw asRuntimeError(error, 'refused');
     } finally {
@@ -334,7 +339,7 @@ export class DockerRuntime implements Runtime {
 
   async #kill(id: string): Promise<void> {
     try {
-      await this.#heavy.run(() => this.#docker.getContainer(id).kill());
+      await this.#removals.run(() => this.#docker.getContainer(id).kill());
     } catch (error) {
       const status = statusOf(error);
       // 409: it does not run.
@@ -344,7 +349,7 @@ export class DockerRuntime implements Runtime {
 
   async remove(id: string): Promise<void> {
     try {
-      await this.#heavy.run(() => this.#docker.getContainer(id).remove({ force: true, v: true }));
+      await this.#removals.run(() => this.#docker.getContainer(id).remove({ force: true, v: true }));
     } catch (error) {
       const status = statusOf(error);
       // 409: another removal of it is under way.
