@@ -38,7 +38,7 @@ export async function watchLab(context: Context, { name, all, browser, port = 0 
   const { terminal, clock, signal } = context;
   terminal.err(`Decisions, leaders and requests from outside in cluster "${name}", as they happen. Ctrl-C ends this.`);
   for await (const event of followLogs(async () => logsOf(layout), clock, signal)) {
-    if (isWanted(event)) terminal.out(lineOf(event, terminal.interactive));
+    if (isWanted(event)) terminal.out(lineOf(event), terminal.interactive ? colours[event.kind] : undefined);
   }
 }
 
@@ -46,9 +46,7 @@ export async function watchLab(context: Context, { name, all, browser, port = 0 
 const isNews = ({ kind, text }: TimelineEvent): boolean =>
   kind !== 'other' && !(kind === 'request' && text.startsWith('system:'));
 
-function lineOf({ atMs, lane, kind, text }: TimelineEvent, coloured: boolean): string {
+function lineOf({ atMs, lane, text }: TimelineEvent): string {
   const time = new Date(atMs).toISOString().slice(11, 23);
-  const colour = coloured ? colours[kind] : undefined;
-  const said = colour === undefined ? text : `\x1b[${colour}m${text}\x1b[0m`;
-  return `${time}  ${lane.padEnd(LANE_CHARACTERS)}  ${said}`;
+  return `${time}  ${lane.padEnd(LANE_CHARACTERS)}  ${text}`;
 }

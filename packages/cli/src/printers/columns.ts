@@ -1,3 +1,5 @@
+import { escapeControls } from '../terminal/escape.ts';
+
 /** As kubectl's tables: three blanks between columns, and none narrower than this with them. */
 const COLUMN_MIN = 6;
 const PADDING = 3;
@@ -11,7 +13,8 @@ export function alignColumns(rows: readonly (readonly string[])[]): readonly str
 export class ColumnAligner {
   readonly #widths: number[] = [];
 
-  align(rows: readonly (readonly string[])[]): readonly string[] {
+  align(given: readonly (readonly string[])[]): readonly string[] {
+    const rows = given.map((row) => row.map(escapeControls));
     for (const row of rows) {
       row.forEach((cell, index) => {
         if (index === row.length - 1) return;

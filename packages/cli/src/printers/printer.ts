@@ -1,5 +1,6 @@
 import { type ApiObject, goJson } from '@wherry/api';
 import type { DiscoveredResource } from '../kube/discovery.ts';
+import { escapeControls } from '../terminal/escape.ts';
 import { alignColumns } from './columns.ts';
 import { goText } from './go-text.ts';
 import { fillTemplate, valuesAt } from './json-path.ts';
@@ -11,7 +12,7 @@ export { toYaml } from './yaml.ts';
 
 /** `pod/web`, `deployment.apps/web`. */
 export function displayName(resource: DiscoveredResource, name: string): string {
-  return `${qualifiedName(resource)}/${name}`;
+  return `${qualifiedName(resource)}/${escapeControls(name)}`;
 }
 
 /** `pod`, `deployment.apps`: how messages name a type. */

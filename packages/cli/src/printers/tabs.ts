@@ -1,3 +1,5 @@
+import { escapeControls } from '../terminal/escape.ts';
+
 export interface TabOptions {
   /** Least width of a column, its padding included. */
   readonly minWidth: number;
@@ -10,9 +12,11 @@ export interface TabOptions {
  * as the widest cell of those lines that follow each other and have the column. What follows a line's last tab is no cell.
  */
 export function alignTabs(text: string, { minWidth, padding }: TabOptions): string {
-  const lines = text.split('\n').map((line) => line.split('\t'));
+  const lines = escapeControls(text)
+    .split('\n')
+    .map((line) => line.split('\t'));
   const widths = lines.map((cells) => new Array<number>(cells.length - 1).fill(0));
-  const columnsMax = Math.max(...lines.map((cells) => cells.length - 1));
+  const columnsMax = lines.reduce((most, cells) => Math.max(most, cells.length - 1), 0);
   for (let column = 0; column < columnsMax; column++) {
     for (let start = 0; start < lines.length; ) {
       if (!hasCell(lines[start], column)) {

@@ -1,8 +1,14 @@
-/** Where a command writes. Results go to `out`; progress, warnings and errors to `err`, so that pipes stay clean. */
+import { escapeControls } from './escape.ts';
+
+/**
+ * Where a command writes. Results go to `out`; progress, warnings and errors to `err`, so that pipes stay clean.
+ * Lines may hold any text of the cluster: their control characters are escaped.
+ */
 export interface Terminal {
-  out(line: string): void;
+  /** @param colour an SGR parameter, such as 31 for red */
+  out(line: string, colour?: number): void;
   err(line: string): void;
-  /** Raw bytes or text without a line end, for logs and archives. */
+  /** Adds no line end. Bytes (logs, archives) are never escaped; text is, unless it goes to a pipe or file. */
   write(bytes: string | Uint8Array): Promise<void>;
   /** Whether a person watches progress. */
   readonly interactive: boolean;
@@ -33,22 +39,24 @@ export function processTerminal(): Terminal {
     get canAsk() {
       return canAsk();
     },
-    out: (line) => {
+    out: (line, colour) => {
       clear();
-      process.stdout.write(`${line}\n`);
+      const text = escapeControls(line);
+      process.stdout.write(colour === undefined ? `${text}\n` : `\x1b[${colour}m${text}\x1b[0m\n`);
     },
     err: (line) => {
       clear();
-      process.stderr.write(`${line}\n`);
+      process.stderr.write(`${escapeControls(line)}\n`);
     },
     write: (bytes) =>
       new Promise((resolve, reject) => {
-        process.stdout.write(bytes, (error) => (error ? reject(error) : resolve()));
+        const shown = typeof bytes === 'string' && process.stdout.isTTY ? escapeControls(bytes) : bytes;
+        process.stdout.write(shown, (error) => (error ? reject(error) : resolve()));
       }),
     status: (text) => {
       if (!interactive) return;
       clear();
-      process.stderr.write(text);
+      process.stderr.write(escapeControls(text));
       hasStatus = true;
     },
     ask: async (question) => {

@@ -115,8 +115,9 @@ async function copyLog(
     const response = await session.client.raw({ method: 'GET', path, signal: context.signal });
     if (!isPrefixed) for await (const chunk of response.body) await context.terminal.write(chunk);
     else {
+      const prefix = Buffer.from(`[pod/${pod.metadata?.name}/${container}] `);
       for await (const line of lines(response.body)) {
-        context.terminal.out(`[pod/${pod.metadata?.name}/${container}] ${line.toString('utf8')}`);
+        await context.terminal.write(Buffer.concat([prefix, line, Buffer.from('\n')]));
       }
     }
   } catch (error) {
