@@ -31,4 +31,6 @@ export { type ApiRequest, type ApiResponse, readBody, type Transport } from './t
 export { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
 export { lines, type WatchEvent } from './watch/watch-stream.ts';
 export { OwnWrites } from './writes/own-writes.ts';
-export { loadYamlDocuments, YAML_STRICT_ERRORS, yamlProblem } from './yaml/yaml.ts';
+export { loadYamlDocuments, readDocuments } from './yaml/documents.ts';
+export { decodeText, type Source } from './yaml/encoding.ts';
+export { parseYaml, readYaml, YAML_STRICT_ERRORS, YamlError, yamlProblem } from './yaml/yaml.ts';

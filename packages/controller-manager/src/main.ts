@@ -69,7 +69,7 @@ function elect(given: Flags, host: Host, client: ApiClient, lead: () => void): v
 function connectionOf(path: string): ServerConnection {
   const folder = dirname(path);
   const read = (file: string): string => readFileSync(resolve(folder, file), 'utf8');
-  return loadKubeconfig(readFileSync(path, 'utf8'), read).connection;
+  return loadKubeconfig(readFileSync(path), read).connection;
 }
 
 function readFiles(given: Flags): Files {

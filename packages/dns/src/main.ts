@@ -61,7 +61,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const published = publishedAddresses(flags['publish-address'] ?? flags['bind-address']);
   const directory = dirname(flags.kubeconfig);
-  const kubeconfig = loadKubeconfig(readFileSync(flags.kubeconfig, 'utf8'), (path) =>
+  const kubeconfig = loadKubeconfig(readFileSync(flags.kubeconfig), (path) =>
     readFileSync(resolve(directory, path), 'utf8'),
   );
   const client = createClient({ ...kubeconfig.connection, userAgent: 'wherry-dns' });

@@ -59,7 +59,7 @@ async function start(given: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const folder = dirname(given.kubeconfig);
   const read = (path: string): string => readFileSync(resolve(folder, path), 'utf8');
-  const { connection } = loadKubeconfig(readFileSync(given.kubeconfig, 'utf8'), read);
+  const { connection } = loadKubeconfig(readFileSync(given.kubeconfig), read);
   const client = createClient({ ...connection, userAgent: 'ingress-controller' });
   scope.onClose(() => client.close());
   const factory = new InformerFactory({ client, clock, random, logger, scope });

@@ -28,7 +28,7 @@ const authoritiesMs = 60_000;
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const directory = dirname(flags.kubeconfig);
-  const { connection } = loadKubeconfig(readFileSync(flags.kubeconfig, 'utf8'), (path) =>
+  const { connection } = loadKubeconfig(readFileSync(flags.kubeconfig), (path) =>
     readFileSync(resolve(directory, path), 'utf8'),
   );
   const client = createClient({ ...connection, userAgent: 'metrics-server' });

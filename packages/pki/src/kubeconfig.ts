@@ -13,25 +13,32 @@ export interface KubeconfigOptions {
 /** A kubeconfig of one cluster, one user and one context, with everything inside: it can be copied to another host. */
 export function renderKubeconfig(options: KubeconfigOptions): string {
   const encode = (text: string): string => Buffer.from(text).toString('base64');
+  const [cluster, user] = [options.cluster, options.user].map(yamlName);
   return [
     'apiVersion: v1',
     'kind: Config',
     'clusters:',
-    `- name: ${options.cluster}`,
+    `- name: ${cluster}`,
     '  cluster:',
     `    certificate-authority-data: ${encode(options.authority)}`,
     `    server: ${options.server}`,
     'users:',
-    `- name: ${options.user}`,
+    `- name: ${user}`,
     '  user:',
     `    client-certificate-data: ${encode(options.identity.cert)}`,
     `    client-key-data: ${encode(options.identity.key)}`,
     'contexts:',
-    `- name: ${options.cluster}`,
+    `- name: ${cluster}`,
     '  context:',
-    `    cluster: ${options.cluster}`,
-    `    user: ${options.user}`,
-    `current-context: ${options.cluster}`,
+    `    cluster: ${cluster}`,
+    `    user: ${user}`,
+    `current-context: ${cluster}`,
     '',
   ].join('\n');
+}
+
+/** Quotes a name that YAML would read as something else, such as `no` or `010`. */
+function yamlName(name: string): string {
+  const isPlain = /^[a-z](?:[\w.@:-]*\w)?$/i.test(name) && !/^(?:y|n|yes|no|on|off|true|false|null)$/i.test(name);
+  return isPlain ? name : JSON.stringify(name);
 }

@@ -91,7 +91,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const readBeside = (path: string): string => readFileSync(resolve(directory, path), 'utf8');
   // On a node that joined by token these are the node's own credentials, which its kubelet renews.
   const read = () => ({
-    ...loadKubeconfig(readFileSync(flags.kubeconfig, 'utf8'), readBeside).connection,
+    ...loadKubeconfig(readFileSync(flags.kubeconfig), readBeside).connection,
     userAgent: 'kube-proxy',
   });
   const client = createFollowingClient({ read, clock, logger, scope });

@@ -119,7 +119,7 @@ async function readSettings(flags: Flags, scope: Scope): Promise<Settings> {
   const read =
     flags.config === undefined
       ? undefined
-      : (await import('./configuration/read.ts')).readConfiguration(readFileSync(flags.config, 'utf8'));
+      : (await import('./configuration/read.ts')).readConfiguration(readFileSync(flags.config));
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   const kubeconfig = clientConnection?.kubeconfig || flags.kubeconfig;
   if (kubeconfig === undefined) throw new Error('--kubeconfig is required, or clientConnection.kubeconfig in --config');
@@ -145,8 +145,7 @@ async function readSettings(flags: Flags, scope: Scope): Promise<Settings> {
 }
 
 function connectionOf(path: string): ServerConnection {
-  const text = readFileSync(path, 'utf8');
-  return loadKubeconfig(text, (file) => readFileSync(resolve(dirname(path), file), 'utf8')).connection;
+  return loadKubeconfig(readFileSync(path), (file) => readFileSync(resolve(dirname(path), file), 'utf8')).connection;
 }
 
 function tlsOf(flags: Flags): Pick<OpsServerOptions, 'tls'> {

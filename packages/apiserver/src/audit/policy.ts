@@ -1,4 +1,4 @@
-import { loadYamlDocuments } from '@wherry/client';
+import { readYaml, type Source } from '@wherry/client';
 import type { UserInfo } from '../auth/identity.ts';
 import type { RequestInfo } from '../http/request-info.ts';
 
@@ -84,8 +84,8 @@ const matchesPath = (pattern: string, path: string): boolean =>
   pattern.endsWith('*') ? path.startsWith(pattern.slice(0, -1)) : pattern === path;
 
 /** Reads a policy's file. @throws Error with all that is wrong with it */
-export function parseAuditPolicy(text: string): AuditPolicy {
-  const [policy] = loadYamlDocuments(text) as readonly (AuditPolicy & { apiVersion?: string; kind?: string })[];
+export function parseAuditPolicy(source: Source): AuditPolicy {
+  const policy = readYaml(source).value as (AuditPolicy & { apiVersion?: string; kind?: string }) | null;
   const problems: string[] = [];
   if (policy?.kind !== 'Policy' || policy.apiVersion !== 'audit.k8s.io/v1') {
     problems.push('it must be a Policy of audit.k8s.io/v1');

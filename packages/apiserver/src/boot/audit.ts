@@ -12,7 +12,7 @@ export async function startAudit(
 ): Promise<Auditor | undefined> {
   const { 'audit-policy-file': file, 'audit-log-path': path } = flags;
   if (file === undefined || path === undefined) return undefined;
-  const policy = parseAuditPolicy(await readFile(file, 'utf8'));
+  const policy = parseAuditPolicy(await readFile(file));
   const events = metrics.counter(
     'apiserver_audit_event_total',
     'Counter of audit events generated and sent to the audit backend.',

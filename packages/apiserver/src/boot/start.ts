@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { readYaml } from '@wherry/client';
 import { formatHostPort, Health, type Host, pause } from '@wherry/daemon';
-import { load } from 'js-yaml';
 import {
   type AdmissionConfiguration,
   defaultConfiguration,
@@ -168,7 +168,7 @@ async function admissionConfiguration(path: string | undefined): Promise<Admissi
     return defaultConfiguration;
   }
   const read = (file: string): Promise<string> => readFile(resolve(dirname(path), file), 'utf8');
-  const parsed = async (file: string): Promise<unknown> => load(await read(file));
+  const parsed = async (file: string): Promise<unknown> => readYaml(await readFile(resolve(dirname(path), file))).value;
   return readAdmissionConfiguration(await parsed(path), parsed, read);
 }
 

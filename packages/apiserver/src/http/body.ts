@@ -3,11 +3,11 @@ import {
   groupVersion,
   jsonKind,
   parseGroupVersion,
-  StatusError,
+  type StatusError,
   strictJsonProblems,
   unsupportedMediaType,
 } from '@wherry/api';
-import { loadYamlDocuments, yamlProblem } from '@wherry/client';
+import { readYaml, yamlProblem } from '@wherry/client';
 import { isObject, type Json } from '../patch/json.ts';
 import { jsonSyntaxProblem } from './json-syntax.ts';
 import { decodeProtobuf } from './protobuf/decode.ts';
@@ -21,9 +21,6 @@ const NESTING_MAX = 1_000;
 
 /** Of a body that is no message at all, so much is shown. */
 const SUMMARY_BYTES = 30;
-
-/** Values in a YAML body after its aliases are followed: a few bytes of those can mean gigabytes of JSON. */
-const VALUES_MAX = 1_000_000;
 
 export type BodyType = 'json' | 'yaml' | 'protobuf';
 
@@ -169,56 +166,14 @@ function checkTypeMeta(value: Json, bytes: Buffer, expected: BodyKind): void {
   }
 }
 
-/** A text in which keys may stand twice: the last one counts. */
-export interface YamlText {
-  readonly value: Json;
-  /** Upstream's words about the first key that does; undefined: none. */
-  readonly repeatedKey: string | undefined;
-}
-
-/** @throws what the parser throws, StatusError BadRequest for a text that unfolds without end */
-export function readYaml(bytes: Buffer): YamlText {
-  try {
-    return { value: yamlValue(bytes, 'refused'), repeatedKey: undefined };
-  } catch (cause) {
-    if (cause instanceof StatusError) {
-      throw cause;
-    }
-    return { value: yamlValue(bytes, 'last'), repeatedKey: yamlProblem(cause) };
-  }
-}
-
 function parseYaml(bytes: Buffer, expected: BodyKind): Body {
   try {
-    const { value, repeatedKey } = readYaml(bytes);
-    const found = repeatedKey === undefined ? [] : [repeatedKey];
-    return { value, strictProblems: (unknownFields) => [...found, ...unknownFields] };
+    const { value, repeatedKeys } = readYaml(bytes);
+    const found = repeatedKeys === undefined ? [] : [repeatedKeys];
+    return { value: value as Json, strictProblems: (unknownFields) => [...found, ...unknownFields] };
   } catch (cause) {
-    throw cause instanceof StatusError ? cause : unrecognized(yamlProblem(cause), bytes, expected, cause);
+    throw unrecognized(yamlProblem(cause), bytes, expected, cause);
   }
-}
-
-function yamlValue(bytes: Buffer, repeatedKeys: 'refused' | 'last'): Json {
-  const [value = null] = loadYamlDocuments(bytes.toString(), repeatedKeys);
-  if (valuesWithin(value, VALUES_MAX) < 0) {
-    throw badRequest('error converting YAML to JSON: yaml: document contains excessive aliasing');
-  }
-  // Through JSON once, so that other YAML types become what a JSON client would have sent.
-  return JSON.parse(JSON.stringify(value)) as Json;
-}
-
-/** What is left of `limit` after each value in a value was counted; below zero as soon as it is used up. */
-function valuesWithin(value: unknown, limit: number): number {
-  let left = limit - 1;
-  if (typeof value === 'object' && value !== null) {
-    for (const child of Object.values(value)) {
-      left = valuesWithin(child, left);
-      if (left < 0) {
-        return left;
-      }
-    }
-  }
-  return left;
 }
 
 function depthExceeds(value: Json, limit: number): boolean {

@@ -1,7 +1,7 @@
 // Reads the body of a server-side apply.
 import { type ApiObject, badRequest, groupVersion, jsonKind, parseGroupVersion, StatusError } from '@wherry/api';
-import { yamlProblem } from '@wherry/client';
-import { BODY_BYTES_MAX, checkNesting, readYaml } from '../http/body.ts';
+import { readYaml, yamlProblem } from '@wherry/client';
+import { BODY_BYTES_MAX, checkNesting } from '../http/body.ts';
 import type { TrackedKind } from '../managedfields/tracked-kind.ts';
 import { problemsOf } from '../managedfields/validate.ts';
 import type { Bag } from '../managedfields/values.ts';
@@ -50,11 +50,12 @@ export async function readConfig(
 /** @throws StatusError BadRequest */
 function readPatchText(bytes: Buffer): { readonly value: Json; readonly duplicates: string | undefined } {
   try {
-    const { value, repeatedKey } = readYaml(bytes);
+    const { repeatedKeys, value: read } = readYaml(bytes);
+    const value = read as Json;
     checkNesting(value);
     return {
       value,
-      duplicates: repeatedKey === undefined ? undefined : `error converting YAML to JSON: ${repeatedKey}`,
+      duplicates: repeatedKeys === undefined ? undefined : `error converting YAML to JSON: ${repeatedKeys}`,
     };
   } catch (cause) {
     throw cause instanceof StatusError

@@ -1,5 +1,5 @@
 import { createHash, X509Certificate } from 'node:crypto';
-import { load, YAMLException } from 'js-yaml';
+import { readYaml, YamlError } from '@wherry/client';
 
 /** Where hosts that join find what they must know; kubeadm's place and names. */
 export const CLUSTER_INFO = { namespace: 'kube-public', name: 'cluster-info' } as const;
@@ -38,9 +38,9 @@ interface InfoFile {
 export function parseClusterInfo(text: string): ClusterInfo | undefined {
   let file: InfoFile | null;
   try {
-    file = load(text) as InfoFile | null;
+    file = readYaml(text).value as InfoFile | null;
   } catch (error) {
-    if (error instanceof YAMLException) return undefined;
+    if (error instanceof YamlError) return undefined;
     throw error;
   }
   const cluster = file?.clusters?.[0]?.cluster;

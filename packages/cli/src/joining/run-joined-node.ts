@@ -53,7 +53,7 @@ export async function runJoinedNode(
 async function isReady(context: Context, layout: ClusterLayout, { name }: JoinedNode): Promise<boolean> {
   const { kubeconfig } = joinedFiles(layout);
   const readBeside = (path: string): string => readFileSync(resolve(dirname(kubeconfig), path), 'utf8');
-  const client = createClient(loadKubeconfig(readFileSync(kubeconfig, 'utf8'), readBeside).connection);
+  const client = createClient(loadKubeconfig(readFileSync(kubeconfig), readBeside).connection);
   try {
     const { status } = await client.get(resources.nodes, name, { signal: context.signal });
     return status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') === true;

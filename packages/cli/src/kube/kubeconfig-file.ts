@@ -1,5 +1,5 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { load } from 'js-yaml';
+import { readYaml } from '@wherry/client';
 import { toYaml } from '../printers/yaml.ts';
 import { VerbError } from './verb-error.ts';
 
@@ -20,7 +20,7 @@ export interface KubeconfigFile extends Fields {
 
 export function readKubeconfigFile(path: string): KubeconfigFile {
   try {
-    return (load(readFileSync(path, 'utf8')) ?? {}) as KubeconfigFile;
+    return (readYaml(readFileSync(path)).value ?? {}) as KubeconfigFile;
   } catch (cause) {
     throw new VerbError(`cannot read the kubeconfig ${path}`, { cause });
   }

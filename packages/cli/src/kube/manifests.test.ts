@@ -1,5 +1,8 @@
-import { describe, expect, it } from 'vitest';
-import { parseManifest } from './manifests.ts';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { parseManifest, readManifests } from './manifests.ts';
 
 describe('parseManifest', () => {
   it('takes documents and lists apart, and passes over empty ones', () => {
@@ -31,11 +34,37 @@ items:
     ]);
   });
 
+  it('gives the items of a typed list its type', () => {
+    const text = '{"apiVersion":"apps/v1","kind":"DeploymentList","items":[{"metadata":{"name":"a"}}]}';
+    expect(parseManifest(text, 'x')).toEqual([{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'a' } }]);
+  });
+
+  it('takes a list whose items are null for an empty one', () => {
+    expect(parseManifest('apiVersion: v1\nkind: List\nitems:\n', 'x')).toEqual([]);
+  });
+
   it.each([
     ['a: b\n c: [', /error parsing x: error converting YAML to JSON: yaml: line 2: /],
     ['- a', /a document is not an object/],
     ['kind: A', /error validating "x": error validating data: apiVersion not set/],
     ['a: b', /\[apiVersion not set, kind not set\]/],
-    ['apiVersion: v1\nkind: A\nkind: B', /unmarshal errors:\n {2}line 3: key "kind" already set in map/],
   ])('refuses %j', (text, message) => expect(() => parseManifest(text, 'x')).toThrow(message));
+});
+
+describe('readManifests', () => {
+  it('reads a folder in the order of kubectl, with linked files and without linked folders', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'wherry-manifests-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const manifest = (name) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
+    mkdirSync(join(folder, 'a'));
+    writeFileSync(join(folder, 'a', 'z.yaml'), manifest('nested'));
+    writeFileSync(join(folder, 'a-b.yaml'), `\uFEFF${manifest('utf-16')}`, 'utf16le');
+    writeFileSync(join(folder, 'target.txt'), manifest('linked'));
+    symlinkSync('target.txt', join(folder, 'link.yml'));
+    symlinkSync('.', join(folder, 'loop'));
+    const names = async (recursive) =>
+      (await readManifests([folder], recursive)).map(({ object }) => object.metadata.name);
+    expect(await names(true)).toEqual(['nested', 'utf-16', 'linked']);
+    expect(await names(false)).toEqual(['utf-16', 'linked']);
+  });
 });

@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
-import { text as readAll } from 'node:stream/consumers';
+import { buffer as readAll } from 'node:stream/consumers';
 import type { ApiObject } from '@wherry/api';
-import { loadYamlDocuments, yamlProblem } from '@wherry/client';
+import { readDocuments, type Source, yamlProblem } from '@wherry/client';
+import { describeError } from '../failure.ts';
 import { VerbError } from './verb-error.ts';
 
 const EXTENSIONS = new Set(['.yaml', '.yml', '.json']);
@@ -18,42 +19,42 @@ export interface Manifest {
 export async function readManifests(paths: readonly string[], recursive = false): Promise<readonly Manifest[]> {
   const manifests: Manifest[] = [];
   for (const path of paths) {
-    for (const [source, text] of await textsOf(path, recursive)) {
-      for (const object of parseManifest(text, source)) manifests.push({ object, source });
+    for (const [source, content] of await contentsOf(path, recursive)) {
+      for (const object of parseManifest(content, source)) manifests.push({ object, source });
     }
   }
   return manifests;
 }
 
-async function textsOf(path: string, recursive: boolean): Promise<readonly (readonly [string, string])[]> {
+async function contentsOf(path: string, recursive: boolean): Promise<readonly (readonly [string, Source])[]> {
   if (path === '-') return [['STDIN', await readAll(process.stdin)]];
   if (/^https?:\/\//.test(path)) {
-    const response = await fetch(path);
+    const response = await fetch(path).catch((cause: unknown) => {
+      throw new VerbError(`unable to read URL "${path}": ${describeError(cause)}`, { cause });
+    });
     if (!response.ok)
       throw new VerbError(`unable to read URL "${path}", server reported ${response.status} ${response.statusText}`);
-    return [[path, await response.text()]];
+    return [[path, await response.bytes()]];
   }
   return filesOf(path, recursive);
 }
 
 /** @param source where the text came from, for messages */
-export function parseManifest(text: string, source: string): readonly ApiObject[] {
+export function parseManifest(content: Source, source: string): readonly ApiObject[] {
   let documents: readonly unknown[];
   try {
-    documents = loadYamlDocuments(text);
+    documents = readDocuments(content);
   } catch (cause) {
     throw new VerbError(`error parsing ${source}: error converting YAML to JSON: ${yamlProblem(cause)}`, { cause });
   }
-  return documents
-    .filter((document) => document !== null && document !== undefined)
-    .flatMap((document) => flatten(document, source));
+  return documents.flatMap((document) => flatten(document, source));
 }
 
 function flatten(document: unknown, source: string): readonly ApiObject[] {
   if (typeof document !== 'object' || document === null || Array.isArray(document)) {
     throw new VerbError(`error parsing ${source}: a document is not an object`);
   }
-  const object = document as ApiObject & { readonly items?: readonly unknown[] };
+  const object = document as ApiObject & { readonly items?: readonly unknown[] | null };
   const missing = (['apiVersion', 'kind'] as const).filter(
     (key) => typeof object[key] !== 'string' || object[key] === '',
   );
@@ -62,26 +63,39 @@ function flatten(document: unknown, source: string): readonly ApiObject[] {
     const what = second === undefined ? first : `[${first}, ${second}]`;
     throw new VerbError(`error validating "${source}": error validating data: ${what}`);
   }
-  if (object.kind?.endsWith('List') === true && Array.isArray(object.items))
-    return object.items.flatMap((item) => flatten(item, source));
-  return [object];
+  const { apiVersion, kind = '', items } = object;
+  // For kubectl whatever has `items` is a list, and the items of a typed list may leave out their type.
+  if (items !== null && !Array.isArray(items)) return [object];
+  const isUntyped = (item: unknown): item is object =>
+    typeof item === 'object' && item !== null && !('kind' in item) && !('apiVersion' in item);
+  return (items ?? []).flatMap((item: unknown) =>
+    flatten(isUntyped(item) ? { apiVersion, kind: kind.replace(/List$/, ''), ...item } : item, source),
+  );
 }
 
-function filesOf(path: string, recursive: boolean): readonly (readonly [string, string])[] {
+function filesOf(path: string, recursive: boolean): readonly (readonly [string, Source])[] {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) throw new VerbError(`the path "${path}" does not exist`);
   try {
-    if (!found.isDirectory()) return [[path, readFileSync(path, 'utf8')]];
-    const files = readdirSync(path, { recursive, withFileTypes: true })
-      .filter((entry) => entry.isFile() && EXTENSIONS.has(extname(entry.name)))
-      .map((entry) => join(entry.parentPath, entry.name))
-      .sort();
+    if (!found.isDirectory()) return [[path, readFileSync(path)]];
+    const files = manifestsIn(path, recursive);
     if (files.length === 0) {
       throw new VerbError(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
     }
-    return files.map((file) => [file, readFileSync(file, 'utf8')] as const);
+    return files.map((file) => [file, readFileSync(file)] as const);
   } catch (cause) {
     if (cause instanceof VerbError) throw cause;
-    throw new VerbError(`the path "${path}" cannot be read`, { cause });
+    throw new VerbError(`the path "${path}" cannot be read: ${describeError(cause)}`, { cause });
   }
+}
+
+/** In the order of Go's `filepath.Walk`. A link to a file is read; a link to a folder is not entered. */
+function manifestsIn(folder: string, recursive: boolean): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))
+    .flatMap((entry) => {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory()) return recursive ? manifestsIn(path, true) : [];
+      return EXTENSIONS.has(extname(entry.name)) ? [path] : [];
+    });
 }

@@ -10,6 +10,7 @@ import {
 } from '@wherry/client';
 import { checkFormat } from '../cluster/format-version.ts';
 import type { Context } from '../context.ts';
+import { describeError, isUnreachable } from '../failure.ts';
 import { Discovery } from './discovery.ts';
 import type { TargetFlags } from './options.ts';
 import { VerbError } from './verb-error.ts';
@@ -71,7 +72,13 @@ function attentive(
   const said = new Set<string>();
   return {
     async request(request) {
-      const response = await inner.request({ ...request, headers: { ...request.headers, ...headers } });
+      const response = await inner
+        .request({ ...request, headers: { ...request.headers, ...headers } })
+        .catch((cause: unknown) => {
+          if (request.signal?.aborted === true || isUnreachable(cause)) throw cause;
+          // For example a certificate that is not trusted, or a server that does not speak TLS.
+          throw new VerbError(`Unable to connect to the server: ${describeError(cause)}`, { cause, plain: true });
+        });
       for (const warning of warningsOf(response.headers['warning'])) {
         if (!said.has(warning)) warn(warning);
         said.add(warning);
@@ -112,15 +119,15 @@ export function kubeconfigFile(context: Context, flags: TargetFlags): string {
 }
 
 function readKubeconfig(file: string, contextName: string | undefined): Kubeconfig {
-  let text: string;
+  let bytes: Uint8Array;
   try {
-    text = readFileSync(file, 'utf8');
+    bytes = readFileSync(file);
   } catch (cause) {
     throw new VerbError(`Cannot read the kubeconfig ${file}`, { cause });
   }
   const readBeside = (path: string): string => readFileSync(resolve(dirname(file), path), 'utf8');
   try {
-    return loadKubeconfig(text, readBeside, contextName);
+    return loadKubeconfig(bytes, readBeside, contextName);
   } catch (cause) {
     throw new VerbError(`${file}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
   }

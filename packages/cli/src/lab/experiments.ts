@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { decodeText } from '@wherry/client';
 import { BadExperiment, type Experiment, readExperiment } from '@wherry/lab';
 import type { Context } from '../context.ts';
 import { Failure } from '../failure.ts';
@@ -39,7 +40,7 @@ function read(path: string): Experiment {
     .replace(/\.ya?ml$/, '')
     .replace(NUMBER, '');
   try {
-    return readExperiment(name, readFileSync(path, 'utf8'));
+    return readExperiment(name, decodeText(readFileSync(path)));
   } catch (error) {
     throw error instanceof BadExperiment ? new Failure(error.message, { cause: error }) : error;
   }

@@ -99,7 +99,7 @@ export function logsOf(layout: ClusterLayout): readonly { readonly member: strin
 }
 
 export const connectionOf = (kubeconfig: string): ServerConnection =>
-  loadKubeconfig(readFileSync(kubeconfig, 'utf8'), (path) => readFileSync(path, 'utf8')).connection;
+  loadKubeconfig(readFileSync(kubeconfig), (path) => readFileSync(path, 'utf8')).connection;
 
 /** @param environment says which cluster is meant */
 export async function runWherry(

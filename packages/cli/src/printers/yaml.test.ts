@@ -1,4 +1,4 @@
-import { loadYamlDocuments } from '@wherry/client';
+import { readDocuments } from '@wherry/client';
 import { describe, expect, it } from 'vitest';
 import { toYaml } from './yaml.ts';
 
@@ -52,9 +52,7 @@ describe('toYaml', () => {
   it.each(scalars)('writes %j as %s', (text, written) => expect(toYaml({ key: text })).toBe(`key: ${written}\n`));
 
   it.each(scalars.map(([text]) => text))('is read back as %j', (text) => {
-    expect(loadYamlDocuments(toYaml({ [`k${text}`]: text, list: [text] }))).toEqual([
-      { [`k${text}`]: text, list: [text] },
-    ]);
+    expect(readDocuments(toYaml({ [`k${text}`]: text, list: [text] }))).toEqual([{ [`k${text}`]: text, list: [text] }]);
   });
 
   it.each([
@@ -74,7 +72,7 @@ describe('toYaml', () => {
     const folded = `key: ${'word '.repeat(16)}`.trimEnd();
     expect(toYaml({ key: words })).toMatch(new RegExp(`^${folded}\n  word`));
     for (const text of [words, `it's: ${words}`, `tab\t${words}`]) {
-      expect(loadYamlDocuments(toYaml({ key: text }))).toEqual([{ key: text }]);
+      expect(readDocuments(toYaml({ key: text }))).toEqual([{ key: text }]);
     }
   });
 });

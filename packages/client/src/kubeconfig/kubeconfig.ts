@@ -1,5 +1,6 @@
-import { load } from 'js-yaml';
 import type { ServerConnection } from '../transport/undici-transport.ts';
+import type { Source } from '../yaml/encoding.ts';
+import { readYaml } from '../yaml/yaml.ts';
 
 interface Named {
   readonly name?: string;
@@ -25,8 +26,8 @@ export interface Kubeconfig {
  * @param readFile gives the text of a file that the kubeconfig names, relative to the kubeconfig itself
  * @throws when a context, cluster or user is missing, saying which
  */
-export function loadKubeconfig(text: string, readFile: (path: string) => string, contextName?: string): Kubeconfig {
-  const file = (load(text) ?? {}) as KubeconfigFile;
+export function loadKubeconfig(source: Source, readFile: (path: string) => string, contextName?: string): Kubeconfig {
+  const file = (readYaml(source).value ?? {}) as KubeconfigFile;
   const wanted = contextName ?? file['current-context'] ?? '';
   const context = file.contexts?.find(({ name }) => name === wanted)?.context;
   if (context === undefined) throw new Error(`Kubeconfig has no context "${wanted}"`);

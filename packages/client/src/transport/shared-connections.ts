@@ -1,7 +1,7 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from 'node:http2';
 import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls';
 import { faultyConnection } from '@wherry/daemon';
-import type { ApiRequest, ApiResponse } from './transport.ts';
+import { type ApiRequest, type ApiResponse, connectionError } from './transport.ts';
 
 /** Streams of one connection; more get another one. The server allows 250. */
 const STREAMS_MAX = 100;
@@ -79,12 +79,14 @@ export class SharedConnections {
         stream.destroy(toError(signal?.reason));
       };
       signal?.addEventListener('abort', abort, { once: true });
-      stream.setTimeout(this.#options.headersTimeoutMs, () => stream.destroy(new Error('No answer in time')));
+      stream.setTimeout(this.#options.headersTimeoutMs, () =>
+        stream.destroy(connectionError('ETIMEDOUT', 'No answer in time')),
+      );
       // Also keeps an error that nobody reads, because the reader has left, from ending the process.
       stream.on('error', reject);
       stream.once('close', () => {
         signal?.removeEventListener('abort', abort);
-        reject(new Error('The connection was closed before the answer began'));
+        reject(connectionError('ECONNRESET', 'The connection was closed before the answer began'));
       });
       stream.once('response', (headers) => {
         stream.setTimeout(0);
@@ -145,7 +147,7 @@ export class SharedConnections {
     await new Promise<void>((resolve, reject) => {
       http2.once('remoteSettings', () => resolve());
       http2.once('error', reject);
-      http2.once('close', () => reject(new Error('The connection was closed while it began')));
+      http2.once('close', () => reject(connectionError('ECONNRESET', 'The connection was closed while it began')));
     });
     socket.removeAllListeners('timeout');
     http2.setLocalWindowSize(CONNECTION_WINDOW_BYTES);
@@ -166,7 +168,9 @@ export class SharedConnections {
         ALPNProtocols: ['h2', 'http/1.1'],
       });
       socket.setNoDelay(true);
-      socket.setTimeout(connectTimeoutMs, () => socket.destroy(new Error(`No connection in ${connectTimeoutMs} ms`)));
+      socket.setTimeout(connectTimeoutMs, () =>
+        socket.destroy(connectionError('ETIMEDOUT', `No connection in ${connectTimeoutMs} ms`)),
+      );
       socket.once('error', reject);
       socket.once('secureConnect', () => {
         socket.off('error', reject);
@@ -187,7 +191,7 @@ function endWhenSilent(session: ClientHttp2Session, socket: TLSSocket, silentMsM
   // The session's own timer begins anew with all that is sent; the socket's does not notice.
   const look = (): void => {
     if (!answered || session.destroyed) {
-      socket.destroy(new Error(`No sign of life in ${silentMsMax} ms`));
+      socket.destroy(connectionError('ETIMEDOUT', `No sign of life in ${silentMsMax} ms`));
       return;
     }
     answered = false;

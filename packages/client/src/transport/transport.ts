@@ -27,6 +27,11 @@ export interface Transport {
   close(): Promise<void>;
 }
 
+/** A failure of a connection that the transport noticed itself, with the code that the system would give it. */
+export function connectionError(code: 'ETIMEDOUT' | 'ECONNRESET', message: string): Error {
+  return Object.assign(new Error(message), { code });
+}
+
 /** Largest body that is read as a whole: a full list of a big cluster fits, a runaway server does not. */
 const BODY_BYTES_MAX = 1024 * 1024 * 1024;
 

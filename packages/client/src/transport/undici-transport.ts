@@ -2,7 +2,7 @@ import { connect, createSecureContext } from 'node:tls';
 import { faultBook, faultyConnection } from '@wherry/daemon';
 import { Agent, type buildConnector } from 'undici';
 import { SharedConnections, type TlsOptions } from './shared-connections.ts';
-import type { Transport } from './transport.ts';
+import { connectionError, type Transport } from './transport.ts';
 
 export interface ServerConnection {
   /** For example `https://127.0.0.1:6443`. */
@@ -88,7 +88,9 @@ function breakable(tls: TlsOptions): buildConnector.connector {
   return ({ hostname, port }, done) => {
     const target = { host: hostname, port: Number(port || 443) };
     const socket = connect({ ...tls, ...target, ...faultyConnection(target), ALPNProtocols: ['http/1.1'] });
-    socket.setTimeout(CONNECT_TIMEOUT_MS, () => socket.destroy(new Error(`No connection in ${CONNECT_TIMEOUT_MS} ms`)));
+    socket.setTimeout(CONNECT_TIMEOUT_MS, () =>
+      socket.destroy(connectionError('ETIMEDOUT', `No connection in ${CONNECT_TIMEOUT_MS} ms`)),
+    );
     const failed = (error: Error) => done(error, null);
     socket.once('error', failed);
     socket.once('secureConnect', () => {

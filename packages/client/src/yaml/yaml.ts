@@ -1,55 +1,62 @@
-import {
-  boolYaml11Tag,
-  CORE_SCHEMA,
-  intCoreTag,
-  intYaml11Tag,
-  loadAll,
-  mergeTag,
-  NOT_RESOLVED,
-  YAMLException,
-} from 'js-yaml';
+// The one reader of YAML and JSON files and bodies. js-yaml parses; the values are those of sigs.k8s.io/yaml.
+import { type Event, parseEvents, YAMLException } from 'js-yaml';
+import { toYaml12 } from './dialect.ts';
+import { decodeText, type Source } from './encoding.ts';
+import { DocumentValue, YAML_DEPTH_MAX } from './values.ts';
 
-/**
- * YAML is read as kubectl and upstream's API server read it, by YAML 1.1: `yes` and `on` are booleans, and `defaultMode: 0644` is octal.
- * Of 1.1 it leaves out what nobody means: times and numbers to the base of 60.
- */
-const schema = CORE_SCHEMA.withTags(boolYaml11Tag, mergeTag, {
-  ...intYaml11Tag,
-  resolve: (source, isExplicit, tagName) => {
-    if (source.includes(':')) return NOT_RESOLVED;
-    const value = intYaml11Tag.resolve(source, isExplicit, tagName);
-    return value === NOT_RESOLVED && !/^[-+]?0\d/.test(source)
-      ? intCoreTag.resolve(source, isExplicit, tagName)
-      : value;
-  },
-});
-
-/**
- * All documents of a text.
- * @param repeatedKeys whether a key that stands twice in a mapping is refused, or the last one counts
- * @throws an Error with the place of what cannot be read
- */
-export function loadYamlDocuments(text: string, repeatedKeys: 'refused' | 'last' = 'refused'): readonly unknown[] {
-  return loadAll(text, { schema, json: repeatedKeys === 'last' }) as unknown[];
-}
-
-/** What is wrong with a text, and in which line; of a key that stands twice also which, as upstream's parser tells it. */
-export function yamlProblem(error: unknown): string {
-  if (!(error instanceof YAMLException)) return error instanceof Error ? error.message : String(error);
-  const { mark, reason } = error;
-  if (mark === undefined) return `yaml: ${reason}`;
-  const line = `line ${mark.line + 1}`;
-  if (reason !== REPEATED_KEY) return `yaml: ${line}: ${reason}`;
-  return `${YAML_STRICT_ERRORS}  ${line}: key "${keyAt(mark.buffer, mark.position)}" already set in map`;
-}
-
-/** With this begins what a text breaks that is read strictly; a line for each follows. */
+/** Upstream's first line about repeated keys; a line for each key follows. */
 export const YAML_STRICT_ERRORS = 'yaml: unmarshal errors:\n';
 
-const REPEATED_KEY = 'duplicated mapping key';
+/** A text that cannot be read. The message is complete, in the form of upstream's. */
+export class YamlError extends Error {
+  override readonly name = 'YamlError';
+}
 
-function keyAt(text: string, position: number): string {
-  const quote = /["']/.exec(text[position - 1] ?? '')?.[0];
-  const end = quote === undefined ? /:(?=\s|$)|[\r\n,}]/ : quote;
-  return text.slice(position).split(end, 1)[0]?.trimEnd() ?? '';
+export interface YamlDocument {
+  /** A JSON value; null for an empty document. Of repeated keys the last counts. */
+  readonly value: unknown;
+  /** What a strict reader says about repeated keys. Undefined when there are none. */
+  readonly repeatedKeys: string | undefined;
+}
+
+/**
+ * The first document of a text, as upstream reads request bodies, kubeconfigs and configuration files.
+ * @param firstLine number of the text's first line in its file, for messages
+ * @throws YamlError
+ */
+export function readYaml(source: Source, firstLine = 1): YamlDocument {
+  try {
+    const { text, events } = parseYaml(decodeText(source, 'refused'));
+    const { value, repeatedKeys } = new DocumentValue(text, events);
+    const lines = repeatedKeys.map(
+      ({ key, position }) => `  line ${firstLine + lineBreaksBefore(text, position)}: key ${key} already set in map`,
+    );
+    return { value, repeatedKeys: lines.length === 0 ? undefined : YAML_STRICT_ERRORS + lines.join('\n') };
+  } catch (cause) {
+    if (!(cause instanceof YAMLException)) throw new YamlError(`yaml: ${yamlProblem(cause)}`, { cause });
+    const line = cause.mark === undefined ? '' : `line ${firstLine + cause.mark.line}: `;
+    throw new YamlError(`yaml: ${line}${cause.reason}`, { cause });
+  }
+}
+
+/** The parser's events, and the text that their offsets refer to, which has the lines of the given one. */
+export function parseYaml(given: string): { readonly text: string; readonly events: readonly Event[] } {
+  const parsed = (text: string) => ({ text, events: parseEvents(text, { maxDepth: YAML_DEPTH_MAX }) });
+  try {
+    return parsed(given);
+  } catch (error) {
+    if (!(error instanceof YAMLException)) throw error;
+    return parsed(toYaml12(given));
+  }
+}
+
+export function lineBreaksBefore(text: string, position: number): number {
+  let count = 0;
+  for (let at = text.indexOf('\n'); at !== -1 && at < position; at = text.indexOf('\n', at + 1)) count++;
+  return count;
+}
+
+/** What is wrong with a text that could not be read. */
+export function yamlProblem(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }

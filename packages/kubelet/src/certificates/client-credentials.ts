@@ -140,7 +140,7 @@ function managerOf(
 function readConnection(path: string): ServerConnection {
   const base = dirname(resolve(path));
   const read = (file: string) => readFileSync(resolve(base, file), 'utf8');
-  const { connection } = loadKubeconfig(readFileSync(path, 'utf8'), read);
+  const { connection } = loadKubeconfig(readFileSync(path), read);
   // Also the name under which the server notes what kubelets write.
   return { ...connection, userAgent: 'kubelet' };
 }

@@ -42,7 +42,7 @@ function configOf(flags: Flags): HollowNodesConfig {
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const base = dirname(resolve(flags.kubeconfig));
-  const kubeconfig = loadKubeconfig(readFileSync(flags.kubeconfig, 'utf8'), (path) =>
+  const kubeconfig = loadKubeconfig(readFileSync(flags.kubeconfig), (path) =>
     readFileSync(resolve(base, path), 'utf8'),
   );
   const certificates = await certificatesByAddress(flags['tls-cert-file'], flags['tls-private-key-file']);

@@ -2,7 +2,7 @@
 import { readdir, readFile, stat, watch } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Pod } from '@wherry/api';
-import { loadYamlDocuments } from '@wherry/client';
+import { readYaml } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { staticPod } from '../plan/static-pod.ts';
 
@@ -133,7 +133,7 @@ export class StaticPods {
   async #podIn(file: string): Promise<Pod | undefined> {
     const { nodeName, clock, logger } = this.#options;
     try {
-      const [manifest] = loadYamlDocuments(await readFile(file, 'utf8'));
+      const manifest = readYaml(await readFile(file)).value;
       return staticPod(manifest, { file, nodeName, nowMs: clock.now() });
     } catch (error) {
       logger.error({ err: error, file }, 'a manifest is no static pod');

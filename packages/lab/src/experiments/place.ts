@@ -1,11 +1,12 @@
-import { EVENT_ALIAS, EVENT_MAPPING, EVENT_POP, EVENT_SCALAR, EVENT_SEQUENCE, parseEvents } from 'js-yaml';
+import { parseYaml } from '@wherry/client';
+import { EVENT_ALIAS, EVENT_MAPPING, EVENT_POP, EVENT_SCALAR, EVENT_SEQUENCE, type Event } from 'js-yaml';
 
 /**
  * The line on which a part of a YAML text stands, counted from 1.
  * @param path of names and indexes; where it leads nowhere, its last part that exists counts
  */
-export function lineOf(text: string, path: readonly (string | number)[]): number {
-  const events = parseEvents(text, {});
+export function lineOf(given: string, path: readonly (string | number)[]): number {
+  const { text, events } = parseYaml(given);
   let next = events.findIndex(({ type }) => isNode(type));
   let position = next === -1 ? 0 : startOf(events[next]);
   for (const part of path) {
@@ -17,7 +18,7 @@ export function lineOf(text: string, path: readonly (string | number)[]): number
   return text.slice(0, position).split('\n').length;
 }
 
-type Events = ReturnType<typeof parseEvents>;
+type Events = readonly Event[];
 
 const isNode = (type: number): boolean =>
   type === EVENT_MAPPING || type === EVENT_SEQUENCE || type === EVENT_SCALAR || type === EVENT_ALIAS;

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { loadYamlDocuments, yamlProblem } from '@wherry/client';
+import { readDocuments, yamlProblem } from '@wherry/client';
 import { parseDuration } from '@wherry/daemon';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { checkRequest, type FaultName, type FaultRequest } from '../faults/request.ts';
@@ -106,7 +106,7 @@ export function readExperiment(name: string, text: string): Experiment {
 function checked(name: string, text: string): Written {
   let documents: readonly unknown[];
   try {
-    documents = loadYamlDocuments(text);
+    documents = readDocuments(text);
   } catch (error) {
     throw new BadExperiment(`${name}: ${yamlProblem(error)}`, { cause: error });
   }

@@ -1,5 +1,5 @@
+import { readYaml, type Source } from '@wherry/client';
 import { Ajv } from 'ajv';
-import { load } from 'js-yaml';
 import type { Profile } from '../framework/plugin.ts';
 import type { QueueLimits } from '../queue/scheduling-queue.ts';
 import { ConfigurationError, type SchedulerConfiguration } from './configuration.ts';
@@ -16,8 +16,8 @@ export interface ReadConfiguration {
  * Reads the file of `--config`.
  * @throws ConfigurationError with every mistake in it
  */
-export function readConfiguration(text: string): ReadConfiguration {
-  const read: unknown = load(text);
+export function readConfiguration(source: Source): ReadConfiguration {
+  const read = readYaml(source).value;
   const ajv = new Ajv({ allErrors: true, allowUnionTypes: true, strictTypes: false });
   if (!ajv.validate(configurationSchema, read)) {
     const relevant = (ajv.errors ?? []).filter(({ keyword }) => keyword !== 'if');

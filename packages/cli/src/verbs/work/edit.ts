@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ApiObject, facts, goJson } from '@wherry/api';
-import { loadYamlDocuments, yamlProblem } from '@wherry/client';
+import { decodeText, readYaml, yamlProblem } from '@wherry/client';
 import { threeWayPatch } from '../../apply/three-way.ts';
 import type { Context } from '../../context.ts';
 import { scopeOf } from '../../kube/edit-objects.ts';
@@ -45,7 +45,7 @@ async function editOne(context: Context, session: Session, target: Target, flags
     for (;;) {
       writeFileSync(file, HEADER + reason + text, { mode: 0o600 });
       runEditor(context, file);
-      const edited = withoutComments(readFileSync(file, 'utf8'));
+      const edited = withoutComments(decodeText(readFileSync(file)));
       const isUnchanged = edited.trim() === text.trim();
       if (isUnchanged && reason === '') return context.terminal.err('Edit cancelled, no changes made.');
       if (edited.trim() === '') return context.terminal.err('Edit cancelled, saved file was empty.');
@@ -94,7 +94,7 @@ function withoutComments(text: string): string {
 
 function parse(text: string): ApiObject {
   try {
-    return loadYamlDocuments(text)[0] as ApiObject;
+    return readYaml(text).value as ApiObject;
   } catch (cause) {
     throw new VerbError(`The edited file is not valid: ${yamlProblem(cause)}`, {
       cause,

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { ApiObject } from '@wherry/api';
-import { loadYamlDocuments, yamlProblem } from '@wherry/client';
+import { decodeText, readDocuments, yamlProblem } from '@wherry/client';
 import type { Context } from '../../context.ts';
 import { dryRunOf } from '../../kube/dry-run.ts';
 import { scopeOf } from '../../kube/edit-objects.ts';
@@ -31,12 +31,12 @@ function readPatch(flags: PatchFlags): unknown {
   if (flags.patch !== undefined && flags.patchFile !== undefined) {
     throw new VerbError('cannot specify --patch and --patch-file together');
   }
-  const text = flags.patchFile === undefined ? flags.patch : readFileSync(flags.patchFile, 'utf8');
+  const text = flags.patchFile === undefined ? flags.patch : decodeText(readFileSync(flags.patchFile));
   if (text === undefined || text === '') {
     throw new VerbError('must specify --patch or --patch-file containing the contents of the patch');
   }
   try {
-    return loadYamlDocuments(text)[0];
+    return readDocuments(text)[0];
   } catch (cause) {
     throw new VerbError(`unable to parse "${text}": ${yamlProblem(cause)}`, {
       cause,

@@ -1,0 +1,90 @@
+// Splits a file into documents, as kubectl's `YAMLOrJSONDecoder` (k8s.io/apimachinery/pkg/util/yaml) does.
+import { parseJson } from '@wherry/api';
+import { decodeText, type Source } from './encoding.ts';
+import { lineBreaksBefore, readYaml, type YamlDocument, YamlError } from './yaml.ts';
+
+/**
+ * The values of a manifest file: JSON objects in a row, or YAML documents between `---` lines. Empty documents are left out.
+ * @throws YamlError
+ */
+export function readDocuments(source: Source): readonly unknown[] {
+  const text = decodeText(source);
+  const { values, end } = leadingJsonObjects(text);
+  const firstLine = 1 + lineBreaksBefore(text, end);
+  // One JSON object may be the first document of a YAML file. Two or more are a JSON stream.
+  if (values.length > 1 && text.slice(end).trim() !== '') {
+    throw new YamlError(`json: line ${firstLine}: what follows object ${values.length} is no JSON object`);
+  }
+  const documents = yamlDocuments(text.slice(end), firstLine);
+  return [...values, ...documents.map(({ value }) => value).filter((value) => value !== null)];
+}
+
+/**
+ * All YAML documents of a text, empty ones too.
+ * @param repeatedKeys whether a key that stands twice in a mapping is refused, or the last one counts
+ * @deprecated Use `readDocuments` or `readYaml`.
+ */
+export function loadYamlDocuments(text: string, repeatedKeys: 'refused' | 'last' = 'refused'): readonly unknown[] {
+  return yamlDocuments(decodeText(text), 1).map((document) => {
+    if (repeatedKeys === 'refused' && document.repeatedKeys !== undefined) throw new YamlError(document.repeatedKeys);
+    return document.value;
+  });
+}
+
+function yamlDocuments(text: string, firstLine: number): readonly YamlDocument[] {
+  const documents: YamlDocument[] = [];
+  let lines: string[] = [];
+  let line = firstLine;
+  const endDocument = (): void => {
+    if (lines.length > 0) documents.push(readYaml(`${lines.join('\n')}\n`, line - lines.length));
+    lines = [];
+  };
+  for (const each of text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/)) {
+    const isMarker = /^(?:---|\.\.\.)(?:\s|#|$)/.test(each);
+    // kubectl refuses directives, and content on the line of a marker. Both are YAML and have one meaning.
+    const followsDirectives = isMarker && lines.find((before) => !/^\s*(?:#|$)/.test(before))?.startsWith('%') === true;
+    if (followsDirectives && !lines.some((before) => before.startsWith('---'))) lines.push(each);
+    else {
+      if (isMarker) endDocument();
+      if (!isMarker || !/^...\s*(?:#|$)/.test(each)) lines.push(each);
+    }
+    line++;
+  }
+  endDocument();
+  return documents;
+}
+
+/** The JSON objects at the start of a text, and where the last one ends. */
+function leadingJsonObjects(text: string): { readonly values: readonly unknown[]; readonly end: number } {
+  const values: unknown[] = [];
+  for (let end = 0; ; ) {
+    const next = jsonObjectEnd(text, end);
+    if (next === undefined) return { values, end };
+    try {
+      values.push(parseJson(text.slice(end, next)));
+    } catch (error) {
+      // It may still be a flow mapping of YAML.
+      if (error instanceof SyntaxError) return { values, end };
+      throw error;
+    }
+    end = next;
+  }
+}
+
+/** @returns undefined unless an object begins at `start`, after blanks, and its braces close */
+function jsonObjectEnd(text: string, start: number): number | undefined {
+  let depth = 0;
+  let inString = false;
+  for (let at = start; at < text.length; at++) {
+    const character = text[at];
+    if (inString) {
+      if (character === '\\') at++;
+      else if (character === '"') inString = false;
+    } else if (character === '{') depth++;
+    else if (depth === 0) {
+      if (!/\s/.test(character ?? '')) return undefined;
+    } else if (character === '"') inString = true;
+    else if (character === '}' && --depth === 0) return at + 1;
+  }
+  return undefined;
+}
