@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FAMILIES, type Family } from '../plan/addresses.ts';
-import { ruleChanges } from '../plan/difference.ts';
+import { endpointsOf, ruleChanges } from '../plan/difference.ts';
 import type { ServiceRule, Target } from '../plan/service-rules.ts';
 import { ruleTo } from '../testing/service-rule.ts';
 import { ADDRESSES, DATAPLANES, NetnsWorld, type Place, type Pod } from './netns-world.test-support.ts';
@@ -386,11 +386,14 @@ describe.each(DATAPLANES)('%s', (mode) => {
       15_000,
     );
 
-    it('moves a UDP client that keeps its port when its endpoint goes, and when the first one comes', async () => {
+    it('moves a UDP client that keeps its port when its endpoint goes, comes or changes its port, not while it serves', async () => {
+      const moved = endpointsOf(to('pod1')).map(({ ip }) => ({ ip, port: 8081 }));
       const step = [
         rule(to('pod1'), { protocol: 'udp' }),
         rule(to('pod2'), { protocol: 'udp' }),
         rule(to(), { protocol: 'udp' }),
+        rule({ kind: 'forward', endpoints: moved }, { protocol: 'udp' }),
+        rule(to('pod2'), { protocol: 'udp', serving: moved }),
       ];
       const script = `const s = require('dgram').createSocket('${family === 'IPv4' ? 'udp4' : 'udp6'}'); s.bind(40000); s.on('message', (m) => process.stdout.write(String(m) + '\\n')); s.on('error', () => 0);
       process.stdin.on('data', () => s.send('x', 80, '${clusterIp}'));`;
@@ -409,11 +412,14 @@ describe.each(DATAPLANES)('%s', (mode) => {
         [0, 1],
         [1, 2],
         [2, 0],
+        [0, 3],
+        [3, 4],
+        [4, 1],
       ] as const) {
         await world.call('apply', ruleChanges([step[from] as ServiceRule], [step[next] as ServiceRule]));
         heard.push(await ask());
       }
-      expect(heard).toEqual(['pod1', 'pod2', 'silence', 'pod1']);
+      expect(heard).toEqual(['pod1', 'pod2', 'silence', 'pod1', 'pod1:8081', 'pod1:8081', 'pod2']);
     });
 
     it.runIf(mode !== 'userspace')('drops what goes to addresses that no service has', async () => {

@@ -33,7 +33,7 @@ export class FlowSweeper {
 
   /**
    * To be called once the rules are in force, so that no packet can set up the same flow again. Never rejects.
-   * @param removed rules that are gone, without endpoints
+   * @param removed rules that are gone or replaced, without endpoints
    */
   async after(changed: readonly ServiceRule[], removed: readonly ServiceRule[] = []): Promise<void> {
     const familiesWith = (wanted: string) =>
@@ -70,8 +70,9 @@ export class FlowSweeper {
       // Removed ones first: another service may have taken their address over.
       const rules = [...removed, ...this.#rules.values()].filter((rule) => rule.protocol === protocol);
       for (const flow of staleFlows(parseFlows(stdout), rules, localAddresses())) {
-        const which = ['--orig-dst', flow.address, '--orig-port-dst', `${flow.port}`, '--reply-src', flow.answeredBy];
-        await run(['conntrack', '-D', ...selector, ...which]);
+        const original = ['--orig-dst', flow.address, '--orig-port-dst', `${flow.port}`];
+        const reply = ['--reply-src', flow.answeredBy.ip, '--reply-port-src', `${flow.answeredBy.port}`];
+        await run(['conntrack', '-D', ...selector, ...original, ...reply]);
         logger.info({ protocol, flow }, 'made the kernel forget stale flows');
       }
     } catch (error) {

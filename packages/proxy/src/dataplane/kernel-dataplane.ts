@@ -102,9 +102,9 @@ function ruleOf(change: RuleChange): ServiceRule {
   return change.kind === 'remove' ? change.previous : change.rule;
 }
 
+/** Also those that were replaced: the new rule may lack one of their addresses or ports. */
 function removedRules(changes: readonly RuleChange[]): readonly ServiceRule[] {
   const nothing = { kind: 'reject' } as const;
-  return changes.flatMap((change) =>
-    change.kind === 'remove' ? [{ ...change.previous, internal: nothing, external: nothing, shortcut: nothing }] : [],
-  );
+  const empty = { internal: nothing, external: nothing, shortcut: nothing, serving: [] };
+  return changes.flatMap((change) => (change.kind === 'add' ? [] : [{ ...change.previous, ...empty }]));
 }

@@ -34,11 +34,11 @@ export type Place = Pod | 'node' | 'outside';
 /** Without checks for doubles, which take a second, and with addresses that a single machine has for itself. */
 const OPTIONS = { IPv4: { prefix: 32, link: 24, flags: [] }, IPv6: { prefix: 128, link: 64, flags: ['nodad'] } };
 
-/** Answers HTTP-less TCP (one line on connect) and UDP with `name client-address`. */
+/** Answers HTTP-less TCP (one line on connect) and UDP with `name client-address`; UDP on a second port too. */
 const podServer = (name: string): string => `
 const name = '${name}';
 require('net').createServer((s) => { s.on('error', () => 0); s.write(name + ' ' + s.remoteAddress.replace('::ffff:', '') + '\\n'); s.on('data', (d) => s.write(name + ' ' + d)); s.on('end', () => s.end()); }).listen(8080, '::', () => process.stdout.write('up'));
-for (const type of ['udp4', 'udp6']) { const u = require('dgram').createSocket({ type, ipv6Only: type === 'udp6' }).on('message', (m, r) => u.send(name + ' ' + r.address, r.port, r.address)); u.bind(8080); }`;
+for (const type of ['udp4', 'udp6']) for (const [port, who] of [[8080, name], [8081, name + ':8081']]) { const u = require('dgram').createSocket({ type, ipv6Only: type === 'udp6' }).on('message', (m, r) => u.send(who + ' ' + r.address, r.port, r.address)); u.bind(port); }`;
 
 interface Prober {
   readonly child: ChildProcess;

@@ -43,6 +43,8 @@ function reasonToReplace(old: ServiceRule, rule: ServiceRule): string | undefine
     for (const change of targetChanges(old[door], rule[door])) endpoints.add(change);
   }
   reasons.push(...endpoints);
+  const serving = (one: ServiceRule) => one.serving?.map(endpointKey).join();
+  if (reasons.length === 0 && serving(old) !== serving(rule)) reasons.push('serving endpoints changed');
   return reasons.length === 0 ? undefined : reasons.join(', ');
 }
 

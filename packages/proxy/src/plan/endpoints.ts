@@ -103,6 +103,10 @@ function usable(candidates: readonly Candidate[]): readonly Endpoint[] {
   return chosen.map(({ ip, port }) => ({ ip, port }));
 }
 
+export function servingEndpoints(candidates: readonly Candidate[]): readonly Endpoint[] {
+  return candidates.filter(({ serving }) => serving).map(({ ip, port }) => ({ ip, port }));
+}
+
 export function endpointKey(endpoint: Endpoint): string {
   return endpoint.ip.includes(':') ? `[${endpoint.ip}]:${endpoint.port}` : `${endpoint.ip}:${endpoint.port}`;
 }

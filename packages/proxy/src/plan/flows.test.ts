@@ -17,6 +17,8 @@ const rule: ServiceRule = {
   keepsClientAddress: false,
   shortcut: { kind: 'reject' },
 };
+const otherPort = { kind: 'forward', endpoints: [{ ip: '172.18.0.1', port: 10054 }] } as const;
+const serving = [{ ip: '172.18.0.9', port: 10053 }];
 const nothing = { kind: 'reject' } as const;
 
 describe('parseFlows', () => {
@@ -30,8 +32,8 @@ describe('parseFlows', () => {
       'tcp 6 …',
     ];
     expect(parseFlows(text.join('\n'))).toEqual([
-      { address: '10.96.0.10', port: 53, answeredBy: '172.18.0.1' },
-      { address: '10.96.0.10', port: 53, answeredBy: '10.96.0.10' },
+      { address: '10.96.0.10', port: 53, answeredBy: { ip: '172.18.0.1', port: 10053 } },
+      { address: '10.96.0.10', port: 53, answeredBy: { ip: '10.96.0.10', port: 10053 } },
     ]);
   });
 });
@@ -41,14 +43,16 @@ describe('staleFlows', () => {
   it.each<[string, string, number, string, Partial<ServiceRule>, boolean]>([
     ['an endpoint that is still there', '10.96.0.10', 53, '172.18.0.1', {}, false],
     ['an endpoint that is gone', '10.96.0.10', 53, '172.18.0.9', {}, true],
+    ['an endpoint with another port now', '10.96.0.10', 53, '172.18.0.1', { internal: otherPort }, true],
+    ['an endpoint that is terminating and serves', '10.96.0.10', 53, '172.18.0.9', { serving }, false],
     ['from before the first endpoint', '10.96.0.10', 53, '10.96.0.10', {}, true],
     ['refused, and still without endpoints', '10.96.0.10', 53, '10.96.0.10', { internal: nothing }, false],
     ['to the last endpoint, gone', '10.96.0.10', 53, '172.18.0.1', { internal: nothing }, true],
     ['through a node port', '172.18.0.2', 30053, '172.18.0.9', {}, true],
     ['the same port number of another machine', '8.8.8.8', 30053, '8.8.8.8', {}, false],
     ['another service', '10.96.0.11', 53, '172.18.0.9', {}, false],
-  ])('%s', (_, address, port, answeredBy, more, stale) => {
-    const flow = { address, port, answeredBy };
+  ])('%s', (_, address, port, ip, more, stale) => {
+    const flow = { address, port, answeredBy: { ip, port: ip === address ? port : 10053 } };
     expect(staleFlows([flow], [{ ...rule, ...more }], local)).toEqual(stale ? [flow] : []);
   });
 
@@ -56,8 +60,8 @@ describe('staleFlows', () => {
     const internal = { kind: 'forward', endpoints: [{ ip: 'fd00::1', port: 10053 }] } as const;
     const rules = [rule, { ...rule, clusterIp: 'fd00:96::a', internal, external: internal }];
     const flows = [
-      { address: '172.18.0.2', port: 30053, answeredBy: '172.18.0.1' },
-      { address: 'fd00:18::2', port: 30053, answeredBy: 'fd00::1' },
+      { address: '172.18.0.2', port: 30053, answeredBy: { ip: '172.18.0.1', port: 10053 } },
+      { address: 'fd00:18::2', port: 30053, answeredBy: { ip: 'fd00::1', port: 10053 } },
     ];
     expect(staleFlows(flows, rules, new Set(['172.18.0.2', 'fd00:18::2']))).toEqual([]);
   });

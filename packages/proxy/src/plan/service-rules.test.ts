@@ -1,5 +1,6 @@
 import type { EndpointSlice, Service } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
+import { ruleChanges } from './difference.ts';
 import { endpointKey, placeEndpoints } from './endpoints.ts';
 import { planService, type Target } from './service-rules.ts';
 
@@ -35,6 +36,17 @@ const ips = (target: Target | undefined): string =>
   target?.kind === 'forward' ? target.endpoints.map(endpointKey).join(' ') : (target?.kind ?? 'none');
 
 describe('planService', () => {
+  it('knows for UDP which endpoints still serve, and that is a change of its own', () => {
+    const ports = [{ name: 'dns', port: 53, protocol: 'UDP' }];
+    const plan = (serving: boolean) => {
+      const endpoints = [{ ip: '10.0.0.1' }, { ip: '10.0.0.2', ready: false, serving, terminating: true }];
+      return planService(service({ ports }), [{ ...slice(endpoints), ports }], node);
+    };
+    expect(ips(plan(true)[0]?.internal)).toBe('10.0.0.1:53');
+    expect(plan(true)[0]?.serving?.map(endpointKey)).toEqual(['10.0.0.1:53', '10.0.0.2:53']);
+    expect(ruleChanges(plan(true), plan(false))).toMatchObject([{ why: 'serving endpoints changed' }]);
+  });
+
   it.each<[string, Service['spec'], readonly Ep[], string, string]>([
     [
       'ready endpoints of the whole cluster',

@@ -1,6 +1,6 @@
 import type { EndpointSlice, Service, ServicePort } from '@wherry/api';
 import { addressesOf, cidrsOf, FAMILIES, type Family } from './addresses.ts';
-import { categorizeEndpoints, type Endpoint, endpointsOfPort, type NodeView } from './endpoints.ts';
+import { categorizeEndpoints, type Endpoint, endpointsOfPort, type NodeView, servingEndpoints } from './endpoints.ts';
 
 export type Protocol = 'tcp' | 'udp' | 'sctp';
 
@@ -37,6 +37,8 @@ export interface ServiceRule {
   readonly keepsClientAddress: boolean;
   /** externalTrafficPolicy Local only: where pods and processes of this node go through the same doors. */
   readonly shortcut: Target;
+  /** UDP only: all endpoints that serve. Their flows go on, as TCP connections do, also when they get no new ones. */
+  readonly serving?: readonly Endpoint[];
 }
 
 /** Services with one of these belong to another proxy, or to none. */
@@ -74,7 +76,8 @@ function ruleOfPort(
 ): ServiceRule {
   const { metadata, spec = {} } = service;
   const protocol = (port.protocol ?? 'TCP').toLowerCase() as Protocol;
-  const { cluster, local } = categorizeEndpoints(endpointsOfPort(slices, port, node.nodeName, family), node);
+  const candidates = endpointsOfPort(slices, port, node.nodeName, family);
+  const { cluster, local } = categorizeEndpoints(candidates, node);
   const target = (localOnly: boolean): Target => {
     if (cluster.length === 0) return { kind: 'reject' };
     if (!localOnly) return { kind: 'forward', endpoints: cluster };
@@ -95,6 +98,7 @@ function ruleOfPort(
     external: target(keepsClientAddress),
     keepsClientAddress,
     shortcut: target(false),
+    ...(protocol === 'udp' && { serving: servingEndpoints(candidates) }),
   };
 }
 

@@ -1,8 +1,8 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import type { Timer } from '@wherry/daemon';
 import { familyOf } from '../../plan/addresses.ts';
-import { endpointsOf } from '../../plan/difference.ts';
 import { endpointKey } from '../../plan/endpoints.ts';
+import { validEndpoints } from '../../plan/flows.ts';
 import type { Door, DoorOptions } from './door.ts';
 
 /** A client that is silent this long is a new one when it speaks again; the kernel's figure for answered flows. */
@@ -49,9 +49,7 @@ export class UdpDoor implements Door {
   /** Clients of an endpoint that is gone are given another one with their next datagram. */
   refresh(): void {
     const { rule } = this.#options.chooser;
-    const left = new Set(
-      ['internal', 'external', 'shortcut'].flatMap((door) => endpointsOf(rule[door as 'internal']).map(endpointKey)),
-    );
+    const left = validEndpoints(rule, ['internal', 'external', 'shortcut']);
     for (const [client, session] of this.#sessions) if (!left.has(session.endpoint)) this.#end(client, session);
   }
 
