@@ -13,7 +13,16 @@ import {
 } from '@wherry/daemon';
 import { familyOf, type IpFamily, ipv4, ipv6 } from '../plan/ip-family.ts';
 import { nodeChainPrefix, nodeChains, sampleNodeChains } from '../plan/node-chains.ts';
-import { type NodeRules, nodeExpectation, nodeRuleset, nodeTable, sampleNodeRuleset } from '../plan/node-ruleset.ts';
+import {
+  changedUdpPorts,
+  type HostPort,
+  isOnAllAddresses,
+  type NodeRules,
+  nodeExpectation,
+  nodeRuleset,
+  nodeTable,
+  sampleNodeRuleset,
+} from '../plan/node-ruleset.ts';
 
 type Backend =
   | { readonly kind: 'nftables'; readonly noHostPorts?: string }
@@ -52,7 +61,7 @@ export class NodeFirewall {
     const backend = await this.#chosen();
     const rules = backend.noHostPorts === undefined ? wanted : wanted.map((one) => ({ ...one, hostPorts: [] }));
     if (rules.map(nodeRuleset).join() === this.#inForce?.map(nodeRuleset).join()) return;
-    const isFirst = this.#inForce === undefined;
+    const before = this.#inForce;
     this.#inForce = undefined;
     try {
       if (backend.kind === 'nftables') await loadNft(this.#run, rules.map(nodeRuleset));
@@ -64,7 +73,28 @@ export class NodeFirewall {
       throw error;
     }
     this.#inForce = rules;
-    if (isFirst) await this.#removeOthers(backend);
+    if (before === undefined) await this.#removeOthers(backend);
+    for (const port of changedUdpPorts(before ?? [], rules)) await this.#deleteFlows(port);
+  }
+
+  /** The kernel translates a UDP flow as its first packet for as long as the client sends: to a pod that is gone, or not at all. */
+  async #deleteFlows(port: HostPort): Promise<void> {
+    const selector = [
+      '-f',
+      familyOf(port.podIp).name.toLowerCase(),
+      '-p',
+      'udp',
+      '--orig-port-dst',
+      `${port.hostPort}`,
+    ];
+    const address = isOnAllAddresses(port) ? [] : ['--orig-dst', port.hostIp];
+    try {
+      const { code, stderr } = await this.#run(['conntrack', '-D', ...selector, ...address]);
+      if (code !== 0 && !stderr.includes(' 0 flow entries')) throw new Error(`conntrack -D: ${stderr.trim()}`);
+    } catch (error) {
+      // The rules are in force, and serve every client that picks a new port.
+      this.#logger.warn({ err: error, hostPort: port.hostPort }, 'cannot delete the UDP flows of a host port');
+    }
   }
 
   /** If the rules were flushed, the next `set` writes them again. */

@@ -83,6 +83,16 @@ export function isOnAllAddresses({ hostIp }: HostPort): boolean {
   return ['', '0.0.0.0', '::'].includes(hostIp);
 }
 
+/** UDP host ports that were added, removed or given to another pod. */
+export function changedUdpPorts(before: readonly NodeRules[], after: readonly NodeRules[]): readonly HostPort[] {
+  const byRule = (rules: readonly NodeRules[]) =>
+    new Map(rules.flatMap(({ hostPorts }) => hostPorts).map((port) => [hostPortRule(port), port]));
+  const [old, next] = [byRule(before), byRule(after)];
+  return [...old, ...next].flatMap(([rule, port]) =>
+    port.protocol === 'udp' && old.has(rule) !== next.has(rule) ? [port] : [],
+  );
+}
+
 /** Host ports on 127.0.0.1 need the kernel to route such addresses; nobody else may come to them from outside. */
 const strangersToLoopback: readonly string[] = [
   '  chain input {',
