@@ -13,6 +13,7 @@ describe('expand', () => {
     ['$$$(A)', '$1'],
     ['$A $', '$A $'],
     ['$(A', '$(A'],
+    ['$(A)$$($$', '1$($'],
     ['$(EMPTY)', ''],
     ['$($(A))', '$($(A))'],
   ])('%s becomes %s', (text, expected) => {
@@ -77,6 +78,38 @@ describe('containerEnvironment', () => {
     };
     expect(result).toMatchObject(found);
     expect(result).not.toHaveProperty('NONE');
+  });
+
+  it('keeps a byte order mark, and finds no key on a prototype', () => {
+    const ref = { key: 'constructor', optional: true };
+    const env = [
+      { name: 'MARKED', valueFrom: { secretKeyRef: { name: 'top', key: 'marked' } } },
+      { name: 'SECRET', valueFrom: { secretKeyRef: { name: 'top', ...ref } } },
+      { name: 'MAP', valueFrom: { configMapKeyRef: { name: 'cfg', ...ref } } },
+      { name: 'LABEL', valueFrom: { fieldRef: { fieldPath: "metadata.labels['toString']" } } },
+    ];
+    const secret = () => ({ data: { marked: Buffer.from('\ufeffx').toString('base64') } });
+    expect(of({ env }, { secret, services: [] })).toEqual({ MARKED: '\ufeffx', LABEL: '' });
+  });
+
+  it('refuses values that double each other beyond what a process can have', () => {
+    const env = [{ name: 'A', value: 'x' }, ...Array(40).fill({ name: 'A', value: '$(A)$(A)' })];
+    expect(() => of({ env })).toThrow(ContainerConfigError);
+  });
+
+  it('takes the limit of the pod, then of the node, where the container’s is absent or zero', () => {
+    const containers = [{ name: 'c', resources: { limits: { cpu: '0' } } }];
+    const spec = { containers, resources: { limits: { memory: '1Mi' } } };
+    const env = ['cpu', 'memory'].map((name) => ({
+      name,
+      valueFrom: { resourceFieldRef: { resource: `limits.${name}`, containerName: '', divisor: '0' } },
+    }));
+    expect(of({ env }, { pod: { spec }, services: [] })).toEqual({ cpu: '2', memory: '1048576' });
+  });
+
+  it('prefers a Service named kubernetes in the pod’s own namespace', () => {
+    const services = [service('kubernetes', 'ns', '10.96.0.7'), ...inputs.services];
+    expect(of({}, { services })).toMatchObject({ KUBERNETES_SERVICE_HOST: '10.96.0.7' });
   });
 
   it('rounds resources up to units of the divisor, and takes the node for a missing limit', () => {

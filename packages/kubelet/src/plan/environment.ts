@@ -1,8 +1,9 @@
 // The environment of a container, in upstream's order: services, envFrom, env; later names replace earlier ones, and
 // an expansion sees only what stands before it.
 import type { ConfigMap, Container, EnvVar, EnvVarSource, FileKeySelector, Pod, Secret, Service } from '@wherry/api';
-import { expand } from './expand.ts';
-import { podField } from './field-ref.ts';
+import { ContainerConfigError } from './container-config-error.ts';
+import { checkExpandedSize, expand } from './expand.ts';
+import { ownValue, podField } from './field-ref.ts';
 import { type NodeAllocatable, resourceField } from './resource-ref.ts';
 
 export interface EnvironmentInputs {
@@ -18,18 +19,12 @@ export interface EnvironmentInputs {
   readonly services: readonly Service[];
 }
 
-/** The spec refers to something that is not there; the container waits with `CreateContainerConfigError`. */
-export class ContainerConfigError extends Error {
-  constructor(message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.name = 'ContainerConfigError';
-  }
-}
+export { ContainerConfigError };
 
-/** Secret values are base64 of UTF-8 text here: environment variables cannot hold anything else. */
+/** A leading byte order mark is part of the value. Bytes that are not UTF-8 become U+FFFD: the engine takes only text. */
 function decodeBase64(text: string): string {
   const bytes = Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
-  return new TextDecoder().decode(bytes);
+  return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
 }
 
 function configMapValue(
@@ -42,7 +37,7 @@ function configMapValue(
     if (source.optional === true) return undefined;
     throw new ContainerConfigError(`configmap "${name}" not found`);
   }
-  const value = map.data?.[source.key];
+  const value = ownValue(map.data, source.key);
   if (value === undefined && source.optional !== true) {
     throw new ContainerConfigError(
       `couldn't find key ${source.key} in ConfigMap ${map.metadata?.namespace ?? ''}/${name}`,
@@ -58,7 +53,7 @@ function secretValue(source: NonNullable<EnvVarSource['secretKeyRef']>, inputs: 
     if (source.optional === true) return undefined;
     throw new ContainerConfigError(`secret "${name}" not found`);
   }
-  const value = secret.data?.[source.key];
+  const value = ownValue(secret.data, source.key);
   if (value === undefined && source.optional !== true) {
     throw new ContainerConfigError(
       `couldn't find key ${source.key} in Secret ${secret.metadata?.namespace ?? ''}/${name}`,
@@ -122,14 +117,17 @@ export function serviceEnvironment(pod: Pod, services: readonly Service[]): Read
   const result = new Map<string, string>();
   const namespace = pod.metadata?.namespace ?? 'default';
   const links = pod.spec?.enableServiceLinks ?? true;
+  // A Service named `kubernetes` in the pod's own namespace takes the place of the cluster's.
+  const byName = new Map<string, readonly [host: string, service: Service]>();
   for (const service of services) {
     const name = service.metadata?.name ?? '';
     const isMaster = name === 'kubernetes' && service.metadata?.namespace === 'default';
     if (!isMaster && (!links || service.metadata?.namespace !== namespace)) continue;
     const host = service.spec?.clusterIP;
     if (host === undefined || host === '' || host === 'None') continue;
-    addService(name, host, service, result);
+    if (!isMaster || !byName.has(name)) byName.set(name, [host, service]);
   }
+  for (const [name, [host, service]] of byName) addService(name, host, service, result);
   return result;
 }
 
@@ -165,9 +163,13 @@ export function containerEnvironment(container: Container, inputs: EnvironmentIn
   const result = new Map<string, string>();
   addFrom(container, inputs, result);
   const lookUp = (name: string) => result.get(name) ?? services.get(name);
+  let chars = 0;
   for (const variable of container.env ?? []) {
     const value = valueOfVariable(variable, container, inputs, lookUp);
-    if (value !== undefined) result.set(variable.name, value);
+    if (value === undefined) continue;
+    chars += value.length;
+    checkExpandedSize(chars);
+    result.set(variable.name, value);
   }
   for (const [name, value] of services) if (!result.has(name)) result.set(name, value);
   return result;

@@ -1,25 +1,38 @@
 // `$(VAR)` in commands, arguments and values: `$$` is a literal `$`, an unknown name stays as it was written.
+import { ContainerConfigError } from './container-config-error.ts';
 
-export function expand(text: string, lookUp: (name: string) => string | undefined): string {
-  let result = '';
-  let index = 0;
-  while (index < text.length) {
-    const char = text.charAt(index);
-    const next = text.charAt(index + 1);
-    if (char === '$' && next === '$') {
-      result += '$';
-      index += 2;
-      continue;
-    }
-    const end = char === '$' && next === '(' ? text.indexOf(')', index + 2) : -1;
-    if (end === -1) {
-      result += char;
-      index++;
-      continue;
-    }
-    const name = text.slice(index + 2, end);
-    result += lookUp(name) ?? text.slice(index, end + 1);
-    index = end + 1;
-  }
-  return result;
+type LookUp = (name: string) => string | undefined;
+
+/** Linux starts no process with more arguments and environment. Values that refer to each other could double without end. */
+const expandedCharsMax = 6 << 20;
+
+/** @throws ContainerConfigError when no process could be given so much */
+export function checkExpandedSize(chars: number): void {
+  if (chars <= expandedCharsMax) return;
+  throw new ContainerConfigError(`environment or arguments are longer than ${expandedCharsMax} characters`);
+}
+
+/** @throws ContainerConfigError when the result is too long */
+export function expand(text: string, lookUp: LookUp): string {
+  // No reference begins behind the last parenthesis: searching for its end from each `$(` would take quadratic time.
+  const end = text.lastIndexOf(')') + 1;
+  let chars = 0;
+  const head = text.slice(0, end).replace(/\$\$|\$\(([^)]*)\)/g, (written, name: string | undefined) => {
+    const value = name === undefined ? '$' : (lookUp(name) ?? written);
+    chars += value.length;
+    checkExpandedSize(chars);
+    return value;
+  });
+  return head + text.slice(end).replaceAll('$$', () => '$');
+}
+
+/** @throws ContainerConfigError when the results together are too long */
+export function expandAll(texts: readonly string[], lookUp: LookUp): readonly string[] {
+  let chars = 0;
+  return texts.map((text) => {
+    const value = expand(text, lookUp);
+    chars += value.length;
+    checkExpandedSize(chars);
+    return value;
+  });
 }

@@ -1,5 +1,5 @@
 // `fieldRef`: what a pod may learn about itself.
-import type { Pod } from '@wherry/api';
+import { type Pod, quote } from '@wherry/api';
 
 export interface FieldContext {
   /** One of each family, the primary first; none before the pod has any. */
@@ -7,11 +7,16 @@ export interface FieldContext {
   readonly hostIps: readonly string[];
 }
 
+/** The value of a key that a user chose: `constructor` and its kin must not be found on the prototype. */
+export function ownValue(map: Readonly<Record<string, string>> | undefined, key: string): string | undefined {
+  return map !== undefined && Object.hasOwn(map, key) ? map[key] : undefined;
+}
+
 /** Labels or annotations as the downward API writes them into a file: sorted `key="escaped value"` lines. */
 function formatMap(map: Readonly<Record<string, string>> | undefined): string {
   return Object.entries(map ?? {})
     .sort(([left], [right]) => (left < right ? -1 : 1))
-    .map(([key, value]) => `${key}=${JSON.stringify(value)}`)
+    .map(([key, value]) => `${key}=${quote(value)}`)
     .join('\n');
 }
 
@@ -23,7 +28,7 @@ export function podField(pod: Pod, path: string, context: FieldContext): string 
   const key = subscript.exec(path);
   if (key !== null) {
     const map = key[1] === 'labels' ? meta?.labels : meta?.annotations;
-    return map?.[key[2] ?? ''] ?? '';
+    return ownValue(map, key[2] ?? '') ?? '';
   }
   switch (path) {
     case 'metadata.name':

@@ -72,6 +72,7 @@ describe('hosts files', () => {
     const named = pod({ hostname: 'db', subdomain: 'peers', hostAliases: [{ ip: '1.2.3.4', hostnames: ['a', 'b'] }] });
     const file = podHostsFile(named, ['10.0.0.5'], 'cluster.local');
     expect(file).toContain('\n10.0.0.5\tdb.peers.shop.svc.cluster.local\tdb\n');
+    expect(file).toContain('\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\n');
     expect(file).toContain('# Entries added by HostAliases.\n1.2.3.4\ta\tb\n');
   });
   it('keeps the node’s for host network', () => {

@@ -9,17 +9,17 @@ export interface NodeAllocatable {
   readonly ephemeralStorageBytes: number;
 }
 
-function divide(value: number, divisor: number): string {
-  return String(Math.ceil(value / divisor));
+function amountOf(resource: string, quantity: string | undefined): number {
+  if (quantity === undefined) return 0;
+  return resource === 'cpu' ? Number(milliValue(quantity)) : quantityToNumber(quantity);
 }
 
-function defaultDivisor(divisor: string | undefined): string {
-  return divisor === undefined || divisor === '' || divisor === '0' ? '1' : divisor;
-}
-
-function nodeAmount(resource: string, node: NodeAllocatable): number {
-  if (resource === 'cpu') return node.cpuMillis;
-  return resource === 'memory' ? node.memoryBytes : node.ephemeralStorageBytes;
+/** A limit that is absent or zero is that of the pod, or else what the node has. */
+function defaultLimit(pod: Pod, resource: string, node: NodeAllocatable): number {
+  if (resource.startsWith('hugepages-')) return 0;
+  if (resource === 'ephemeral-storage') return node.ephemeralStorageBytes;
+  const ofPod = amountOf(resource, pod.spec?.resources?.limits?.[resource]);
+  return ofPod || (resource === 'cpu' ? node.cpuMillis : node.memoryBytes);
 }
 
 /** The value as decimal text; undefined if the container or the resource name is unknown. */
@@ -29,19 +29,14 @@ export function resourceField(
   ownContainer: string,
   node: NodeAllocatable,
 ): string | undefined {
-  const name = selector.containerName ?? ownContainer;
+  const name = selector.containerName || ownContainer;
   const container = containerNamed(pod, name);
   const cut = selector.resource.indexOf('.');
   const list = selector.resource.slice(0, cut);
   const resource = selector.resource.slice(cut + 1);
   if (container === undefined || (list !== 'limits' && list !== 'requests')) return undefined;
-  const given = container.resources?.[list]?.[resource];
-  const divisor = defaultDivisor(selector.divisor);
-  if (resource === 'cpu') {
-    const millis = given !== undefined ? Number(milliValue(given)) : list === 'limits' ? nodeAmount(resource, node) : 0;
-    return divide(millis, Number(milliValue(divisor)));
-  }
-  if (resource !== 'memory' && resource !== 'ephemeral-storage' && !resource.startsWith('hugepages-')) return undefined;
-  const fallback = list === 'limits' && !resource.startsWith('hugepages-') ? nodeAmount(resource, node) : 0;
-  return divide(given !== undefined ? quantityToNumber(given) : fallback, quantityToNumber(divisor));
+  if (!/^(?:cpu|memory|ephemeral-storage|hugepages-.+)$/.test(resource)) return undefined;
+  const given = amountOf(resource, container.resources?.[list]?.[resource]);
+  const amount = given === 0 && list === 'limits' ? defaultLimit(pod, resource, node) : given;
+  return String(Math.ceil(amount / (amountOf(resource, selector.divisor || '1') || amountOf(resource, '1'))));
 }

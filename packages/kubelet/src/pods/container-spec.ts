@@ -9,7 +9,7 @@ import { cgroupNumbers } from '../plan/cgroup.ts';
 import { containerHash } from '../plan/container-hash.ts';
 import { envFileValue } from '../plan/env-file.ts';
 import { ContainerConfigError, containerEnvironment } from '../plan/environment.ts';
-import { expand } from '../plan/expand.ts';
+import { expandAll } from '../plan/expand.ts';
 import type { NodeAllocatable } from '../plan/resource-ref.ts';
 import { latestContainer, type RuntimePod } from '../plan/runtime-state.ts';
 import { type EffectiveSecurity, effectiveSecurity, nonRootViolation } from '../plan/security.ts';
@@ -178,7 +178,7 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
   const granted = await sources.devices(pod, container);
   const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
   const given = (list: readonly string[] | undefined) =>
-    list === undefined || list.length === 0 ? undefined : list.map((text) => expand(text, lookUp));
+    list === undefined || list.length === 0 ? undefined : expandAll(list, lookUp);
   return {
     pod: { uid, name, namespace },
     sandboxId: inputs.sandboxId,

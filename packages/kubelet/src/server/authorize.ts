@@ -18,17 +18,17 @@ export const accessAges = { tokenMs: 120_000, allowedMs: 300_000, deniedMs: 30_0
  * Upstream's subresources of a node, by the first part of a path; the right to one of them is enough. Everything else is
  * `proxy`, which also opens what is finer since KEP-2862.
  */
-const subresources: Readonly<Record<string, readonly string[]>> = {
-  stats: ['stats'],
-  metrics: ['metrics'],
-  logs: ['log'],
-  spec: ['spec'],
-  checkpoint: ['checkpoint'],
-  pods: ['pods', 'proxy'],
-  runningpods: ['pods', 'proxy'],
-  healthz: ['healthz', 'proxy'],
-  configz: ['configz', 'proxy'],
-};
+const subresources = new Map<string, readonly string[]>([
+  ['stats', ['stats']],
+  ['metrics', ['metrics']],
+  ['logs', ['log']],
+  ['spec', ['spec']],
+  ['checkpoint', ['checkpoint']],
+  ['pods', ['pods', 'proxy']],
+  ['runningpods', ['pods', 'proxy']],
+  ['healthz', ['healthz', 'proxy']],
+  ['configz', ['configz', 'proxy']],
+]);
 const verbs: Readonly<Record<string, string>> = { POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete' };
 
 /** What a request is for. Whoever allows and whoever answers must read the same: `/metrics/../exec` is no metric. */
@@ -56,7 +56,7 @@ export async function authorize(request: IncomingMessage, nodeName: string, acce
   const { name: user, groups } = caller;
   if (user === apiServerUser || groups.some((group) => adminGroups.includes(group))) return { kind: 'allowed', user };
   const verb = verbs[request.method ?? ''] ?? 'get';
-  const wanted = subresources[urlOf(request).pathname.split('/')[1] ?? ''] ?? ['proxy'];
+  const wanted = subresources.get(urlOf(request).pathname.split('/')[1] ?? '') ?? ['proxy'];
   for (const subresource of wanted) {
     const resourceAttributes = { verb, resource: 'nodes', subresource, name: nodeName, version: 'v1' };
     if ((await access.permit(caller, { resourceAttributes })).allowed) return { kind: 'allowed', user };
