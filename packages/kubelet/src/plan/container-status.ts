@@ -25,20 +25,19 @@ export interface StatusInputs {
   readonly initialized: boolean;
 }
 
+export const notLocated = {
+  exitCode: 137,
+  reason: 'ContainerStatusUnknown',
+  message: 'The container could not be located when the pod was terminated',
+};
+
 function stateOf(container: RuntimeContainer, runtimeName: string): ContainerState {
   const containerID = `${runtimeName}://${container.id}`;
   switch (container.phase) {
     case 'created':
       return { waiting: {} };
     case 'unknown':
-      return {
-        terminated: {
-          exitCode: 137,
-          reason: 'ContainerStatusUnknown',
-          message: 'The container could not be located when the pod was terminated',
-          containerID,
-        },
-      };
+      return { terminated: { ...notLocated, containerID } };
     case 'running':
       return { running: { startedAt: apiTime(container.startedAtMs ?? container.createdAtMs) } };
     case 'exited':
@@ -61,6 +60,17 @@ const lost = {
   message: 'The container could not be located when the pod was deleted.  The container used to be Running',
 };
 
+function mountStatuses({ volumeMounts }: Container): Pick<ContainerStatus, 'volumeMounts'> {
+  if (volumeMounts === undefined) return {};
+  return {
+    volumeMounts: volumeMounts.map(({ name, mountPath, readOnly }) => ({
+      name,
+      mountPath,
+      ...(readOnly === true && { readOnly, recursiveReadOnly: 'Disabled' }),
+    })),
+  };
+}
+
 /** A container that the runtime does not have: not begun yet, or lost. */
 function absentStatus(
   pod: Pod,
@@ -78,10 +88,12 @@ function absentStatus(
     ready: false,
     restartCount: old?.restartCount ?? 0,
     ...(old?.lastState !== undefined && { lastState: old.lastState }),
+    ...mountStatuses(container),
   };
   if (old?.state?.terminated !== undefined) return { ...old, ready: old.ready && isInit };
   if (isInit && inputs.initialized && !isRestartableInit(container)) {
-    const message = 'Unable to get init container status from container runtime and pod has been initialized';
+    const message =
+      'Unable to get init container status from container runtime and pod has been initialized, treat it as exited normally';
     return { ...base, ready: true, state: { terminated: { reason: 'Completed', message, exitCode: 0 } } };
   }
   if (old?.state?.running !== undefined) {
@@ -127,13 +139,7 @@ function presentStatus(
     lastState: previousState,
     ...(resources !== undefined && { resources }),
     ...(container.resources?.requests !== undefined && { allocatedResources: container.resources.requests }),
-    ...(container.volumeMounts !== undefined && {
-      volumeMounts: container.volumeMounts.map((mount) => ({
-        name: mount.name,
-        mountPath: mount.mountPath,
-        ...(mount.readOnly === true && { readOnly: true, recursiveReadOnly: 'Disabled' }),
-      })),
-    }),
+    ...mountStatuses(container),
   };
 }
 
@@ -195,19 +201,24 @@ export interface ContainerStatuses {
   readonly ephemeral: readonly ContainerStatus[];
 }
 
-/** Statuses of all containers of the pod in the order of the spec. */
+function byName(containers: readonly Container[]): readonly Container[] {
+  return containers.toSorted((left, right) => (left.name < right.name ? -1 : 1));
+}
+
+/** Statuses of all containers of the pod. As upstream: init containers in the order of the spec, the others by name. */
 export function containerStatuses(pod: Pod, inputs: StatusInputs): ContainerStatuses {
   const oldOf = (list: readonly ContainerStatus[] | undefined, name: string) => list?.find((old) => old.name === name);
   return {
     init: (pod.spec?.initContainers ?? []).map((container) =>
       statusOf(pod, container, true, oldOf(pod.status?.initContainerStatuses, container.name), inputs),
     ),
-    regular: (pod.spec?.containers ?? []).map((container) =>
+    regular: byName(pod.spec?.containers ?? []).map((container) =>
       statusOf(pod, container, false, oldOf(pod.status?.containerStatuses, container.name), inputs),
     ),
-    ephemeral: ephemeralContainers(pod).map((container) => ({
-      ...statusOf(pod, container, false, oldOf(pod.status?.ephemeralContainerStatuses, container.name), inputs),
-      ready: false,
-    })),
+    ephemeral: byName(ephemeralContainers(pod)).map((container) => {
+      const old = oldOf(pod.status?.ephemeralContainerStatuses, container.name);
+      const { started: _, ...status } = statusOf(pod, container, false, old, inputs);
+      return { ...status, ready: false };
+    }),
   };
 }

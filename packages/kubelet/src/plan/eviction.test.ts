@@ -65,6 +65,15 @@ describe('rankForEviction', () => {
     expect(names).toEqual(['greedier', 'greedy', 'important', 'modest']);
   });
 
+  it('holds a sidecar to its own request and limit', () => {
+    const usage = uses('greedy', 300, 100);
+    const resources = { requests: { memory: '200Mi' }, limits: { 'ephemeral-storage': '1Mi' } };
+    const pod = { spec: { containers: [], initContainers: [{ name: 'c', restartPolicy: 'Always', resources }] } };
+    expect(pressureMessage({ ...usage, pod }, memory, observed({}))).toContain('request is 200Mi');
+    const containers = [{ name: 'c', memoryBytes: 0, diskBytes: 2 * mib }];
+    expect(diskLimitViolation({ ...usage, pod, containers })).toContain('Container c exceeded');
+  });
+
   it('says why in upstream’s words', () => {
     const low = observed({ 'memory.available': { available: 50 * mib, capacity: 4000 * mib } });
     expect(pressureMessage(uses('greedy', 300, 100), memory, low)).toBe(

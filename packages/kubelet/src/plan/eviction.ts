@@ -2,6 +2,7 @@
 // words are upstream's.
 import {
   amounts,
+  type Container,
   type Pod,
   parseQuantity,
   podLimits,
@@ -124,6 +125,10 @@ export function rankForEviction(pods: readonly PodUsage[], threshold: Threshold)
   );
 }
 
+function containersWithResources({ spec }: Pod): readonly Container[] {
+  return [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
+}
+
 /** Why this pod is evicted for the others' sake. */
 export function pressureMessage(usage: PodUsage, threshold: Threshold, observed: Observations): string {
   const resource = resourceOf(threshold);
@@ -136,8 +141,10 @@ export function pressureMessage(usage: PodUsage, threshold: Threshold, observed:
   ];
   for (const { name, memoryBytes, diskBytes } of usage.containers) {
     if (resource !== 'memory' && resource !== 'ephemeral-storage') break;
-    const spec = usage.pod.spec?.containers.find((one) => one.name === name);
-    const request = spec?.resources?.requests?.[resource] ?? '0';
+    // Ephemeral containers have no requests, and are not named.
+    const spec = containersWithResources(usage.pod).find((one) => one.name === name);
+    if (spec === undefined) continue;
+    const request = spec.resources?.requests?.[resource] ?? '0';
     const used = resource === 'memory' ? memoryBytes : diskBytes;
     if (used <= quantityValue(request)) continue;
     parts.push(
@@ -167,7 +174,7 @@ export function diskLimitViolation({ pod, containers, emptyDirs, diskBytes }: Po
     const text = quantityOf(total, 'binarySI');
     return `Pod ephemeral local storage usage exceeds the total limit of containers ${text}. `;
   }
-  for (const { name, resources } of pod.spec?.containers ?? []) {
+  for (const { name, resources } of containersWithResources(pod)) {
     const limit = amounts(resources?.limits)['ephemeral-storage'];
     const used = containers.find((one) => one.name === name)?.diskBytes ?? 0;
     if (limit !== undefined && limit > 0 && used > limit) {

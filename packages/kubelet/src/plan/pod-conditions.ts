@@ -78,16 +78,14 @@ function podInitialized(pod: Pod, inputs: ConditionInputs): Verdict {
   const begun = inputs.regular.some(
     (status) => status.state?.running !== undefined || status.state?.terminated !== undefined,
   );
-  if (begun && inputs.phase !== 'Failed') return { type, status: 'True' };
+  if (begun) return { type, status: 'True' };
   const incomplete = containers
     .filter((container) => {
       const status = inputs.init.find((one) => one.name === container.name);
       return isRestartableInit(container) ? status?.started !== true : status?.ready !== true;
     })
     .map((container) => container.name);
-  if (incomplete.length === 0 || (begun && inputs.phase === 'Failed' && containers.length === 0)) {
-    return { type, status: 'True' };
-  }
+  if (incomplete.length === 0) return { type, status: 'True' };
   const message = `containers with incomplete status: ${names(incomplete)}`;
   return { type, status: 'False', reason: 'ContainersNotInitialized', message };
 }

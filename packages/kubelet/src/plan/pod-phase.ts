@@ -88,19 +88,17 @@ export function podPhase(pod: Pod, inputs: PhaseInputs): PodPhase {
   const waiting = regular.waiting + init.waiting;
   const unknown = regular.unknown + init.unknown;
   if (init.failed > 0) return 'Failed';
-  if (inputs.terminal && regular.running === 0 && init.running === 0 && regular.stopped === 0) {
-    // Terminated before any container ran: it did not succeed.
-    return 'Failed';
+  if (inputs.terminal && running === 0) {
+    // A container that never ran has not succeeded either.
+    return regular.succeeded === pod.spec?.containers.length ? 'Succeeded' : 'Failed';
   }
-  if (init.pending > 0 && !inputs.terminal) return 'Pending';
+  if (init.pending > 0) return 'Pending';
   if (init.sidecarPending > 0 && !inputs.initialized) return 'Pending';
   if (waiting > 0) return 'Pending';
   if (running > 0 && unknown === 0) return 'Running';
   if (running === 0 && regular.stopped > 0 && unknown === 0) {
-    const allSucceeded = regular.stopped === regular.succeeded;
-    if (inputs.terminal) return allSucceeded ? 'Succeeded' : 'Failed';
     if (regular.restarting > 0) return 'Running';
-    return allSucceeded ? 'Succeeded' : 'Failed';
+    return regular.stopped === regular.succeeded ? 'Succeeded' : 'Failed';
   }
   return 'Pending';
 }

@@ -67,7 +67,54 @@ function status(spec: Pod, state: RuntimePod, more: Partial<PodStatusInputs> = {
 
 const failures = (name: string, failure: StartFailure) => new Map([[name, failure]]);
 
+describe('podStatus of a pod that was ended', () => {
+  const done = (name: string) => ran(name, 'exited', { exitCode: 0 });
+  const two = { initContainers: [container('i'), container('j')] };
+  const [unknown, waits] = ['ContainerStatusUnknown', 'PodInitializing'];
+
+  it.each([
+    ['before anything ran', {}, [], [unknown]],
+    [
+      'with a container that never ran',
+      { containers: [container('c'), container('d')] },
+      [done('c')],
+      ['Completed', unknown],
+    ],
+    ['before its first init container', two, [], [unknown, waits, waits]],
+    ['between init containers', two, [done('i')], ['Completed', waits, waits]],
+    ['after its init containers', two, [done('i'), done('j')], ['Completed', 'Completed', unknown]],
+  ])('is Failed %s', (_, spec, containers, reasons) => {
+    const shown = status(pod(spec), runtime(...containers), { terminal: true });
+    const all = [...(shown.initContainerStatuses ?? []), ...(shown.containerStatuses ?? [])];
+    expect(shown.phase).toBe('Failed');
+    expect(all.map(({ state }) => (state?.terminated ?? state?.waiting)?.reason)).toEqual(reasons);
+  });
+
+  it('stays Initialized when it fails and its sidecar has stopped', () => {
+    const spec = pod({ initContainers: [container('s', { restartPolicy: 'Always' })] });
+    const shown = status(spec, runtime(done('s'), ran('c', 'exited', { exitCode: 1 })), { terminal: true });
+    expect(shown.conditions?.find(({ type }) => type === 'Initialized')?.status).toBe('True');
+  });
+});
+
 describe('podStatus', () => {
+  it('sorts containers by name, and init containers as the spec does', () => {
+    const list = (suffix: string) => [container(`b${suffix}`), container(`a${suffix}`)];
+    const shown = status(
+      pod({ initContainers: list('i'), containers: list(''), ephemeralContainers: list('e') }),
+      runtime(),
+    );
+    const lists = [shown.initContainerStatuses, shown.containerStatuses, shown.ephemeralContainerStatuses];
+    expect(lists.map((one) => one?.map(({ name }) => name).join())).toEqual(['bi,ai', 'a,b', 'ae,be']);
+    expect(shown.ephemeralContainerStatuses?.[0]).not.toHaveProperty('started');
+  });
+
+  it('shows mounts, and the address on the node’s network, before anything runs', () => {
+    const volumeMounts = [{ name: 'v', mountPath: '/v' }];
+    const shown = status(pod({ hostNetwork: true, containers: [container('c', { volumeMounts })] }), runtime());
+    expect(shown).toMatchObject({ podIP: '192.0.2.1', containerStatuses: [{ volumeMounts }] });
+  });
+
   it('shows a pod that has not begun as Pending, its containers as ContainerCreating', () => {
     const shown = status(pod(), runtime());
     expect(shown.phase).toBe('Pending');

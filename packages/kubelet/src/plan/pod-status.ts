@@ -1,8 +1,8 @@
 // The whole status of a pod, and the patch that brings the API's copy to it.
-import type { Container, Pod, PodStatus } from '@wherry/api';
+import type { Container, ContainerStatus, Pod, PodStatus } from '@wherry/api';
 import type { Refusal } from './admission.ts';
 import { apiTime } from './api-time.ts';
-import { type ContainerStatuses, containerStatuses, type StartFailure } from './container-status.ts';
+import { type ContainerStatuses, containerStatuses, notLocated, type StartFailure } from './container-status.ts';
 import { podConditions, type Verdict } from './pod-conditions.ts';
 import { everyContainer } from './pod-containers.ts';
 import { type PodPhase, podPhase } from './pod-phase.ts';
@@ -63,40 +63,46 @@ function wasTerminal(pod: Pod): PodPhase | undefined {
   return phase === 'Succeeded' || phase === 'Failed' ? phase : undefined;
 }
 
-/** A pod that has ended is not waiting for anything any more: show the last run instead of the back-off. */
-function settled(statuses: ContainerStatuses, terminal: boolean): ContainerStatuses {
-  if (!terminal) return statuses;
-  const settle = (list: ContainerStatuses['regular']) =>
-    list.map((status) => {
-      const last = status.lastState?.terminated;
-      if (status.state?.waiting === undefined || last === undefined) return status;
-      return { ...status, state: { terminated: last }, lastState: {} };
-    });
-  return { init: settle(statuses.init), regular: settle(statuses.regular), ephemeral: settle(statuses.ephemeral) };
+/**
+ * In a pod that has ended, a container that was due to run and has no known end counts as killed (upstream's TerminatePod).
+ * Those behind an init container that never completed go on waiting.
+ */
+function settled(statuses: ContainerStatuses, initialized: boolean): ContainerStatuses {
+  const settle = (status: ContainerStatus): ContainerStatus =>
+    status.state?.terminated === undefined ? { ...status, state: { terminated: notLocated } } : status;
+  const hasRun = ({ state, lastState }: ContainerStatus) =>
+    state?.waiting === undefined || lastState?.terminated !== undefined;
+  const lastInit = Math.max(0, statuses.init.findLastIndex(hasRun));
+  return {
+    ...statuses,
+    init: statuses.init.map((status, index) => (index <= lastInit ? settle(status) : status)),
+    regular: initialized || statuses.regular.some(hasRun) ? statuses.regular.map(settle) : statuses.regular,
+  };
 }
 
 /** What the kubelet says about the pod; fields of others (`nominatedNodeName`, foreign conditions) are not in it. */
 export function podStatus(pod: Pod, inputs: PodStatusInputs): PodStatus {
   const { runtime, nowMs } = inputs;
   const initialized = initDone(pod, runtime);
-  const statuses = settled(containerStatuses(pod, { ...inputs, initialized }), inputs.terminal);
+  const found = containerStatuses(pod, { ...inputs, initialized });
+  const statuses = inputs.terminal ? settled(found, initialized) : found;
   // A phase that says the end is never taken back.
   const phase =
     wasTerminal(pod) ??
-    (inputs.verdict !== undefined ? 'Failed' : podPhase(pod, { ...statuses, terminal: inputs.terminal, initialized }));
+    (inputs.verdict !== undefined ? 'Failed' : podPhase(pod, { ...found, terminal: inputs.terminal, initialized }));
   const sandbox = readySandbox(runtime);
   const { disruption } = inputs.verdict ?? {};
   const resize = phase === 'Failed' || phase === 'Succeeded' ? [] : resizeVerdicts(pod, inputs);
   const conditions = podConditions(pod, {
     phase,
-    ...statuses,
+    ...found,
     sandboxReady: sandbox !== undefined,
     resize,
     disruption,
     nowMs,
   });
   const hostNetwork = pod.spec?.hostNetwork === true;
-  const ips = sandbox === undefined ? undefined : hostNetwork ? inputs.hostIps : sandbox.ips;
+  const ips = hostNetwork ? inputs.hostIps : sandbox?.ips;
   // A pod keeps showing the last addresses it had.
   const podIPs = ips?.map((ip) => ({ ip })) ?? pod.status?.podIPs ?? [];
   const [hostIP = ''] = inputs.hostIps;
