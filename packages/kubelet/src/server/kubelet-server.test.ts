@@ -8,7 +8,7 @@ import { PassThrough, Readable } from 'node:stream';
 import type { Pod, Status } from '@wherry/api';
 import type { Access } from '@wherry/client';
 import { createMetrics, Health, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { RuntimePod } from '../plan/runtime-state.ts';
 import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
@@ -296,6 +296,7 @@ describe('KubeletServer', () => {
     expect((await as('scrape', '/healthz')).status).toBe(200);
     expect(await as('scrape', '/configz')).toMatchObject({ body: '{"kubeletconfig":{"maxPods":1}}' });
     expect(await as('scrape', '/pods')).toMatchObject({ status: 403 });
+    expect(await as('scrape', '/constructor')).toMatchObject({ status: 403 });
     expect(await as('scrape', '/metrics/../pods')).toMatchObject({ status: 403 });
     expect(await as('scrape', '/metrics/%2e%2e/containerLogs/default/web/c')).toMatchObject({ status: 403 });
     expect(await as('made up', '/metrics')).toMatchObject({ status: 401 });
@@ -309,6 +310,12 @@ describe('KubeletServer', () => {
     });
     expect((await get('/metrics')).status).toBe(200);
     expect((await get('/nonsense')).status).toBe(404);
+    const ended = { ...runtimePod, sandboxes: [], containers: [container('first', 0, 'exited')] };
+    vi.spyOn(runtime, 'list').mockResolvedValueOnce([runtimePod, ended]);
+    expect(JSON.parse((await get('/runningpods/')).body)).toMatchObject({
+      kind: 'PodList',
+      items: [{ metadata: { name: 'web' }, spec: { containers: [{ name: 'c' }] } }],
+    });
     expect(JSON.parse((await get('/stats/summary')).body)).toMatchObject({
       node: { nodeName: 'n1' },
       pods: [{ podRef: { name: 'web' } }],

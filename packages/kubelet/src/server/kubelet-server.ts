@@ -19,7 +19,7 @@ import { serveLogs } from './container-logs.ts';
 import { serveHostLogs } from './host-logs.ts';
 import { HttpError } from './http-error.ts';
 import { negotiate, protocolsOf } from './negotiate.ts';
-import { findContainer, findPod, type PodDirectory, runningContainer } from './pod-lookup.ts';
+import { findContainer, findPod, type PodDirectory, runningContainer, runningPods } from './pod-lookup.ts';
 import { type ForwardTarget, portsOf, servePortForward } from './port-forward.ts';
 import { type ForwardOptions, servePortForwardSpdy, tunnelledPortForwardProtocol } from './port-forward-spdy.ts';
 import { type CommandClient, serveSession, streamsOf } from './remote-command.ts';
@@ -210,8 +210,9 @@ export class KubeletServer {
       response.end((await metrics.registry.metrics()) + (await stats.volumes()));
       return;
     }
-    if (kind === 'pods') {
-      json(response, { kind: 'PodList', apiVersion: 'v1', metadata: {}, items: directory.list() });
+    if (kind === 'pods' || kind === 'runningpods') {
+      const items = kind === 'pods' ? directory.list() : runningPods(await runtime.list());
+      json(response, { kind: 'PodList', apiVersion: 'v1', metadata: {}, items });
       return;
     }
     if (kind === 'configz') {

@@ -16,6 +16,16 @@ export interface FoundContainer {
   readonly runtime: RuntimePod;
 }
 
+/** Upstream's `/runningpods`: what the runtime runs, whether or not the API has it. */
+export function runningPods(pods: readonly RuntimePod[]): readonly Pod[] {
+  return pods.flatMap(({ uid, name, namespace, sandboxes, containers }) => {
+    const running = containers.filter(({ phase }) => phase === 'running');
+    if (running.length === 0 && !sandboxes.some(({ ready }) => ready)) return [];
+    const spec = { containers: running.map((one) => ({ name: one.name, image: one.image, resources: {} })) };
+    return [{ metadata: { name, namespace, uid }, spec, status: {} }];
+  });
+}
+
 export function findPod(directory: PodDirectory, namespace: string, name: string): Pod {
   const pod = directory.find(namespace, name);
   if (pod === undefined) throw new HttpError(404, `pod "${name}" not found in namespace "${namespace}"`);
@@ -42,6 +52,11 @@ export function runningContainer(found: FoundContainer): RuntimeContainer {
   return running;
 }
 
+const pullTroubles = new Map([
+  ['ErrImagePull', "image can't be pulled"],
+  ['ImagePullBackOff', 'trying and failing to pull image'],
+]);
+
 /** The run whose log is meant. @throws HttpError with upstream's words when there is none */
 export function loggedContainer(found: FoundContainer, previous: boolean): RuntimeContainer {
   const name = found.spec.name;
@@ -54,7 +69,6 @@ export function loggedContainer(found: FoundContainer, previous: boolean): Runti
   if (answer !== undefined) return answer;
   if (previous) throw new HttpError(400, `previous terminated container "${name}" in pod "${podName}" not found`);
   const reason = statuses.find((status) => status.name === name)?.state?.waiting?.reason ?? 'ContainerCreating';
-  const pulling = reason === 'ErrImagePull' || reason === 'ImagePullBackOff';
-  const trouble = pulling ? 'trying and failing to pull image' : reason;
+  const trouble = pullTroubles.get(reason) ?? reason;
   throw new HttpError(400, `container "${name}" in pod "${podName}" is waiting to start: ${trouble}`);
 }
