@@ -13,8 +13,8 @@ export type ProbeResult =
       readonly sameForMs?: number;
     }
   | { readonly kind: 'failure'; readonly output: string }
-  /** The probe itself could not be run; says nothing about the container. */
-  | { readonly kind: 'error'; readonly message: string };
+  /** The probe itself could not be run; says nothing about the container. `state` only words the event. */
+  | { readonly kind: 'error'; readonly message: string; readonly state?: 'failure' };
 
 export interface ProbeTiming {
   readonly initialDelayMs: number;
@@ -89,7 +89,7 @@ export function firstProbeDelayMs(
   return freshKubelet ? initial + random * timing.periodMs : initial;
 }
 
-/** Milliseconds until the next run: one period, or as many as bring nothing new; Infinity when nothing ever will. */
+/** Milliseconds from the start of a run to that of the next: one period, or as many as bring nothing new; Infinity when nothing ever will. */
 export function nextProbeDelayMs(timing: ProbeTiming, state: ProbeState, result: ProbeResult): number {
   const settled = result.kind === 'success' && state.verdict === 'success';
   if (!settled || result.sameForMs === undefined) return timing.periodMs;

@@ -89,6 +89,19 @@ describe('containerResize', () => {
     else expect(resize).toMatchObject({ ...expected, cgroup: { cpuShares: 1024, memoryBytes: 1 << 20 } });
   });
 
+  it.each([
+    ['RestartContainer', '512Ki', 'c', true],
+    ['RestartContainer', '1048576', 'c', undefined],
+    ['RestartContainer', '512Ki', 'earlier', undefined],
+    ['NotRequired', '512Ki', 'c', undefined],
+  ])('with %s and a memory request of %s in the status of %s restarts: %s', (restartPolicy, memory, id, expected) => {
+    const resources = { ...spec.resources, requests: { cpu: '1', memory: '1Mi' } };
+    const wanted = { ...spec, resources, resizePolicy: [{ resourceName: 'memory', restartPolicy }] };
+    const shown = { name: 'c', image: '', imageID: '', ready: true, restartCount: 0, containerID: `docker://${id}` };
+    const status = { containerStatuses: [{ ...shown, resources: { requests: { memory } } }] };
+    expect(containerResize({ ...pod, status }, wanted, runs(1024, 1 << 20))?.needsRestart).toBe(expected);
+  });
+
   it('is nothing for a quota that was rounded up for systemd', () => {
     const limited: Container = { name: 'c', resources: { limits: { cpu: '255m' } } };
     const running = { ...runs(261, 0), cgroup: { cpuShares: 261, cpuQuotaMicros: 26_000, memoryBytes: 0 } };

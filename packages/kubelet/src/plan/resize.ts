@@ -129,6 +129,13 @@ export interface ContainerResize {
   readonly needsRestart: boolean;
 }
 
+/** A memory request is in no control group. The container's status shows the one it has until a resize is carried out. */
+function hasOtherMemoryRequest(pod: Pod, container: Container, running: RuntimeContainer): boolean {
+  const shown = everyStatus(pod).find(({ containerID }) => containerID?.endsWith(`://${running.id}`))?.resources;
+  const bytes = (resources: ResourceRequirements | undefined) => amounts(resources?.requests)['memory'] ?? 0;
+  return shown !== undefined && bytes(shown) !== bytes(container.resources);
+}
+
 /** How a running container has to change to have what its spec says; undefined if it has, or nobody can tell. */
 export function containerResize(
   pod: Pod,
@@ -139,14 +146,12 @@ export function containerResize(
   if (actual === undefined) return undefined;
   const cgroup = cgroupNumbers(pod, container, Number.POSITIVE_INFINITY);
   const hasQuota = isSameQuota(actual, cgroup, running.quotaStepMicros ?? 1);
+  const restartsFor = (resource: string) =>
+    container.resizePolicy?.some((one) => one.resourceName === resource && one.restartPolicy === 'RestartContainer');
+  const hasOtherRequest = restartsFor('memory') === true && hasOtherMemoryRequest(pod, container, running);
   const changed = [
     ...(actual.cpuShares !== cgroup.cpuShares || !hasQuota ? ['cpu'] : []),
-    ...(actual.memoryBytes !== cgroup.memoryBytes ? ['memory'] : []),
+    ...(actual.memoryBytes !== cgroup.memoryBytes || hasOtherRequest ? ['memory'] : []),
   ];
-  if (changed.length === 0) return undefined;
-  const policies = container.resizePolicy ?? [];
-  const needsRestart = policies.some(
-    ({ resourceName, restartPolicy }) => restartPolicy === 'RestartContainer' && changed.includes(resourceName),
-  );
-  return { cgroup, needsRestart };
+  return changed.length === 0 ? undefined : { cgroup, needsRestart: changed.some(restartsFor) };
 }

@@ -22,6 +22,8 @@ export interface StartInputs {
   readonly pod: Pod;
   readonly container: Container;
   readonly runtime: RuntimePod;
+  /** The pod as the plan saw it, before any container was killed. */
+  readonly planned: RuntimePod;
   readonly sandboxId: string;
   readonly podIps: readonly string[];
   /** Whether the sandbox runs, as soon as that is known. Whoever made it tells of a failure. */
@@ -59,10 +61,11 @@ export async function startContainer(
   const { name } = container;
   const { clock, events, puller } = environment;
   const previous = latestContainer(inputs.runtime, name);
-  const exited = previous?.phase === 'exited' ? previous : undefined;
+  // After a kill this is the run before the killed one: a container that ran longer than its back-off restarts at once.
+  const exited = inputs.planned.containers.find((one) => one.name === name && one.phase === 'exited');
   const nowMs = clock.now();
   const failedAtMs = exited?.finishedAtMs ?? nowMs;
-  const entry = exited === undefined ? undefined : crashEntry(exited, container);
+  const entry = exited && previous && !state.resized.has(name) ? crashEntry(previous, container) : undefined;
   const leftMs = backoffLeftMs(entry, failedAtMs, nowMs);
   if (entry !== undefined && leftMs > 0) {
     const where = podDescription(pod);
@@ -103,6 +106,7 @@ export async function startContainer(
     signal,
   );
   if (typeof created !== 'string') return created;
+  state.resized.delete(name);
   if (!(await inputs.sandboxRuns)) {
     await environment.runtime.remove(created);
     return { kind: 'failed', retryAfterMs: startRetryMs };
@@ -185,7 +189,7 @@ async function postStart(
   try {
     const work = runHook(
       hook,
-      { container, containerId: id, podIp },
+      { pod, container, containerId: id, podIp },
       { timeoutMs: postStartMsMax, signal },
       environment,
     );
@@ -202,13 +206,12 @@ async function postStart(
       name: container.name,
       message: 'FailedPostStartHook',
       graceMs: podGraceSeconds(pod) * 1000,
-      runPreStop: false,
+      runPreStop: true,
     };
+    // The preStop hook needs the address of a sandbox that may be newer than the cache.
+    await environment.cache.refresh(state.identity);
     await killContainer(state, pod, kill, environment, signal);
-    state.startFailures.set(container.name, {
-      reason: 'PostStartHookError',
-      message: `PostStartHook failed: ${message}`,
-    });
+    state.startFailures.set(container.name, { reason: 'PostStartHookError', message });
     return { kind: 'failed', retryAfterMs: startRetryMs };
   }
 }

@@ -1,69 +1,74 @@
 // postStart and preStop: a command in the container, an HTTP request to it, or a pause.
-import type { Container, LifecycleHandler } from '@wherry/api';
+import { type Container, type HTTPGetAction, type LifecycleHandler, type Pod, quote } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { type HttpGet, httpHeaders, httpUrl } from '../probes/http-probe.ts';
+import { httpRequest, withoutHeader } from '../plan/http-request.ts';
+import { hostAndPort } from '../plan/ip-family.ts';
+import { type HttpGet, plainAnswerToTls } from '../probes/http-probe.ts';
 import type { Runtime } from '../runtime/port.ts';
-
-/** The hook ran and said no, or could not be run. */
-export class HookError extends Error {
-  constructor(message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.name = 'HookError';
-  }
-}
+import { withDeadline } from './deadline.ts';
+import { type PodEvents, podDescription } from './pod-events.ts';
 
 export interface HookTarget {
+  readonly pod: Pod;
   readonly container: Container;
   readonly containerId: string;
   readonly podIp: string;
 }
 
-/** Hooks of scheme HTTPS once were sent by HTTP: servers that still count on that are asked so, but not told who asks (upstream). */
-async function askAnyhow(
-  httpGet: HttpGet,
-  url: URL,
-  headers: Readonly<Record<string, string>>,
+interface HookEnvironment {
+  readonly runtime: Runtime;
+  readonly clock: Clock;
+  readonly httpGet: HttpGet;
+  readonly events: PodEvents;
+}
+
+/** Any status will do. A server that answers HTTPS in plain text is asked again by HTTP, without credentials (upstream). */
+async function sendRequest(
+  action: HTTPGetAction,
+  { pod, container, podIp }: HookTarget,
+  { httpGet, events }: HookEnvironment,
   signal: AbortSignal,
 ): Promise<void> {
+  const request = httpRequest(action, container, podIp, 'lifecycle');
   try {
-    await httpGet(url, headers, signal);
+    await httpGet(request, signal);
   } catch (error) {
-    if (!(error instanceof Error && error.message.includes('wrong version number'))) throw error;
-    const { authorization: _, ...open } = headers;
-    await httpGet(new URL(url.href.replace(/^https:/, 'http:')), open, signal);
+    if (!(error instanceof Error && error.message.endsWith(plainAnswerToTls))) throw error;
+    await httpGet({ ...withoutHeader(request, 'Authorization'), scheme: 'http' }, signal);
+    const address = hostAndPort(request.host, request.port);
+    const message = `request to HTTPS lifecycle hook ${address} got HTTP response, retry with HTTP succeeded`;
+    events.pod(pod, 'Warning', 'LifecycleHTTPFallback', message);
   }
 }
 
-/** @throws HookError */
+/** @throws Error with upstream's message when the hook fails or cannot be run */
 export async function runHook(
   handler: LifecycleHandler,
   target: HookTarget,
-  limits: { readonly timeoutMs: number; readonly signal: AbortSignal },
-  environment: { readonly runtime: Runtime; readonly clock: Clock; readonly httpGet: HttpGet },
+  { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal },
+  environment: HookEnvironment,
 ): Promise<void> {
-  const { runtime, clock, httpGet } = environment;
-  if (handler.sleep !== undefined) {
-    await clock.sleep(Math.min(handler.sleep.seconds * 1000, limits.timeoutMs), limits.signal);
-    return;
-  }
-  if (handler.exec !== undefined) {
-    const command = handler.exec.command ?? [];
-    const { exitCode, output } = await runtime.exec(target.containerId, command, limits.timeoutMs);
+  const { runtime, clock } = environment;
+  const { sleep, exec, httpGet } = handler;
+  if (sleep !== undefined) return clock.sleep(Math.min(sleep.seconds * 1000, timeoutMs), signal);
+  const where = `for Container ${quote(target.container.name)} in Pod ${quote(podDescription(target.pod))}`;
+  const failure = (hook: string, cause: unknown, more = '') =>
+    new Error(`${hook} ${where} failed - error: ${cause instanceof Error ? cause.message : cause}${more}`, { cause });
+  if (exec !== undefined) {
+    const command = exec.command ?? [];
+    const hook = `Exec lifecycle hook ([${command.join(' ')}])`;
+    const { exitCode, output } = await runtime.exec(target.containerId, command, timeoutMs).catch((error: unknown) => {
+      throw failure(hook, error, ', message: ""');
+    });
     if (exitCode === 0) return;
-    throw new HookError(`command '${command.join(' ')}' exited with ${exitCode}: ${output}`);
+    throw failure(hook, `command '${command.join(' ')}' exited with ${exitCode}: `, `, message: ${quote(output)}`);
   }
-  if (handler.httpGet !== undefined) {
-    const url = httpUrl(handler.httpGet, target.container, target.podIp);
-    const expired = new AbortController();
-    const timer = clock.setTimer(limits.timeoutMs, () => expired.abort(new HookError('the HTTP hook timed out')));
-    try {
-      const headers = httpHeaders(handler.httpGet, 'lifecycle');
-      // Any answer will do, as upstream: many programs have no page for this.
-      await askAnyhow(httpGet, url, headers, AbortSignal.any([limits.signal, expired.signal]));
-      return;
-    } finally {
-      timer.cancel();
-    }
+  if (httpGet === undefined) {
+    throw new Error(`Cannot run handler: invalid handler: ${Object.keys(handler).join(', ') || 'empty'}`);
   }
-  throw new HookError(`invalid handler: ${Object.keys(handler).join(', ') || 'empty'}`);
+  try {
+    await withDeadline(clock, timeoutMs, signal, (inner) => sendRequest(httpGet, target, environment, inner));
+  } catch (error) {
+    throw failure(`HTTP lifecycle hook (${httpGet.path ?? ''})`, error);
+  }
 }

@@ -60,6 +60,9 @@ export class NodeRoom {
     const outcome = decideResize(pod, state.allocation, () => this.#claims(state), admission.node);
     state.pendingResize = outcome?.pending;
     if (outcome === undefined) return pod;
+    for (const [name, resources] of outcome.allocation) {
+      if (!sameJson(resources, state.allocation.get(name))) state.resized.add(name);
+    }
     state.allocation = outcome.allocation;
     state.claim = outcome.claim;
     const { pending } = outcome;

@@ -65,6 +65,8 @@ export interface PodState {
   allocation: Allocation | undefined;
   pendingResize: PendingResize | undefined;
   resizeError: string | undefined;
+  /** Containers that were granted other resources since they were created: their crash back-off begins anew. */
+  readonly resized: Set<string>;
   /** The newest spec; undefined for pods that only the runtime knows. */
   pod: Pod | undefined;
   /** The API does not have it any more. */
@@ -104,6 +106,7 @@ export function newPodState(identity: PodIdentity, pod: Pod | undefined, nowMono
     allocation: undefined,
     pendingResize: undefined,
     resizeError: undefined,
+    resized: new Set(),
     pod,
     removed: pod === undefined,
     phase: 'running',

@@ -12,7 +12,7 @@ import { podGraceSeconds, probeGraceSeconds } from '../plan/termination.ts';
 import { VolumeError, VolumePending } from '../plan/volume-payload.ts';
 import { type Runtime, RuntimeError } from '../runtime/port.ts';
 import type { HostVolumes } from '../volumes/host-volume.ts';
-import { startContainer } from './container-starter.ts';
+import { type StartInputs, startContainer } from './container-starter.ts';
 import type { PodEnvironment, PodState } from './pod-environment.ts';
 import { killContainer, stopAllContainers } from './pod-termination.ts';
 import { beginSandbox, type SandboxInUse } from './sandbox.ts';
@@ -53,7 +53,11 @@ export async function syncPod(
     environment.events.pod(pod, 'Normal', 'DeadlineExceeded', state.verdict.message);
     return { kind: 'ended' };
   }
-  const actions = computePodActions(pod, runtime, environment.probes);
+  const actions = computePodActions(
+    withReported(pod, environment.status.get(state.identity.uid)),
+    runtime,
+    environment.probes,
+  );
   const waits: number[] = [environment.resyncMs, ...(deadlineMs === undefined ? [] : [deadlineMs])];
   if (!isEmpty(actions)) log(state, pod, actions, environment);
   waits.push(await carryOut(state, pod, runtime, actions, environment, signal));
@@ -166,6 +170,9 @@ async function carryOut(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<number> {
+  if (actions.createSandbox && runtime.sandboxes.length > 0) {
+    environment.events.pod(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
+  }
   if (actions.killPod) await killForRestart(state, pod, runtime, environment, signal);
   if (actions.killPod && !actions.createSandbox) return 0;
   const now = await killSome(state, pod, runtime, actions, environment, signal);
@@ -185,7 +192,7 @@ async function carryOut(
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
   if (sandbox === undefined) return sandboxRetryMs;
   try {
-    const inputs = { runtime: now, volumes, sandbox };
+    const inputs = { runtime: now, planned: runtime, volumes, sandbox };
     const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
     if (!(await sandbox.runs)) return sandboxRetryMs;
     const after = await read(state, environment);
@@ -199,9 +206,7 @@ async function carryOut(
   }
 }
 
-interface StartsInputs {
-  readonly runtime: RuntimePod;
-  readonly volumes: HostVolumes;
+interface StartsInputs extends Pick<StartInputs, 'runtime' | 'planned' | 'volumes'> {
   readonly sandbox: SandboxInUse;
 }
 
@@ -210,7 +215,7 @@ async function startContainers(
   state: PodState,
   pod: Pod,
   actions: PodActions,
-  { runtime, volumes, sandbox }: StartsInputs,
+  { sandbox, ...inputs }: StartsInputs,
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<number> {
@@ -221,7 +226,7 @@ async function startContainers(
     if (container === undefined) continue;
     const outcome = await startContainer(
       state,
-      { pod, container, runtime, sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs, volumes },
+      { ...inputs, pod, container, sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs },
       environment,
       signal,
     );
@@ -242,10 +247,6 @@ async function killForRestart(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<void> {
-  if (runtime.sandboxes.length > 0) {
-    const words = 'Pod sandbox changed, it will be killed and re-created.';
-    environment.events.pod(pod, 'Normal', 'SandboxChanged', words);
-  }
   const options = {
     graceMs: podGraceSeconds(pod) * 1000,
     message: (name: string) => `Stopping container ${name}`,

@@ -1,6 +1,6 @@
 // The end of a pod: its containers stop in their order within the grace period, then the sandbox, address and files go.
 import { type Container, isPodTerminal, labelSelectorMatches, type Pod } from '@wherry/api';
-import { formatDuration, pause } from '@wherry/daemon';
+import { type Clock, formatDuration, pause } from '@wherry/daemon';
 import { containerNamed } from '../plan/pod-containers.ts';
 import { podStatus, withReported } from '../plan/pod-status.ts';
 import type { RuntimePod } from '../plan/runtime-state.ts';
@@ -16,6 +16,8 @@ export interface ContainerKillRequest {
   readonly message: string;
   readonly graceMs: number;
   readonly runPreStop: boolean;
+  /** SIGTERM waits for this after the hook, at most until the grace period is over. */
+  readonly turn?: Promise<unknown> | undefined;
   /** Held back beside the hook, so that proxies can turn away first. */
   readonly drainMs?: number;
 }
@@ -39,12 +41,20 @@ export async function killContainer(
     await preStop(state, pod, container, kill, environment, short);
   }
   await drained;
+  if (kill.turn !== undefined) await waitAtMost(kill.turn, startedAtMs + kill.graceMs, clock, short);
   signal.throwIfAborted();
   // Shortened meanwhile: the new period counts, from now.
   const graceMs = state.hasten.signal.aborted
     ? state.graceMs
     : graceAfterHookMs(kill.graceMs, clock.monotonicMs() - startedAtMs);
   await orAborted(runtime.stopContainer(kill.id, graceMs), signal);
+}
+
+async function waitAtMost(turn: Promise<unknown>, endsAtMs: number, clock: Clock, signal: AbortSignal): Promise<void> {
+  const over = new AbortController();
+  const leftMs = Math.max(0, endsAtMs - clock.monotonicMs());
+  await Promise.race([turn, pause(clock, leftMs, AbortSignal.any([signal, over.signal]))]);
+  over.abort();
 }
 
 async function preStop(
@@ -61,7 +71,7 @@ async function preStop(
   const [podIp = ''] = cache.get(state.identity.uid)?.sandboxes[0]?.ips ?? place.hostIps;
   try {
     const limits = { timeoutMs: kill.graceMs, signal };
-    await orAborted(runHook(hook, { container, containerId: kill.id, podIp }, limits, environment), signal);
+    await orAborted(runHook(hook, { pod, container, containerId: kill.id, podIp }, limits, environment), signal);
   } catch (error) {
     if (signal.aborted) return;
     environment.events.container(pod, container.name, 'Warning', 'FailedPreStopHook', 'PreStopHook failed');
@@ -85,7 +95,7 @@ export function currentGraceMs(state: PodState, runtime: RuntimePod | undefined)
   return Math.max(1, runtime?.containers[0]?.graceSeconds ?? 1) * 1000;
 }
 
-/** Stops all containers of the pod, in waves, within one grace period. */
+/** Stops all containers within one grace period. All preStop hooks begin at once; SIGTERM is sent in waves. */
 export async function stopAllContainers(
   state: PodState,
   runtime: RuntimePod,
@@ -93,8 +103,6 @@ export async function stopAllContainers(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<void> {
-  const { clock } = environment;
-  const endsAtMs = clock.monotonicMs() + options.graceMs;
   const pod = state.pod;
   // A kubelet that has just been restarted knows only what the API shows.
   const conditions = environment.status.get(state.identity.uid)?.conditions ?? pod?.status?.conditions;
@@ -108,26 +116,15 @@ export async function stopAllContainers(
           drainMs: environment.drainMs,
         })
       : 0;
-  for (const [index, wave] of terminationWaves(pod, runtime).entries()) {
-    const graceMs = Math.max(1_000, endsAtMs - clock.monotonicMs());
-    const kills = wave.map((container) =>
-      killContainer(
-        state,
-        pod,
-        {
-          id: container.id,
-          name: container.name,
-          message: options.message(container.name),
-          graceMs,
-          runPreStop: container.phase === 'running',
-          drainMs: index === 0 ? drainMs : 0,
-        },
-        environment,
-        signal,
-      ),
-    );
-    await Promise.all(kills);
+  const kills: Promise<void>[] = [];
+  for (const wave of terminationWaves(pod, runtime)) {
+    const order = kills.length === 0 ? { drainMs } : { turn: Promise.allSettled([...kills]) };
+    for (const { id, name, phase } of wave) {
+      const kill = { id, name, message: options.message(name), graceMs: options.graceMs, ...order };
+      kills.push(killContainer(state, pod, { ...kill, runPreStop: phase === 'running' }, environment, signal));
+    }
   }
+  await Promise.all(kills);
 }
 
 /** Ends the pod's processes and settles its last status. Its containers stay, to be looked at and for their logs. */

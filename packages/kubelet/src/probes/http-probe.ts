@@ -1,84 +1,89 @@
-// HTTP requests of probes and lifecycle hooks: no connection is kept, no certificate checked (upstream).
-import { request as httpRequest } from 'node:http';
-import { request as httpsRequest } from 'node:https';
-import type { Container, HTTPGetAction } from '@wherry/api';
+// Sends the HTTP requests of probes and lifecycle hooks: no connection is kept, no certificate checked (upstream).
+import { once } from 'node:events';
+import { connect, isIP, type Socket } from 'node:net';
+import { addAbortSignal } from 'node:stream';
+import { connect as connectTls } from 'node:tls';
+import { quote } from '@wherry/api';
+import { type HttpRequest, redirected, requestText, requestUrl } from '../plan/http-request.ts';
 import { hostAndPort } from '../plan/ip-family.ts';
+import { MalformedResponse, type ResponseHead, ResponseReader } from './http-response.ts';
 
 export interface HttpAnswer {
   readonly status: number;
   readonly body: string;
-  readonly location: string | undefined;
-}
-
-const bodyBytesMax = 10 * 1024;
-const redirectsMax = 10;
-
-/** Number of a port given by number or by the name of one of the container's ports. @throws Error if there is none */
-export function portNumber(container: Container, port: number | string): number {
-  if (typeof port === 'number') return port;
-  const named = container.ports?.find((one) => one.name === port)?.containerPort;
-  const value = named ?? Number(port);
-  if (!Number.isInteger(value) || value <= 0 || value > 65_535) throw new Error(`couldn't find port: ${port}`);
-  return value;
+  /** Why the body could not be read to its end. */
+  readonly bodyError?: string;
 }
 
 export type HttpGet = typeof httpGet;
 
-export function httpUrl(action: HTTPGetAction, container: Container, podIp: string): URL {
-  const scheme = (action.scheme ?? 'HTTP').toLowerCase();
-  const host = action.host ? action.host : podIp;
-  const path = action.path ?? '/';
-  const base = `${scheme}://${hostAndPort(host, portNumber(container, action.port))}`;
-  return new URL(path.startsWith('/') ? base + path : `${base}/${path}`);
+export const plainAnswerToTls = 'http: server gave HTTP response to HTTPS client';
+
+const requestsMax = 10;
+const redirects: readonly number[] = [301, 302, 303, 307, 308];
+const goMessages = new Map([
+  ['ECONNREFUSED', 'connect: connection refused'],
+  ['EHOSTUNREACH', 'connect: no route to host'],
+  ['ENETUNREACH', 'connect: network is unreachable'],
+  ['ECONNRESET', 'read: connection reset by peer'],
+  ['ETIMEDOUT', 'i/o timeout'],
+  ['ERR_SSL_WRONG_VERSION_NUMBER', plainAnswerToTls],
+]);
+
+/** An error of a connection as Go words it. */
+export function connectionMessage(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  return goMessages.get('code' in error ? String(error.code) : '') ?? error.message;
 }
 
-/** @param purpose what the user agent says: some applications answer it differently */
-export function httpHeaders(action: HTTPGetAction, purpose: 'probe' | 'lifecycle'): Record<string, string> {
-  const headers: Record<string, string> = { 'user-agent': `kube-${purpose}/1.35`, accept: '*/*', connection: 'close' };
-  for (const header of action.httpHeaders ?? []) headers[header.name.toLowerCase()] = header.value;
-  return headers;
+function headErrorMessage(error: unknown, { host, port }: HttpRequest, socket: Socket | undefined): string {
+  if (error instanceof MalformedResponse) return `net/http: HTTP/1.x transport connection broken: ${error.message}`;
+  const message = connectionMessage(error);
+  if (socket === undefined || !(error instanceof Error && 'syscall' in error)) return message;
+  return `${error.syscall === 'read' ? 'read' : 'dial'} tcp ${hostAndPort(host, port)}: ${message}`;
 }
 
-function getOnce(url: URL, headers: Readonly<Record<string, string>>, signal: AbortSignal): Promise<HttpAnswer> {
-  const send = url.protocol === 'https:' ? httpsRequest : httpRequest;
-  return new Promise((resolve, reject) => {
-    const request = send(url, { headers, signal, agent: false, rejectUnauthorized: false }, (response) => {
-      const chunks: Buffer[] = [];
-      let size = 0;
-      const done = () =>
-        resolve({
-          status: response.statusCode ?? 0,
-          body: Buffer.concat(chunks).subarray(0, bodyBytesMax).toString('utf8'),
-          location: response.headers.location,
-        });
-      response.on('data', (chunk: Buffer) => {
-        chunks.push(chunk);
-        size += chunk.length;
-        if (size < bodyBytesMax) return;
-        done();
-        response.destroy();
-      });
-      response.on('end', done);
-      response.on('error', reject);
-    });
-    request.on('error', reject);
-    request.end();
-  });
+function open({ scheme, host, port }: HttpRequest): Socket {
+  if (scheme !== 'https') return connect({ host, port });
+  return connectTls({ host, port, rejectUnauthorized: false, ...(isIP(host) === 0 && { servername: host }) });
 }
 
-/** GET that follows redirects on the same host; one that leads elsewhere is an answer in itself. */
-export async function httpGet(
-  url: URL,
-  headers: Readonly<Record<string, string>>,
-  signal: AbortSignal,
-): Promise<HttpAnswer> {
-  let current = url;
-  for (let hop = 0; ; hop++) {
-    const answer = await getOnce(current, headers, signal);
-    if (answer.status < 300 || answer.status >= 400 || answer.location === undefined) return answer;
-    const next = new URL(answer.location, current);
-    if (next.hostname !== url.hostname) return answer;
-    if (hop >= redirectsMax) throw new Error(`stopped after ${redirectsMax} redirects`);
-    current = next;
+async function bodyOf(reader: ResponseReader, head: ResponseHead, signal: AbortSignal): Promise<HttpAnswer> {
+  try {
+    return { status: head.status, body: await reader.body(head) };
+  } catch (error) {
+    const timedOut = 'context deadline exceeded (Client.Timeout or context cancellation while reading body)';
+    return { status: head.status, body: '', bodyError: signal.aborted ? timedOut : connectionMessage(error) };
+  }
+}
+
+/**
+ * GET that follows redirects on the same host; one that leads elsewhere is an answer in itself.
+ * @throws Error with upstream's message when there is no answer
+ */
+export async function httpGet(first: HttpRequest, signal: AbortSignal): Promise<HttpAnswer> {
+  let request = first;
+  for (let count = 1; ; count++) {
+    let socket: Socket | undefined;
+    try {
+      const text = requestText(request);
+      socket = addAbortSignal(signal, open(request));
+      await once(socket, request.scheme === 'https' ? 'secureConnect' : 'connect');
+      socket.write(text);
+      const reader = new ResponseReader(socket);
+      const head = await reader.head();
+      const location = redirects.includes(head.status) ? head.location : undefined;
+      const next = location === undefined ? undefined : redirected(first, request, location);
+      if (next === undefined) return await bodyOf(reader, head, signal);
+      if (count >= requestsMax) throw new Error(`stopped after ${requestsMax} redirects`);
+      request = next;
+    } catch (cause) {
+      const why = signal.aborted
+        ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+        : headErrorMessage(cause, request, socket);
+      throw new Error(`Get ${quote(requestUrl(request))}: ${why}`, { cause });
+    } finally {
+      socket?.destroy();
+    }
   }
 }

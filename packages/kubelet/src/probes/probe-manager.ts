@@ -201,6 +201,7 @@ export class ProbeManager implements ProbeVerdicts {
 
   /** @returns milliseconds until the next run */
   async #probeOnce(probe: Probe, timing: ProbeTiming, worker: Worker, signal: AbortSignal): Promise<number> {
+    const startedAtMs = this.#options.clock.monotonicMs();
     let result: ProbeResult;
     try {
       result = await this.#options.run(probe, worker, signal);
@@ -222,7 +223,8 @@ export class ProbeManager implements ProbeVerdicts {
       );
       this.#options.onVerdict(podUid);
     }
-    return nextProbeDelayMs(timing, worker.state, result);
+    const tookMs = this.#options.clock.monotonicMs() - startedAtMs;
+    return Math.max(0, nextProbeDelayMs(timing, worker.state, result) - tookMs);
   }
 
   #report(worker: Worker, result: ProbeResult): void {
@@ -242,7 +244,7 @@ export class ProbeManager implements ProbeVerdicts {
     const message =
       result.kind === 'failure'
         ? `${labels[worker.kind]} probe failed: ${result.output}`
-        : `${labels[worker.kind]} probe errored and resulted in unknown state: ${result.message}`;
+        : `${labels[worker.kind]} probe errored and resulted in ${result.state ?? 'unknown'} state: ${result.message}`;
     events.container(pod, container.name, 'Warning', 'Unhealthy', message);
   }
 }

@@ -60,6 +60,19 @@ it('an HTTP probe that is sent elsewhere passes with a warning', async () => {
   server.close();
 });
 
+it('an exec probe expands the literal variables of its container', async () => {
+  const runtime = { exec: async (_: string, command: string[]) => ({ exitCode: 0, output: command.join('|') }) };
+  const env = [
+    { name: 'A', value: '1' },
+    { name: 'B', value: '$(A)' },
+    { name: 'IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
+  ];
+  const target = { kind: 'liveness', container: { name: 'c', env }, containerId: 'id', podIp: '' } as const;
+  const exec = { command: ['$(A)', '$(B)', '$(IP)', '$(constructor)', '$$(A)'] };
+  const result = await realProber(runtime as never, systemClock)({ exec }, target, new AbortController().signal);
+  expect(result).toEqual({ kind: 'success', output: '1|$(A)||$(constructor)|$(A)' });
+});
+
 describe('gRPC probes', () => {
   afterEach(() => {
     for (const server of servers.splice(0)) server.close();

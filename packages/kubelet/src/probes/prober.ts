@@ -2,13 +2,15 @@
 import { connect } from 'node:net';
 import type { Container, Probe } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { expandAll } from '../plan/expand.ts';
+import { httpRequest, portNumber } from '../plan/http-request.ts';
 import { hostAndPort } from '../plan/ip-family.ts';
 import { type ProbeResult, probeTiming } from '../plan/probe-state.ts';
 import type { ProbeKind } from '../plan/probe-verdicts.ts';
 import { DeadlineExceeded, withDeadline } from '../pods/deadline.ts';
 import { type Runtime, RuntimeError } from '../runtime/port.ts';
 import { checkHealth, servingNames } from './grpc-probe.ts';
-import { httpGet, httpHeaders, httpUrl, portNumber } from './http-probe.ts';
+import { connectionMessage, type HttpAnswer, httpGet } from './http-probe.ts';
 
 export interface ProbeTarget {
   readonly kind: ProbeKind;
@@ -22,40 +24,27 @@ export type RunProbe = (probe: Probe, target: ProbeTarget, signal: AbortSignal) 
 
 /** Failure texts end up in events; upstream cuts there too. */
 const outputCharsMax = 10_240;
-
-function connectionWords(error: unknown): string {
-  if (error instanceof Error && 'code' in error) {
-    if (error.code === 'ECONNREFUSED') return 'connect: connection refused';
-    if (error.code === 'EHOSTUNREACH') return 'connect: no route to host';
-    if (error.code === 'ECONNRESET') return 'read: connection reset by peer';
-    if (error.code === 'ETIMEDOUT') return 'i/o timeout';
-  }
-  return error instanceof Error ? error.message : String(error);
-}
+/** A probe that cannot be run is tried so often before its result is dropped (upstream). */
+const triesMax = 3;
 
 async function probeHttp(probe: Probe, target: ProbeTarget, clock: Clock, signal: AbortSignal): Promise<ProbeResult> {
   const action = probe.httpGet;
   if (action === undefined) return { kind: 'error', message: 'no HTTP action' };
-  const url = httpUrl(action, target.container, target.podIp);
-  const address = `${url.hostname}:${url.port || (url.protocol === 'https:' ? 443 : 80)}`;
-  try {
-    const answer = await withDeadline(clock, probeTiming(probe).timeoutMs, signal, (inner) =>
-      httpGet(url, httpHeaders(action, 'probe'), inner),
-    );
-    if (answer.status >= 300 && answer.status < 400) {
-      const warning = `Probe terminated redirects, Response body: ${answer.body}`;
-      return { kind: 'success', output: warning, warning };
-    }
-    if (answer.status >= 200 && answer.status < 300) return { kind: 'success', output: answer.body };
-    return { kind: 'failure', output: `HTTP probe failed with statuscode: ${answer.status}` };
-  } catch (error) {
-    signal.throwIfAborted();
-    const why =
-      error instanceof DeadlineExceeded
-        ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
-        : `dial tcp ${address}: ${connectionWords(error)}`;
-    return { kind: 'failure', output: `Get "${url.href}": ${why}` };
-  }
+  const request = httpRequest(action, target.container, target.podIp, 'probe');
+  return withDeadline(clock, probeTiming(probe).timeoutMs, signal, (inner) =>
+    httpGet(request, inner).then(resultOfAnswer, (error: unknown) => {
+      signal.throwIfAborted();
+      return { kind: 'failure', output: connectionMessage(error) };
+    }),
+  );
+}
+
+function resultOfAnswer({ status, body, bodyError }: HttpAnswer): ProbeResult {
+  if (bodyError !== undefined) return { kind: 'error', state: 'failure', message: bodyError };
+  if (status < 200 || status >= 400) return { kind: 'failure', output: `HTTP probe failed with statuscode: ${status}` };
+  if (status < 300) return { kind: 'success', output: body };
+  const warning = `Probe terminated redirects, Response body: ${body}`;
+  return { kind: 'success', output: warning, warning };
 }
 
 function dial(host: string, port: number, signal: AbortSignal): Promise<void> {
@@ -79,7 +68,7 @@ async function probeTcp(probe: Probe, target: ProbeTarget, clock: Clock, signal:
     return { kind: 'success', output: '' };
   } catch (error) {
     signal.throwIfAborted();
-    const why = error instanceof DeadlineExceeded ? 'i/o timeout' : connectionWords(error);
+    const why = error instanceof DeadlineExceeded ? 'i/o timeout' : connectionMessage(error);
     return { kind: 'failure', output: `dial tcp ${hostAndPort(host, port)}: ${why}` };
   }
 }
@@ -111,12 +100,14 @@ async function probeGrpc(probe: Probe, target: ProbeTarget, clock: Clock, signal
         `timeout: failed to connect service "${address}" within ${timeoutMs / 1000}s: context deadline exceeded`,
       );
     }
-    return failure(`error: failed to connect service at "${address}": ${connectionWords(error)}`);
+    return failure(`error: failed to connect service at "${address}": ${connectionMessage(error)}`);
   }
 }
 
 async function probeExec(probe: Probe, target: ProbeTarget, runtime: Runtime): Promise<ProbeResult> {
-  const command = probe.exec?.command ?? [];
+  // Upstream knows only the spec here: a variable with `valueFrom` is empty, and values are not expanded in turn.
+  const variables = new Map(target.container.env?.map(({ name, value = '' }) => [name, value]));
+  const command = expandAll(probe.exec?.command ?? [], (name) => variables.get(name));
   const { timeoutMs } = probeTiming(probe);
   try {
     const { exitCode, output } = await runtime.exec(target.containerId, command, timeoutMs);
@@ -134,7 +125,7 @@ async function probeExec(probe: Probe, target: ProbeTarget, runtime: Runtime): P
 }
 
 export function realProber(runtime: Runtime, clock: Clock): RunProbe {
-  return async (probe, target, signal) => {
+  const runOnce: RunProbe = async (probe, target, signal) => {
     try {
       if (probe.exec !== undefined) return await probeExec(probe, target, runtime);
       if (probe.httpGet !== undefined) return await probeHttp(probe, target, clock, signal);
@@ -144,6 +135,12 @@ export function realProber(runtime: Runtime, clock: Clock): RunProbe {
     } catch (error) {
       signal.throwIfAborted();
       return { kind: 'error', message: error instanceof Error ? error.message : String(error) };
+    }
+  };
+  return async (probe, target, signal) => {
+    for (let tries = 1; ; tries++) {
+      const result = await runOnce(probe, target, signal);
+      if (result.kind !== 'error' || tries === triesMax || signal.aborted) return result;
     }
   };
 }

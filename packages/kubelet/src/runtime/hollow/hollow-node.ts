@@ -42,7 +42,7 @@ export const hollowReferences: References = {
   secret: () => Promise.resolve(undefined),
 };
 
-export const hollowHttpGet: HttpGet = () => Promise.resolve({ status: 200, body: '', location: undefined });
+export const hollowHttpGet: HttpGet = () => Promise.resolve({ status: 200, body: '' });
 
 /** Answers as the pod's annotations say. */
 export function hollowProber(runtime: HollowRuntime): RunProbe {

@@ -1,0 +1,94 @@
+// Hooks, restarts and the end of a pod, on a virtual clock.
+import { systemRandom, VirtualClock } from '@wherry/daemon';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
+import { containerOf, type PodWish, podOf, putPod, startTestKubelet, statusOf } from '../testing/test-kubelet.ts';
+
+async function run(wish: Omit<PodWish, 'name'>) {
+  const clock = new VirtualClock();
+  const runtime = new HollowRuntime({ clock, random: systemRandom });
+  const kubelet = await startTestKubelet({ runtime, adapters: { clock } });
+  onTestFinished(async () => void (await Promise.all([kubelet[Symbol.asyncDispose](), clock.advance(1_000)])));
+  const { api } = kubelet;
+  /** Hook commands and SIGTERMs, with their times. */
+  const calls: [what: string, atMs: number][] = [];
+  const stop = runtime.stopContainer.bind(runtime);
+  vi.spyOn(runtime, 'exec').mockImplementation(async (_id, command = []) => {
+    calls.push([command.join(' '), clock.monotonicMs()]);
+    return { exitCode: command[0] === 'false' ? 3 : 0, output: '' };
+  });
+  vi.spyOn(runtime, 'stopContainer').mockImplementation(async (id, graceMs) => {
+    const name = (await runtime.list())[0]?.containers.find((one) => one.id === id)?.name;
+    calls.push([`stop ${name}`, clock.monotonicMs()]);
+    return stop(id, graceMs);
+  });
+  const advanceUntil = async (holds: () => unknown) => {
+    for (let steps = 0; !holds(); steps++) {
+      if (steps > 2_000) throw new Error(`never came true: ${holds}`);
+      await clock.advance(100);
+    }
+  };
+  const timeline = () => calls.map(([what, atMs]) => `${Math.round((atMs - (calls[0]?.[1] ?? 0)) / 1000)}s ${what}`);
+  const reasons = () => api.list('events').map(({ reason }) => reason);
+  putPod(api, { name: 'a', ...wish });
+  return { api, clock, advanceUntil, timeline, reasons };
+}
+
+const preStop = (name: string) => ({ preStop: { exec: { command: ['preStop', name] } } });
+const sidecar = (name: string) => ({ name, image: 'x:1', restartPolicy: 'Always', lifecycle: preStop(name) });
+
+it.each([
+  ['after the containers started after them', '5s', ['0s stop c', '5s stop second', '5s stop first']],
+  ['together when the grace period is over', '60s', ['0s stop c', '20s stop second', '20s stop first']],
+])('sidecars get their preStop hooks at once, and SIGTERM %s', async (_, stopTime, stops) => {
+  const { api, advanceUntil, timeline } = await run({
+    annotations: { 'hollow.wherry.io/stop-time.c': stopTime },
+    spec: { terminationGracePeriodSeconds: 20, initContainers: [sidecar('first'), sidecar('second')] },
+  });
+  await advanceUntil(() => containerOf(api, 'a')?.ready);
+  api.delete('pods', 'default', 'a');
+  await advanceUntil(() => podOf(api, 'a') === undefined);
+  expect(timeline()).toEqual(['0s preStop second', '0s preStop first', ...stops]);
+});
+
+it('a container whose postStart hook fails gets its preStop hook', async () => {
+  const lifecycle = { postStart: { exec: { command: ['false'] } }, ...preStop('c') };
+  const { api, advanceUntil, timeline } = await run({ spec: { restartPolicy: 'Never' }, container: { lifecycle } });
+  await advanceUntil(() => containerOf(api, 'a')?.state?.terminated);
+  expect(timeline()).toEqual(['0s false', '0s preStop c', '0s stop c']);
+});
+
+it('a pod with a sidecar completes without a SandboxChanged event', async () => {
+  const { api, advanceUntil, reasons } = await run({
+    annotations: { 'hollow.wherry.io/run-time.c': '1s' },
+    spec: { restartPolicy: 'Never', initContainers: [sidecar('s')] },
+  });
+  await advanceUntil(() => statusOf(api, 'a').phase === 'Succeeded' && reasons().includes('Killing'));
+  expect(reasons()).not.toContain('SandboxChanged');
+});
+
+it('back-off after a failed liveness probe counts from the end of the run before', async () => {
+  const { api, advanceUntil, timeline } = await run({
+    annotations: { 'hollow.wherry.io/unhealthy-after': '15s' },
+    container: { livenessProbe: { exec: { command: ['x'] }, periodSeconds: 1, failureThreshold: 1 } },
+  });
+  await advanceUntil(() => containerOf(api, 'a')?.state?.waiting?.reason === 'CrashLoopBackOff');
+  // Runs of 15 s outlast the back-off of 10 s, not that of 20 s.
+  expect(timeline()).toEqual(['0s stop c', '15s stop c', '30s stop c', '45s stop c']);
+  expect(containerOf(api, 'a')?.state?.waiting?.message).toMatch(/^back-off 20s /);
+});
+
+it('a resize ends a crash back-off', async () => {
+  const asks = (memory: string) => ({ resources: { requests: { memory } } });
+  const { api, clock, advanceUntil } = await run({
+    annotations: { 'hollow.wherry.io/run-time': '1s' },
+    container: asks('10Mi'),
+  });
+  await advanceUntil(() => containerOf(api, 'a')?.state?.waiting?.message?.startsWith('back-off 40s'));
+  const pod = podOf(api, 'a');
+  const containers = pod?.spec?.containers.map((one) => ({ ...one, ...asks('20Mi') }));
+  api.put('pods', { ...pod, metadata: { ...pod?.metadata, generation: 2 }, spec: { ...pod?.spec, containers } });
+  const resizedAtMs = clock.monotonicMs();
+  await advanceUntil(() => containerOf(api, 'a')?.restartCount === 4);
+  expect(clock.monotonicMs() - resizedAtMs).toBeLessThan(5_000);
+});
