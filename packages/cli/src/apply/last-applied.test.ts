@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { annotated, LAST_APPLIED, lastAppliedOf } from './last-applied.ts';
+import { annotated, LAST_APPLIED, lastAppliedOf, withoutNullFields } from './last-applied.ts';
 
 it('notes a manifest byte for byte as kubectl does', () => {
   const manifest = {
@@ -15,6 +15,14 @@ it('notes a manifest byte for byte as kubectl does', () => {
   expect(lastAppliedOf(annotated(annotated(manifest)))).toEqual({
     ...manifest,
     metadata: { ...manifest.metadata, annotations: {} },
+  });
+});
+
+it('creates an object without its null fields, but with an empty annotation', () => {
+  const manifest = { metadata: { annotations: { a: null }, labels: { b: null } }, list: [{ c: null }, null] };
+  expect(withoutNullFields(annotated(manifest))).toEqual({
+    metadata: { annotations: { a: '', [LAST_APPLIED]: expect.stringContaining('"labels":{"b":null}') }, labels: {} },
+    list: [{}, null],
   });
 });
 

@@ -48,6 +48,22 @@ items:
     ['- a', /a document is not an object/],
     ['kind: A', /error validating "x": error validating data: apiVersion not set/],
     ['a: b', /\[apiVersion not set, kind not set\]/],
+    [
+      '{apiVersion: v1, kind: A, metadata: x}',
+      'string into Go struct field metadataOnlyObject.metadata of type v1.ObjectMeta',
+    ],
+    [
+      '{apiVersion: v1, kind: A, metadata: {name: 1}}',
+      'number into Go struct field ObjectMeta.metadata.name of type string',
+    ],
+    [
+      '{apiVersion: v1, kind: A, metadata: {labels: {a: yes}}}',
+      'bool into Go struct field ObjectMeta.metadata.labels of type string',
+    ],
+    [
+      '{apiVersion: v1, kind: A, metadata: {annotations: [a]}}',
+      'ObjectMeta.metadata.annotations of type map[string]string',
+    ],
   ])('refuses %j', (text, message) => expect(() => parseManifest(text, 'x')).toThrow(message));
 });
 

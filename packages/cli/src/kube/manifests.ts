@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { buffer as readAll } from 'node:stream/consumers';
-import type { ApiObject } from '@wherry/api';
+import { type ApiObject, jsonKind } from '@wherry/api';
 import { readDocuments, type Source, yamlProblem } from '@wherry/client';
 import { describeError } from '../failure.ts';
 import { VerbError } from './verb-error.ts';
@@ -65,12 +65,36 @@ function flatten(document: unknown, source: string): readonly ApiObject[] {
   }
   const { apiVersion, kind = '', items } = object;
   // For kubectl whatever has `items` is a list, and the items of a typed list may leave out their type.
-  if (items !== null && !Array.isArray(items)) return [object];
+  if (items !== null && !Array.isArray(items)) {
+    const problem = metadataProblem(object.metadata);
+    if (problem !== undefined) throw new VerbError(`unable to decode "${source}": json: cannot unmarshal ${problem}`);
+    return [object];
+  }
   const isUntyped = (item: unknown): item is object =>
     typeof item === 'object' && item !== null && !('kind' in item) && !('apiVersion' in item);
   return (items ?? []).flatMap((item: unknown) =>
     flatten(isUntyped(item) ? { apiVersion, kind: kind.replace(/List$/, ''), ...item } : item, source),
   );
+}
+
+/** The first value of a wrong type among those that verbs read or add to, in Go's words. The server checks the rest. */
+function metadataProblem(metadata: ApiObject['metadata']): string | undefined {
+  const wrong = (value: unknown, kind: string, field: string, goType: string): string | undefined =>
+    value === undefined || value === null || jsonKind(value) === kind
+      ? undefined
+      : `${jsonKind(value)} into Go struct field ${field} of type ${goType}`;
+  return [
+    wrong(metadata, 'object', 'metadataOnlyObject.metadata', 'v1.ObjectMeta'),
+    ...(['name', 'namespace'] as const).map((key) =>
+      wrong(metadata?.[key], 'string', `ObjectMeta.metadata.${key}`, 'string'),
+    ),
+    ...(['labels', 'annotations'] as const).flatMap((key) => [
+      wrong(metadata?.[key], 'object', `ObjectMeta.metadata.${key}`, 'map[string]string'),
+      ...Object.values(metadata?.[key] ?? {}).map((value) =>
+        wrong(value, 'string', `ObjectMeta.metadata.${key}`, 'string'),
+      ),
+    ]),
+  ].find((problem) => problem !== undefined);
 }
 
 function filesOf(path: string, recursive: boolean): readonly (readonly [string, Source])[] {

@@ -1,5 +1,5 @@
 import { type ApiObject, facts, isNotFound, labelsMatch, parseLabelSelector } from '@wherry/api';
-import { annotated, lastAppliedOf } from '../../apply/last-applied.ts';
+import { annotated, lastAppliedOf, withoutNullFields } from '../../apply/last-applied.ts';
 import { applyServerSide } from '../../apply/server-side.ts';
 import { threeWayPatch } from '../../apply/three-way.ts';
 import type { Context } from '../../context.ts';
@@ -98,7 +98,7 @@ async function send(
   if (live === undefined) {
     if (strategy === 'client') return { object, done: 'created' };
     enter('creating');
-    return { object: await session.client.create(resource, object, options), done: 'created' };
+    return { object: await session.client.create(resource, withoutNullFields(object), options), done: 'created' };
   }
   const last = lastAppliedOf(live);
   if (last === undefined && strategy !== 'client') {
