@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { DAEMON_LOGS_FILE, daemonLogFailures } from '../../tests/harness/daemon-logs.ts';
 import { LEFT_OUT_FILE } from '../../tests/harness/left-out.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { type Counts, countsOf, duration, type Outcome } from './outcome.ts';
@@ -24,7 +25,7 @@ export interface RunSettings {
 export async function runSuite(suite: Suite, { isAlone, signal }: RunSettings): Promise<Outcome> {
   const { name } = suite;
   const file = (extension: string): string => join(resultsFolder, `${name}.${extension}`);
-  const files = { log: file('log'), report: file('json'), leftOut: file('left-out') };
+  const files = { log: file('log'), report: file('json'), leftOut: file('left-out'), daemonLogs: file('daemon-logs') };
   mkdirSync(resultsFolder, { recursive: true });
   for (const path of Object.values(files)) rmSync(path, { force: true });
 
@@ -34,7 +35,7 @@ export async function runSuite(suite: Suite, { isAlone, signal }: RunSettings): 
   const priority = suite.cores === 'spare' && !isAlone ? ['nice', '-n', '10'] : [];
   const problem = await runToEnd([...priority, ...commandLine(suite, files.report)], {
     output,
-    environment: { [LEFT_OUT_FILE]: files.leftOut },
+    environment: { [LEFT_OUT_FILE]: files.leftOut, [DAEMON_LOGS_FILE]: files.daemonLogs },
     limitSeconds: Math.max(LIMIT.secondsMin, LIMIT.factor * suite.seconds),
     signal,
   });
@@ -49,8 +50,10 @@ export async function runSuite(suite: Suite, { isAlone, signal }: RunSettings): 
       ? countsOf(existsSync(files.report) ? JSON.parse(readFileSync(files.report, 'utf8')) : undefined, problem)
       : { passed: Number(problem === undefined), failures: problem === undefined ? [] : [problem], leftOut: [] };
   const reasons = existsSync(files.leftOut) ? readFileSync(files.leftOut, 'utf8').trim().split('\n') : [];
-  process.stdout.write(`=== ${name}: ${counts.failures.length === 0 ? 'ok' : 'FAILED'} in ${duration(seconds)}\n\n`);
-  return { name, seconds, ...counts, leftOut: [...new Set(reasons), ...counts.leftOut] };
+  const logged = existsSync(files.daemonLogs) ? daemonLogFailures(readFileSync(files.daemonLogs, 'utf8')) : [];
+  const failures = [...counts.failures, ...logged];
+  process.stdout.write(`=== ${name}: ${failures.length === 0 ? 'ok' : 'FAILED'} in ${duration(seconds)}\n\n`);
+  return { name, seconds, ...counts, failures, leftOut: [...new Set(reasons), ...counts.leftOut] };
 }
 
 function commandLine(suite: Suite, report: string): readonly string[] {

@@ -1,6 +1,8 @@
-import { globSync } from 'node:fs';
+import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { daemonLogFailures, daemonLogsReport } from '../../tests/harness/daemon-logs.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { choose } from './choose.ts';
 import { countsOf, summaryOf } from './outcome.ts';
@@ -134,5 +136,25 @@ Left out:
 
 3 passed, 1 failed
 `);
+  });
+});
+
+describe('daemon logs', () => {
+  it('fail a suite by an unexpected error or an endless warning', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'wherry-daemon-logs-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const record = (level, msg) => `${JSON.stringify({ level, msg })}\n`;
+    const records = [
+      record(30, 'ready').repeat(2_000),
+      record(40, 'retrying').repeat(1_000),
+      record(40, 'endless').repeat(1_001),
+      record(50, 'on purpose'),
+      record(50, 'defect'),
+    ];
+    writeFileSync(join(folder, 'dns-1.jsonl'), records.join(''));
+    expect(daemonLogFailures(daemonLogsReport('a', folder, ['on purpose']))).toEqual([
+      'dns-1 of cluster a logged 1001 like {"level":40,"msg":"endless"}',
+      'dns-1 of cluster a logged 1 like {"level":50,"msg":"defect"}',
+    ]);
   });
 });

@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { reportDaemonLogs } from './daemon-logs.ts';
 import { ensureBusybox } from './debian.ts';
 import { KubectlUser } from './kubectl-user.ts';
 import { etcdFlags, realEtcd } from './real-etcd.ts';
@@ -17,6 +18,8 @@ export interface ClusterOptions {
   readonly nodes: number;
   readonly port: number;
   readonly flags?: readonly string[];
+  /** Messages of errors that the tests make daemons log on purpose. */
+  readonly expectedErrors?: readonly string[];
 }
 
 /** A cluster started as a user starts it, by `./wherry up`, and driven through the official kubectl. */
@@ -25,6 +28,8 @@ export class Cluster extends KubectlUser {
   override readonly home: string;
   readonly #options: ClusterOptions;
   #etcd: StoreProcesses | undefined;
+  /** False while the folder may be that of an earlier run. */
+  #started = false;
 
   constructor(options: ClusterOptions) {
     super();
@@ -40,6 +45,7 @@ export class Cluster extends KubectlUser {
   async up(): Promise<string> {
     mkdirSync(this.home, { recursive: true });
     await this.down();
+    this.#started = true;
     const { nodes, port } = this.#options;
     const flags = await this.#flags();
     if (nodes > 0 && !flags.includes('hollow')) await ensureBusybox();
@@ -48,6 +54,8 @@ export class Cluster extends KubectlUser {
 
   /** Ends the cluster and removes all that it left, also what an earlier, killed run left. */
   async down(): Promise<void> {
+    if (this.#started) reportDaemonLogs(this.name, join(this.home, this.name, 'logs'), this.#options.expectedErrors);
+    this.#started = false;
     await this.wherryOk(['down', '--delete'], { timeoutMs: 180_000 });
     await this.#etcd?.close();
     this.#etcd = undefined;

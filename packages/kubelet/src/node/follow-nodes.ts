@@ -53,7 +53,7 @@ export function followNodes(options: FollowNodesOptions): void {
         try {
           await apply();
         } catch (error) {
-          logger.error({ err: error, retryMs }, 'cannot bring routes and rules up to date, trying again');
+          logger.warn({ err: error, retryMs }, 'cannot bring routes and rules up to date, trying again');
           dirty = await pause(clock, retryMs, signal);
           retryMs = Math.min(retryMs * 2, retryMsMax);
           isCheckDue = true;

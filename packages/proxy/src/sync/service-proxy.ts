@@ -128,7 +128,10 @@ export class ServiceProxy {
         if (this.#needsResync) this.#problem = error instanceof Error ? error.message : String(error);
         this.#needsResync = true;
         metrics.failed();
-        logger.error({ err: error, retryMs }, 'cannot bring service rules into force');
+        logger[this.#problem === undefined ? 'warn' : 'error'](
+          { err: error, retryMs },
+          'cannot bring service rules into force',
+        );
         await pause(clock, retryMs, signal);
         retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
         continue;
