@@ -4,6 +4,12 @@ import { inlined } from './names.ts';
 
 export const header = '// Generated from the official OpenAPI document by `npm run generate`. Do not edit.\n';
 
+/** int64 fields that validation or their meaning keeps below 2^53. All others may hold a bigint (src/go-json/int64.ts). */
+const smallIntegers: ReadonlySet<string> = new Set([
+  ...['generation', 'observedGeneration', 'remainingItemCount', 'expirationSeconds', 'PodSpec.activeDeadlineSeconds'],
+  ...['uid', 'gid', 'runAsUser', 'runAsGroup', 'fsGroup', 'NodeSwapStatus.capacity'],
+]);
+
 /** File path below `src/generated/` → text. */
 export function typeFiles(definitions: Definitions, flat: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
@@ -33,7 +39,9 @@ function packageFile(definitions: Definitions, apiPackage: ApiPackage, own: read
     const required = new Set(definition.schema.required ?? []);
     const fields = Object.entries(definition.schema.properties ?? {}).map(([name, schema]) => {
       const key = /^[A-Za-z_$][\w$]*$/.test(name) ? name : `'${name}'`;
-      return `  readonly ${key}${required.has(name) ? '' : '?'}: ${typeText(schema)};\n`;
+      const isSmall = smallIntegers.has(name) || smallIntegers.has(`${definition.name}.${name}`);
+      const type = schema.format === 'int64' && !isSmall ? 'number | bigint' : typeText(schema);
+      return `  readonly ${key}${required.has(name) ? '' : '?'}: ${type};\n`;
     });
     if (fields.length === 0) return `export type ${definition.name} = Readonly<Record<string, never>>;\n`;
     return `export interface ${definition.name} {\n${fields.join('')}}\n`;

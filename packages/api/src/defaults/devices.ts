@@ -4,7 +4,7 @@ import type { Draft } from './draft.ts';
 
 interface Allocation {
   allocationMode?: string;
-  count?: number;
+  count?: number | bigint;
   deviceClassName?: string;
   tolerations?: Draft<DeviceToleration>[];
 }

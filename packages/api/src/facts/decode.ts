@@ -1,4 +1,5 @@
 // Turns parsed JSON into an object of a kind, as Go's decoder and a trip through Go's encoder would.
+import { isInt64, isJsonNumber, parseJson } from '../go-json/int64.ts';
 import { canonicalQuantity, QuantityFormatError } from '../quantity/quantity.ts';
 import { emptyValue, goType, jsonKind } from './go-values.ts';
 import type { Field, ObjectNode, SchemaNode } from './schema.ts';
@@ -21,7 +22,7 @@ const strictProblemsMax = 100;
 /**
  * Checks the type of every value, drops unknown fields, nulls and what Go leaves out when it is empty, makes quantities and
  * times canonical, and adds the empty values of fields that upstream always writes. Takes ownership of `value`: it must
- * be fresh from `JSON.parse` or a copy, for it is changed in place.
+ * be fresh from `parseJson` or a copy, for it is changed in place.
  */
 export function decodeObject(
   node: ObjectNode,
@@ -71,7 +72,7 @@ class Decoder {
       case 'integer':
         return isInteger(value, node.format) ? value : this.#mismatch(node, value);
       case 'number':
-        return typeof value === 'number' ? value : this.#mismatch(node, value);
+        return isJsonNumber(value) ? asFloat64(value) : this.#mismatch(node, value);
       case 'any':
         return value;
       default:
@@ -184,7 +185,7 @@ class Decoder {
     const type = goType(node);
     const struct = this.#struct.slice(this.#struct.lastIndexOf('.') + 1);
     const place = names.length === 0 ? 'Go value' : `Go struct field ${struct}.${names.join('.')}`;
-    const kind = node.type === 'integer' && typeof value === 'number' ? `number ${value}` : jsonKind(value);
+    const kind = node.type === 'integer' && isJsonNumber(value) ? `number ${value}` : jsonKind(value);
     return this.#fail(`json: cannot unmarshal ${kind} into ${place} of type ${type}`);
   }
 
@@ -208,9 +209,12 @@ function isScalar(value: unknown): value is string | number {
 }
 
 function isInteger(value: unknown, format: 'int32' | 'int64'): boolean {
-  if (!Number.isInteger(value)) return false;
-  const number = value as number;
-  return format === 'int64' ? number >= -(2 ** 63) && number < 2 ** 63 : number === (number | 0);
+  return format === 'int64' ? isInt64(value) : typeof value === 'number' && value === (value | 0);
+}
+
+/** A float64 field rounds what it is given. The result has the form that it has when it is read from its JSON again. */
+function asFloat64(value: number | bigint): unknown {
+  return parseJson(JSON.stringify(Number(value)));
 }
 
 function isLeftOut(field: Field, value: unknown): boolean {

@@ -15,7 +15,7 @@ export interface Field {
   /** `merge`, `replace`, `retainKeys`, as listed. */
   readonly patchStrategy: readonly string[];
   /** Default that the schema itself states. Real defaulting is `applyDefaults`; these complete keys of lists. */
-  readonly default?: string | number | boolean;
+  readonly default?: string | number | bigint | boolean;
   /** Whether the schema has an empty value as its default. */
   readonly always: boolean;
   /** Whether upstream writes the field even when it is empty. */

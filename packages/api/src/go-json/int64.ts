@@ -53,3 +53,13 @@ function keepDigits(_key: string, value: unknown, { source }: { readonly source:
   const isRounded = typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d{16,19}$/.test(source);
   return isRounded ? jsonInteger(source) : value;
 }
+
+/** The integer after this one; wraps around like Go's int64. */
+export function nextInt64(value: number | bigint): number | bigint {
+  return jsonInteger(BigInt.asIntN(64, BigInt(value) + 1n));
+}
+
+/** Orders JSON numbers, for `sort`. Subtraction cannot mix the two forms. */
+export function byNumericValue(left: number | bigint, right: number | bigint): number {
+  return left < right ? -1 : left > right ? 1 : 0;
+}

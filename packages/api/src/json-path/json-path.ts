@@ -1,4 +1,6 @@
 // Paths into JSON values as kubectl and definitions of custom resources write them: `.spec.ports[0].name`, `.a[?(@.b=="c")].d`.
+import { byBytes } from '../go-json/go-json.ts';
+import { byNumericValue, isJsonNumber, jsonInteger } from '../go-json/int64.ts';
 
 /** A path that cannot be read, with the text where it ends. */
 export class JsonPathSyntaxError extends Error {
@@ -106,7 +108,7 @@ function operand(text: string): Operand {
   if (text.startsWith('@')) return { kind: 'path', steps: parseJsonPath(text) };
   if (/^["']/.test(text)) return { kind: 'value', value: unquoted(text) };
   if (text === 'true' || text === 'false') return { kind: 'value', value: text === 'true' };
-  const value = Number(text);
+  const value = /^-?\d{1,19}$/.test(text) ? jsonInteger(text) : Number(text);
   if (Number.isNaN(value)) throw new JsonPathSyntaxError(`unrecognized operand "${text}"`);
   return { kind: 'value', value };
 }
@@ -148,8 +150,10 @@ function passes(step: Step & { readonly kind: 'filter' }, child: unknown): boole
 function compare(left: unknown, operator: string, right: unknown): boolean {
   if (operator === '==') return left === right;
   if (operator === '!=') return left !== right;
-  if (typeof left !== typeof right || (typeof left !== 'number' && typeof left !== 'string')) return false;
-  const order = left < (right as typeof left) ? -1 : left > (right as typeof left) ? 1 : 0;
+  let order: number;
+  if (isJsonNumber(left) && isJsonNumber(right)) order = byNumericValue(left, right);
+  else if (typeof left === 'string' && typeof right === 'string') order = byBytes(left, right);
+  else return false;
   return operator === '<' ? order < 0 : operator === '>' ? order > 0 : operator === '<=' ? order <= 0 : order >= 0;
 }
 

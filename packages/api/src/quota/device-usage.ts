@@ -10,7 +10,7 @@ const devicesMax = 32;
 interface Asked {
   readonly deviceClassName: string;
   readonly allocationMode?: string;
-  readonly count?: number;
+  readonly count?: number | bigint;
 }
 
 export function isDeviceQuotaName(name: string): boolean {
@@ -35,5 +35,5 @@ export function deviceUsage({ spec }: ResourceClaim): ReadonlyMap<string, Quanti
 }
 
 function countOf({ allocationMode, count = 1 }: Asked): number {
-  return allocationMode === 'All' ? devicesMax : count;
+  return allocationMode === 'All' ? devicesMax : Number(count);
 }

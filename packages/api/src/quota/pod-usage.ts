@@ -51,7 +51,7 @@ function hasEnded({ status, metadata }: Pod, nowMs: number): boolean {
   return (
     deletionTimestamp !== undefined &&
     deletionGracePeriodSeconds !== undefined &&
-    nowMs > Date.parse(deletionTimestamp) + deletionGracePeriodSeconds * 1000
+    nowMs > Date.parse(deletionTimestamp) + Number(deletionGracePeriodSeconds) * 1000
   );
 }
 

@@ -1,3 +1,4 @@
+import { parseJson } from '@wherry/api';
 import { bodyType } from '../http/body.ts';
 import type { ApiRequest, Peer } from '../http/exchange.ts';
 import { decodeProtobuf } from '../http/protobuf/decode.ts';
@@ -47,7 +48,7 @@ export class RememberedRequest implements ApiRequest {
     try {
       return bodyType(this.header('content-type')) === 'protobuf'
         ? decodeProtobuf(this.#body)
-        : JSON.parse(this.#body.toString('utf8'));
+        : parseJson(this.#body.toString('utf8'));
     } catch {
       return this.#body.toString('utf8');
     }

@@ -1,4 +1,4 @@
-import { dns1123SubdomainProblems } from '@wherry/api';
+import { dns1123SubdomainProblems, parseJson } from '@wherry/api';
 import { type Clock, rfc3339Micro } from '@wherry/daemon';
 import type { UserInfo } from '../auth/identity.ts';
 import type { ApiRequest, ApiResponse } from '../http/exchange.ts';
@@ -168,5 +168,5 @@ function objectOf({ group, version, resource, subresource, namespace, name }: Re
 /** Of an answer in another form than JSON nothing is kept. */
 function jsonOf(response: ApiResponse | undefined): unknown {
   if (response?.kind !== 'bytes' || response.headers['content-type'] !== 'application/json') return undefined;
-  return JSON.parse(Buffer.from(response.body).toString('utf8'));
+  return parseJson(Buffer.from(response.body).toString('utf8'));
 }

@@ -1,4 +1,4 @@
-import { type ApiObject, isAlreadyExists } from '@wherry/api';
+import { type ApiObject, isAlreadyExists, parseJson } from '@wherry/api';
 import { groups, type UserInfo } from '../auth/identity.ts';
 import type { Registry } from '../registry/context.ts';
 import { createObject } from '../registry/create.ts';
@@ -27,7 +27,7 @@ export async function createIfMissing(
   }
   try {
     // Defaulting changes objects in place; bootstrap data is shared.
-    const own = JSON.parse(JSON.stringify(object)) as ApiObject;
+    const own = parseJson(JSON.stringify(object)) as ApiObject;
     await createObject(registry, {
       kind,
       stored,

@@ -1,4 +1,4 @@
-import { type ApiObject, goEscaped } from '@wherry/api';
+import { type ApiObject, goEscaped, parseJson } from '@wherry/api';
 import { entriesText } from '../managedfields/entries-text.ts';
 
 /**
@@ -50,7 +50,7 @@ export function withRevision(encoding: Encoding, stored: Buffer, revision: numbe
 }
 
 function reordered(encoding: Encoding, stored: Buffer, revision: number): Buffer {
-  const object = JSON.parse(stored.toString()) as ApiObject;
+  const object = parseJson(stored.toString()) as ApiObject;
   const { kind: _kind, apiVersion: _apiVersion, metadata, ...rest } = object;
   return Buffer.from(
     JSON.stringify({

@@ -1,4 +1,4 @@
-import type { ApiObject } from '@wherry/api';
+import { type ApiObject, parseJson } from '@wherry/api';
 import type { Kept } from './protobuf-messages.ts';
 
 /** What selectors look at, taken from an object once, when its revision arrives. */
@@ -44,7 +44,7 @@ export class Entry {
   object(): ApiObject {
     let object = this.#object.deref();
     if (object === undefined) {
-      object = JSON.parse(this.bytes.toString()) as ApiObject;
+      object = parseJson(this.bytes.toString()) as ApiObject;
       this.#object = new WeakRef(object);
     }
     return object;

@@ -1,4 +1,4 @@
-import { type ApiObject, goEscaped } from '@wherry/api';
+import { type ApiObject, goEscaped, parseJson } from '@wherry/api';
 import { decodeProtobuf } from '../http/protobuf/decode.ts';
 import { MAGIC } from '../http/protobuf/encode.ts';
 
@@ -15,7 +15,7 @@ export interface StoredObject {
 export function readStored(key: string, value: Buffer): StoredObject {
   try {
     if (value.compare(MAGIC, 0, MAGIC.length, 0, MAGIC.length) !== 0) {
-      return { json: value, object: JSON.parse(value.toString()) as ApiObject };
+      return { json: value, object: parseJson(value.toString()) as ApiObject };
     }
     const object = decodeProtobuf(value) as ApiObject;
     return { json: Buffer.from(goEscaped(JSON.stringify(object))), object };

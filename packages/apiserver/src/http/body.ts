@@ -3,6 +3,7 @@ import {
   groupVersion,
   jsonKind,
   parseGroupVersion,
+  parseJson,
   type StatusError,
   strictJsonProblems,
   unsupportedMediaType,
@@ -86,7 +87,7 @@ export function checkNesting(value: Json): void {
 }
 
 const parsers: Readonly<Record<BodyType, (bytes: Buffer, expected: BodyKind) => Body>> = {
-  json: parseJson,
+  json: parseJsonBody,
   yaml: parseYaml,
   protobuf: parseProtobuf,
 };
@@ -129,10 +130,10 @@ function summary(bytes: Buffer): string {
   return bytes.length > SUMMARY_BYTES ? `${start} ...` : start;
 }
 
-function parseJson(bytes: Buffer, expected: BodyKind): Body {
+function parseJsonBody(bytes: Buffer, expected: BodyKind): Body {
   const text = bytes.toString();
   try {
-    const value = JSON.parse(text) as Json;
+    const value = parseJson(text) as Json;
     return { value, strictProblems: (unknownFields) => strictJsonProblems(text, unknownFields) };
   } catch (cause) {
     throw unrecognized(`${NO_TYPE}${jsonSyntaxProblem(text)}`, bytes, expected, cause);

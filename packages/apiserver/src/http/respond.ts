@@ -1,8 +1,16 @@
-import { notAcceptable, type Status, type StatusError } from '@wherry/api';
-import { dump } from 'js-yaml';
+import { notAcceptable, parseJson, type Status, type StatusError } from '@wherry/api';
+import { DUMP_SCHEMA, dump, intYaml11Tag } from 'js-yaml';
 import type { BytesResponse, Headers } from './exchange.ts';
 import { mediaTypes, type Representation } from './negotiate.ts';
 import { encodeObject, NotEncodable } from './protobuf/encode.ts';
+
+const intTag = DUMP_SCHEMA.tags.find(({ tagName }) => tagName === intYaml11Tag.tagName) as typeof intYaml11Tag;
+const yamlOptions = {
+  schema: DUMP_SCHEMA.withTags({ ...intTag, identify: (value) => typeof value === 'bigint' || intTag.identify(value) }),
+  noRefs: true,
+  lineWidth: -1,
+  sortKeys: true,
+};
 
 export function textResponse(status: number, text: string, headers: Headers = {}): BytesResponse {
   return {
@@ -35,7 +43,7 @@ export function encodeValue(value: object, how: Representation): Buffer {
   }
   if (how.encoding === 'yaml') {
     // Through JSON first: it leaves out what is undefined, and managedFields may be held as texts.
-    return Buffer.from(dump(JSON.parse(JSON.stringify(value)), { noRefs: true, lineWidth: -1, sortKeys: true }));
+    return Buffer.from(dump(parseJson(JSON.stringify(value)), yamlOptions));
   }
   return Buffer.from(how.pretty ? JSON.stringify(value, null, 2) : JSON.stringify(value));
 }
@@ -56,7 +64,7 @@ export function jsonBytesResponse(
   headers: Headers = {},
 ): BytesResponse {
   if (how.encoding !== 'json' || how.pretty) {
-    return valueResponse(status, JSON.parse(bytes.toString()) as object, how, headers);
+    return valueResponse(status, parseJson(bytes.toString()) as object, how, headers);
   }
   return { kind: 'bytes', status, headers: { 'content-type': 'application/json', ...headers }, body: bytes };
 }

@@ -68,7 +68,7 @@ export function checkSupported(
   return false;
 }
 
-export function checkNonNegative(findings: Findings, value: number | undefined, path: string): boolean {
+export function checkNonNegative(findings: Findings, value: number | bigint | undefined, path: string): boolean {
   if (value === undefined || value >= 0) return true;
   findings.push(invalid(path, value, notNegative));
   return false;

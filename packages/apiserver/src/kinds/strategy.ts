@@ -65,7 +65,7 @@ export interface Strategy<T extends ApiObject = ApiObject> {
    * Present on kinds that end gracefully (pods). Returns the seconds to wait: 0 removes at once.
    * `requested` is the deleter's gracePeriodSeconds.
    */
-  gracefulDeletion?(object: T, requested: number | undefined): number;
+  gracefulDeletion?(object: T, requested: number | bigint | undefined): number | bigint;
 
   /** Present on kinds whose objects stay until something is done about them: what their first DELETE makes of them. */
   markForDeletion?(object: T, now: string): T;
@@ -97,7 +97,7 @@ export interface StrategyUser {
   readonly extra: Readonly<Record<string, readonly string[]>>;
 }
 
-export type CellValue = string | number | boolean | null;
+export type CellValue = string | number | bigint | boolean | null;
 
 export interface Column<T extends ApiObject = ApiObject> {
   /** As upstream prints it: "Ready", "Nominated Node". */

@@ -1,4 +1,5 @@
 // The annotation in which client-side apply keeps what was applied last.
+import { parseJson } from '@wherry/api';
 import { compareObjects } from './compare.ts';
 import { fieldSetOf } from './extract.ts';
 import { difference, type FieldSet } from './field-set.ts';
@@ -23,7 +24,7 @@ export function lastAppliedOf({ apiVersion, shape }: TrackedKind, live: Bag): Fi
 function parsed(text: unknown): Bag | undefined {
   if (typeof text !== 'string' || text === '') return undefined;
   try {
-    const value: unknown = JSON.parse(text);
+    const value: unknown = parseJson(text);
     return isBag(value) ? value : undefined;
   } catch {
     // Whatever it is, kubectl did not write it: there is nothing to go on with.

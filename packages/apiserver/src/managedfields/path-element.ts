@@ -1,10 +1,11 @@
 // One step of a path: a field (`f:name`), an element of a list by its keys (`k:{"name":"a"}`), by its value
 // (`v:"a"`) or by its position (`i:0`). Sets keep steps in the form in which fieldsV1 has them.
+import { byNumericValue, isJsonNumber, parseJson } from '@wherry/api';
 
 /** Stands for the node itself among its children. */
 export const self = '.';
 
-type Scalar = string | number | boolean | null;
+type Scalar = string | number | bigint | boolean | null;
 
 /** Parsed steps that order depends on; bounded, for clients may invent any number of keys. */
 const PARSED_MAX = 20_000;
@@ -71,7 +72,7 @@ export function canonicalElement(element: string): string {
 function pairsOf(element: string): readonly (readonly [string, unknown])[] {
   let pairs = parsed.get(element);
   if (pairs === undefined) {
-    const value: unknown = JSON.parse(element.slice(2));
+    const value: unknown = parseJson(element.slice(2));
     pairs =
       element[0] === 'v'
         ? [['', value]]
@@ -127,14 +128,14 @@ function comparePairs(
 }
 
 function compareScalars(left: Scalar, right: Scalar): number {
-  if (typeof left === 'number' && typeof right === 'number') return left - right;
+  if (isJsonNumber(left) && isJsonNumber(right)) return byNumericValue(left, right);
   if (typeof left === 'string' && typeof right === 'string') return compareText(left, right);
   if (typeof left === 'boolean' && typeof right === 'boolean') return Number(left) - Number(right);
   return scalarRank(left) - scalarRank(right);
 }
 
 function scalarRank(value: unknown): number {
-  const order = ['number', 'string', 'boolean'].indexOf(typeof value);
+  const order = ['number', 'string', 'boolean'].indexOf(isJsonNumber(value) ? 'number' : typeof value);
   return order === -1 ? 3 : order;
 }
 

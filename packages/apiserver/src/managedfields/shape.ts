@@ -76,7 +76,7 @@ export interface ListShape {
 export interface ListKey {
   readonly name: string;
   /** Taken when an element lacks the field; undefined: there is none. */
-  readonly preset: string | number | boolean | undefined;
+  readonly preset: string | number | bigint | boolean | undefined;
 }
 
 /** A map's entries, whatever map: labels, annotations and data have names that come again. */

@@ -1,4 +1,5 @@
 // Checks an applied configuration against its schema; it may lack anything, but nothing may be unknown.
+import { isJsonNumber } from '@wherry/api';
 import { itemStep } from './list-items.ts';
 import { elementText, fieldElement } from './path-element.ts';
 import {
@@ -95,7 +96,7 @@ function checkScalar({ scalar }: ScalarShape, value: unknown, path: string, prob
   const type = typeof value;
   switch (scalar) {
     case 'numeric':
-      if (type !== 'number') problems.push({ path, text: `expected numeric (int or float), got ${goType(value)}` });
+      if (!isJsonNumber(value)) problems.push({ path, text: `expected numeric (int or float), got ${goType(value)}` });
       return;
     case 'string':
       if (type !== 'string') {

@@ -1,5 +1,5 @@
 /** JSON values as a patch sees them; objects are never mutated, results share what did not change. */
-export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
+export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject;
 export interface JsonObject {
   readonly [key: string]: Json;
 }

@@ -7,6 +7,7 @@ import {
   groupVersion,
   invalid,
   invalidValue,
+  jsonKind,
   type ManagedFieldsEntry,
   type ObjectNode,
   parseGroupVersion,
@@ -83,7 +84,7 @@ export function decodeValue(
   strictProblems: (unknownFields: readonly string[]) => readonly string[] = (unknownFields) => unknownFields,
 ): DecodedBody {
   if (!isObject(value)) {
-    throw refused(`json: cannot unmarshal ${typeof value} into Go value of type ${expected.kind}`);
+    throw refused(`json: cannot unmarshal ${jsonKind(value)} into Go value of type ${expected.kind}`);
   }
   const { form } = expected;
   const stranger = form === undefined ? otherKind(typeOf(value, expected), expected) : undefined;

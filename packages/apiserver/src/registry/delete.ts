@@ -7,6 +7,7 @@ import {
   facts,
   invalid,
   invalidValue,
+  nextInt64,
   notSupported,
   type Status,
 } from '@wherry/api';
@@ -28,7 +29,7 @@ const deleteOptionsKind = { group: '', version: 'v1', kind: 'DeleteOptions' };
 
 /** A DELETE's options, from its body and its query. */
 export interface Deletion {
-  readonly gracePeriodSeconds: number | undefined;
+  readonly gracePeriodSeconds: number | bigint | undefined;
   readonly propagation: Propagation | undefined;
   readonly uid: string | undefined;
   readonly resourceVersion: string | undefined;
@@ -96,7 +97,8 @@ export function warnOfOrphans({ stored, warnings }: StoredRequest, { propagation
 /** What may take its time to end is shown as it ended, even if it took none. */
 function lastMoment(object: ApiObject, now: string): ApiObject {
   const { deletionTimestamp, generation = 0 } = object.metadata ?? {};
-  const begins = deletionTimestamp === undefined && generation > 0 ? { generation: generation + 1 } : {};
+  const begins =
+    deletionTimestamp === undefined && generation > 0 ? { generation: nextInt64(generation) as number } : {};
   return {
     ...object,
     metadata: { ...object.metadata, ...begins, deletionTimestamp: now, deletionGracePeriodSeconds: 0 },

@@ -1,10 +1,10 @@
-import type { ApiObject, ObjectMeta } from '@wherry/api';
+import { type ApiObject, nextInt64, type ObjectMeta } from '@wherry/api';
 import type { Strategy } from '../kinds/strategy.ts';
 
 export type Propagation = 'Orphan' | 'Background' | 'Foreground';
 
 export interface DeletionRequest {
-  readonly gracePeriodSeconds: number | undefined;
+  readonly gracePeriodSeconds: number | bigint | undefined;
   readonly propagation: Propagation | undefined;
 }
 
@@ -60,8 +60,8 @@ export function planDeletion(
 function graceLeft(
   object: ApiObject,
   gracefulDeletion: NonNullable<Strategy['gracefulDeletion']>,
-  requested: number | undefined,
-): number | undefined {
+  requested: number | bigint | undefined,
+): number | bigint | undefined {
   const { deletionTimestamp, deletionGracePeriodSeconds: present } = object.metadata ?? {};
   if (deletionTimestamp === undefined) return gracefulDeletion(object, requested);
   if (present === undefined || present === 0) return 0;
@@ -72,7 +72,7 @@ function graceLeft(
 
 function planGraceful(
   object: ApiObject,
-  seconds: number,
+  seconds: number | bigint,
   finalizers: readonly string[],
   nowMs: number,
   rfc3339: (ms: number) => string,
@@ -83,14 +83,19 @@ function planGraceful(
   }
   const begins = deletionTimestamp === undefined;
   // Counted from when it began.
-  const beganMs = begins ? nowMs : Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1000;
-  return { kind: 'mark', object: mark(object, rfc3339(beganMs + seconds * 1000), seconds, finalizers, begins) };
+  const beganMs = begins ? nowMs : Date.parse(deletionTimestamp) - durationMs(deletionGracePeriodSeconds);
+  return { kind: 'mark', object: mark(object, rfc3339(beganMs + durationMs(seconds)), seconds, finalizers, begins) };
+}
+
+/** Go's time.Duration wraps around at 292 years, so any int64 gives a time that can be written. */
+function durationMs(seconds: number | bigint): number {
+  return Number(BigInt.asIntN(64, BigInt(seconds) * 1_000_000_000n) / 1_000_000n);
 }
 
 function mark(
   object: ApiObject,
   deletionTimestamp: string,
-  seconds: number,
+  seconds: number | bigint,
   finalizers: readonly string[],
   begins: boolean,
 ): ApiObject {
@@ -102,7 +107,7 @@ function mark(
     // Namespaces are ended by their controller; no period applies.
     ...(isNamespace(object) ? {} : { deletionGracePeriodSeconds: seconds }),
     ...(finalizers.length === 0 ? {} : { finalizers }),
-    ...(begins && generation !== undefined && generation > 0 ? { generation: generation + 1 } : {}),
+    ...(begins && generation !== undefined && generation > 0 ? { generation: nextInt64(generation) as number } : {}),
   };
   return withPhase({ ...object, metadata });
 }

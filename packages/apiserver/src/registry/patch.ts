@@ -5,6 +5,7 @@ import {
   invalid,
   invalidValue,
   jsonKind,
+  parseJson,
   requestEntityTooLarge,
   StatusError,
   strictJsonProblems,
@@ -105,7 +106,7 @@ function parsePatch(text: string, type: PatchType): Json {
     badRequest(type === 'strategic' ? why : `error decoding patch: ${why}`, { cause });
   let value: Json;
   try {
-    value = JSON.parse(text) as Json;
+    value = parseJson(text) as Json;
   } catch (cause) {
     throw refused(jsonSyntaxProblem(text) ?? '', cause);
   }

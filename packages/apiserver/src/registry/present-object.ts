@@ -1,4 +1,4 @@
-import type { ApiObject } from '@wherry/api';
+import { type ApiObject, parseJson } from '@wherry/api';
 import type { Entry } from '../cache/entry.ts';
 import type { Json } from '../patch/json.ts';
 import { privateCopy } from '../patch/private-copy.ts';
@@ -17,5 +17,5 @@ export function presentObject(kind: ServedKind, entry: Entry): ApiObject {
 
 /** The same as plain JSON throughout, for patches that look into managedFields. */
 export function presentJson(kind: ServedKind, entry: Entry): Json {
-  return JSON.parse(servedBytes(kind, entry).toString()) as Json;
+  return parseJson(servedBytes(kind, entry).toString()) as Json;
 }

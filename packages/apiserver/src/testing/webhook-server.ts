@@ -3,8 +3,8 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { json } from 'node:stream/consumers';
-import type { ApiObject } from '@wherry/api';
+import { text } from 'node:stream/consumers';
+import { type ApiObject, parseJson } from '@wherry/api';
 import { systemClock } from '@wherry/daemon';
 import { controlPlaneWishes, ensureTree } from '@wherry/pki';
 import type { Json } from '../patch/json.ts';
@@ -47,7 +47,7 @@ export async function startWebhookServer(dnsNames: readonly string[] = []): Prom
   const tls = { cert: await read('apiserver.crt'), key: await read('apiserver.key') };
   const server = createServer(tls, async (request, response) => {
     const path = request.url?.split('?')[0] ?? '';
-    const review = (await json(request)) as SeenReview;
+    const review = parseJson(await text(request)) as SeenReview;
     seen.push({ path, review });
     const answer = (await answers.get(path)?.(review)) ?? { allowed: true };
     const { kind, apiVersion } = review;

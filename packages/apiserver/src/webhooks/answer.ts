@@ -1,6 +1,6 @@
 // Reads what a webhook's server answers, and tells refusals of the server as upstream's client does.
 import type { IncomingMessage } from 'node:http';
-import type { Status } from '@wherry/api';
+import { parseJson, type Status } from '@wherry/api';
 import { jsonSyntaxProblem } from '../http/json-syntax.ts';
 import { noObjectText } from './review-type.ts';
 
@@ -28,7 +28,7 @@ export async function readAnswer(response: IncomingMessage, bytesMax: number): P
     throw new Refused(`0-length response with status code: ${status} and content type: ${type}`, status);
   }
   try {
-    return JSON.parse(text);
+    return parseJson(text);
   } catch (cause) {
     throw new Refused(syntaxText(text, cause), status);
   }
@@ -78,7 +78,7 @@ function refusal(code: number, body: string, type: string): Refused {
 function statusIn(body: string): Status | undefined {
   if (!body.startsWith('{')) return undefined;
   try {
-    const value = JSON.parse(body) as Status;
+    const value = parseJson(body) as Status;
     return value.kind === 'Status' && value.status === 'Failure' ? value : undefined;
   } catch {
     return undefined;

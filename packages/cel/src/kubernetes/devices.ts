@@ -64,7 +64,7 @@ export interface DeviceFacts {
   readonly attributes?: Readonly<
     Record<
       string,
-      { readonly bool?: boolean; readonly int?: number; readonly string?: string; readonly version?: string }
+      { readonly bool?: boolean; readonly int?: number | bigint; readonly string?: string; readonly version?: string }
     >
   >;
   readonly capacity?: Readonly<Record<string, { readonly value: string | number }>>;

@@ -25,9 +25,9 @@ export interface Schema {
   readonly enum?: readonly unknown[];
   readonly default?: unknown;
   readonly nullable?: boolean;
-  readonly maxLength?: number;
-  readonly maxItems?: number;
-  readonly maxProperties?: number;
+  readonly maxLength?: number | bigint;
+  readonly maxItems?: number | bigint;
+  readonly maxProperties?: number | bigint;
   readonly 'x-kubernetes-int-or-string'?: boolean;
   readonly 'x-kubernetes-embedded-resource'?: boolean;
   readonly 'x-kubernetes-preserve-unknown-fields'?: boolean;
@@ -116,7 +116,7 @@ type Declare = (more: Partial<Declaration> & Pick<Declaration, 'type'>) => Decla
 function declareList({ items, maxItems }: Schema, name: string, declare: Declare): Declaration | undefined {
   const element = items === undefined ? undefined : declareSchema(items, `${name}.@idx`);
   if (element === undefined) return undefined;
-  const sizeMax = Math.max(0, maxItems ?? Math.floor((REQUEST_SIZE_MAX - 2) / (element.jsonSizeMin + 1)));
+  const sizeMax = Math.max(0, Number(maxItems ?? Math.floor((REQUEST_SIZE_MAX - 2) / (element.jsonSizeMin + 1))));
   return declare({ type: listOf(element.type), element, sizeMax, jsonSizeMin: 2 });
 }
 
@@ -128,7 +128,7 @@ function declareMap(
 ): Declaration | undefined {
   const element = declareSchema(values, `${name}.@elem`);
   if (element === undefined) return undefined;
-  const sizeMax = Math.max(0, maxProperties ?? Math.floor((REQUEST_SIZE_MAX - 2) / (element.jsonSizeMin + 6)));
+  const sizeMax = Math.max(0, Number(maxProperties ?? Math.floor((REQUEST_SIZE_MAX - 2) / (element.jsonSizeMin + 6))));
   return declare({ type: mapOf(STRING, element.type), element, sizeMax, jsonSizeMin: 2 });
 }
 
@@ -166,7 +166,7 @@ function declareText({ format, maxLength, enum: choices }: Schema, declare: Decl
   const most = REQUEST_SIZE_MAX - 2;
   switch (format) {
     case 'byte':
-      return declare({ type: BYTES, sizeMax: Math.max(0, maxLength ?? most), jsonSizeMin: 2 });
+      return declare({ type: BYTES, sizeMax: Math.max(0, Number(maxLength ?? most)), jsonSizeMin: 2 });
     case 'duration':
       return declare({ type: DURATION, sizeMax: 32, jsonSizeMin: 3 });
     case 'date':
@@ -179,7 +179,7 @@ function declareText({ format, maxLength, enum: choices }: Schema, declare: Decl
       // The schema counts characters, requests are measured in bytes: a character has up to four.
       return declare({
         type: STRING,
-        sizeMax: maxLength === undefined ? longest : Math.max(0, maxLength) * 4,
+        sizeMax: maxLength === undefined ? longest : Math.max(0, Number(maxLength)) * 4,
         jsonSizeMin: 2,
       });
     }

@@ -1,3 +1,4 @@
+import { isInt64, isJsonNumber } from '@wherry/api';
 import { equal } from '../values/equality.ts';
 import { parseDuration, parseTimestamp } from '../values/time.ts';
 import { ArrayList, Failure, ListValue, MapValue, type Value } from '../values/value.ts';
@@ -16,9 +17,10 @@ export function fromJson(json: unknown, declaration?: Declaration): Value {
   switch (typeof json) {
     case 'string':
     case 'boolean':
+    case 'bigint':
       return json;
     case 'number':
-      return Number.isInteger(json) ? BigInt(json) : json;
+      return isInt64(json) ? BigInt(json) : json;
     case 'object':
       if (json === null) return null;
       return Array.isArray(json) ? new JsonList(json, undefined) : new JsonMap(json as JsonObject, undefined);
@@ -39,11 +41,9 @@ function fromDeclared(json: unknown, declaration: Declaration): Value {
     case 'object':
       return typeof json === 'object' ? new JsonMap(json as JsonObject, declaration) : expected('a map', 'object');
     case 'double':
-      return typeof json === 'number' ? json : new Failure(`invalid data, expected float, got ${typeof json}`);
+      return isJsonNumber(json) ? Number(json) : new Failure(`invalid data, expected float, got ${typeof json}`);
     case 'int':
-      return Number.isInteger(json)
-        ? BigInt(json as number)
-        : new Failure(`invalid data, expected int, got ${typeof json}`);
+      return isInt64(json) ? BigInt(json) : new Failure(`invalid data, expected int, got ${typeof json}`);
     case 'bool':
       return typeof json === 'boolean' ? json : new Failure(`invalid data, expected bool, got ${typeof json}`);
     case 'dyn':

@@ -1,3 +1,4 @@
+import { jsonInteger } from '@wherry/api';
 import { ObjectValue } from '../evaluate/object.ts';
 import { formatDuration, formatTimestamp } from '../values/time.ts';
 import {
@@ -30,8 +31,8 @@ export class Misnamed extends NotJson {
 export function toJson(value: Value, path = ''): unknown {
   if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number')
     return value;
-  if (typeof value === 'bigint') return Number(value);
-  if (value instanceof Uint) return Number(value.value);
+  if (typeof value === 'bigint') return jsonInteger(value);
+  if (value instanceof Uint) return jsonInteger(value.value);
   if (value instanceof Uint8Array) return btoa(String.fromCharCode(...value));
   if (value instanceof Timestamp) return formatTimestamp(value);
   if (value instanceof Duration) return formatDuration(value);

@@ -1,4 +1,4 @@
-import { type ApiObject, goJson } from '@wherry/api';
+import { type ApiObject, goJson, parseJson } from '@wherry/api';
 import { VerbError } from '../kube/verb-error.ts';
 
 /** kubectl's own, in kubectl's encoding: the two can take turns on one object. */
@@ -27,7 +27,7 @@ export function lastAppliedOf(live: ApiObject): Readonly<Record<string, unknown>
   const text = live.metadata?.annotations?.[LAST_APPLIED];
   if (text === undefined) return undefined;
   try {
-    return JSON.parse(text) as Readonly<Record<string, unknown>>;
+    return parseJson(text) as Readonly<Record<string, unknown>>;
   } catch (cause) {
     throw new VerbError(`the annotation ${LAST_APPLIED} of ${live.metadata?.name} is no JSON`, { cause });
   }

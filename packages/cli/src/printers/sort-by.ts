@@ -1,4 +1,4 @@
-import { type ApiObject, byBytes, objectKey, parseQuantity } from '@wherry/api';
+import { type ApiObject, byBytes, byNumericValue, isJsonNumber, objectKey, parseQuantity } from '@wherry/api';
 import { valuesAt, valueText } from './json-path.ts';
 
 /** Sorts by what a JSONPath finds in each item's object; numbers and quantities by their size. */
@@ -15,7 +15,7 @@ export function sortBy<T>(items: T[], path: string, objectOf: (item: T) => unkno
 const quantity = /^[+-]?\d+(\.\d+)?([numkMGTPE]|[KMGTPE]i)?$/;
 
 function compare(left: unknown, right: unknown): number {
-  if (typeof left === 'number' && typeof right === 'number') return left - right;
+  if (isJsonNumber(left) && isJsonNumber(right)) return byNumericValue(left, right);
   const [one, other] = [valueText(left), valueText(right)];
   if (quantity.test(one) && quantity.test(other)) {
     const [a, b] = [parseQuantity(one).nano, parseQuantity(other).nano];

@@ -1,4 +1,4 @@
-import { type ApiList, type ApiObject, type Resource, type Status, StatusError } from '@wherry/api';
+import { type ApiList, type ApiObject, parseJson, type Resource, type Status, StatusError } from '@wherry/api';
 import { type ApiRequest, type ApiResponse, readBody, type Transport } from '../transport/transport.ts';
 import { type WatchEvent, watchEvents } from '../watch/watch-stream.ts';
 import {
@@ -167,7 +167,7 @@ export class ApiClient {
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     });
     const bytes = await readBody(response);
-    return JSON.parse(bytes.toString('utf8')) as R;
+    return parseJson(bytes.toString('utf8')) as R;
   }
 }
 
@@ -200,7 +200,7 @@ function deleteBody(options: DeleteOptions): unknown {
 async function errorOf(response: ApiResponse, request: ApiRequest): Promise<StatusError> {
   const text = (await readBody(response)).toString('utf8');
   try {
-    const status: unknown = JSON.parse(text);
+    const status: unknown = parseJson(text);
     if (typeof status === 'object' && status !== null && 'kind' in status && status.kind === 'Status') {
       return new StatusError(status as Status);
     }

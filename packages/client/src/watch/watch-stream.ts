@@ -1,4 +1,4 @@
-import { type ApiObject, type Status, StatusError } from '@wherry/api';
+import { type ApiObject, parseJson, type Status, StatusError } from '@wherry/api';
 
 export interface WatchEvent<T> {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK';
@@ -38,7 +38,7 @@ export async function* watchEvents<T extends ApiObject>(
 ): AsyncGenerator<WatchEvent<T>> {
   for await (const line of lines(body)) {
     if (line.byteLength === 0) continue;
-    const event = JSON.parse(line.toString('utf8')) as { type: WatchEvent<T>['type'] | 'ERROR'; object: T };
+    const event = parseJson(line.toString('utf8')) as { type: WatchEvent<T>['type'] | 'ERROR'; object: T };
     if (event.type === 'ERROR') throw new StatusError(event.object as unknown as Status);
     yield { type: event.type, object: event.object };
   }

@@ -1,4 +1,4 @@
-import { type ControllerRevision, type PodTemplateSpec, withSortedKeys } from '@wherry/api';
+import { byNumericValue, type ControllerRevision, nextInt64, type PodTemplateSpec, withSortedKeys } from '@wherry/api';
 import { controllerReference, type Owner } from '../pods/ownership.ts';
 import { timeMs } from '../pods/readiness.ts';
 import { canonicalJson, safeHash } from '../pods/template-hash.ts';
@@ -28,11 +28,11 @@ export interface CurrentRevision {
   readonly step:
     | { readonly kind: 'none' }
     | { readonly kind: 'create' }
-    | { readonly kind: 'renumber'; readonly number: number };
+    | { readonly kind: 'renumber'; readonly number: number | bigint };
 }
 
 export function byRevisionNumber(left: ControllerRevision, right: ControllerRevision): number {
-  if (left.revision !== right.revision) return left.revision - right.revision;
+  if (left.revision !== right.revision) return byNumericValue(left.revision, right.revision);
   const created = (revision: ControllerRevision) => timeMs(revision.metadata?.creationTimestamp) ?? 0;
   return created(left) - created(right) || (left.metadata?.name ?? '').localeCompare(right.metadata?.name ?? '');
 }
@@ -43,7 +43,7 @@ export function findCurrentRevision(input: RevisionInput): CurrentRevision {
   const wanted = canonicalJson(templateData(input.template));
   const equal = sorted.filter((revision) => canonicalJson(revision.data) === wanted);
   const last = sorted.at(-1);
-  const number = (last?.revision ?? 0) + 1;
+  const number = nextInt64(last?.revision ?? 0);
   const same = equal.at(-1);
   if (same === undefined) return { revision: buildRevision(input, number), step: { kind: 'create' } };
   if (same === last) return { revision: same, step: { kind: 'none' } };
@@ -55,7 +55,7 @@ function templateData(template: PodTemplateSpec): Readonly<Record<string, unknow
   return { spec: { template: withSortedKeys({ ...template, $patch: 'replace' }) } };
 }
 
-function buildRevision(input: RevisionInput, number: number): ControllerRevision {
+function buildRevision(input: RevisionInput, number: number | bigint): ControllerRevision {
   const { owner, template, hashLabel, annotations, collisionCount } = input;
   const data = templateData(template);
   const hash = safeHash(canonicalJson(data) + (collisionCount === undefined ? '' : `#${collisionCount}`));

@@ -9,12 +9,12 @@ export const graceAfterHookMsMin = 2_000;
 /** Seconds that a pod is given, from its deletion if it is being deleted. At least 1. */
 export function podGraceSeconds(pod: Pod): number {
   const given = pod.metadata?.deletionGracePeriodSeconds ?? pod.spec?.terminationGracePeriodSeconds ?? 30;
-  return Math.max(1, given);
+  return Math.max(1, Number(given));
 }
 
 /** Grace of one container that is killed because of a probe, which may have a grace period of its own. */
 export function probeGraceSeconds(pod: Pod, probe: Probe | undefined): number {
-  return Math.max(1, probe?.terminationGracePeriodSeconds ?? pod.spec?.terminationGracePeriodSeconds ?? 30);
+  return Math.max(1, Number(probe?.terminationGracePeriodSeconds ?? pod.spec?.terminationGracePeriodSeconds ?? 30));
 }
 
 /** Milliseconds that remain for SIGTERM once the preStop hook has taken `hookMs`. */

@@ -50,7 +50,7 @@ export async function runHook(
 ): Promise<void> {
   const { runtime, clock } = environment;
   const { sleep, exec, httpGet } = handler;
-  if (sleep !== undefined) return clock.sleep(Math.min(sleep.seconds * 1000, timeoutMs), signal);
+  if (sleep !== undefined) return clock.sleep(Math.min(Number(sleep.seconds) * 1000, timeoutMs), signal);
   const where = `for Container ${quote(target.container.name)} in Pod ${quote(podDescription(target.pod))}`;
   const failure = (hook: string, cause: unknown, more = '') =>
     new Error(`${hook} ${where} failed - error: ${cause instanceof Error ? cause.message : cause}${more}`, { cause });

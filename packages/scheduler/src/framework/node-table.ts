@@ -173,7 +173,7 @@ export class NodeTable {
     this.#dropImages(row);
     const images = new Map<string, number>();
     for (const { names, sizeBytes = 0 } of node.status?.images ?? []) {
-      for (const name of names ?? []) images.set(imageName(name), sizeBytes);
+      for (const name of names ?? []) images.set(imageName(name), Number(sizeBytes));
     }
     this.imagesOf[row] = images;
     for (const [name, sizeBytes] of images) {

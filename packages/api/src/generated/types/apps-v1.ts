@@ -7,7 +7,7 @@ export interface ControllerRevision {
   readonly data?: Readonly<Record<string, unknown>>;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly revision: number;
+  readonly revision: number | bigint;
 }
 
 export interface ControllerRevisionList {

@@ -22,7 +22,7 @@ export interface CronJobSpec {
   readonly failedJobsHistoryLimit?: number;
   readonly jobTemplate: JobTemplateSpec;
   readonly schedule: string;
-  readonly startingDeadlineSeconds?: number;
+  readonly startingDeadlineSeconds?: number | bigint;
   readonly successfulJobsHistoryLimit?: number;
   readonly suspend?: boolean;
   readonly timeZone?: string;
@@ -59,7 +59,7 @@ export interface JobList {
 }
 
 export interface JobSpec {
-  readonly activeDeadlineSeconds?: number;
+  readonly activeDeadlineSeconds?: number | bigint;
   readonly backoffLimit?: number;
   readonly backoffLimitPerIndex?: number;
   readonly completionMode?: string;

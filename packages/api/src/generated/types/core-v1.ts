@@ -228,7 +228,7 @@ export interface ContainerExtendedResourceRequest {
 
 export interface ContainerImage {
   readonly names?: readonly string[];
-  readonly sizeBytes?: number;
+  readonly sizeBytes?: number | bigint;
 }
 
 export interface ContainerPort {
@@ -1101,7 +1101,7 @@ export interface PodSpec {
   readonly setHostnameAsFQDN?: boolean;
   readonly shareProcessNamespace?: boolean;
   readonly subdomain?: string;
-  readonly terminationGracePeriodSeconds?: number;
+  readonly terminationGracePeriodSeconds?: number | bigint;
   readonly tolerations?: readonly Toleration[];
   readonly topologySpreadConstraints?: readonly TopologySpreadConstraint[];
   readonly volumes?: readonly Volume[];
@@ -1173,7 +1173,7 @@ export interface Probe {
   readonly periodSeconds?: number;
   readonly successThreshold?: number;
   readonly tcpSocket?: TCPSocketAction;
-  readonly terminationGracePeriodSeconds?: number;
+  readonly terminationGracePeriodSeconds?: number | bigint;
   readonly timeoutSeconds?: number;
 }
 
@@ -1493,7 +1493,7 @@ export interface SessionAffinityConfig {
 }
 
 export interface SleepAction {
-  readonly seconds: number;
+  readonly seconds: number | bigint;
 }
 
 export interface StorageOSPersistentVolumeSource {
@@ -1533,7 +1533,7 @@ export interface Toleration {
   readonly effect?: string;
   readonly key?: string;
   readonly operator?: string;
-  readonly tolerationSeconds?: number;
+  readonly tolerationSeconds?: number | bigint;
   readonly value?: string;
 }
 

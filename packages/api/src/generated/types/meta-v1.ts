@@ -54,7 +54,7 @@ export interface Condition {
 export interface DeleteOptions {
   readonly apiVersion?: string;
   readonly dryRun?: readonly string[];
-  readonly gracePeriodSeconds?: number;
+  readonly gracePeriodSeconds?: number | bigint;
   readonly ignoreStoreReadErrorWithClusterBreakingPotential?: boolean;
   readonly kind?: string;
   readonly orphanDependents?: boolean;
@@ -104,7 +104,7 @@ export interface ManagedFieldsEntry {
 export interface ObjectMeta {
   readonly annotations?: Readonly<Record<string, string>>;
   readonly creationTimestamp?: string;
-  readonly deletionGracePeriodSeconds?: number;
+  readonly deletionGracePeriodSeconds?: number | bigint;
   readonly deletionTimestamp?: string;
   readonly finalizers?: readonly string[];
   readonly generateName?: string;

@@ -75,7 +75,7 @@ export interface DeviceAllocationResult {
 
 export interface DeviceAttribute {
   readonly bool?: boolean;
-  readonly int?: number;
+  readonly int?: number | bigint;
   readonly string?: string;
   readonly version?: string;
 }
@@ -157,7 +157,7 @@ export interface DeviceSelector {
 export interface DeviceSubRequest {
   readonly allocationMode?: string;
   readonly capacity?: CapacityRequirements;
-  readonly count?: number;
+  readonly count?: number | bigint;
   readonly deviceClassName: string;
   readonly name: string;
   readonly selectors?: readonly DeviceSelector[];
@@ -175,7 +175,7 @@ export interface DeviceToleration {
   readonly effect?: string;
   readonly key?: string;
   readonly operator?: string;
-  readonly tolerationSeconds?: number;
+  readonly tolerationSeconds?: number | bigint;
   readonly value?: string;
 }
 
@@ -183,7 +183,7 @@ export interface ExactDeviceRequest {
   readonly adminAccess?: boolean;
   readonly allocationMode?: string;
   readonly capacity?: CapacityRequirements;
-  readonly count?: number;
+  readonly count?: number | bigint;
   readonly deviceClassName: string;
   readonly selectors?: readonly DeviceSelector[];
   readonly tolerations?: readonly DeviceToleration[];
@@ -254,7 +254,7 @@ export interface ResourceClaimTemplateSpec {
 export interface ResourcePool {
   readonly generation: number;
   readonly name: string;
-  readonly resourceSliceCount: number;
+  readonly resourceSliceCount: number | bigint;
 }
 
 export interface ResourceSlice {

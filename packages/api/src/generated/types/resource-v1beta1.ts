@@ -79,7 +79,7 @@ export interface DeviceAllocationResult {
 
 export interface DeviceAttribute {
   readonly bool?: boolean;
-  readonly int?: number;
+  readonly int?: number | bigint;
   readonly string?: string;
   readonly version?: string;
 }
@@ -139,7 +139,7 @@ export interface DeviceRequest {
   readonly adminAccess?: boolean;
   readonly allocationMode?: string;
   readonly capacity?: CapacityRequirements;
-  readonly count?: number;
+  readonly count?: number | bigint;
   readonly deviceClassName?: string;
   readonly firstAvailable?: readonly DeviceSubRequest[];
   readonly name: string;
@@ -167,7 +167,7 @@ export interface DeviceSelector {
 export interface DeviceSubRequest {
   readonly allocationMode?: string;
   readonly capacity?: CapacityRequirements;
-  readonly count?: number;
+  readonly count?: number | bigint;
   readonly deviceClassName: string;
   readonly name: string;
   readonly selectors?: readonly DeviceSelector[];
@@ -185,7 +185,7 @@ export interface DeviceToleration {
   readonly effect?: string;
   readonly key?: string;
   readonly operator?: string;
-  readonly tolerationSeconds?: number;
+  readonly tolerationSeconds?: number | bigint;
   readonly value?: string;
 }
 
@@ -254,7 +254,7 @@ export interface ResourceClaimTemplateSpec {
 export interface ResourcePool {
   readonly generation: number;
   readonly name: string;
-  readonly resourceSliceCount: number;
+  readonly resourceSliceCount: number | bigint;
 }
 
 export interface ResourceSlice {

@@ -19,7 +19,7 @@ export interface CSIDriverList {
 export interface CSIDriverSpec {
   readonly attachRequired?: boolean;
   readonly fsGroupPolicy?: string;
-  readonly nodeAllocatableUpdatePeriodSeconds?: number;
+  readonly nodeAllocatableUpdatePeriodSeconds?: number | bigint;
   readonly podInfoOnMount?: boolean;
   readonly requiresRepublish?: boolean;
   readonly seLinuxMount?: boolean;

@@ -1,4 +1,4 @@
-import { type ApiObject, internalError, jsonKind } from '@wherry/api';
+import { type ApiObject, internalError, jsonKind, parseJson } from '@wherry/api';
 import { jsonSyntaxProblem } from '../../http/json-syntax.ts';
 import { isList, type Json } from '../../patch/json.ts';
 import type { Look } from '../chain.ts';
@@ -94,7 +94,7 @@ function parsed(patch: string, webhook: string): readonly Json[] {
     new CallFailure(webhook, `received undecodable patch in webhook response: ${why}`, 503, { cause });
   let value: Json;
   try {
-    value = JSON.parse(patch) as Json;
+    value = parseJson(patch) as Json;
   } catch (cause) {
     throw refused(jsonSyntaxProblem(patch) ?? String(cause), cause);
   }

@@ -1,5 +1,5 @@
 // An object with what a webhook has changed.
-import { type ApiObject, internalError } from '@wherry/api';
+import { type ApiObject, internalError, parseJson } from '@wherry/api';
 import { type Json, jsonEqual, PatchError } from '../../patch/json.ts';
 import { applyJsonPatch } from '../../patch/json-patch.ts';
 import type { Asked, Telling } from '../matching/asked.ts';
@@ -19,7 +19,7 @@ export async function patched(
   text: string,
   object: ApiObject,
 ): Promise<ApiObject> {
-  const before = JSON.parse(text) as Json;
+  const before = parseJson(text) as Json;
   const after = applied(before, patch);
   return jsonEqual(before, after) ? object : replaced(after, telling, asked, object, 'Ignore');
 }

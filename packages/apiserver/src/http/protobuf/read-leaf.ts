@@ -1,3 +1,4 @@
+import { parseJson } from '@wherry/api';
 import type { Json } from '../../patch/json.ts';
 import { ProtobufError } from './errors.ts';
 import type { SpecialCode, UnionCode } from './messages.ts';
@@ -85,7 +86,7 @@ function rawJson(text: string): Json {
     return null;
   }
   try {
-    return JSON.parse(text) as Json;
+    return parseJson(text) as Json;
   } catch (cause) {
     throw new ProtobufError(`embedded JSON cannot be read: ${(cause as Error).message}`, { cause });
   }

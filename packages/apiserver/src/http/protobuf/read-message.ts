@@ -116,7 +116,7 @@ function readScalar(
     case 'b':
       return reader.wire === 0 ? reader.unsigned(end) !== 0 : wrongWire(reader.wire, name);
     case 'i':
-      return reader.wire === 0 ? reader.integer(end) : wrongWire(reader.wire, name);
+      return reader.wire === 0 ? reader.int64(end) : wrongWire(reader.wire, name);
     case 'y':
       return reader.wire === 2 ? reader.base64(end) : wrongWire(reader.wire, name);
     case 'd':

@@ -1,3 +1,4 @@
+import { jsonInteger } from '@wherry/api';
 import { ProtobufError } from './errors.ts';
 
 /** Nested groups that are stepped over; nothing upstream writes has any. */
@@ -48,8 +49,13 @@ export class Reader {
     throw new ProtobufError('proto: integer overflow');
   }
 
-  /** A varint as a signed 64-bit integer. */
+  /** A signed varint of which the nearest number will do. */
   integer(end: number): number {
+    return Number(this.int64(end));
+  }
+
+  /** A varint as a signed 64-bit integer. */
+  int64(end: number): number | bigint {
     const start = this.at;
     const value = this.unsigned(end);
     if (value < Number.MAX_SAFE_INTEGER) {
@@ -59,7 +65,7 @@ export class Reader {
     for (let at = this.at - 1; at >= start; at -= 1) {
       exact = (exact << 7n) | BigInt((this.bytes[at] ?? 0) & 0x7f);
     }
-    return Number(BigInt.asIntN(64, exact));
+    return jsonInteger(BigInt.asIntN(64, exact));
   }
 
   double(end: number): number {

@@ -1,3 +1,4 @@
+import { isInt64, isJsonNumber } from '@wherry/api';
 import { emptySlots, type Field, type Plan, planOf } from './encode-plan.ts';
 import type { SpecialCode } from './messages.ts';
 import { writeLeaf, wrong } from './write-leaf.ts';
@@ -156,12 +157,13 @@ function writeValue(to: Writer, field: Field, value: unknown): void {
       to.byte(value ? 1 : 0);
       return;
     case 'i':
-      if (!isInt64(value)) throw wrong(field, 'an integer', value);
-      to.integer(value);
+      // Earlier releases stored the least int64 as the nearest number.
+      if (!isInt64(value) && value !== -(2 ** 63)) throw wrong(field, 'an integer', value);
+      to.integer(value as number | bigint);
       return;
     case 'd':
-      if (typeof value !== 'number') throw wrong(field, 'a number', value);
-      to.double(value);
+      if (!isJsonNumber(value)) throw wrong(field, 'a number', value);
+      to.double(Number(value));
       return;
     case 'y': {
       if (typeof value !== 'string') throw wrong(field, 'base64', value);
@@ -236,10 +238,6 @@ function writeSchema(to: Writer, field: Field, value: unknown): void {
     throw wrong(field, 'a schema', value);
   }
   writeNested(to, field.schemaLine, value);
-}
-
-function isInt64(value: unknown): value is number {
-  return Number.isInteger(value) && (value as number) >= -(2 ** 63) && (value as number) < 2 ** 63;
 }
 
 function isBag(value: unknown): value is Bag {

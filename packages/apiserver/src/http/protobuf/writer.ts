@@ -69,15 +69,16 @@ export class Writer {
   }
 
   /** A signed 64-bit integer; negative ones take ten bytes. */
-  integer(value: number): void {
-    if (value >= 0) {
+  integer(value: number | bigint): void {
+    if (typeof value === 'number' && value >= 0) {
       this.unsigned(value);
       return;
     }
     let rest = BigInt.asUintN(64, BigInt(value));
-    const at = this.#room(10);
-    for (let index = 0; index < 10; index += 1) {
-      this.#bytes[at + index] = Number(rest & 0x7fn) | (index < 9 ? 0x80 : 0);
+    const length = Math.ceil(rest.toString(2).length / 7);
+    const at = this.#room(length);
+    for (let index = 0; index < length; index += 1) {
+      this.#bytes[at + index] = Number(rest & 0x7fn) | (index < length - 1 ? 0x80 : 0);
       rest >>= 7n;
     }
   }

@@ -1,12 +1,13 @@
 // HorizontalPodAutoscalers: autoscaling/v1 knows one metric, the CPU; what v2 has beyond it travels in annotations.
-import type {
-  HorizontalPodAutoscaler,
-  HorizontalPodAutoscalerBehavior,
-  HorizontalPodAutoscalerCondition,
-  HorizontalPodAutoscalerV1,
-  MetricSpec,
-  MetricStatus,
-  ObjectMeta,
+import {
+  type HorizontalPodAutoscaler,
+  type HorizontalPodAutoscalerBehavior,
+  type HorizontalPodAutoscalerCondition,
+  type HorizontalPodAutoscalerV1,
+  type MetricSpec,
+  type MetricStatus,
+  type ObjectMeta,
+  parseJson,
 } from '@wherry/api';
 import { readMetric, readMetricStatus, writeMetric, writeMetricStatus } from './autoscaler-metrics.ts';
 
@@ -155,7 +156,7 @@ function isJson(value: unknown): value is Json {
 function readJson(text: string | undefined): unknown {
   if (text === undefined) return undefined;
   try {
-    return JSON.parse(text);
+    return parseJson(text);
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;
     throw error;

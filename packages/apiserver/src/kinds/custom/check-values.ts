@@ -1,5 +1,15 @@
 // Whether values are what their schema says. Texts, their order and what they are about are those of upstream's validator.
-import { type FieldError, invalidValue, notSupported, required, tooLong, tooMany, typeInvalid } from '@wherry/api';
+import {
+  type FieldError,
+  invalidValue,
+  isInt64,
+  isJsonNumber,
+  notSupported,
+  required,
+  tooLong,
+  tooMany,
+  typeInvalid,
+} from '@wherry/api';
 import { type Json, type JsonObject, jsonEqual } from '../../patch/json.ts';
 import { oldField, oldItems } from './correlation.ts';
 import { formatOf } from './formats.ts';
@@ -41,7 +51,7 @@ class ValueCheck {
     if (value !== null) {
       if (structure.alternatives !== undefined) this.#checkAlternatives(structure, value, verdict);
       if (typeof value === 'string') this.#checkText(structure, value, verdict);
-      else if (typeof value === 'number') this.#checkNumber(structure, value, verdict);
+      else if (isJsonNumber(value)) this.#checkNumber(structure, value, verdict);
       else if (Array.isArray(value)) this.#checkList(structure, value, verdict, old);
     }
     if (schema.enum !== undefined && schema.enum.length > 0)
@@ -108,8 +118,9 @@ class ValueCheck {
 
   #checkText({ schema, pattern }: Structure, value: string, verdict: Verdict): void {
     const { maxLength, minLength, format } = schema;
-    if (maxLength !== undefined && lengthExceeds(value, maxLength)) this.#add(verdict, tooLong(this.#path, maxLength));
-    else if (minLength !== undefined && minLength > 0 && !lengthExceeds(value, minLength - 1)) {
+    if (maxLength !== undefined && lengthExceeds(value, Number(maxLength))) {
+      this.#add(verdict, tooLong(this.#path, Number(maxLength)));
+    } else if (minLength !== undefined && minLength > 0 && !lengthExceeds(value, Number(minLength) - 1)) {
       this.#invalid(verdict, value, `should be at least ${minLength} chars long`);
     } else if (pattern !== undefined && !pattern.test(value)) {
       this.#invalid(verdict, value, `should match '${schema.pattern}'`);
@@ -118,8 +129,12 @@ class ValueCheck {
     this.#wrongType(verdict, format, value);
   }
 
-  #checkNumber({ schema }: Structure, value: number, verdict: Verdict): void {
-    const { multipleOf, maximum, minimum, exclusiveMaximum, exclusiveMinimum } = schema;
+  #checkNumber({ schema }: Structure, value: number | bigint, verdict: Verdict): void {
+    const { exclusiveMaximum, exclusiveMinimum } = schema;
+    // These are float64, whatever digits their JSON has.
+    const multipleOf = schema.multipleOf && Number(schema.multipleOf);
+    const minimum = schema.minimum && Number(schema.minimum);
+    const maximum = schema.maximum && Number(schema.maximum);
     if (multipleOf !== undefined && !isMultiple(value, multipleOf)) {
       this.#invalid(verdict, value, `should be a multiple of ${multipleOf}`);
     }
@@ -150,7 +165,7 @@ class ValueCheck {
     const size = value.length;
     if (minItems !== undefined && size < minItems)
       this.#invalid(verdict, size, `should have at least ${minItems} items`);
-    if (maxItems !== undefined && size > maxItems) this.#add(verdict, tooMany(this.#path, size, maxItems));
+    if (maxItems !== undefined && size > maxItems) this.#add(verdict, tooMany(this.#path, size, Number(maxItems)));
     verdict.matches += 1;
   }
 
@@ -168,7 +183,7 @@ class ValueCheck {
         this.#invalid(verdict, size, `should have at least ${minProperties} properties`);
       }
       if (maxProperties !== undefined && size > maxProperties) {
-        this.#add(verdict, tooMany(this.#path, size, maxProperties));
+        this.#add(verdict, tooMany(this.#path, size, Number(maxProperties)));
       }
     }
     for (const name in value) {
@@ -247,7 +262,7 @@ function best(verdicts: readonly Verdict[]): Verdict | undefined {
 function typeOf(value: Json): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'array';
-  return typeof value === 'number' ? (Number.isInteger(value) ? 'integer' : 'number') : typeof value;
+  return isJsonNumber(value) ? (isInt64(value) ? 'integer' : 'number') : typeof value;
 }
 
 function isNumeric(types: readonly string[]): boolean {
@@ -265,7 +280,8 @@ function lengthExceeds(text: string, lengthMax: number): boolean {
   return false;
 }
 
-function isMultiple(value: number, factor: number): boolean {
-  const quotient = factor < 1 ? (1 / factor) * value : value / factor;
+function isMultiple(value: number | bigint, factor: number): boolean {
+  if (isInt64(value) && isInt64(factor) && factor > 0) return BigInt(value) % BigInt(factor) === 0n;
+  const quotient = factor < 1 ? (1 / factor) * Number(value) : Number(value) / factor;
   return Math.abs(quotient - Math.round(quotient)) <= 1e-9 * Math.max(1, Math.abs(quotient));
 }

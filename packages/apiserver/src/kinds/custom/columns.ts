@@ -2,6 +2,7 @@
 import {
   type ApiObject,
   type CustomResourceColumnDefinition,
+  isJsonNumber,
   type JsonPath,
   JsonPathSyntaxError,
   parseJsonPath,
@@ -41,9 +42,10 @@ function cellOf(type: string, path: JsonPath, object: ApiObject, nowMs: number):
   if (value === undefined) return null;
   switch (type) {
     case 'integer':
+      if (typeof value === 'bigint') return value;
       return typeof value === 'number' ? Math.trunc(value) : null;
     case 'number':
-      return typeof value === 'number' ? value : null;
+      return isJsonNumber(value) ? Number(value) : null;
     case 'boolean':
       return typeof value === 'boolean' ? value : null;
     case 'date':

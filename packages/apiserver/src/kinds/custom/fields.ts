@@ -1,5 +1,5 @@
 // The facts about a custom kind, in the form of those about built-in ones: who may own which field is read from them.
-import type { Field, JSONSchemaProps, ObjectNode, SchemaNode } from '@wherry/api';
+import { type Field, isJsonNumber, type JSONSchemaProps, type ObjectNode, type SchemaNode } from '@wherry/api';
 import { metadataNode } from './settle.ts';
 
 /** @param definition a name for error texts */
@@ -29,7 +29,7 @@ function objectNode(schema: JSONSchemaProps, definition: string, own: ReadonlyMa
 function schemaField(name: string, schema: JSONSchemaProps): Field {
   const listType = schema['x-kubernetes-list-type'];
   const { default: preset } = schema;
-  const isScalar = typeof preset === 'string' || typeof preset === 'number' || typeof preset === 'boolean';
+  const isScalar = typeof preset === 'string' || isJsonNumber(preset) || typeof preset === 'boolean';
   return {
     ...fieldOf(name, schemaNode(schema, name)),
     ...(listType === 'atomic' || listType === 'set' || listType === 'map' ? { listType } : {}),

@@ -1,5 +1,12 @@
 // Where a custom kind keeps what a Scale shows.
-import { type ApiObject, type CustomResourceDefinitionVersion, type FieldError, invalidValue } from '@wherry/api';
+import {
+  type ApiObject,
+  type CustomResourceDefinitionVersion,
+  type FieldError,
+  invalidValue,
+  isInt64,
+  isJsonNumber,
+} from '@wherry/api';
 import { goText } from '../../patch/go-text.ts';
 import { isObject, type Json } from '../../patch/json.ts';
 
@@ -57,7 +64,7 @@ export function checkReplicas(findings: FieldError[], field: ScaleField, object:
   }
   const replicas = readField(field, object);
   if (replicas === undefined) return;
-  if (typeof replicas !== 'number' || !Number.isInteger(replicas)) {
+  if (!isInt64(replicas)) {
     const detail = `${field.path} accessor error: ${goText(replicas)} is of the type ${goTypeOf(replicas)}, expected int64`;
     findings.push(invalidValue(field.path, 0, detail));
   } else if (replicas < 0) findings.push(invalidValue(field.path, replicas, 'should be a non-negative integer'));
@@ -78,7 +85,7 @@ function wallBefore({ names }: ScaleField, object: ApiObject): Json | undefined 
 }
 
 function goTypeOf(value: Json): string {
-  if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
+  if (isJsonNumber(value)) return isInt64(value) ? 'int64' : 'float64';
   if (typeof value === 'boolean') return 'bool';
   if (typeof value === 'string') return 'string';
   if (value === null) return '<nil>';

@@ -148,8 +148,8 @@ class ExpressionCheck {
   }
 }
 
-function product(count: number | undefined, sizeMax: number | undefined): number | undefined {
-  return count === undefined || sizeMax === undefined ? undefined : count * Math.max(0, sizeMax);
+function product(count: number | undefined, sizeMax: number | bigint | undefined): number | undefined {
+  return count === undefined || sizeMax === undefined ? undefined : count * Math.max(0, Number(sizeMax));
 }
 
 function typeProblem(compiled: Compiled, kind: Type['kind'], mustBe: string, name: string): string | undefined {

@@ -3,6 +3,7 @@ import {
   type ApiObject,
   aggregateText,
   type CustomResourceDefinition,
+  isJsonNumber,
   jsonKind,
   type ObjectMeta,
   type WebhookConversion,
@@ -118,7 +119,7 @@ function descriptionOf(about: string, received: ObjectMeta): Pick<ObjectMeta, 'l
     if (typeof texts !== 'object') throw plainFailure(`${invalid}: invalid metadata.${field} in converted object`);
     for (const [key, value] of Object.entries(texts)) {
       if (typeof value === 'string') continue;
-      const type = typeof value === 'number' ? 'int64' : typeof value === 'boolean' ? 'bool' : typeof value;
+      const type = isJsonNumber(value) ? 'int64' : typeof value === 'boolean' ? 'bool' : typeof value;
       throw plainFailure(`${invalid}: metadata.${field}[${key}] must be a string, but is ${type} in converted object`);
     }
     description[field] = texts as Record<string, string>;

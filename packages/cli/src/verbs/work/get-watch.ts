@@ -1,4 +1,4 @@
-import { type ApiObject, type Status, StatusError, type Table } from '@wherry/api';
+import { type ApiObject, parseJson, type Status, StatusError, type Table } from '@wherry/api';
 import { lines } from '@wherry/client';
 import type { Context } from '../../context.ts';
 import type { Selection } from '../../kube/selection.ts';
@@ -97,7 +97,7 @@ async function* changesOf<T>(
   try {
     const response = await session.client.raw({ method: 'GET', path, headers: { accept }, signal });
     for await (const line of lines(response.body)) {
-      const change = JSON.parse(line.toString('utf8')) as Change<T>;
+      const change = parseJson(line.toString('utf8')) as Change<T>;
       if (change.type === 'ERROR') throw new StatusError(change.object as unknown as Status);
       if (change.type !== 'BOOKMARK') yield change;
     }

@@ -1,4 +1,4 @@
-import { type ApiList, type ApiObject, StatusError, type Table } from '@wherry/api';
+import { type ApiList, type ApiObject, parseJson, StatusError, type Table } from '@wherry/api';
 import { readBody } from '@wherry/client';
 import type { Context } from '../../context.ts';
 import { place, readManifests } from '../../kube/edit-objects.ts';
@@ -145,7 +145,7 @@ async function getTables(
 async function fetchTable(session: Session, selection: Selection, flags: GetFlags): Promise<Table> {
   const path = requestPath(session, selection, flags, { includeObject: includeObject(flags) });
   const response = await session.client.raw({ method: 'GET', path, headers: { accept: TABLE_ACCEPT } });
-  return JSON.parse((await readBody(response)).toString('utf8')) as Table;
+  return parseJson((await readBody(response)).toString('utf8')) as Table;
 }
 
 async function orNothing<T>(flags: GetFlags, fetch: () => Promise<T>): Promise<T | undefined> {

@@ -65,7 +65,7 @@ async function revisionsOf(
   return items
     .filter(isOwn)
     .map((holder) => ({
-      number: holder.revision,
+      number: Number(holder.revision),
       cause: holder.metadata?.annotations?.[CHANGE_CAUSE],
       template: (holder.data as { readonly spec?: { readonly template?: PodTemplateSpec } } | undefined)?.spec
         ?.template,

@@ -1,4 +1,4 @@
-import { type ApiObject, type Pod, resources } from '@wherry/api';
+import { type ApiObject, type Pod, parseJson, resources } from '@wherry/api';
 import { objectPath, pollUntil } from '@wherry/client';
 import type { Context } from '../../context.ts';
 import { dryRunOf } from '../../kube/dry-run.ts';
@@ -69,7 +69,7 @@ function podOf(name: string, args: readonly string[], flags: RunFlags): Pod {
     },
     spec: { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy: flags.restart },
   } as Pod;
-  return flags.overrides === undefined ? pod : (merged(pod, JSON.parse(flags.overrides)) as Pod);
+  return flags.overrides === undefined ? pod : (merged(pod, parseJson(flags.overrides)) as Pod);
 }
 
 function labelsOf(name: string, flags: RunFlags): Readonly<Record<string, string>> {

@@ -76,7 +76,7 @@ function start(
 ): CronJobPlan {
   const { cronJob, owner, jobs, nowMs } = input;
   const deadlineSeconds = cronJob.spec?.startingDeadlineSeconds;
-  if (deadlineSeconds !== undefined && atMs + deadlineSeconds * 1000 < nowMs) {
+  if (deadlineSeconds !== undefined && atMs + Number(deadlineSeconds) * 1000 < nowMs) {
     const message = `Missed scheduled time to start a job: ${new Date(atMs).toUTCString().replace('GMT', '+0000')}`;
     events.push({ type: 'Warning', reason: 'MissSchedule', message });
     return { ...waiting, events, why: 'the starting deadline has passed' };
@@ -209,7 +209,7 @@ function mostRecentDue(
   const { lastScheduleTime } = cronJob.status ?? {};
   const deadlineSeconds = cronJob.spec?.startingDeadlineSeconds;
   let earliestMs = timeMs(lastScheduleTime) ?? timeMs(cronJob.metadata?.creationTimestamp) ?? nowMs;
-  if (deadlineSeconds !== undefined) earliestMs = Math.max(earliestMs, nowMs - deadlineSeconds * 1000);
+  if (deadlineSeconds !== undefined) earliestMs = Math.max(earliestMs, nowMs - Number(deadlineSeconds) * 1000);
   const first = schedule.next(earliestMs);
   if (first === undefined || first > nowMs) return { atMs: undefined, missed: 0 };
   const second = schedule.next(first);

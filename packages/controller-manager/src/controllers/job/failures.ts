@@ -66,7 +66,7 @@ function finishedMs(pod: Pod): number | undefined {
   if (latest !== undefined) return latest;
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata ?? {};
   const deleted = timeMs(deletionTimestamp);
-  if (deleted !== undefined) return deleted - deletionGracePeriodSeconds * 1000;
+  if (deleted !== undefined) return deleted - Number(deletionGracePeriodSeconds) * 1000;
   const ready = pod.status?.conditions?.find((condition) => condition.type === 'Ready');
   return timeMs(ready?.lastTransitionTime) ?? timeMs(creationTimestamp);
 }

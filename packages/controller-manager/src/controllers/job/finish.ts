@@ -76,5 +76,5 @@ function isPastDeadline({ job, nowMs }: JobView, startTime: string | undefined):
   const seconds = job.spec?.activeDeadlineSeconds;
   const started = timeMs(startTime);
   if (seconds === undefined || started === undefined || job.spec?.suspend === true) return false;
-  return nowMs - started >= seconds * 1000;
+  return nowMs - started >= Number(seconds) * 1000;
 }

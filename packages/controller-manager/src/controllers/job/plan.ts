@@ -268,7 +268,7 @@ function deadlineLeftMs({ job, nowMs }: JobInput, startTime: string | undefined)
   const seconds = job.spec?.activeDeadlineSeconds;
   const started = timeMs(startTime);
   if (seconds === undefined || started === undefined || isSuspended(job)) return undefined;
-  const left = started + seconds * 1000 - nowMs;
+  const left = started + Number(seconds) * 1000 - nowMs;
   return left > 0 ? left : undefined;
 }
 

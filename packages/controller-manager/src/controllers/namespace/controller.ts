@@ -137,7 +137,7 @@ class NamespaceController {
       if (after.length === 0) return;
       round.remaining.set(groupResource(resource), after.length);
       for (const { metadata } of after) {
-        round.graceSeconds = Math.max(round.graceSeconds, metadata?.deletionGracePeriodSeconds ?? 0);
+        round.graceSeconds = Math.max(round.graceSeconds, Number(metadata?.deletionGracePeriodSeconds ?? 0));
         for (const finalizer of metadata?.finalizers ?? []) {
           round.finalizers.set(finalizer, (round.finalizers.get(finalizer) ?? 0) + 1);
         }

@@ -34,7 +34,7 @@ export function noExecuteTaints(node: Node | undefined): readonly Taint[] {
 /** The shortest of the tolerations counts; one without a time tolerates for ever. */
 function toleratedMs(tolerations: readonly Toleration[]): number {
   const seconds = tolerations.map((toleration) => toleration.tolerationSeconds).filter((time) => time !== undefined);
-  return seconds.length === 0 ? Number.POSITIVE_INFINITY : Math.max(0, Math.min(...seconds)) * 1000;
+  return seconds.length === 0 ? Number.POSITIVE_INFINITY : Math.max(0, Math.min(...seconds.map(Number))) * 1000;
 }
 
 function sinceMs(pod: Pod, taint: Taint, firstSeenMs: number): number {

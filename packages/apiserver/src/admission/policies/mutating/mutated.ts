@@ -1,5 +1,5 @@
 // What the expression of a mutation has made, laid over the object.
-import type { ApiObject } from '@wherry/api';
+import { type ApiObject, parseJson } from '@wherry/api';
 import { Misnamed, NotJson, OutOfBudget, run, toJson, type Value, type Variables } from '@wherry/cel';
 import { atomicParts } from '../../../managedfields/atomic-parts.ts';
 import { mergeObjects } from '../../../managedfields/merge.ts';
@@ -38,7 +38,7 @@ export async function mutated(
   { asked, telling, object, text }: Seen,
 ): Promise<ApiObject> {
   const made = evaluate(policy, mutation, variables);
-  const before = JSON.parse(text) as Json;
+  const before = parseJson(text) as Json;
   const after = mutation.type === 'JSONPatch' ? patchedBy(made, before) : mergedWith(made, before, telling);
   if (jsonEqual(before, after)) return object;
   // What a custom kind does not know is left out, as always.

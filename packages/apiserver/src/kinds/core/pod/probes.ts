@@ -83,7 +83,12 @@ function checkProbe(findings: Findings, probe: Probe, path: string): void {
   }
 }
 
-function checkHandler(findings: Findings, handler: Handler, graceSeconds: number | undefined, path: string): void {
+function checkHandler(
+  findings: Findings,
+  handler: Handler,
+  graceSeconds: number | bigint | undefined,
+  path: string,
+): void {
   let count = 0;
   const isFirst = (name: keyof Handler): boolean => {
     if (handler[name] === undefined) return false;
@@ -116,7 +121,12 @@ function checkHttpGet(findings: Findings, action: HTTPGetAction, path: string): 
   }
 }
 
-function checkSleep(findings: Findings, sleep: SleepAction, graceSeconds: number | undefined, path: string): void {
+function checkSleep(
+  findings: Findings,
+  sleep: SleepAction,
+  graceSeconds: number | bigint | undefined,
+  path: string,
+): void {
   if (graceSeconds === undefined || (sleep.seconds >= 0 && sleep.seconds <= graceSeconds)) return;
   const detail = `must be non-negative and less than terminationGracePeriodSeconds (${graceSeconds})`;
   findings.push(invalid(path, sleep.seconds, detail));

@@ -55,7 +55,7 @@ export const podStrategy = strategyOf<Pod>({
 });
 
 /** A pod nobody runs needs no time to end; one that may run gets what was asked for, at least a second. */
-export function podGraceSeconds(pod: Pod, requested: number | undefined): number {
+export function podGraceSeconds(pod: Pod, requested: number | bigint | undefined): number | bigint {
   const phase = pod.status?.phase;
   if (!pod.spec?.nodeName || phase === 'Succeeded' || phase === 'Failed') return 0;
   const seconds = requested ?? pod.spec.terminationGracePeriodSeconds ?? 0;
