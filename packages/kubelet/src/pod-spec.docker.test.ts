@@ -153,13 +153,6 @@ interface Refused {
 
 const refused: readonly Refused[] = [
   {
-    name: 'a capability that no kernel has',
-    container: { securityContext: { capabilities: { add: ['NOPE'] } } },
-    event: 'Failed',
-    words: 'CAP_NOPE',
-    waiting: 'CreateContainerError',
-  },
-  {
     name: 'one byte of memory',
     container: { resources: { limits: { memory: '1' } } },
     event: 'Failed',

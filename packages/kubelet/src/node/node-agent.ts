@@ -200,7 +200,7 @@ export class NodeAgent {
       ) &&
       sameJson(known?.status?.images ?? [], next.images) &&
       sameJson(known?.status?.volumesInUse ?? [], next.volumesInUse ?? []) &&
-      (['capacity', 'allocatable', 'addresses', 'nodeInfo'] as const).every((key) =>
+      (['capacity', 'allocatable', 'addresses', 'nodeInfo', 'features'] as const).every((key) =>
         sameJson(known?.status?.[key], next[key]),
       );
     if (unchanged && !due) return;

@@ -124,11 +124,6 @@ function unsupported(pod: Pod, { hasAppArmor, allowedUnsafeSysctls }: NodeRoom):
   if (pod.spec?.os !== undefined && pod.spec.os.name !== 'linux') {
     return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
   }
-  // Docker always adds the groups that the image's /etc/group gives a user.
-  if (pod.spec?.securityContext?.supplementalGroupsPolicy === 'Strict') {
-    const message = 'SupplementalGroupsPolicy=Strict is not supported in this node';
-    return { reason: 'SupplementalGroupsPolicyNotSupported', message };
-  }
   return undefined;
 }
 

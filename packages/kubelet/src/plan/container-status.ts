@@ -137,6 +137,9 @@ function presentStatus(
     restartCount: latest.attempt,
     state: stateOf(withKnownEnd(latest, old), runtimeName),
     lastState: previousState,
+    ...(latest.user !== undefined && {
+      user: { linux: { ...latest.user, supplementalGroups: [...latest.user.supplementalGroups] } },
+    }),
     ...(resources !== undefined && { resources }),
     ...(container.resources?.requests !== undefined && { allocatedResources: container.resources.requests }),
     ...mountStatuses(container),

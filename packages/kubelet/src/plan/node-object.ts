@@ -73,6 +73,7 @@ export function nodeStatusBase(description: NodeDescription, nodeInfo: NodeSyste
     ...nodeResources(description),
     daemonEndpoints: { kubeletEndpoint: { Port: description.kubeletPort } },
     nodeInfo,
+    features: { supplementalGroupsPolicy: true },
   };
 }
 

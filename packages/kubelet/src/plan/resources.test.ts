@@ -76,6 +76,12 @@ describe('security', () => {
       'web',
       'container has runAsNonRoot and image has non-numeric user (web), cannot verify user is non-root',
     ],
+    [{ runAsNonRoot: true }, '00:5', 'container has runAsNonRoot and image will run as root'],
+    [
+      { runAsNonRoot: true },
+      '4294967296',
+      'container has runAsNonRoot and image has an invalid user id (4294967296). (Must be 1-(2147483647)): must be between 0 and 2147483647, inclusive',
+    ],
     [{ runAsNonRoot: true }, '1000:1000', undefined],
     [{ runAsNonRoot: true, runAsUser: 0 }, '1000', "container's runAsUser breaks non-root policy"],
     [{ runAsNonRoot: true, runAsUser: 7 }, '', undefined],

@@ -1,6 +1,7 @@
 // What the container runtime says about a pod, as plain values: the input of every plan in this folder.
 import type { CgroupLimits } from './cgroup.ts';
 import type { GroupState } from './pod-cgroup.ts';
+import type { ProcessUser } from './process-user.ts';
 
 export type ContainerPhase = 'created' | 'running' | 'exited' | 'unknown';
 
@@ -29,6 +30,8 @@ export interface RuntimeContainer {
   readonly backoffMs: number;
   /** Grace period of the pod when it was made: all that is known of a pod that has gone from the API. */
   readonly graceSeconds: number;
+  /** As whom its first process runs; undefined where the runtime does not tell. */
+  readonly user?: ProcessUser;
   /** The limits it runs under; undefined where nobody keeps any. */
   readonly cgroup?: CgroupLimits;
   /** Its CPU quota is rounded up to a multiple of this. @default 1 */

@@ -1,10 +1,14 @@
 // The effective security settings of a container: its own, else the pod's.
 import type { AppArmorProfile, Container, Pod, SELinuxOptions, SeccompProfile } from '@wherry/api';
 
+export const userIdMax = 2 ** 31 - 1;
+
 export interface EffectiveSecurity {
   readonly user: number | undefined;
   readonly group: number | undefined;
   readonly supplementalGroups: readonly number[];
+  /** The groups that the image's /etc/group gives the user are left out. @default false */
+  readonly strictGroups?: boolean;
   readonly nonRoot: boolean;
   readonly privileged: boolean;
   readonly readOnlyRoot: boolean;
@@ -31,7 +35,12 @@ function appArmorOf(profile: AppArmorProfile | undefined): string | undefined {
   return profile?.type === 'Localhost' ? profile.localhostProfile : undefined;
 }
 
-export function effectiveSecurity(pod: Pod, container: Container): EffectiveSecurity {
+/** @param volumeGroups which the pod's PersistentVolumes ask for */
+export function effectiveSecurity(
+  pod: Pod,
+  container: Container,
+  volumeGroups: readonly number[] = [],
+): EffectiveSecurity {
   const ofPod = pod.spec?.securityContext;
   const own = container.securityContext;
   const profile = own?.seccompProfile ?? ofPod?.seccompProfile;
@@ -39,7 +48,8 @@ export function effectiveSecurity(pod: Pod, container: Container): EffectiveSecu
   return {
     user: own?.runAsUser ?? ofPod?.runAsUser,
     group: own?.runAsGroup ?? ofPod?.runAsGroup,
-    supplementalGroups: [...new Set(groups)],
+    supplementalGroups: [...new Set([...groups, ...volumeGroups])],
+    strictGroups: ofPod?.supplementalGroupsPolicy === 'Strict',
     nonRoot: own?.runAsNonRoot ?? ofPod?.runAsNonRoot ?? false,
     privileged: own?.privileged ?? false,
     readOnlyRoot: own?.readOnlyRootFilesystem ?? false,
@@ -70,9 +80,16 @@ export function nonRootViolation(security: EffectiveSecurity, imageUser: string)
     return security.user === 0 ? "container's runAsUser breaks non-root policy" : undefined;
   }
   const name = imageUser.split(':')[0] ?? '';
-  if (name === '' || name === '0') return 'container has runAsNonRoot and image will run as root';
-  if (!/^\d+$/.test(name)) {
-    return `container has runAsNonRoot and image has non-numeric user (${name}), cannot verify user is non-root`;
-  }
-  return undefined;
+  const uid = name === '' ? 0 : numericId(name);
+  const start = 'container has runAsNonRoot and image';
+  if (uid === undefined) return `${start} has non-numeric user (${name}), cannot verify user is non-root`;
+  if (uid === 0) return `${start} will run as root`;
+  if (uid > 0 && uid <= userIdMax) return undefined;
+  const range = `(Must be 1-(${userIdMax})): must be between 0 and ${userIdMax}, inclusive`;
+  return `${start} has an invalid user id (${name}). ${range}`;
+}
+
+/** As Go reads it: `00` and `+0` are root too. undefined for a name. */
+export function numericId(text: string): number | undefined {
+  return /^[+-]?\d+$/.test(text) ? Number(text) : undefined;
 }

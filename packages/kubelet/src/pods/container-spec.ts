@@ -16,9 +16,11 @@ import { type EffectiveSecurity, effectiveSecurity, nonRootViolation } from '../
 import { podGraceSeconds } from '../plan/termination.ts';
 import type { ContainerSpec, ImageFacts, Mount } from '../runtime/port.ts';
 import type { HostVolumes } from '../volumes/host-volume.ts';
+import { visibleMounts } from '../volumes/mount-points.ts';
 import { podPaths } from '../volumes/paths.ts';
 import { readVolumeFile } from '../volumes/volume-file.ts';
 import { volumeDevices, volumeMounts } from '../volumes/volume-mounts.ts';
+import { podDescription } from './pod-events.ts';
 import type { References } from './references.ts';
 import type { RuntimeHandlerOf } from './runtime-handlers.ts';
 
@@ -106,28 +108,26 @@ async function ownMounts(rootDirectory: string, inputs: ContainerInputs): Promis
   await writeFile(log, '');
   // Whatever user the container runs as must be able to leave its last words.
   await chmod(log, 0o666);
-  const bind = (hostPath: string, containerPath: string): Mount => ({
+  const bind = (hostPath: string, containerPath: string, readOnly = false): Mount => ({
     hostPath,
     containerPath,
-    readOnly: false,
+    readOnly,
     propagation: 'private',
     relabel: true,
   });
-  const taken = new Set((container.volumeMounts ?? []).map((mount) => mount.mountPath));
-  const mounts = [
+  return [
     bind(paths.etcHosts, '/etc/hosts'),
-    bind(paths.resolvConf, '/etc/resolv.conf'),
+    bind(paths.resolvConf, '/etc/resolv.conf', container.securityContext?.readOnlyRootFilesystem === true),
     bind(log, container.terminationMessagePath ?? '/dev/termination-log'),
   ];
-  return mounts.filter((mount) => !taken.has(mount.containerPath));
 }
 
 /** Profiles lie in the folder `seccomp` of the root directory, as upstream's. */
 async function seccompProfile(
-  { seccomp }: EffectiveSecurity,
+  { seccomp, privileged }: EffectiveSecurity,
   { rootDirectory }: NodePlace,
 ): Promise<{ readonly seccompProfile?: string }> {
-  if (typeof seccomp === 'string' || rootDirectory === undefined) return {};
+  if (typeof seccomp === 'string' || privileged || rootDirectory === undefined) return {};
   const path = join(rootDirectory, 'seccomp', seccomp.file);
   try {
     return { seccompProfile: await readFile(path, 'utf8') };
@@ -150,9 +150,14 @@ function processNamespace({ pod, container, runtime }: ContainerInputs): Contain
 /** @throws ContainerConfigError when the spec cannot be fulfilled as things are */
 export async function containerSpec(inputs: ContainerInputs, sources: SpecSources): Promise<ContainerSpec> {
   const { pod, container, image } = inputs;
-  const security = effectiveSecurity(pod, container);
+  const security = effectiveSecurity(
+    pod,
+    container,
+    [...inputs.volumes.values()].flatMap(({ group }) => group ?? []),
+  );
   const violation = nonRootViolation(security, image.user);
-  if (violation !== undefined) throw new ContainerConfigError(violation);
+  if (violation !== undefined)
+    throw new ContainerConfigError(`${violation} (pod: "${podDescription(pod)}", container: ${container.name})`);
   const objects = await referredObjects(inputs, sources.references);
   const environment = containerEnvironment(container, {
     pod,
@@ -189,11 +194,12 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
     graceSeconds: podGraceSeconds(pod),
     image: inputs.imageReference,
     imageId: image.reference,
+    imageFacts: image,
     command: given(container.command),
     args: given(container.args),
     environment: new Map([...granted.environment, ...environment]),
     workingDir: container.workingDir,
-    mounts: [...volumes, ...granted.mounts],
+    mounts: visibleMounts([...granted.mounts, ...volumes]),
     devices: [...volumeDevices(mountInputs), ...granted.devices],
     cdiDevices: granted.cdiDevices,
     cgroup: cgroupNumbers(pod, container, sources.memoryCapacityBytes),

@@ -63,6 +63,7 @@ export interface ContainerSpec {
   readonly graceSeconds: number;
   readonly image: string;
   readonly imageId: string;
+  readonly imageFacts: Pick<ImageFacts, 'id' | 'user'>;
   /** Replaces the image's entrypoint, and then its default arguments too. */
   readonly command: readonly string[] | undefined;
   readonly args: readonly string[] | undefined;

@@ -56,6 +56,7 @@ function containerOf(
     graceSeconds: 7,
     image: context.image,
     imageId: 'image-id',
+    imageFacts: { id: context.image, user: '' },
     command: undefined,
     args: context.args,
     environment: new Map(),

@@ -9,6 +9,8 @@ export const nodeSettings: NodeSettings = {
   negativeOomScores: false,
   podPidsMax: -1,
   readOnlyIsRecursive: false,
+  hostMaskedPaths: [],
+  dataRoot: '/data',
 };
 
 export const podIdentity = { uid: 'u', name: 'p', namespace: 'ns' };
@@ -38,6 +40,7 @@ export const containerSpec: ContainerSpec = {
   graceSeconds: 30,
   image: 'x:1',
   imageId: 'i',
+  imageFacts: { id: 'sha256:1', user: '1000' },
   command: ['/run'],
   args: undefined,
   environment: new Map([['A', 'b']]),

@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, readlink, rm, stat } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, readlink, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -46,6 +46,12 @@ describe('writeAtomically', () => {
     expect((await readdir(directory)).sort()).toEqual(['..data', '..v2', 'a', 'new']);
     expect(await readFile(join(directory, 'a'), 'utf8')).toBe('2');
     expect(await currentVersion(directory)).toBe('..v2');
+  });
+
+  it('keeps the mount points of nested volumes', async () => {
+    await mkdir(join(directory, 'tls'));
+    await writeAtomically(directory, new Map([['a', file('1')]]), { version: '..v1', group: undefined });
+    expect((await readdir(directory)).sort()).toEqual(['..data', '..v1', 'a', 'tls']);
   });
 
   it('can be repeated after a crash half way', async () => {

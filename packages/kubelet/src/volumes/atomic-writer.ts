@@ -13,7 +13,7 @@ import {
   unlink,
   writeFile,
 } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type { Payload } from '../plan/volume-payload.ts';
 
 const dataLink = '..data';
@@ -22,8 +22,10 @@ const newDataLink = '..data_tmp';
 export interface AtomicWriteOptions {
   /** Name of this version's directory; unique within the volume, and beginning with `..`. */
   readonly version: string;
-  /** Group that gets the files. */
+  /** Group that gets the files and folders. */
   readonly group: number | undefined;
+  /** Gives the volume's folder the sticky bit, as the root of a tmpfs has. @default false */
+  readonly sticky?: boolean;
 }
 
 async function exists(path: string): Promise<boolean> {
@@ -36,11 +38,22 @@ async function exists(path: string): Promise<boolean> {
   }
 }
 
+/** With a group it has the setgid bit, so links made in it get the group too. */
+async function makeFolder(path: string, mode: number, group: number | undefined): Promise<void> {
+  await mkdir(path, { recursive: true });
+  if (group !== undefined) await chown(path, 0, group);
+  await chmod(path, group === undefined ? mode : mode | 0o2000);
+}
+
 async function writeVersion(root: string, payload: Payload, group: number | undefined): Promise<void> {
-  await mkdir(root, { mode: 0o755 });
+  const folders = new Set([root]);
+  for (const path of payload.keys()) {
+    const names = path.split('/');
+    for (let depth = 1; depth < names.length; depth++) folders.add(join(root, ...names.slice(0, depth)));
+  }
+  for (const folder of folders) await makeFolder(folder, 0o755, group);
   for (const [path, file] of payload) {
     const target = join(root, path);
-    await mkdir(dirname(target), { recursive: true, mode: 0o755 });
     await writeFile(target, file.content);
     const { user = 0 } = file;
     if (group !== undefined || user !== 0) await chown(target, user, group ?? 0);
@@ -51,7 +64,7 @@ async function writeVersion(root: string, payload: Payload, group: number | unde
 
 /** Brings the volume to exactly these files. Safe to repeat after a crash at any point. */
 export async function writeAtomically(directory: string, payload: Payload, options: AtomicWriteOptions): Promise<void> {
-  await mkdir(directory, { recursive: true });
+  await makeFolder(directory, options.sticky === true ? 0o1777 : 0o777, options.group);
   const previous = await currentVersion(directory);
   await rm(join(directory, options.version), { recursive: true, force: true });
   await writeVersion(join(directory, options.version), payload, options.group);
@@ -62,10 +75,12 @@ export async function writeAtomically(directory: string, payload: Payload, optio
   for (const name of names) {
     if (!(await exists(join(directory, name)))) await symlink(join(dataLink, name), join(directory, name));
   }
-  for (const name of await readdir(directory)) {
+  for (const entry of await readdir(directory, { withFileTypes: true })) {
+    const { name } = entry;
     if (name === dataLink || name === options.version || names.has(name)) continue;
     if (name.startsWith('..')) await rm(join(directory, name), { recursive: true, force: true });
-    else await unlink(join(directory, name));
+    // What is no link is the mount point of a nested volume.
+    else if (entry.isSymbolicLink()) await unlink(join(directory, name));
   }
   if (previous !== undefined && previous !== options.version) {
     await rm(join(directory, previous), { recursive: true, force: true });

@@ -10,6 +10,10 @@ export interface HostVolume {
   readonly keepsOptions?: boolean;
   /** Its files get the SELinux label of the container that mounts it. Never those of hostPath, NFS or an image. */
   readonly relabel?: boolean;
+  /** The kubelet writes its files: a ConfigMap, Secret, downward API or projected volume. */
+  readonly hasPayload?: boolean;
+  /** A supplemental group for the pod's containers. */
+  readonly group?: number;
 }
 
 /** A pod's volumes by name. */

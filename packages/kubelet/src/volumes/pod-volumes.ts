@@ -1,6 +1,6 @@
 // A pod's volumes on this node: made before its containers, refreshed while they run, removed after them.
-import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { chmod, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { type Pod, StatusError, type Volume } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
@@ -157,27 +157,31 @@ export class DiskVolumes implements PodVolumes {
     }
     const payload = await volumePayload(pod, volume, sources, notOlderThanMs);
     // What the kubelet writes is not the container's to change (upstream).
-    if (payload !== undefined) return relabelled(files(await this.#write(pod, volume, payload), true));
+    if (payload !== undefined)
+      return { ...relabelled(files(await this.#write(pod, volume, payload), true)), hasPayload: true };
     return stored.setUp(pod, volume, notOlderThanMs);
   }
 
   async #write(pod: Pod, volume: Volume, plain: Payload): Promise<string> {
     const group = pod.spec?.securityContext?.fsGroup;
     const payload = group === undefined ? plain : readableByGroup(plain);
-    const path = this.#payloadPath(pod.metadata?.uid ?? '', volume);
+    const { path, inMemory } = await this.#payloadPlace(pod.metadata?.uid ?? '', volume);
     if (samePayload(await readPayload(path), payload)) return path;
     const at = new Date(this.#options.clock.now()).toISOString().replace(/[-:.TZ]/g, '_');
-    await writeAtomically(path, payload, { version: `..${at}.${this.#versions++}`, group });
+    // The volume's own folder is open to all, as upstream's: the one above keeps the node's other users out.
+    await mkdir(dirname(path), { recursive: true });
+    await chmod(dirname(path), 0o750);
+    await writeAtomically(path, payload, { version: `..${at}.${this.#versions++}`, group, sticky: inMemory });
     return path;
   }
 
-  #payloadPath(podUid: string, volume: Volume): string {
+  async #payloadPlace(podUid: string, volume: Volume): Promise<{ readonly path: string; readonly inMemory: boolean }> {
     const { rootDirectory } = this.#options;
-    if (volume.secret !== undefined || volume.projected !== undefined) {
-      return join(secretRoot(rootDirectory), podUid, volume.name);
-    }
-    const plugin = volume.configMap !== undefined ? 'configmap' : 'downward-api';
-    return podPaths(rootDirectory, podUid).volume(plugin, volume.name);
+    const isConfigMap = volume.configMap !== undefined;
+    const path = podPaths(rootDirectory, podUid).volume(isConfigMap ? 'configmap' : 'downward-api', volume.name);
+    // Pods that an earlier release started have their downward API volumes on the disk.
+    if (isConfigMap || (await currentVersion(path)) !== undefined) return { path, inMemory: false };
+    return { path: join(secretRoot(rootDirectory), podUid, volume.name), inMemory: true };
   }
 
   async release(podUid: string): Promise<void> {

@@ -33,6 +33,23 @@ it('StoredVolumes has a volume grow with its claim, and leaves it to the pod whe
   expect(looks).toBe(1);
 });
 
+it.each([
+  ['777', 777],
+  ['staff', undefined],
+])('a PersistentVolume annotated with gid "%s" gives its pods the group %s', async (gid, group) => {
+  const persistent = {
+    metadata: { annotations: { 'pv.beta.kubernetes.io/gid': gid } },
+    spec: { claimRef: { uid: 'c' } },
+  };
+  const options = {
+    objects: { claim: async () => bound, volume: async () => persistent, node: async () => undefined },
+    csi: { persistent: async () => ({ path: '/v', kind: 'files', readOnly: false }) },
+  };
+  const volume: Volume = { name: 'v', persistentVolumeClaim: { claimName: 'c' } };
+  const pod: Pod = { spec: { containers: [], volumes: [volume] } };
+  expect((await new StoredVolumes(options as unknown as StoredVolumesOptions).setUp(pod, volume, 0)).group).toBe(group);
+});
+
 it.runIf(process.getuid?.() === 0).each([
   { what: 'gets a local volume whose path is a link', name: 'link', readOnly: false, group: 1234 },
   { what: 'leaves a read-only local volume as it is', name: 'disk', readOnly: true, group: 0 },

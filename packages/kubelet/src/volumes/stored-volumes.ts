@@ -3,6 +3,7 @@
 import { realpath } from 'node:fs/promises';
 import type { PersistentVolume, Pod, Volume } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
+import { numericId } from '../plan/security.ts';
 import { VolumeError } from '../plan/volume-payload.ts';
 import { misuse, volumeUse } from '../plan/volume-use.ts';
 import { type ClaimedVolume, claimedVolume } from './claimed-volume.ts';
@@ -65,6 +66,13 @@ export class StoredVolumes {
     if (claimed === undefined) throw new VolumeError(`no volume plugin matched: ${kindOf(volume)}`);
     const misused = misuse(volume.name, claimed.volume.spec?.volumeMode, volumeUse(pod));
     if (misused !== undefined) throw new VolumeError(misused);
+    const group = annotatedGroup(claimed.volume);
+    const made = await this.#persistent(pod, volume, claimed, notOlderThanMs);
+    return group === undefined ? made : { ...made, group };
+  }
+
+  async #persistent(pod: Pod, volume: Volume, claimed: ClaimedVolume, notOlderThanMs: number): Promise<HostVolume> {
+    const { csi, run } = this.#options;
     const { nfs, mountOptions = [] } = claimed.volume.spec ?? {};
     if (nfs !== undefined) {
       const readOnly = claimed.readOnly || nfs.readOnly === true;
@@ -118,6 +126,11 @@ export class StoredVolumes {
     const { run, rootDirectory } = this.#options;
     return this.#turns.run(DEVICES, () => releaseDevices(run, rootDirectory));
   }
+}
+
+/** The group that may use the volume, as on a file server. Upstream ignores what is no number. */
+function annotatedGroup({ metadata }: PersistentVolume): number | undefined {
+  return numericId(metadata?.annotations?.['pv.beta.kubernetes.io/gid'] ?? '');
 }
 
 function kindOf(volume: Volume): string {

@@ -1,4 +1,5 @@
 // A container's share of its pod's volumes: mounts and devices for the runtime.
+import { resolve } from 'node:path';
 import type { Container, Pod, VolumeMount } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
 import { ContainerConfigError } from '../plan/environment.ts';
@@ -8,6 +9,7 @@ import { VolumeError } from '../plan/volume-payload.ts';
 import type { Device, Mount } from '../runtime/port.ts';
 import { mustAnswer } from './distant.ts';
 import type { HostVolume, HostVolumes } from './host-volume.ts';
+import { makeMountPoints, visibleMounts } from './mount-points.ts';
 import { mountTable } from './mounts.ts';
 import type { PodPaths } from './paths.ts';
 import { mountSubPath } from './sub-path.ts';
@@ -27,6 +29,10 @@ export async function volumeMounts(inputs: MountInputs): Promise<readonly Mount[
   const mounts: Mount[] = [];
   for (const [index, mount] of (inputs.container.volumeMounts ?? []).entries()) {
     mounts.push(await volumeMount(mount, index, inputs));
+  }
+  for (const outer of mounts) {
+    const isWhole = [...inputs.volumes.values()].some(({ path, hasPayload }) => hasPayload && path === outer.hostPath);
+    if (isWhole) await makeMountPoints(outer, visibleMounts(mounts));
   }
   return mounts;
 }
@@ -64,7 +70,7 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: MountInput
   });
   return {
     hostPath: await partOf(volume, mount, index, inputs),
-    containerPath: mount.mountPath.startsWith('/') ? mount.mountPath : `/${mount.mountPath}`,
+    containerPath: resolve('/', mount.mountPath),
     readOnly: volume.keepsOptions !== true && (mount.readOnly === true || volume.readOnly),
     propagation: await propagationOf(mount, volume.path),
     relabel: volume.relabel === true,

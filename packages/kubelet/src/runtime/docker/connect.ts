@@ -1,4 +1,5 @@
 // Finds the engine and, on a virtual node, the container whose network namespace is the node's.
+import { globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { Agent } from 'node:http';
 import { type Clock, faultBook, faultyConnection, type Logger } from '@wherry/daemon';
@@ -76,6 +77,8 @@ export async function connectDocker(options: ConnectOptions): Promise<DockerRunt
     sandboxImage: sandboxImageReference,
     negativeOomScores,
     readOnlyIsRecursive: major > 1 || minor >= 44,
+    hostMaskedPaths: globSync('/sys/devices/system/cpu/cpu[0-9]*/thermal_throttle'),
+    dataRoot: (await docker.info()).DockerRootDir,
     podPidsMax: options.podPidsMax,
     podLimits: options.podLimits,
     run: runCommand,

@@ -6,12 +6,13 @@ import { mountAt, parseMountTable } from '../../plan/mount-table.ts';
 import type { ContainerDisk } from '../port.ts';
 import { read } from './control-groups.ts';
 import { statusOf } from './errors.ts';
+import { logFile } from './logs.ts';
 
-export function diskOf(docker: Docker, info: ContainerInspectInfo): ContainerDisk {
+export function diskOf(docker: Docker, info: ContainerInspectInfo, dataRoot: string): ContainerDisk {
   // With the containerd image store `Data` is null, and from Docker 29 on `GraphDriver` is absent.
   const driver: { readonly Data?: Readonly<Record<string, string>> | null } | undefined = info.GraphDriver;
   const writableLayer = driver?.Data?.['UpperDir'] ?? upperFolder(info) ?? (() => writtenBytes(docker, info.Id));
-  return { writableLayer, ...(info.LogPath && { log: info.LogPath }) };
+  return { writableLayer, log: logFile(info, dataRoot) };
 }
 
 /** The upper folder of the overlay that is a running container's root, if this process sees the engine's files. */

@@ -1,10 +1,12 @@
 // What the kubelet wants, in the words of Docker's create call.
-import type { SELinuxOptions } from '@wherry/api';
 import type { ContainerCreateOptions, MountSettings } from 'dockerode';
 import type { CgroupNumbers } from '../../plan/cgroup.ts';
 import { familyOf, ipv6 } from '../../plan/ip-family.ts';
+import type { ProcessUser } from '../../plan/process-user.ts';
 import type { ContainerSpec, Mount, SandboxSpec } from '../port.ts';
 import { containerLabels, type Ownership, sandboxLabels } from './labels.ts';
+import { logConfig } from './logs.ts';
+import { labelOptions, securityOptions } from './security-options.ts';
 
 export interface NodeSettings {
   readonly owner: Ownership;
@@ -17,12 +19,14 @@ export interface NodeSettings {
   readonly podPidsMax: number;
   /** From Docker 25 on a read-only bind makes the mounts below it read-only too, unless told otherwise. */
   readonly readOnlyIsRecursive: boolean;
+  /** Masked in containers besides the usual paths: each CPU's `thermal_throttle`, where the machine has it. */
+  readonly hostMaskedPaths: readonly string[];
+  /** The engine's folder, as the engine sees it. */
+  readonly dataRoot: string;
 }
 
 /** A sandbox is the last process of its pod that the kernel should kill (upstream's number). */
 const sandboxOomScoreAdj = -998;
-/** Upstream's containerLogMaxSize and containerLogMaxFiles. */
-const logConfig = { Type: 'json-file', Config: { 'max-size': '10m', 'max-file': '5' } };
 
 function oomScore(settings: NodeSettings, wanted: number): number {
   return settings.negativeOomScores ? wanted : Math.max(0, wanted);
@@ -99,32 +103,6 @@ function bindMount({ hostPath, containerPath, readOnly, propagation }: Mount): M
   return { Type: 'bind', Source: hostPath, Target: containerPath, ReadOnly: readOnly, BindOptions };
 }
 
-/** An engine without SELinux ignores them. */
-function labelOptions(seLinux: SELinuxOptions | undefined): readonly string[] {
-  const parts = ['user', 'role', 'type', 'level'] as const;
-  return parts.flatMap((part) => (seLinux?.[part] ? `label=${part}:${seLinux[part]}` : []));
-}
-
-function userText(spec: ContainerSpec): string | undefined {
-  const { user, group } = spec.security;
-  if (user === undefined && group === undefined) return undefined;
-  return group === undefined ? String(user) : `${user ?? 0}:${group}`;
-}
-
-function securityOptions(spec: ContainerSpec): string[] {
-  const options: string[] = [];
-  if (spec.security.noNewPrivileges) options.push('no-new-privileges');
-  if (spec.seccompProfile !== undefined) options.push(`seccomp=${spec.seccompProfile}`);
-  else if (spec.security.seccomp === 'unconfined') options.push('seccomp=unconfined');
-  if (spec.security.appArmor !== undefined) options.push(`apparmor=${spec.security.appArmor}`);
-  return [...options, ...labelOptions(spec.security.seLinux)];
-}
-
-/** Docker spells capabilities without the kernel's prefix. */
-function capabilities(names: readonly string[]): string[] {
-  return names.map((name) => name.replace(/^CAP_/, ''));
-}
-
 function processNamespace(spec: ContainerSpec): string {
   if (spec.processes === 'host') return 'host';
   if (spec.processes === 'own') return '';
@@ -144,11 +122,10 @@ export function limitOptions(cgroup: CgroupNumbers): object {
 /** @param group the pod's own control group; undefined where it has none */
 export function containerOptions(
   settings: NodeSettings,
-  spec: ContainerSpec,
+  spec: ContainerSpec & { readonly user: ProcessUser },
   group: string | undefined,
 ): ContainerCreateOptions {
-  const { security, cgroup } = spec;
-  const user = userText(spec);
+  const { user, cgroup } = spec;
   const pidMode = processNamespace(spec);
   return {
     name: containerName(spec.name, spec),
@@ -157,7 +134,7 @@ export function containerOptions(
     ...(spec.args !== undefined && { Cmd: [...spec.args] }),
     Env: [...spec.environment].map(([name, value]) => `${name}=${value}`),
     ...(spec.workingDir !== undefined && { WorkingDir: spec.workingDir }),
-    ...(user !== undefined && { User: user }),
+    User: `${user.uid}:${user.gid}`,
     Labels: { ...containerLabels(settings.owner, spec) },
     Tty: spec.tty,
     OpenStdin: spec.stdin,
@@ -181,13 +158,9 @@ export function containerOptions(
       }),
       ...limitOptions(cgroup),
       OomScoreAdj: oomScore(settings, cgroup.oomScoreAdj),
-      Privileged: security.privileged,
-      ReadonlyRootfs: security.readOnlyRoot,
-      CapAdd: capabilities(security.addCapabilities),
-      CapDrop: capabilities(security.dropCapabilities),
-      GroupAdd: security.supplementalGroups.map(String),
-      SecurityOpt: securityOptions(spec),
-      ...(security.isProcUnmasked && { MaskedPaths: [], ReadonlyPaths: [] }),
+      ...securityOptions(spec, settings.hostMaskedPaths),
+      // The engine adds the primary group itself; given a group, it adds none of the image's.
+      GroupAdd: user.supplementalGroups.filter((id) => id !== user.gid).map(String),
       ...(group !== undefined && { CgroupParent: group }),
       // The best that can be done for a pod that has no group.
       ...(group === undefined && settings.podPidsMax > 0 && { PidsLimit: settings.podPidsMax }),

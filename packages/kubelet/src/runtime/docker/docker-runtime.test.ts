@@ -35,8 +35,11 @@ const signal = new AbortController().signal;
 it('sends a container’s configuration in the body alone', async () => {
   const { runtime, requests } = await runtimeOn({ 'POST /containers/create': { Id: 'f00' } });
   await runtime.createContainer({ ...containerSpec, environment: new Map([['TOKEN', 'hunter2']]) });
-  expect(requests.map(({ line }) => line)).toEqual(['POST /containers/create?name=k8s_main_p_ns_u_2']);
-  expect(JSON.parse(requests[0]?.body ?? '')).toMatchObject({ Image: 'x:1', Env: ['TOKEN=hunter2'] });
+  expect(requests.map(({ line }) => line).filter((line) => line.startsWith('POST'))).toEqual([
+    'POST /containers/create?name=wherry_files_u',
+    'POST /containers/create?name=k8s_main_p_ns_u_2',
+  ]);
+  expect(JSON.parse(requests.at(-1)?.body ?? '')).toMatchObject({ Image: 'x:1', Env: ['TOKEN=hunter2'] });
 });
 
 it('sends the command of an exec in the body, and the credentials of a pull in a header', async () => {
@@ -71,9 +74,13 @@ it('drops the queued creations and starts of a deleted pod, and starts another p
   const held: ServerResponse[] = [];
   const { runtime, requests } = await runtimeOn({
     'POST /containers/slow/start': (response) => held.push(response),
+    'POST /containers/create': { Id: 'f00' },
     'DELETE /containers/old': () => undefined,
     'POST /containers/new/start': (response) => response.writeHead(204).end(),
   });
+  // The image's accounts are read once.
+  await runtime.createContainer(containerSpec);
+  requests.length = 0;
   const running = Array.from({ length: 6 }, () => runtime.startContainer('slow'));
   await expect.poll(() => held.length).toBe(6);
   const deleted = new AbortController();
@@ -99,7 +106,7 @@ it('asks for the size of a writable layer whose folder it cannot see', async () 
     State: { Status: 'running', Running: true, Pid: process.pid },
     Config: { Labels },
     HostConfig: {},
-    LogPath: '/data/f00/f00-json.log',
+    LogPath: '',
     Storage: { RootFS: { Snapshot: { Name: 'overlayfs' } } },
   };
   const { runtime } = await runtimeOn({
@@ -109,7 +116,7 @@ it('asks for the size of a writable layer whose folder it cannot see', async () 
   });
   await runtime.pod(podIdentity);
   const { writableLayer, log } = runtime.disk('f00');
-  expect(log).toBe(inspection.LogPath);
+  expect(log).toBe('/data/containers/f00/local-logs/container.log');
   expect(typeof writableLayer === 'function' && (await writableLayer())).toBe(12_288);
 });
 

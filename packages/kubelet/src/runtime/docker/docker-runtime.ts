@@ -1,8 +1,6 @@
 // Containers through a Docker engine. What has ended never changes again, so inspections are kept by id and state:
 // listing a pod costs one call, not one for each container.
 import type { Readable } from 'node:stream';
-import { PassThrough } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import type { SELinuxOptions } from '@wherry/api';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { architectureOf, createRequest, ensureImages, sandboxImage } from '@wherry/images';
@@ -10,23 +8,25 @@ import type Docker from 'dockerode';
 import type { ContainerCreateOptions, ContainerInfo, ContainerInspectInfo } from 'dockerode';
 import type { RunCommand } from '../../host/commands.ts';
 import { type CgroupLimits, type CgroupNumbers, roundedQuota } from '../../plan/cgroup.ts';
+import { processUser } from '../../plan/process-user.ts';
 import type { MemoryUsage, ResourceUsage } from '../../plan/resource-usage.ts';
 import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../../plan/runtime-state.ts';
 import { Gate } from '../gate.ts';
-import type {
-  ContainerDisk,
-  ContainerSpec,
-  ExecOptions,
-  ExecResult,
-  HeldImage,
-  ImageFacts,
-  LogOptions,
-  PodIdentity,
-  RegistryAuth,
-  Runtime,
-  RuntimeHint,
-  SandboxSpec,
-  Session,
+import {
+  type ContainerDisk,
+  type ContainerSpec,
+  type ExecOptions,
+  type ExecResult,
+  type HeldImage,
+  type ImageFacts,
+  type LogOptions,
+  type PodIdentity,
+  type RegistryAuth,
+  type Runtime,
+  RuntimeError,
+  type RuntimeHint,
+  type SandboxSpec,
+  type Session,
 } from '../port.ts';
 import { diskOf } from './container-disk.ts';
 import { ContainerGroups } from './container-groups.ts';
@@ -35,11 +35,12 @@ import { containerOptions, limitOptions, type NodeSettings, sandboxOptions } fro
 import { EndCauses } from './end-causes.ts';
 import { asRuntimeError, statusOf } from './errors.ts';
 import { followEvents } from './event-stream.ts';
-import { payloads } from './frames.ts';
 import { HeldImages } from './held-images.ts';
+import { ImageAccountsCache } from './image-accounts.ts';
 import { findImage, listImages, pull, removeImage } from './image-store.ts';
 import { readContainer, readSandbox } from './inspect.ts';
 import { isOwned, isSandbox, type Labels, ownedFilter, podOf } from './labels.ts';
+import { readLogs } from './logs.ts';
 import { OomKills } from './oom-kills.ts';
 import { openPodGroups } from './open-pod-groups.ts';
 import type { PodGroups } from './pod-groups.ts';
@@ -81,6 +82,7 @@ export class DockerRuntime implements Runtime {
   readonly #oomKills = new OomKills();
   readonly #causes: EndCauses;
   readonly #heldImages: HeldImages;
+  readonly #accounts: ImageAccountsCache;
   readonly #groups = new ContainerGroups();
 
   constructor(options: DockerRuntimeOptions) {
@@ -88,6 +90,7 @@ export class DockerRuntime implements Runtime {
     this.#docker = options.docker;
     this.#causes = new EndCauses(options.clock, this.#oomKills);
     this.#heldImages = new HeldImages(options.docker, options.owner);
+    this.#accounts = new ImageAccountsCache(this.#heldImages);
   }
 
   get ownsMachine(): boolean {
@@ -236,8 +239,11 @@ export class DockerRuntime implements Runtime {
   async createContainer(spec: ContainerSpec, signal?: AbortSignal): Promise<string> {
     const group = this.#groups.nameOf(spec.sandboxId);
     const cgroup = roundedQuota(spec.cgroup, this.#groups.quotaStepMicros);
+    const { id: imageId, user: imageUser } = spec.imageFacts;
+    const user = processUser(spec.security, imageUser, await this.#accounts.of(imageId, spec.pod.uid));
+    if ('problem' in user) throw new RuntimeError('refused', user.problem);
     const security = { ...spec.security, seLinux: await this.#withSandboxLevel(spec) };
-    const options = containerOptions(this.#options, { ...spec, cgroup, security }, group);
+    const options = containerOptions(this.#options, { ...spec, cgroup, security, user }, group);
     const id = await this.#create(options, spec.pod, signal);
     this.#groups.note(id, group);
     return id;
@@ -426,42 +432,12 @@ export class DockerRuntime implements Runtime {
   }
 
   async logs(containerId: string, options: LogOptions, signal: AbortSignal): Promise<Readable> {
-    const query = {
-      stdout: true,
-      stderr: true,
-      follow: options.follow,
-      timestamps: options.timestamps,
-      ...(options.tailLines !== undefined && { tail: options.tailLines }),
-      ...(options.sinceMs !== undefined && { since: options.sinceMs / 1000 }),
-    };
     try {
       const info = this.#known.get(containerId)?.info ?? (await this.#docker.getContainer(containerId).inspect());
-      const chunks = await this.#logStream(containerId, query, signal);
-      const output = new PassThrough();
-      const source = info.Config.Tty ? chunks : payloads(chunks as AsyncIterable<Buffer>);
-      pipeline(source, output, { signal }).catch((error: Error) => output.destroy(error));
-      return output;
+      return await readLogs(this.#options, info, options, signal);
     } catch (error) {
       throw asRuntimeError(error, 'refused');
     }
-  }
-
-  /** dockerode's own `logs` reads everything into memory unless it follows; a log may be 50 MB. */
-  #logStream(containerId: string, query: object, signal: AbortSignal): Promise<Readable> {
-    const request = {
-      path: `/containers/${containerId}/logs?`,
-      method: 'GET',
-      isStream: true,
-      options: query,
-      abortSignal: signal,
-      statusCodes: { 200: true, 404: 'no such container', 409: 'dead or marked for removal', 500: 'server error' },
-    };
-    return new Promise((resolve, reject) => {
-      this.#docker.modem.dial(request, (error: unknown, stream: unknown) => {
-        if (error) reject(error);
-        else resolve(stream as Readable);
-      });
-    });
   }
 
   usage(id: string): ResourceUsage | undefined {
@@ -479,6 +455,6 @@ export class DockerRuntime implements Runtime {
 
   disk(containerId: string): ContainerDisk {
     const info = this.#known.get(containerId)?.info;
-    return info === undefined ? {} : diskOf(this.#docker, info);
+    return info === undefined ? {} : diskOf(this.#docker, info, this.#options.dataRoot);
   }
 }

@@ -1,11 +1,13 @@
 import type { ContainerInspectInfo } from 'dockerode';
 import { describe, expect, it } from 'vitest';
-import { containerSpec as container, sandboxSpec as sandbox, nodeSettings as settings } from '../../testing/specs.ts';
+import { containerSpec, sandboxSpec as sandbox, nodeSettings as settings } from '../../testing/specs.ts';
 import type { ContainerSpec } from '../port.ts';
 import { containerOptions, sandboxOptions } from './create-options.ts';
 import { frames } from './frames.ts';
 import { readContainer } from './inspect.ts';
 import { isOwned, ownedFilter } from './labels.ts';
+
+const container = { ...containerSpec, user: { uid: 1000, gid: 5, supplementalGroups: [5, 7] } };
 
 describe('create options', () => {
   it('give a sandbox no network, and the node’s when asked', () => {
@@ -24,7 +26,13 @@ describe('create options', () => {
   });
 
   it('take profiles, an open /proc and a limit of processes', () => {
-    const security = { ...container.security, appArmor: 'mine', isProcUnmasked: true, noNewPrivileges: false };
+    const security = {
+      ...container.security,
+      seccomp: { file: 'f' },
+      appArmor: 'mine',
+      isProcUnmasked: true,
+      noNewPrivileges: false,
+    };
     const spec = { ...container, security, seccompProfile: '{}', runtimeHandler: 'runc' };
     expect(containerOptions({ ...settings, podPidsMax: 100 }, spec, undefined).HostConfig).toMatchObject({
       SecurityOpt: ['seccomp={}', 'apparmor=mine'],
@@ -44,7 +52,7 @@ describe('create options', () => {
 
   it('join a container to its sandbox and confine it', () => {
     const { HostConfig: host, ...options } = containerOptions(settings, container, undefined);
-    expect(options).toMatchObject({ name: 'k8s_main_p_ns_u_2', Entrypoint: ['/run'], Env: ['A=b'], User: '0:5' });
+    expect(options).toMatchObject({ name: 'k8s_main_p_ns_u_2', Entrypoint: ['/run'], Env: ['A=b'], User: '1000:5' });
     expect(host).toMatchObject({
       NetworkMode: 'container:s',
       IpcMode: 'container:s',
@@ -56,6 +64,32 @@ describe('create options', () => {
       SecurityOpt: ['no-new-privileges'],
       GroupAdd: ['7'],
       RestartPolicy: { Name: 'no' },
+    });
+  });
+
+  const hostWith = (security: Partial<ContainerSpec['security']>) =>
+    containerOptions(
+      { ...settings, hostMaskedPaths: ['/sys/cpu0'] },
+      { ...container, seccompProfile: '{}', security: { ...container.security, ...security } },
+      undefined,
+    ).HostConfig;
+
+  it.each([
+    [['NET_RAW', 'SYS_TIME'], ['net_raw'], ['SYS_TIME'], ['NET_RAW']],
+    [['all', 'KILL'], ['ALL'], ['KILL'], ['ALL']],
+    [['ALL'], ['CAP_CHOWN'], ['ALL'], ['CHOWN']],
+    [['KILL'], ['ALL', 'KILL'], [], ['ALL', 'KILL']],
+    [['NOPE', 'CAP_ALL'], ['NOPE'], [], []],
+  ])('add capabilities %j and drop %j', (addCapabilities, dropCapabilities, CapAdd, CapDrop) => {
+    expect(hostWith({ addCapabilities, dropCapabilities })).toMatchObject({ CapAdd, CapDrop });
+  });
+
+  it('mask paths and filter system calls, but not for a privileged container', () => {
+    expect(hostWith({})?.MaskedPaths).toEqual(expect.arrayContaining(['/proc/interrupts', '/sys/cpu0']));
+    expect(hostWith({ privileged: true, noNewPrivileges: false })).toMatchObject({
+      MaskedPaths: [],
+      ReadonlyPaths: [],
+      SecurityOpt: ['seccomp=unconfined'],
     });
   });
 

@@ -31,8 +31,3 @@ export async function* frames(chunks: AsyncIterable<Buffer>): AsyncGenerator<Fra
     pending = pending.subarray(offset);
   }
 }
-
-/** Payloads of both streams in the order they came. */
-export async function* payloads(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  for await (const frame of frames(chunks)) yield frame.payload;
-}

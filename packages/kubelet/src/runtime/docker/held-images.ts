@@ -41,23 +41,46 @@ export class HeldImages {
   async hold(podUid: string, volume: string, imageId: string): Promise<HeldImage> {
     try {
       const { GraphDriver: driver } = await this.#docker.getImage(imageId).inspect();
-      const name = `wherry_image_${volume}_${podUid}`;
-      await this.#remove(name);
-      const container = await this.#docker.createContainer(
-        createRequest({
-          name,
-          Image: imageId,
-          // An image of nothing but data names no program, and the engine wants one.
-          Entrypoint: ['/'],
-          Labels: heldImageLabels(this.#owner, podUid),
-          HostConfig: { NetworkMode: 'none', LogConfig: { Type: 'none', Config: {} } },
-        }),
-      );
-      this.#held.set(container.id, { podUid, imageId });
+      const container = await this.#create(`wherry_image_${volume}_${podUid}`, podUid, imageId);
       return { layers: layersOf(driver), archive: async () => (await container.export()) as Readable };
     } catch (error) {
       throw asRuntimeError(error, 'refused');
     }
+  }
+
+  /** Lends a container of the image, to read files from. */
+  async withContainer<T>(
+    podUid: string,
+    imageId: string,
+    use: (container: Docker.Container) => Promise<T>,
+  ): Promise<T> {
+    try {
+      const container = await this.#create(`wherry_files_${podUid}`, podUid, imageId);
+      try {
+        return await use(container);
+      } finally {
+        await this.#remove(container.id);
+        this.#held.delete(container.id);
+      }
+    } catch (error) {
+      throw asRuntimeError(error, 'refused');
+    }
+  }
+
+  async #create(name: string, podUid: string, imageId: string): Promise<Docker.Container> {
+    await this.#remove(name);
+    const container = await this.#docker.createContainer(
+      createRequest({
+        name,
+        Image: imageId,
+        // An image of nothing but data names no program, and the engine wants one.
+        Entrypoint: ['/'],
+        Labels: heldImageLabels(this.#owner, podUid),
+        HostConfig: { NetworkMode: 'none', LogConfig: { Type: 'none', Config: {} } },
+      }),
+    );
+    this.#held.set(container.id, { podUid, imageId });
+    return container;
   }
 
   async release(podUid: string): Promise<void> {
@@ -70,7 +93,7 @@ export class HeldImages {
 
   async #remove(id: string): Promise<void> {
     try {
-      await this.#docker.getContainer(id).remove({ force: true });
+      await this.#docker.getContainer(id).remove({ force: true, v: true });
     } catch (error) {
       if (statusOf(error) !== 404) throw asRuntimeError(error, 'refused');
     }

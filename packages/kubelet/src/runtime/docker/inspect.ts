@@ -30,10 +30,24 @@ function limitsOf({ HostConfig: host }: ContainerInspectInfo): CgroupLimits {
   return { cpuShares: host.CpuShares ?? 0, cpuQuotaMicros: host.CpuQuota ?? 0, memoryBytes: host.Memory ?? 0 };
 }
 
+/** A container of an earlier release may have a name as its user, or none. */
+function userOf({ Config: config, HostConfig: host }: ContainerInspectInfo): Pick<RuntimeContainer, 'user'> {
+  const [uid, gid] = /^(\d+):(\d+)$/.exec(config.User)?.slice(1).map(Number) ?? [];
+  if (uid === undefined || gid === undefined) return {};
+  const groups = new Set([gid, ...(host.GroupAdd ?? []).map(Number)]);
+  return { user: { uid, gid, supplementalGroups: [...groups].sort((left, right) => left - right) } };
+}
+
 export function readContainer(info: ContainerInspectInfo): RuntimeContainer {
   const { State: state } = info;
   const createdAtMs = time(info.Created) ?? 0;
-  const base = { id: info.Id, ...containerFromLabels(info.Config.Labels), createdAtMs, cgroup: limitsOf(info) };
+  const base = {
+    id: info.Id,
+    ...containerFromLabels(info.Config.Labels),
+    createdAtMs,
+    cgroup: limitsOf(info),
+    ...userOf(info),
+  };
   const startedAtMs = time(state.StartedAt);
   if (state.Running || state.Paused || state.Restarting) {
     return { ...base, phase: 'running', ...(startedAtMs !== undefined && { startedAtMs }) };

@@ -88,6 +88,7 @@ export function hollowSpec(inputs: ContainerInputs, events: PodEvents): Promise<
     graceSeconds: podGraceSeconds(pod),
     image: inputs.imageReference,
     imageId: inputs.image.reference,
+    imageFacts: inputs.image,
     command: undefined,
     args: undefined,
     environment: noEnvironment,

@@ -1,0 +1,79 @@
+// An image's /etc/passwd and /etc/group. Docker gives out only the files of a container, so one is made and never started.
+import type { IncomingMessage } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import type Docker from 'dockerode';
+import type { ImageAccounts } from '../../plan/process-user.ts';
+import { RuntimeError } from '../port.ts';
+import { statusOf } from './errors.ts';
+import type { HeldImages } from './held-images.ts';
+
+const fileBytesMax = 4 << 20;
+/** Beyond it the image that was used longest ago is read again when it is needed. */
+const cachedImagesMax = 32;
+
+export class ImageAccountsCache {
+  readonly #images: HeldImages;
+  readonly #byImage = new Map<string, Promise<ImageAccounts>>();
+
+  constructor(images: HeldImages) {
+    this.#images = images;
+  }
+
+  /** @param podUid the pod whose clean-up removes the container, should the kubelet die meanwhile */
+  of(imageId: string, podUid: string): Promise<ImageAccounts> {
+    const accounts = this.#byImage.get(imageId) ?? this.#read(imageId, podUid);
+    this.#byImage.delete(imageId);
+    this.#byImage.set(imageId, accounts);
+    const [oldest = ''] = this.#byImage.keys();
+    if (this.#byImage.size > cachedImagesMax) this.#byImage.delete(oldest);
+    return accounts;
+  }
+
+  async #read(imageId: string, podUid: string): Promise<ImageAccounts> {
+    try {
+      return await this.#images.withContainer(podUid, imageId, async (container) => ({
+        passwd: await fileOf(container, '/etc/passwd'),
+        group: await fileOf(container, '/etc/group'),
+      }));
+    } catch (error) {
+      this.#byImage.delete(imageId);
+      throw error;
+    }
+  }
+}
+
+interface PathStat {
+  readonly size: number;
+  /** Go's FileMode: the bits above the permissions tell the type. */
+  readonly mode: number;
+  /** Resolved to its end, inside the container. */
+  readonly linkTarget?: string;
+}
+
+const firstTypeBit = 2 ** 24;
+
+/** Empty if there is no such regular file. */
+async function fileOf(container: Docker.Container, path: string, followsLink = true): Promise<string> {
+  let response: IncomingMessage;
+  try {
+    response = (await container.getArchive({ path })) as IncomingMessage;
+  } catch (error) {
+    if (statusOf(error) === 404) return '';
+    throw error;
+  }
+  const header = String(response.headers['x-docker-container-path-stat']);
+  const { size, mode, linkTarget } = JSON.parse(Buffer.from(header, 'base64').toString()) as PathStat;
+  if (mode < firstTypeBit && size <= fileBytesMax) return firstFile(await buffer(response), size);
+  response.destroy();
+  if (mode >= firstTypeBit) return linkTarget && followsLink ? fileOf(container, linkTarget, false) : '';
+  throw new RuntimeError('refused', `the image's ${path} is larger than ${fileBytesMax} bytes`);
+}
+
+const blockBytes = 512;
+
+function firstFile(tar: Buffer, size: number): string {
+  // A PAX header, as for extended attributes, may come first.
+  const paxBytes = tar.toString('latin1', 156, 157) === 'x' ? Number.parseInt(tar.toString('latin1', 124, 136), 8) : 0;
+  const start = blockBytes * (paxBytes === 0 ? 1 : 2 + Math.ceil(paxBytes / blockBytes));
+  return tar.toString('utf8', start, start + size);
+}

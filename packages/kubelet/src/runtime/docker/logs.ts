@@ -1,0 +1,96 @@
+// A container's log as the bytes that it wrote. Docker stores a line of more than 16 KiB in pieces, each with a timestamp.
+import { open } from 'node:fs/promises';
+import { join } from 'node:path';
+import { PassThrough, type Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import type Docker from 'dockerode';
+import type { ContainerInspectInfo } from 'dockerode';
+import type { LogOptions } from '../port.ts';
+import { logPieces, logText, type UnterminatedCheck } from './log-pieces.ts';
+
+/**
+ * The driver `local` keeps bytes; `json-file` replaces whatever is not UTF-8. Sizes are upstream's containerLogMaxSize and
+ * containerLogMaxFiles.
+ */
+export const logConfig = { Type: 'local', Config: { 'max-size': '10m', 'max-file': '5', compress: 'false' } };
+
+/** @param dataRoot the engine's */
+export function logFile(info: ContainerInspectInfo, dataRoot: string): string {
+  return info.LogPath || join(dataRoot, 'containers', info.Id, 'local-logs', 'container.log');
+}
+
+export async function readLogs(
+  { docker, dataRoot }: { readonly docker: Docker; readonly dataRoot: string },
+  info: ContainerInspectInfo,
+  options: LogOptions,
+  signal: AbortSignal,
+): Promise<Readable> {
+  const chunks = await logStream(docker, info.Id, options, signal);
+  // Containers of earlier releases have `json-file`, which loses no line ends.
+  const isUnterminated = info.LogPath ? async () => true : unterminatedIn(logFile(info, dataRoot));
+  const output = new PassThrough();
+  const text = logText(logPieces(chunks, info.Config.Tty), options.timestamps, isUnterminated);
+  pipeline(text, output, { signal }).catch((error: Error) => output.destroy(error));
+  return output;
+}
+
+/** dockerode's own `logs` reads everything into memory unless it follows; a log may be 50 MB. */
+function logStream(docker: Docker, id: string, options: LogOptions, signal: AbortSignal): Promise<Readable> {
+  const request = {
+    path: `/containers/${id}/logs?`,
+    method: 'GET',
+    isStream: true,
+    options: {
+      stdout: true,
+      stderr: true,
+      follow: options.follow,
+      timestamps: true,
+      ...(options.tailLines !== undefined && { tail: options.tailLines }),
+      ...(options.sinceMs !== undefined && { since: options.sinceMs / 1000 }),
+    },
+    abortSignal: signal,
+    statusCodes: { 200: true, 404: 'no such container', 409: 'dead or marked for removal', 500: 'server error' },
+  };
+  return new Promise((resolve, reject) => {
+    docker.modem.dial(request, (error: unknown, stream: unknown) => {
+      if (error) reject(error);
+      else resolve(stream as Readable);
+    });
+  });
+}
+
+/** Room for the last entry of standard output and that of standard error. */
+const tailBytes = 40 << 10;
+
+/** Looks for the piece at the end of the driver's file, whose entries are protobuf messages (moby's logdriver.LogEntry). */
+function unterminatedIn(path: string): UnterminatedCheck {
+  return async ({ timestamp, content }) => {
+    const tail = await tailOf(path);
+    if (tail === undefined) return undefined;
+    const nanos = BigInt(Date.parse(`${timestamp.slice(0, 19)}Z`)) * 1_000_000n + BigInt(timestamp.slice(20, 29));
+    // time_nano, line, partial = true and the tag of partial_log_metadata.
+    const head = Buffer.from([0x10, ...varint(nanos), 0x1a, ...varint(BigInt(content.length))]);
+    const entry = Buffer.concat([head, content, Buffer.from([0x20, 0x01, 0x2a])]);
+    const at = tail.lastIndexOf(entry);
+    // After its length, the metadata of a line's last piece begins with `last = true`.
+    return at >= 0 && tail[at + entry.length + 1] !== 0x08;
+  };
+}
+
+function varint(value: bigint): readonly number[] {
+  return value < 0x80n ? [Number(value)] : [Number(value & 0x7fn) | 0x80, ...varint(value >> 7n)];
+}
+
+/** undefined where this process does not see the engine's files. */
+async function tailOf(path: string): Promise<Buffer | undefined> {
+  try {
+    await using file = await open(path);
+    const position = Math.max(0, (await file.stat()).size - tailBytes);
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(tailBytes), 0, tailBytes, position);
+    return buffer.subarray(0, bytesRead);
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'EACCES'))
+      return undefined;
+    throw error;
+  }
+}
