@@ -11,6 +11,7 @@ import {
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { claim, ownerOf } from '../../pods/ownership.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
+import { confirmCanAdopt } from '../../spine/adoption.ts';
 import { actOnEach, slowStart } from '../../spine/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
@@ -91,6 +92,8 @@ class DaemonSetController {
       ...this.#revisions.byIndex(ORPHANS, owner.namespace),
     ]);
     if (claimed.adopt.length + claimed.release.length + history.adopt.length > 0) {
+      if (claimed.adopt.length + history.adopt.length > 0)
+        await confirmCanAdopt(this.#context.client, resources.daemonsets, owner, signal);
       await actOnEach(claimed.adopt, (pod) => this.#pods.adopt(actor, owner, pod));
       await actOnEach(claimed.release, (pod) => this.#pods.release(actor, owner.uid, pod));
       await actOnEach(history.adopt, (revision) => this.#history.adopt(actor, owner, revision));

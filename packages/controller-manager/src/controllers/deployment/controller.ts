@@ -11,6 +11,7 @@ import {
 import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
 import { rfc3339 } from '@wherry/daemon';
 import { adoptionPatch, claim, type Owner, ownerOf, releasePatch } from '../../pods/ownership.ts';
+import { confirmCanAdopt } from '../../spine/adoption.ts';
 import { actOnEach } from '../../spine/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
@@ -140,10 +141,7 @@ class DeploymentController {
   async #settleOwnership(turn: Turn, adopt: readonly ReplicaSet[], release: readonly ReplicaSet[]): Promise<void> {
     const { client } = this.#context;
     const { owner, signal } = turn;
-    if (adopt.length > 0) {
-      const fresh = await client.get(resources.deployments, owner.name, { namespace: owner.namespace, signal });
-      if (fresh.metadata?.uid !== owner.uid || fresh.metadata.deletionTimestamp !== undefined) return;
-    }
+    if (adopt.length > 0) await confirmCanAdopt(client, resources.deployments, owner, signal);
     await actOnEach(adopt, (set) =>
       this.#patch(turn, set, 'adopt', adoptionPatch(owner, set.metadata?.uid ?? ''), 'strategic'),
     );

@@ -2,6 +2,7 @@ import { controllerOf, isNotFound, type Job, type JobStatus, type Pod, resources
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/daemon';
 import { claim, ownerOf } from '../../pods/ownership.ts';
+import { confirmCanAdopt } from '../../spine/adoption.ts';
 import { actOnEach, slowStart } from '../../spine/batches.ts';
 import { BY_CONTROLLER, BY_TRACKING_JOB, ORPHANS } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
@@ -76,6 +77,7 @@ class JobController {
       ...(job.spec.selector === undefined ? [] : this.#pods.byIndex(ORPHANS, owner.namespace)),
     ]);
     if (claimed.adopt.length + claimed.release.length > 0) {
+      if (claimed.adopt.length > 0) await confirmCanAdopt(this.#context.client, resources.jobs, owner, signal);
       await actOnEach(claimed.adopt, (pod) => this.#actions.adopt(actor, owner, pod, [TRACKING_FINALIZER]));
       await actOnEach(claimed.release, (pod) => this.#actions.release(actor, owner.uid, pod, [TRACKING_FINALIZER]));
       this.#keyed.acted(key, [job, ...claimed.adopt, ...claimed.release], 'selector and owner differ', actor.done);

@@ -2,7 +2,6 @@ import {
   type ApiObject,
   controllerOf,
   isNotFound,
-  objectKey,
   type Pod,
   type ReplicaSet,
   type ReplicaSetStatus,
@@ -11,8 +10,9 @@ import {
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/daemon';
-import { type Owner, ownerOf } from '../../pods/ownership.ts';
+import { ownerOf } from '../../pods/ownership.ts';
 import { podFromTemplate } from '../../pods/template.ts';
+import { confirmCanAdopt } from '../../spine/adoption.ts';
 import { actOnEach, slowStart } from '../../spine/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
@@ -92,7 +92,7 @@ class ReplicaController<T extends ApiObject> {
     const regarding = referenceTo(this.#kind.apiVersion, this.#kind.kind, object);
     const actor: Actor = { key, regarding, signal, done: [] };
     try {
-      const outcome = await this.#act(actor, object, target, plan);
+      const outcome = await this.#act(actor, target, plan);
       const status = replicaStatus(target, plan.counts, outcome.failure, rfc3339(clock.now()));
       if (status !== undefined) await this.#writeStatus(actor, object, status);
       if (outcome.failed && !isNamespaceTerminating(outcome.error)) throw outcome.error;
@@ -102,9 +102,10 @@ class ReplicaController<T extends ApiObject> {
     return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
   }
 
-  async #act(actor: Actor, object: T, target: ReplicaTarget, plan: ReplicaPlan): Promise<Acted> {
+  async #act(actor: Actor, target: ReplicaTarget, plan: ReplicaPlan): Promise<Acted> {
     try {
-      if (plan.adopt.length > 0) await this.#confirmAlive(object, target.owner, actor.signal);
+      if (plan.adopt.length > 0)
+        await confirmCanAdopt(this.#context.client, this.#kind.resource, target.owner, actor.signal);
       await actOnEach(plan.adopt, (pod) => this.#pods.adopt(actor, target.owner, pod));
       await actOnEach(plan.release, (pod) => this.#pods.release(actor, target.owner.uid, pod));
     } catch (error) {
@@ -119,15 +120,6 @@ class ReplicaController<T extends ApiObject> {
       return failedWith('FailedDelete', error);
     }
     return { failed: false, error: undefined, failure: undefined };
-  }
-
-  /** Taking pods for an owner that is gone, or another by now, would hide them from their true owner. */
-  async #confirmAlive(object: T, owner: Owner, signal: AbortSignal): Promise<void> {
-    const { client } = this.#context;
-    const fresh = await client.get(this.#kind.resource, owner.name, { namespace: owner.namespace, signal });
-    if (fresh.metadata?.uid !== owner.uid || fresh.metadata.deletionTimestamp !== undefined) {
-      throw new Error(`Cannot adopt pods for ${objectKey(object)}: it is being deleted or was replaced`);
-    }
   }
 
   async #writeStatus(actor: Actor, object: T, status: ReplicaSetStatus): Promise<void> {

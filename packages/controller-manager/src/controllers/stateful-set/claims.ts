@@ -1,5 +1,5 @@
 import type { OwnerReference, PersistentVolumeClaim, Pod, StatefulSet } from '@wherry/api';
-import type { Owner } from '../../pods/ownership.ts';
+import { controllerReference, type Owner, ownerOf } from '../../pods/ownership.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { claimName, claimTemplates } from './identity.ts';
 
@@ -16,29 +16,55 @@ interface ClaimInput {
 }
 
 /**
- * Who owns a claim says with whom it goes: with the set (whenDeleted: Delete) or with a pod that is scaled away
+ * A claim's controller says with whom it goes: with the set (whenDeleted: Delete) or with a pod that is scaled away
  * (whenScaled: Delete). Retained claims have no owner of ours. Only claims of existing pods are looked at.
  * @param condemned ordinals being scaled away
+ * @returns `conflicts`: names of claims that the policy is not applied to, because they have another controller
  */
-export function planClaimOwners(input: ClaimInput, condemned: ReadonlySet<number>): readonly ClaimOwnership[] {
+export function planClaimOwners(
+  input: ClaimInput,
+  condemned: ReadonlySet<number>,
+): { readonly changes: readonly ClaimOwnership[]; readonly conflicts: readonly string[] } {
   const { set, owner, byOrdinal } = input;
   const policy = set.spec?.persistentVolumeClaimRetentionPolicy;
   const [withSet, withPod] = [policy?.whenDeleted === 'Delete', policy?.whenScaled === 'Delete'];
-  return [...byOrdinal].flatMap(([ordinal, pod]) =>
-    claimTemplates(set).flatMap((template): ClaimOwnership[] => {
-      const claim = input.claimOf(claimName(set, template, ordinal));
-      if (claim === undefined) return [];
-      const goesWithPod = withPod && condemned.has(ordinal);
-      const wanted: OwnerReference[] = [];
-      if (withSet && !goesWithPod) wanted.push(reference('apps/v1', 'StatefulSet', owner.name, owner.uid));
-      if (goesWithPod) wanted.push(reference('v1', 'Pod', pod.metadata?.name ?? '', pod.metadata?.uid ?? ''));
-      const present = claim.metadata?.ownerReferences ?? [];
-      const isOurs = ({ kind, uid, name }: OwnerReference) =>
-        uid === owner.uid || (kind === 'Pod' && name === pod.metadata?.name);
-      const ownerReferences = [...present.filter((entry) => !isOurs(entry)), ...wanted];
-      return canonicalJson(ownerReferences) === canonicalJson(present) ? [] : [{ claim, ownerReferences }];
-    }),
-  );
+  const changes: ClaimOwnership[] = [];
+  const conflicts: string[] = [];
+  for (const [ordinal, pod] of byOrdinal) {
+    const podOwner = ownerOf('v1', 'Pod', pod);
+    const wanted = withPod && condemned.has(ordinal) ? [podOwner] : withSet ? [owner] : [];
+    for (const template of claimTemplates(set)) {
+      const name = claimName(set, template, ordinal);
+      const claim = input.claimOf(name);
+      if (claim === undefined) continue;
+      const { ownerReferences, isForeign } = claimOwners(claim, [owner, podOwner], wanted);
+      if (isForeign && (withSet || withPod)) conflicts.push(name);
+      if (ownerReferences !== undefined) changes.push({ claim, ownerReferences });
+    }
+  }
+  return { changes, conflicts };
+}
+
+/** @returns `ownerReferences` undefined when they stay as they are */
+function claimOwners(
+  claim: PersistentVolumeClaim,
+  ours: readonly Owner[],
+  wanted: readonly Owner[],
+): { readonly ownerReferences: readonly OwnerReference[] | undefined; readonly isForeign: boolean } {
+  const present = claim.metadata?.ownerReferences ?? [];
+  const others = present.filter((entry) => !ours.some(({ uid }) => uid === entry.uid));
+  // An earlier set or pod of the same name owns it: that is for the garbage collector.
+  if (others.some((entry) => ours.some((owner) => isNamed(entry, owner)))) {
+    return { ownerReferences: undefined, isForeign: true };
+  }
+  const isForeign = others.some(({ controller }) => controller === true);
+  const own = isForeign ? [] : wanted.map(controllerReference);
+  const isSame = canonicalJson(own) === canonicalJson(present.filter((entry) => !others.includes(entry)));
+  return { ownerReferences: isSame ? undefined : [...others, ...own], isForeign };
+}
+
+function isNamed(reference: OwnerReference, { apiVersion, kind, name }: Owner): boolean {
+  return reference.apiVersion === apiVersion && reference.kind === kind && reference.name === name;
 }
 
 /** What keeps a pod from being made: a claim that goes would take the new pod's data with it. */
@@ -64,8 +90,4 @@ export function claimInTheWay({ set, claimOf }: ClaimInput, pod: Pod, ordinal: n
 export function isClaimOf(set: StatefulSet, name: string): boolean {
   const ordinal = Number(name.slice(name.lastIndexOf('-') + 1));
   return claimTemplates(set).some((template) => claimName(set, template, ordinal) === name);
-}
-
-function reference(apiVersion: string, kind: string, name: string, uid: string): OwnerReference {
-  return { apiVersion, kind, name, uid };
 }

@@ -11,6 +11,7 @@ import {
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { claim, ownerOf } from '../../pods/ownership.ts';
+import { confirmCanAdopt } from '../../spine/adoption.ts';
 import { actOnEach, slowStart } from '../../spine/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
@@ -99,6 +100,8 @@ class StatefulSetController {
       ...this.#revisions.byIndex(ORPHANS, owner.namespace),
     ]);
     if (claimed.adopt.length + claimed.release.length + history.adopt.length > 0) {
+      if (claimed.adopt.length + history.adopt.length > 0)
+        await confirmCanAdopt(this.#context.client, resources.statefulsets, owner, signal);
       await actOnEach(claimed.adopt, (pod) => this.#pods.adopt(actor, owner, pod));
       await actOnEach(claimed.release, (pod) => this.#pods.release(actor, owner.uid, pod));
       await actOnEach(history.adopt, (revision) => this.#history.adopt(actor, owner, revision));
@@ -135,6 +138,11 @@ class StatefulSetController {
         metadata: { resourceVersion: metadata?.resourceVersion, ownerReferences },
       }),
     );
+    for (const name of plan.claimConflicts) {
+      // Upstream's spelling.
+      const message = `PersistentVolumeClaim ${name} has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim`;
+      this.#recorder.event(actor.regarding, 'Warning', 'ConflictingController', message);
+    }
     await actOnEach(plan.relabel, ({ pod, labels }) =>
       this.#pods.patch(actor, pod, 'relabel', { metadata: { labels } }),
     );

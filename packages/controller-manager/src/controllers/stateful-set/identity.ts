@@ -69,7 +69,7 @@ export function buildClaims(set: StatefulSet, ordinal: number): readonly Persist
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     metadata: {
-      ...(template.metadata?.annotations !== undefined && { annotations: template.metadata.annotations }),
+      ...template.metadata,
       name: claimName(set, template, ordinal),
       namespace: set.metadata?.namespace ?? '',
       labels: { ...template.metadata?.labels, ...set.spec?.selector.matchLabels },

@@ -210,6 +210,37 @@ describe('planStatefulSet, claims', () => {
     ]);
     expect(plan(setOf(claims), [podOf(0)], [v1], [claimOf(0)]).claimOwners).toEqual([]);
   });
+  it("gives a claim its template's finalizers and owners", () => {
+    const metadata = { finalizers: ['example.com/backup'], ownerReferences: [operator], annotations: { a: 'b' } };
+    const { createClaims } = plan(setOf({ volumeClaimTemplates: [{ metadata: { name: 'data', ...metadata } }] }));
+    expect(createClaims[0]?.metadata).toMatchObject({ name: 'data-db-0', ...metadata });
+  });
+  const operator = { apiVersion: 'v1', kind: 'ConfigMap', name: 'operator', uid: 'o', controller: true };
+  const plain = { ...operator, controller: false };
+  const weak = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db', uid: 'u' };
+  const ours = { ...weak, controller: true, blockOwnerDeletion: true };
+  it.each([
+    ['no owner', 'Delete', [], [ours], false],
+    ['an owner that is no controller', 'Delete', [plain], [plain, ours], false],
+    ['the set as controller, in any place', 'Delete', [ours, plain], undefined, false],
+    ['the set as plain owner', 'Delete', [weak], [ours], false],
+    ['another controller', 'Delete', [operator], undefined, true],
+    ['another controller and the set', 'Delete', [operator, weak], [operator], true],
+    ['an earlier set of the same name', 'Delete', [{ ...weak, uid: 'earlier' }], undefined, true],
+    ['an earlier pod', 'Delete', [{ apiVersion: 'v1', kind: 'Pod', name: 'db-0', uid: 'earlier' }], undefined, true],
+    ['another controller', 'Retain', [operator], undefined, false],
+    ['the set as controller', 'Retain', [plain, ours], [plain], false],
+  ])('a claim with %s, whenDeleted: %s', (_, whenDeleted, ownerReferences, expected, conflicts) => {
+    const set = setOf({ ...claims, persistentVolumeClaimRetentionPolicy: { whenDeleted } });
+    const result = plan(set, [podOf(0)], [v1], [{ metadata: { ...claimOf(0).metadata, ownerReferences } }]);
+    expect(result.claimOwners[0]?.ownerReferences).toEqual(expected);
+    expect(result.claimConflicts).toEqual(conflicts ? ['data-db-0'] : []);
+  });
+  it('takes no claim while it is being deleted', () => {
+    const set = setOf({ ...claims, persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } });
+    const input = { set, pods: [podOf(0)], revisions: [v1], claimOf: () => claimOf(0), nowMs: 0 };
+    expect(planStatefulSet({ ...input, owner: { ...owner, deleting: true } }).claimOwners).toEqual([]);
+  });
   it('makes no pod whose claim is about to go: it would take the data with it', () => {
     const going = { metadata: { ...claimOf(0).metadata, deletionTimestamp: 'x' } };
     const result = plan(setOf(claims), [], [v1], [going]);

@@ -42,6 +42,8 @@ export interface StatefulSetPlan {
   /** Made before the pods that use them. */
   readonly createClaims: readonly PersistentVolumeClaim[];
   readonly claimOwners: readonly ClaimOwnership[];
+  /** Names of claims that have another controller. */
+  readonly claimConflicts: readonly string[];
   readonly create: readonly Pod[];
   /** Missing pods that cannot be made now, and why. */
   readonly failures: readonly { readonly pod: string; readonly error: string }[];
@@ -106,6 +108,10 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
   });
   const needed = new Set(create.map((pod) => ordinalOf(set, pod) ?? 0));
   const status = computeStatus(view);
+  // A set that is being deleted must not take back claims that the garbage collector has orphaned.
+  const owners = owner.deleting
+    ? { changes: [], conflicts: [] }
+    : planClaimOwners(view, new Set(condemned(view).map(([ordinal]) => ordinal)));
   const inUse = new Set(input.pods.map(revisionOf));
   const isLive = ({ metadata }: ControllerRevision) =>
     [view.current.metadata?.name, update.metadata?.name].includes(metadata?.name) || inUse.has(metadata?.name ?? '');
@@ -113,7 +119,8 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
     revision: { ...found.step, of: update },
     deleteRevisions: surplusRevisions(revisions, isLive, set.spec?.revisionHistoryLimit),
     createClaims: owner.deleting ? [] : missingClaims(view, needed),
-    claimOwners: planClaimOwners(view, new Set(condemned(view).map(([ordinal]) => ordinal))),
+    claimOwners: owners.changes,
+    claimConflicts: owners.conflicts,
     create,
     failures,
     delete: steps.delete,
