@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { created, createRefusals, row, subresourceRefusals, updateRefusals } from '../validation-cases.ts';
 import { cronJobStrategy } from './cron-job.ts';
 import { jobStrategy } from './job.ts';
-import { scheduleProblem } from './schedule.ts';
 
 const metadata = { name: 'once', namespace: 'default' };
 const template: PodTemplateSpec = { spec: { containers: [{ name: 'c', image: 'i' }], restartPolicy: 'Never' } };
@@ -330,31 +329,6 @@ describe('a CronJob', () => {
       Active: 1,
       'Last Schedule': '4m5s',
     });
-  });
-});
-
-describe('a schedule', () => {
-  it.each([
-    '* * * * *',
-    '*/5 0-6,12 1 jan-mar MON-FRI',
-    '@daily',
-    '@every 1h30m',
-    '0 0 ? * 0',
-    '1-10/2 * * * *',
-  ])('can be %s', (schedule) => {
-    expect(scheduleProblem(schedule)).toBeUndefined();
-  });
-
-  it.each([
-    ['* * * *', 'expected exactly 5 fields, found 4: [* * * *]'],
-    ['a * * * *', 'failed to parse int from a: strconv.Atoi: parsing "a": invalid syntax'],
-    ['5-1 * * * *', 'beginning of range (5) beyond end of range (1): 5-1'],
-    ['* * 0 * *', 'beginning of range (0) below minimum (1): 0'],
-    ['*/0 * * * *', 'step of range should be a positive number: */0'],
-    ['@never', 'unrecognized descriptor: @never'],
-    ['@every x', 'failed to parse duration @every x: time: invalid duration "x"'],
-  ])('cannot be %s', (schedule, problem) => {
-    expect(scheduleProblem(schedule)).toBe(problem);
   });
 });
 

@@ -1,4 +1,4 @@
-import type { CronJob, CronJobSpec } from '@wherry/api';
+import { type CronJob, type CronJobSpec, parseSchedule, ScheduleError, zoneOffset } from '@wherry/api';
 import { ageColumn, count, nameColumn, none, podColumns, selectorText, text, trueFalse } from '../cells.ts';
 import { checkNonNegative, checkOneOf, checkRequired } from '../checks.ts';
 import { workloadWarnings } from '../core/pod/warnings.ts';
@@ -7,7 +7,6 @@ import { since } from '../human-duration.ts';
 import { asPrefix, dns1123Subdomain } from '../names.ts';
 import { strategyOf } from '../plain.ts';
 import { checkJobSpec } from './job-spec.ts';
-import { scheduleProblem } from './schedule.ts';
 
 /** Jobs are named after their CronJob, a dash and the minute, in at most 63 letters. */
 const nameLengthMax = 52;
@@ -67,8 +66,12 @@ function checkCronJobSpec(findings: Findings, spec: CronJobSpec = emptySpec, old
 
 /** A schedule that already names its zone may go on doing so; no new one may. */
 function checkSchedule(findings: Findings, { schedule, timeZone }: CronJobSpec, old: string): void {
-  const problem = scheduleProblem(schedule);
-  if (problem !== undefined) findings.push(invalid('spec.schedule', schedule, problem));
+  try {
+    parseSchedule(schedule);
+  } catch (error) {
+    if (!(error instanceof ScheduleError)) throw error;
+    findings.push(invalid('spec.schedule', schedule, error.message));
+  }
   if (!schedule.includes('TZ')) return;
   if (!old.includes('TZ')) {
     const detail = 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead';
@@ -86,17 +89,5 @@ function checkTimeZone(findings: Findings, zone: string): void {
   if (zone === '') refuse('timeZone must be nil or non-empty string');
   else if (zone.toLowerCase() === 'local') {
     refuse('timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones');
-  } else if (!isTimeZone(zone)) refuse(`unknown time zone ${zone}`);
-}
-
-function isTimeZone(zone: string): boolean {
-  // Intl also takes offsets, which the time zone database does not know.
-  if (/^[+-]/.test(zone)) return false;
-  try {
-    new Intl.DateTimeFormat('en', { timeZone: zone });
-    return true;
-  } catch (error) {
-    if (error instanceof RangeError) return false;
-    throw error;
-  }
+  } else if (zoneOffset(zone) === undefined) refuse(`unknown time zone ${zone}`);
 }

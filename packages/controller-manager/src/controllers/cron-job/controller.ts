@@ -92,7 +92,7 @@ class CronJobController {
       if (isNamespaceTerminating(error)) return undefined;
       if (isAlreadyExists(error)) {
         const found = await client.get(resources.jobs, name, { namespace, signal: actor.signal });
-        if (controllerOf(found.metadata)?.uid === controllerOf(job.metadata)?.uid) return found;
+        return controllerOf(found.metadata)?.uid === controllerOf(job.metadata)?.uid ? found : undefined;
       }
       this.#recorder.event(actor.regarding, 'Warning', 'FailedCreate', `Error creating job: ${textOf(error)}`);
       throw error;

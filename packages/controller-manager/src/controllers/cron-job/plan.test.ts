@@ -2,48 +2,9 @@ import type { CronJob, CronJobSpec, CronJobStatus, Job } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { Owner } from '../../pods/ownership.ts';
 import { type CronJobPlan, planCronJob, withActive } from './plan.ts';
-import { parseSchedule } from './schedule.ts';
 
 const at = (text: string) => Date.parse(text);
 const rfc3339 = (ms: number) => new Date(ms).toISOString().replace('.000Z', 'Z');
-
-describe('parseSchedule', () => {
-  const cases: readonly (readonly [string, string, string])[] = [
-    ['*/15 * * * *', '2025-01-01T00:00:00Z', '2025-01-01T00:15:00Z'],
-    ['5/20 * * * *', '2025-01-01T00:05:00Z', '2025-01-01T00:25:00Z'],
-    ['0 3 * * *', '2025-01-01T03:00:00Z', '2025-01-02T03:00:00Z'],
-    ['30 4 1,15 * 5', '2025-01-01T05:00:00Z', '2025-01-03T04:30:00Z'],
-    ['0 9-17 * JAN-MAR MON-FRI', '2025-01-03T17:30:00Z', '2025-01-06T09:00:00Z'],
-    ['0 0 29 2 *', '2025-01-01T00:00:00Z', '2028-02-29T00:00:00Z'],
-    ['@hourly', '2025-01-01T00:30:30Z', '2025-01-01T01:00:00Z'],
-    ['@every 90s', '2025-01-01T00:00:00Z', '2025-01-01T00:01:30Z'],
-  ];
-  it.each(cases)('%s after %s', (text, after, expected) => {
-    expect(rfc3339(parseSchedule(text).next(at(after)) ?? 0)).toBe(expected);
-  });
-  it('either day is enough when both are given', () => {
-    expect(rfc3339(parseSchedule('0 0 13 * fri').next(at('2025-01-04T00:00:00Z')) ?? 0)).toBe('2025-01-10T00:00:00Z');
-    expect(rfc3339(parseSchedule('0 0 13 * fri').next(at('2025-01-10T00:00:00Z')) ?? 0)).toBe('2025-01-13T00:00:00Z');
-  });
-  const zones: readonly (readonly [string, string, string, string])[] = [
-    ['Europe/Berlin', '0 9 * * *', '2025-01-01T00:00:00Z', '2025-01-01T08:00:00Z'],
-    ['Europe/Berlin', '0 9 * * *', '2025-07-01T00:00:00Z', '2025-07-01T07:00:00Z'],
-    // 02:30 does not exist on 30 March 2025.
-    ['Europe/Berlin', '30 2 * * *', '2025-03-29T12:00:00Z', '2025-03-31T00:30:00Z'],
-    // 02:30 comes twice on 26 October 2025.
-    ['Europe/Berlin', '30 2 * * *', '2025-10-25T12:00:00Z', '2025-10-26T00:30:00Z'],
-    ['America/New_York', '0 0 * * *', '2025-01-01T00:00:00Z', '2025-01-01T05:00:00Z'],
-  ];
-  it.each(zones)('in %s: %s after %s', (zone, text, after, expected) => {
-    expect(rfc3339(parseSchedule(text, zone).next(at(after)) ?? 0)).toBe(expected);
-  });
-  it.each(['* * * *', '61 * * * *', '5-1 * * * *', '*/0 * * * *', 'x * * * *', '@every x'])('refuses %s', (text) => {
-    expect(() => parseSchedule(text)).toThrow();
-  });
-  it('never', () => {
-    expect(parseSchedule('0 0 30 2 *').next(0)).toBeUndefined();
-  });
-});
 
 const owner: Owner = { apiVersion: 'batch/v1', kind: 'CronJob', name: 'c', namespace: 'ns', uid: 'u', deleting: false };
 const cronJobOf = (spec: Partial<CronJobSpec> = {}, status: CronJobStatus = {}): CronJob => ({
@@ -104,7 +65,7 @@ describe('planCronJob', () => {
     ['the schedule makes no sense', { schedule: 'often' }, {}, ['UnparseableSchedule']],
     ['the time zone does not exist', { timeZone: 'Mars/Olympus' }, {}, ['UnknownTimeZone']],
   ] as const)('starts nothing when %s', (_, spec, status, expected) => {
-    const result = plan(cronJobOf(spec, status), '2025-01-01T00:05:00Z', [jobOf('old')]);
+    const result = plan(cronJobOf(spec, status), '2025-01-01T00:05:00Z', 'active' in status ? [jobOf('old')] : []);
     expect(result.create).toBeUndefined();
     expect(reasons(result)).toEqual(expected);
   });
@@ -113,6 +74,27 @@ describe('planCronJob', () => {
       jobOf('old'),
     ]);
     expect([result.replace.length, result.create !== undefined]).toEqual([1, true]);
+  });
+  it.each(['Replace', 'Forbid'])('with %s, neither deletes nor waits for a Job made by hand', (concurrencyPolicy) => {
+    const result = plan(cronJobOf({ concurrencyPolicy }), '2025-01-01T00:05:00Z', [jobOf('by-hand')]);
+    expect(result).toMatchObject({ replace: [], create: { kind: 'Job' } });
+    expect([result.status, reasons(result)]).toEqual([{}, ['UnexpectedJob']]);
+  });
+  it('repeats a start that the status does not record', () => {
+    const name = `c-${at('2025-01-01T00:05:00Z') / 60_000}`;
+    expect(plan(cronJobOf(), '2025-01-01T00:05:10Z', [jobOf(name)]).create?.metadata?.name).toBe(name);
+  });
+  it.each([{}, { startingDeadlineSeconds: 60 }])('counts @every from the last start, with %o', (spec) => {
+    const cronJob = cronJobOf({ schedule: '@every 1.5h', ...spec });
+    expect(plan(cronJob, '2025-01-01T01:29:00Z')).toMatchObject({ create: undefined, requeueAfterMs: 60_100 });
+    expect(plan(cronJob, '2025-01-01T01:30:01Z').scheduledMs).toBe(at('2025-01-01T01:30:00Z'));
+  });
+  it.each([
+    ['Asia/Kolkata', '2025-01-01T05:35:00+05:30'],
+    ['America/New_York', '2024-12-31T19:05:00-05:00'],
+  ])('notes the scheduled time in the zone %s', (timeZone, expected) => {
+    const { create } = plan(cronJobOf({ timeZone }), '2025-01-01T00:05:00Z');
+    expect(Object.values(create?.metadata?.annotations ?? {})).toEqual([expected]);
   });
   it('follows what became of its Jobs', () => {
     const done = plan(cronJobOf({}, { active }), '2025-01-01T00:04:00Z', [jobOf('old', 'Complete')]);

@@ -1,14 +1,28 @@
-import type { CronJob, CronJobStatus, Job, ObjectReference } from '@wherry/api';
+import {
+  type CronJob,
+  type CronJobStatus,
+  type Job,
+  type ObjectReference,
+  parseSchedule,
+  type Schedule,
+  ScheduleError,
+  zoneOffset,
+} from '@wherry/api';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
 import { timeMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { parseSchedule, type Schedule, ScheduleError } from './schedule.ts';
 
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 /** Missed starts from which something must be wrong. */
 const MISSED_MAX = 100;
 /** Added to waits, so that a timer never fires just before the minute. */
 const SLACK_MS = 100;
+
+const TOO_MANY_MISSED: CronJobEvent = {
+  type: 'Warning',
+  reason: 'TooManyMissedTimes',
+  message: 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew',
+};
 
 export interface CronJobInput {
   readonly cronJob: CronJob;
@@ -59,10 +73,9 @@ export function planCronJob(input: CronJobInput): CronJobPlan {
     return { ...base, events: [...events, unreadable(cronJob, error)], why: error.message };
   }
   const due = mostRecentDue(input, schedule);
-  const next = schedule.next(input.nowMs);
-  const requeueAfterMs = next === undefined ? undefined : next - input.nowMs + SLACK_MS;
+  const requeueAfterMs = due.nextMs === undefined ? undefined : due.nextMs - input.nowMs + SLACK_MS;
   const waiting = { ...base, requeueAfterMs };
-  if (due.missed > MISSED_MAX) events.push(tooManyMissed(due.missed));
+  if (due.missed > MISSED_MAX) events.push(TOO_MANY_MISSED);
   if (due.atMs === undefined) return { ...waiting, events, why: 'no start is due' };
   return start(input, due.atMs, status, events, waiting);
 }
@@ -74,18 +87,10 @@ function start(
   events: CronJobEvent[],
   waiting: Omit<CronJobPlan, 'events' | 'why'>,
 ): CronJobPlan {
-  const { cronJob, owner, jobs, nowMs } = input;
-  const deadlineSeconds = cronJob.spec?.startingDeadlineSeconds;
-  if (deadlineSeconds !== undefined && atMs + Number(deadlineSeconds) * 1000 < nowMs) {
-    const message = `Missed scheduled time to start a job: ${new Date(atMs).toUTCString().replace('GMT', '+0000')}`;
-    events.push({ type: 'Warning', reason: 'MissSchedule', message });
-    return { ...waiting, events, why: 'the starting deadline has passed' };
-  }
+  const { cronJob, owner, jobs } = input;
   const name = jobName(owner.name, atMs);
-  if (jobs.some(({ metadata }) => metadata?.name === name) || timeMs(cronJob.status?.lastScheduleTime) === atMs) {
-    return { ...waiting, events, why: 'this start was made already' };
-  }
   const active = status.active ?? [];
+  if (active.some((job) => job.name === name)) return { ...waiting, events, why: 'this start was made already' };
   const policy = cronJob.spec?.concurrencyPolicy ?? 'Allow';
   if (policy === 'Forbid' && active.length > 0) {
     const message = 'Not starting job because prior execution is running and concurrency policy is Forbid';
@@ -127,6 +132,7 @@ function jobName(name: string, atMs: number): string {
 
 function buildJob({ cronJob, owner, rfc3339 }: CronJobInput, name: string, atMs: number): Job {
   const { metadata, spec } = cronJob.spec?.jobTemplate ?? {};
+  const offsetMs = zoneOffset(cronJob.spec?.timeZone ?? 'UTC')?.(atMs) ?? 0;
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',
@@ -134,12 +140,21 @@ function buildJob({ cronJob, owner, rfc3339 }: CronJobInput, name: string, atMs:
       name,
       namespace: owner.namespace,
       ...(metadata?.labels !== undefined && { labels: metadata.labels }),
-      annotations: { ...metadata?.annotations, [SCHEDULED_AT]: rfc3339(atMs) },
+      annotations: {
+        ...metadata?.annotations,
+        [SCHEDULED_AT]: rfc3339(atMs + offsetMs).replace('Z', offsetText(offsetMs)),
+      },
       creationTimestamp: rfc3339(atMs),
       ownerReferences: [controllerReference(owner)],
     },
     ...(spec !== undefined && { spec }),
   };
+}
+
+/** As RFC 3339 ends a time: `Z`, `+05:30`. */
+function offsetText(offsetMs: number): string {
+  if (offsetMs === 0) return 'Z';
+  return `${offsetMs < 0 ? '-' : '+'}${new Date(Math.abs(offsetMs)).toISOString().slice(11, 16)}`;
 }
 
 /** Brings the list of active Jobs up to date with what became of them. */
@@ -165,8 +180,9 @@ function followJobs({ cronJob, jobs }: CronJobInput): {
   });
   for (const job of jobs) {
     if (outcomeOf(job) === undefined && !listed.has(job.metadata?.uid ?? '')) {
-      // Created by us just before a crash: the name says that it is ours.
-      active.push(referenceOf(job));
+      // Made by hand, or by us just before a crash: then the start is repeated, and finds its Job by name.
+      const message = `Saw a job that the controller did not create or forgot: ${job.metadata?.name}`;
+      events.push({ type: 'Warning', reason: 'UnexpectedJob', message });
     }
     const completed = outcomeOf(job) === 'Complete' ? job.status?.completionTime : undefined;
     if (completed !== undefined && (timeMs(completed) ?? 0) > (timeMs(lastSuccessfulTime) ?? 0)) {
@@ -201,22 +217,21 @@ function finishedSurplus({ cronJob, jobs }: CronJobInput): readonly Job[] {
   return [...surplus('Complete', successfulJobsHistoryLimit), ...surplus('Failed', failedJobsHistoryLimit)];
 }
 
-/** The latest start that is due; earlier ones that were missed are counted, not made up for. */
+/** The latest start that is due, and the one after it; earlier ones that were missed are counted, not made up for. */
 function mostRecentDue(
   { cronJob, nowMs }: CronJobInput,
   schedule: Schedule,
-): { readonly atMs: number | undefined; readonly missed: number } {
-  const { lastScheduleTime } = cronJob.status ?? {};
-  const deadlineSeconds = cronJob.spec?.startingDeadlineSeconds;
-  let earliestMs = timeMs(lastScheduleTime) ?? timeMs(cronJob.metadata?.creationTimestamp) ?? nowMs;
-  if (deadlineSeconds !== undefined) earliestMs = Math.max(earliestMs, nowMs - Number(deadlineSeconds) * 1000);
-  const first = schedule.next(earliestMs);
-  if (first === undefined || first > nowMs) return { atMs: undefined, missed: 0 };
-  const second = schedule.next(first);
-  if (second === undefined || second > nowMs) return { atMs: first, missed: 1 };
-  const periodMs = second - first;
+): { readonly atMs: number | undefined; readonly missed: number; readonly nextMs: number | undefined } {
+  const sinceMs = timeMs(cronJob.status?.lastScheduleTime) ?? timeMs(cronJob.metadata?.creationTimestamp) ?? nowMs;
+  const first = schedule.next(sinceMs);
+  if (first === undefined || first > nowMs) return { atMs: undefined, missed: 0, nextMs: first };
+  const periodMs = (schedule.next(first) ?? nowMs + 1) - first;
   const missed = Math.floor((nowMs - first) / periodMs) + 1;
-  return { atMs: lastStart(schedule, { first, periodMs, missed, nowMs }), missed };
+  const atMs = lastStart(schedule, { first, periodMs, missed, nowMs });
+  const nextMs = schedule.next(atMs);
+  const deadlineMs = Number(cronJob.spec?.startingDeadlineSeconds ?? Number.POSITIVE_INFINITY) * 1000;
+  if (atMs + deadlineMs < nowMs) return { atMs: undefined, missed: 0, nextMs };
+  return { atMs, missed: Math.min(missed, Math.ceil(deadlineMs / periodMs)), nextMs };
 }
 
 interface Missed {
@@ -239,14 +254,10 @@ function lastStart(schedule: Schedule, { first, periodMs, missed, nowMs }: Misse
   }
 }
 
-function tooManyMissed(missed: number): CronJobEvent {
-  const message = `too many missed start times: ${missed}. Set or decrease .spec.startingDeadlineSeconds or check clock skew`;
-  return { type: 'Warning', reason: 'TooManyMissedTimes', message };
-}
-
 function unreadable(cronJob: CronJob, error: ScheduleError): CronJobEvent {
-  if (error.message.startsWith('unknown time zone')) {
-    const message = `invalid timeZone: "${cronJob.spec?.timeZone}": ${error.message}`;
+  const { timeZone = 'UTC' } = cronJob.spec ?? {};
+  if (zoneOffset(timeZone) === undefined) {
+    const message = `invalid timeZone: "${timeZone}": unknown time zone ${timeZone}`;
     return { type: 'Warning', reason: 'UnknownTimeZone', message };
   }
   const message = `unparseable schedule: "${cronJob.spec?.schedule}" : ${error.message}`;
