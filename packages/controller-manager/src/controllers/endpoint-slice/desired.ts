@@ -111,12 +111,17 @@ export function endpointHostname(service: Service, pod: Pod): string | undefined
 }
 
 function hintsFor(service: Service, zone: string | undefined, nodeName: string | undefined): Endpoint['hints'] {
-  const wish = service.spec?.trafficDistribution;
-  // Zones are then given out for all endpoints together.
-  if (zone === undefined || isTopologyAware(service)) return undefined;
-  if (wish === 'PreferClose' || wish === 'PreferSameZone') return { forZones: [{ name: zone }] };
-  if (wish !== 'PreferSameNode' || nodeName === undefined) return undefined;
-  return { forZones: [{ name: zone }], forNodes: [{ name: nodeName }] };
+  const distribution = service.spec?.trafficDistribution ?? '';
+  // With topology-aware routing, zones are given out for all endpoints together.
+  if (isTopologyAware(service) || !['PreferClose', 'PreferSameZone', 'PreferSameNode'].includes(distribution)) {
+    return undefined;
+  }
+  const forNode = distribution === 'PreferSameNode' ? nodeName : undefined;
+  if (zone === undefined && forNode === undefined) return undefined;
+  return {
+    ...(zone !== undefined && { forZones: [{ name: zone }] }),
+    ...(forNode !== undefined && { forNodes: [{ name: forNode }] }),
+  };
 }
 
 function endpointPorts(service: Service, pod: Pod): DiscoveryV1EndpointPort[] {

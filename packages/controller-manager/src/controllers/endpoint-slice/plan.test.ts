@@ -194,6 +194,16 @@ describe('planSlices', () => {
     expect(slice?.endpoints[0]?.hints).toEqual({ forZones: [{ name: 'z1' }] });
   });
 
+  it.each([
+    ['PreferSameNode', node, { forZones: [{ name: 'z1' }], forNodes: [{ name: 'n1' }] }],
+    ['PreferSameNode', {}, { forNodes: [{ name: 'n1' }] }],
+    ['PreferSameZone', {}, undefined],
+  ])('hints for %s on the node %j', (trafficDistribution, host, expected) => {
+    const input = { service: serviceOf({ trafficDistribution }), pods: [podOf('a')], slices: [] };
+    const { create } = planSlices({ ...input, nodeOf: () => host, zoneShares: () => expect.unreachable() });
+    expect(create[0]?.endpoints.map(({ hints }) => hints)).toEqual([expected]);
+  });
+
   it('shares endpoints out between zones where the annotation asks for it, and says whether it could', () => {
     const service = serviceOf({ trafficDistribution: 'PreferClose' });
     const aware = {
