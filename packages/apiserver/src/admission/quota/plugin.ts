@@ -1,4 +1,4 @@
-import { forbidden, quotaEvaluatorOf } from '@wherry/api';
+import { forbidden, type Pod, quotaEvaluatorOf } from '@wherry/api';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
 import type { QuotaLedger } from './ledger.ts';
 
@@ -39,10 +39,12 @@ async function charge(attributes: AdmissionAttributes, charged: Charged, ledger:
 }
 
 /** Writes that can change what an object takes of a quota. */
-function isMeasured({ stored, operation, subresource }: AdmissionAttributes): boolean {
+function isMeasured({ stored, operation, subresource, object, old }: AdmissionAttributes): boolean {
   switch (stored.group === '' ? stored.resource : '') {
     case 'pods':
-      return operation === 'CREATE' ? subresource === '' : subresource === 'resize';
+      if (subresource !== '') return subresource === 'resize' && operation === 'UPDATE';
+      // A first activeDeadlineSeconds moves a pod into the scope Terminating.
+      return operation === 'CREATE' || hasDeadline(object) !== hasDeadline(old);
     case 'services':
       return subresource === '';
     case 'persistentvolumeclaims':
@@ -50,4 +52,8 @@ function isMeasured({ stored, operation, subresource }: AdmissionAttributes): bo
     default:
       return operation === 'CREATE' && subresource === '';
   }
+}
+
+function hasDeadline(pod: AdmissionAttributes['object']): boolean {
+  return (pod as Pod | undefined)?.spec?.activeDeadlineSeconds !== undefined;
 }
