@@ -5,5 +5,13 @@ export const cluster = new Cluster({
   name: 'docker-suite',
   nodes: 3,
   port: 17_543,
-  flags: ['--profile', 'fast', '--runtime', 'docker', '--ip-family', 'dual'],
+  flags: [
+    '--profile',
+    'fast',
+    '--runtime',
+    'docker',
+    '--ip-family',
+    'dual',
+    '--kube-controller-manager-arg=namespace-deletion-delay=250ms',
+  ],
 });

@@ -14,7 +14,7 @@ export type { Regarding } from './events/reference.ts';
 export { SeriesRecorder } from './events/series-recorder.ts';
 export { createFollowingClient, type FollowingClientOptions } from './following-client.ts';
 export type { IndexFunction } from './informer/indexer.ts';
-export { type Change, type Informer, InformerCache } from './informer/informer.ts';
+export { type Change, type Informer, InformerCache, withoutManagedFields } from './informer/informer.ts';
 export { InformerFactory, type InformerFactoryOptions, type InformerOptions } from './informer/informer-factory.ts';
 export { type Kubeconfig, loadKubeconfig } from './kubeconfig/kubeconfig.ts';
 export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elector.ts';

@@ -132,6 +132,10 @@ describe('namespaces', () => {
     });
     world.kubeletsRun = false;
     await world.client.delete(resources.namespaces, 'ns');
+    // For 5 s the content is left to the client, also when that deletes some of it.
+    await world.client.delete(resources.serviceaccounts, 'default', { namespace: 'ns' });
+    await world.run(4_900);
+    expect(pods().map(({ metadata }) => metadata?.deletionTimestamp)).toEqual([undefined]);
     await world.run(1_000);
     const [namespace] = world.api.list(resources.namespaces);
     expect(namespace?.status?.conditions?.find(({ type }) => type === 'NamespaceContentRemaining')?.message).toBe(

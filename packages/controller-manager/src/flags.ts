@@ -121,6 +121,11 @@ export const flags = {
     help: 'a pod that became unready within this time of its start has never been ready',
   },
   'resource-quota-sync-period': { kind: 'duration', default: 300_000, help: 'between two counts of a quota usage' },
+  'namespace-deletion-delay': {
+    kind: 'duration',
+    default: 5_000,
+    help: 'before the content of a deleted namespace is deleted',
+  },
 } as const satisfies FlagSpec;
 
 export type Flags = FlagValues<typeof flags>;
@@ -184,6 +189,7 @@ export function optionsOf(given: Flags, files: Files): Options {
     clusterSigningDurationMs: given['cluster-signing-duration'],
     ...files,
     resourceQuotaSyncPeriodMs: given['resource-quota-sync-period'],
+    namespaceDeletionDelayMs: given['namespace-deletion-delay'],
     loadBalancerCidrs: given['load-balancer-cidrs'],
     autoscaling: {
       syncPeriodMs: given['horizontal-pod-autoscaler-sync-period'],

@@ -4,6 +4,7 @@ import { Caches } from './spine/caches.ts';
 import { type ControllerContext, recorders, type StartController } from './spine/context.ts';
 import type { RunHostCommand } from './spine/host-commands.ts';
 import type { Options } from './spine/options.ts';
+import { ServedResources } from './spine/served-resources.ts';
 
 export interface ManagerOptions {
   readonly client: ApiClient;
@@ -21,10 +22,11 @@ export interface ManagerOptions {
 /** Starts the chosen controllers on shared caches. */
 export function startControllers(manager: ManagerOptions): void {
   const { client, clock, random, logger, metrics, scope, options, runHostCommand } = manager;
-  const caches = new Caches(new InformerFactory({ client, clock, random, logger, scope }));
+  const factory = new InformerFactory({ client, clock, random, logger, scope });
+  const caches = new Caches(factory);
   const queues = new QueueMetrics(metrics);
   const base = { client, caches, clock, random, logger, metrics, queues, scope, options, runHostCommand };
-  const context: ControllerContext = { ...base, recorder: recorders(base) };
+  const context: ControllerContext = { ...base, served: new ServedResources(base, factory), recorder: recorders(base) };
   for (const [name, start] of manager.controllers) {
     logger.info({ controller: name }, 'starting controller');
     start(context);

@@ -1,4 +1,4 @@
-import { type PersistentVolumeClaim, resources } from '@wherry/api';
+import { type ApiObject, type PersistentVolumeClaim, resources } from '@wherry/api';
 import { afterEach, expect, it } from 'vitest';
 import { World } from './testing/world.ts';
 
@@ -29,6 +29,38 @@ it('a quota is counted when it appears, when objects go, and not when they come'
   await world.client.create(resources.configmaps, map('c'));
   await world.run(310_000, 10_000);
   expect(used()?.['configmaps']).toBe('1');
+});
+
+it.each([
+  {
+    resource: resources.pods,
+    spec: { containers: [{ name: 'c' }] },
+    change: { activeDeadlineSeconds: 30 },
+    scope: { scopeName: 'NotTerminating', operator: 'Exists' },
+  },
+  {
+    resource: resources.persistentvolumeclaims,
+    spec: { volumeAttributesClassName: 'gold' },
+    change: { volumeAttributesClassName: 'silver' },
+    scope: { scopeName: 'VolumeAttributesClass', operator: 'In', values: ['gold'] },
+  },
+])('a quota is released when an update leaves its scope $scope.scopeName', async ({
+  resource,
+  spec,
+  change,
+  scope,
+}) => {
+  world = new World('resourcequota-controller');
+  const metadata = { name: 'a', namespace: 'ns' };
+  const object = { metadata, spec };
+  await world.client.create<ApiObject>(resource, object);
+  const limits = { hard: { [resource.resource]: '1' }, scopeSelector: { matchExpressions: [scope] } };
+  await world.client.create(resources.resourcequotas, { metadata, spec: limits });
+  await world.run(1_000);
+  expect(used()).toEqual({ [resource.resource]: '1' });
+  await world.client.patch<ApiObject>(resource, 'a', { spec: change }, { namespace: 'ns' });
+  await world.run(1_000);
+  expect(used()).toEqual({ [resource.resource]: '0' });
 });
 
 it('a quota counts what it can while an extension server is silent', async () => {

@@ -181,6 +181,9 @@ export const isAlreadyExists = (error: unknown): boolean => statusErrorOf(error)
 export const isConflict = (error: unknown): boolean => hasReason(error, 'Conflict');
 export const isInvalid = (error: unknown): boolean => hasReason(error, 'Invalid');
 export const isForbidden = (error: unknown): boolean => hasReason(error, 'Forbidden');
+/** A create was refused because its namespace is being deleted. */
+export const isNamespaceTerminating = (error: unknown): boolean =>
+  statusErrorOf(error)?.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating') ?? false;
 export const isUnauthorized = (error: unknown): boolean => hasReason(error, 'Unauthorized');
 /** Both reasons that mean "that revision is no longer kept; list again". */
 export const isExpired = (error: unknown): boolean => statusErrorOf(error)?.code === 410;

@@ -38,6 +38,7 @@ export const timings: Readonly<Record<Profile, Timings>> = {
     controllerManager: [
       '--node-monitor-period=500ms',
       '--node-monitor-grace-period=4s',
+      '--namespace-deletion-delay=1s',
       '--horizontal-pod-autoscaler-sync-period=2s',
       '--horizontal-pod-autoscaler-downscale-stabilization=10s',
       '--horizontal-pod-autoscaler-cpu-initialization-period=5s',

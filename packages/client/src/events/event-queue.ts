@@ -1,3 +1,4 @@
+import { isNamespaceTerminating, isNotFound } from '@wherry/api';
 import type { Logger, Scope } from '@wherry/daemon';
 
 /** Events waiting to be sent; more are dropped and counted, for events are best effort. */
@@ -29,8 +30,9 @@ export class EventQueue {
         try {
           await next();
         } catch (error) {
-          // An event that cannot be stored (namespace gone, server away) is lost, as upstream; work goes on.
-          this.#logger.warn({ err: error, dropped: this.#dropped }, 'cannot write an event');
+          // An event that cannot be stored is lost, as upstream. That is expected of a namespace that ends or is gone.
+          const level = signal.aborted || isNamespaceTerminating(error) || isNotFound(error) ? 'debug' : 'warn';
+          this.#logger[level]({ err: error, dropped: this.#dropped }, 'cannot write an event');
         }
       }
       this.#sending = false;

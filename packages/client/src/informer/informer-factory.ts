@@ -41,4 +41,12 @@ export class InformerFactory {
     );
     return cache;
   }
+
+  /** Keeps the caller's cache equal to all objects of a resource, until `stop` or the end of the scope. */
+  feed<T extends ApiObject>(cache: InformerCache<T>, resource: Resource<T>, stop: AbortSignal): void {
+    const { client, clock, random, logger, scope } = this.#options;
+    scope.run(`reflect ${resource.resource}`, (signal) =>
+      reflect({ client, resource, cache, clock, random, logger }, AbortSignal.any([signal, stop])),
+    );
+  }
 }

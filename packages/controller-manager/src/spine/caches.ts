@@ -10,7 +10,7 @@ import {
   type Resource,
   resources,
 } from '@wherry/api';
-import type { Informer, InformerFactory, InformerOptions } from '@wherry/client';
+import { type Informer, type InformerFactory, type InformerOptions, withoutManagedFields } from '@wherry/client';
 import { claimsOf } from '../pods/claims.ts';
 import { projectPod } from '../pods/projection.ts';
 
@@ -53,7 +53,7 @@ export class Caches {
     return this.of(resources.pods);
   }
 
-  /** The shared cache of a resource. */
+  /** The shared cache of a built-in resource; `ServedResources` has those of custom ones. */
   of<T extends ApiObject>(resource: Resource<T>): Informer<T> {
     const key = `${resource.group}/${resource.resource}`;
     const known = this.#made.get(key);
@@ -131,8 +131,8 @@ function isRead({ metadata }: ConfigMap): boolean {
   return name === 'kube-root-ca.crt' || (namespace === 'kube-public' && name === 'cluster-info');
 }
 
-function metadataOnly<T extends ApiObject>(object: T): T {
-  return { metadata: object.metadata } as T;
+export function metadataOnly<T extends ApiObject>({ metadata }: T): T {
+  return withoutManagedFields({ metadata } as T);
 }
 
 function projectNode(node: Node): Node {

@@ -4,11 +4,13 @@ import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import type { Caches } from './caches.ts';
 import type { RunHostCommand } from './host-commands.ts';
 import type { Options } from './options.ts';
+import type { ServedResources } from './served-resources.ts';
 
 /** What every controller is given. */
 export interface ControllerContext {
   readonly client: ApiClient;
   readonly caches: Caches;
+  readonly served: ServedResources;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -25,7 +27,7 @@ export interface ControllerContext {
 /** Starts one controller; it runs until the context's scope closes. */
 export type StartController = (context: ControllerContext) => void;
 
-export function recorders(base: Omit<ControllerContext, 'recorder'>): (component: string) => EventRecorder {
+export function recorders(base: Omit<ControllerContext, 'recorder' | 'served'>): (component: string) => EventRecorder {
   const { client, clock, logger, scope } = base;
   const made = new Map<string, EventRecorder>();
   return (component) => {

@@ -13,18 +13,20 @@ import {
 import type { Logger } from '@wherry/daemon';
 import type { ControllerContext } from './context.ts';
 
+export type KeyedContext = Pick<ControllerContext, 'clock' | 'logger' | 'queues' | 'scope'>;
+
 /** The part of a controller that is the same for all: a queue of keys, workers, and own writes awaited. */
 export class Keyed {
   readonly queue: WorkQueue;
   readonly own: OwnWrites;
   readonly logger: Logger;
-  readonly #context: ControllerContext;
+  readonly #context: KeyedContext;
   readonly #name: string;
   /** Versions of the changes for which keys wait in the queue, and for which they are being looked at. */
   readonly #waiting = new Map<string, string[]>();
   readonly #woken = new Map<string, readonly string[]>();
 
-  constructor(context: ControllerContext, name: string, backoff: BackoffLimits = {}) {
+  constructor(context: KeyedContext, name: string, backoff: BackoffLimits = {}) {
     this.#context = context;
     this.#name = name;
     this.logger = context.logger.child({ controller: name });

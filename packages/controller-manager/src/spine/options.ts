@@ -23,6 +23,8 @@ export interface Options {
   readonly clusterSigning: { readonly cert: string; readonly key: string } | undefined;
   readonly clusterSigningDurationMs: number;
   readonly resourceQuotaSyncPeriodMs: number;
+  /** Between seeing a namespace deleted and deleting its content: clients that delete it themselves finish first. */
+  readonly namespaceDeletionDelayMs: number;
   readonly configureCloudRoutes: boolean;
   /** Addresses for Services of type LoadBalancer, which this host routes to nodes; none: no such provider here. */
   readonly loadBalancerCidrs: readonly string[];

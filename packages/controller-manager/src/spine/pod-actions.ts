@@ -1,12 +1,12 @@
 import {
   isConflict,
   isInvalid,
+  isNamespaceTerminating,
   isNotFound,
   type ObjectReference,
   objectKey,
   type Pod,
   resources,
-  StatusError,
 } from '@wherry/api';
 import type { EventRecorder, PlanRecord } from '@wherry/client';
 import { adoptionPatch, type Owner, releasePatch } from '../pods/ownership.ts';
@@ -124,11 +124,6 @@ export class PodActions {
 
 function podKey(pod: Pod): string {
   return `pods/${objectKey(pod)}`;
-}
-
-export function isNamespaceTerminating(error: unknown): boolean {
-  if (!(error instanceof StatusError)) return false;
-  return error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating') ?? false;
 }
 
 export function textOf(error: unknown): string {

@@ -57,6 +57,10 @@ export class FakeApi implements Transport {
   fail: ((request: string) => StatusError | undefined) | undefined;
   /** Paths of APIs that extension servers have, and what they answer. */
   readonly extensions = new Map<string, (query: URLSearchParams) => object>();
+  /** Custom resources, each in the one version that is served. */
+  custom: readonly Resource[] = [];
+  /** Paths of all GET requests. */
+  readonly reads: string[] = [];
   #revision = 1;
 
   constructor(clock: Clock, random: Random) {
@@ -77,10 +81,12 @@ export class FakeApi implements Transport {
   async request(request: ApiRequest): Promise<ApiResponse> {
     try {
       const url = new URL(request.path, 'http://fake');
-      if (url.pathname === '/api' || url.pathname === '/apis') return json(200, discoveryOf(url.pathname === '/api'));
+      if (url.pathname === '/api' || url.pathname === '/apis')
+        return json(200, discoveryOf(url.pathname === '/api', this.custom));
       const extension = this.extensions.get(url.pathname);
       if (extension !== undefined) return json(200, extension(url.searchParams));
-      const target = parse(url.pathname);
+      if (request.method === 'GET') this.reads.push(url.pathname);
+      const target = parse(url.pathname, this.custom);
       const body: unknown = request.body === undefined ? undefined : JSON.parse(String(request.body));
       if (request.method === 'GET') {
         if (url.searchParams.get('watch') === 'true') {
@@ -297,15 +303,16 @@ function json(status: number, value: unknown): ApiResponse {
 const collectionOf = ({ group, resource }: Resource): string => `${group}/${resource}`;
 const keyOf = ({ resource, namespace, name }: Target): string => `${collectionOf(resource)} ${namespace}/${name}`;
 
-function parse(path: string): Target {
+function parse(path: string, custom: readonly Resource[]): Target {
   const parts = path.split('/').filter((part) => part !== '');
   const group = parts[0] === 'api' ? '' : (parts[1] ?? '');
   const rest = parts.slice(parts[0] === 'api' ? 2 : 3);
   const scoped = rest[0] === 'namespaces' && rest.length > 2 && !['finalize', 'status'].includes(rest[2] ?? '');
   const namespace = scoped ? (rest[1] ?? '') : '';
   const [plural = '', name = '', subresource = ''] = scoped ? rest.slice(2) : rest;
-  const resource = resourceTable.find((entry) => entry.group === group && entry.resource === plural);
-  if (resource === undefined) throw notFound({ group, resource: plural }, name);
+  const served = [...resourceTable, ...custom.filter(({ version }) => version === parts[2])];
+  const resource = served.find((entry) => entry.group === group && entry.resource === plural);
+  if (resource === undefined) throw notFound({ group, resource: plural }, '');
   return { resource, namespace, name, subresource };
 }
 
@@ -320,9 +327,12 @@ function scaleOf({ metadata, spec, status }: Stored): Stored {
   };
 }
 
-function discoveryOf(core: boolean): object {
+function discoveryOf(core: boolean, custom: readonly Resource[]): object {
+  const all = ['create', 'delete', 'get', 'list', 'patch', 'watch'];
   const groups = Map.groupBy(
-    resourceTable.filter(({ group, preferred }) => preferred && (group === '') === core),
+    [...resourceTable, ...custom.map((entry) => ({ ...entry, preferred: true, verbs: all }))].filter(
+      ({ group, preferred }) => preferred && (group === '') === core,
+    ),
     ({ group }) => group,
   );
   const items = [...groups].map(([name, entries]) => ({

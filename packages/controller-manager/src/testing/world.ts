@@ -27,6 +27,7 @@ export const testOptions: Options = {
   clusterSigning: undefined,
   clusterSigningDurationMs: 365 * 24 * 3_600_000,
   resourceQuotaSyncPeriodMs: 300_000,
+  namespaceDeletionDelayMs: 5_000,
   configureCloudRoutes: true,
   loadBalancerCidrs: ['192.0.2.8/30'],
   autoscaling: {

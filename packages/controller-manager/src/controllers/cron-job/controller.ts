@@ -3,6 +3,7 @@ import {
   type CronJobStatus,
   controllerOf,
   isAlreadyExists,
+  isNamespaceTerminating,
   isNotFound,
   type Job,
   objectKey,
@@ -14,7 +15,7 @@ import { ownerOf } from '../../pods/ownership.ts';
 import { BY_CONTROLLER } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, isNamespaceTerminating, textOf } from '../../spine/pod-actions.ts';
+import { type Actor, textOf } from '../../spine/pod-actions.ts';
 import { type CronJobPlan, planCronJob, withActive } from './plan.ts';
 
 export function startCronJobs(context: ControllerContext): void {

@@ -3,6 +3,7 @@ import {
   controllerOf,
   type DaemonSet,
   type DaemonSetStatus,
+  isNamespaceTerminating,
   type Node,
   objectKey,
   type Pod,
@@ -16,7 +17,7 @@ import { actOnEach, slowStart } from '../../spine/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, isNamespaceTerminating, PodActions } from '../../spine/pod-actions.ts';
+import { type Actor, PodActions } from '../../spine/pod-actions.ts';
 import { orphanOwners } from '../../spine/pod-owners.ts';
 import { RevisionActions } from '../../spine/revision-actions.ts';
 import { targetNode } from './placement.ts';

@@ -2,6 +2,7 @@ import {
   controllerOf,
   type Deployment,
   isAlreadyExists,
+  isNamespaceTerminating,
   isNotFound,
   objectKey,
   type Pod,
@@ -16,7 +17,7 @@ import { actOnEach } from '../../spine/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { isNamespaceTerminating, textOf } from '../../spine/pod-actions.ts';
+import { textOf } from '../../spine/pod-actions.ts';
 import { orphanOwners } from '../../spine/pod-owners.ts';
 import { REVISION } from './annotations.ts';
 import type { DeploymentAction } from './draft.ts';

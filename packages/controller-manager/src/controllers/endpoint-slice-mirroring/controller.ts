@@ -1,8 +1,8 @@
-import { type EndpointSlice, resources } from '@wherry/api';
+import { type EndpointSlice, isNamespaceTerminating, resources } from '@wherry/api';
 import { BY_SERVICE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, isNamespaceTerminating } from '../../spine/pod-actions.ts';
+import type { Actor } from '../../spine/pod-actions.ts';
 import { writeSlices } from '../../spine/slice-actions.ts';
 import { MANAGED_BY_LABEL } from '../endpoint-slice/plan.ts';
 import { isMirrored, MIRROR_MANAGED_BY, planMirror } from './plan.ts';

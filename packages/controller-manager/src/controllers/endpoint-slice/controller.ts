@@ -1,9 +1,17 @@
-import { type EndpointSlice, type Node, objectKey, type Pod, resources, type Service } from '@wherry/api';
+import {
+  type EndpointSlice,
+  isNamespaceTerminating,
+  type Node,
+  objectKey,
+  type Pod,
+  resources,
+  type Service,
+} from '@wherry/api';
 import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
 import { BY_NAMESPACE, BY_NODE, BY_SERVICE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { isNamespaceTerminating, textOf } from '../../spine/pod-actions.ts';
+import { textOf } from '../../spine/pod-actions.ts';
 import { writeSlices } from '../../spine/slice-actions.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';

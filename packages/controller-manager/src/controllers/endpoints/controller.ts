@@ -1,9 +1,17 @@
-import { type Endpoints, isNotFound, objectKey, type Pod, resources, type Service } from '@wherry/api';
+import {
+  type Endpoints,
+  isNamespaceTerminating,
+  isNotFound,
+  objectKey,
+  type Pod,
+  resources,
+  type Service,
+} from '@wherry/api';
 import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
 import { BY_NAMESPACE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { isNamespaceTerminating, textOf } from '../../spine/pod-actions.ts';
+import { textOf } from '../../spine/pod-actions.ts';
 import { affectsEndpoints, isSelecting, selects } from '../endpoint-slice/selection.ts';
 import { planEndpoints } from './plan.ts';
 

@@ -1,7 +1,6 @@
-import { isAlreadyExists, isNotFound, resources } from '@wherry/api';
+import { isAlreadyExists, isNamespaceTerminating, isNotFound, resources } from '@wherry/api';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { isNamespaceTerminating } from '../../spine/pod-actions.ts';
 import { hasEphemeralVolumes, planEphemeralVolumes } from './plan.ts';
 
 /** Makes the claims of pods' ephemeral volumes. Keys are pods. */

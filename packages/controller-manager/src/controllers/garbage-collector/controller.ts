@@ -1,9 +1,9 @@
-import { type ApiObject, isConflict, isNotFound, type OwnerReference } from '@wherry/api';
+import { type ApiObject, isConflict, isNotFound, type OwnerReference, type Resource, statusErrorOf } from '@wherry/api';
 import type { EventRecorder, Outcome, PlanRecord } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { actOnEach } from '../../spine/batches.ts';
 import type { ControllerContext } from '../../spine/context.ts';
-import { collectable, type DiscoveredResource, discover, resourceOfKind } from '../../spine/discovery.ts';
+import { resourceOfKind } from '../../spine/discovery.ts';
 import { Keyed } from '../../spine/keyed.ts';
 import { AbsentOwners } from './absent-owners.ts';
 import {
@@ -18,8 +18,6 @@ import {
 } from './graph.ts';
 import { judge, type OwnerState } from './plan.ts';
 
-/** How often to ask whether there are new kinds of objects (upstream's period). */
-const RESYNC_MS = 30_000;
 /** How long to wait for all caches before working with those that are there (upstream's). */
 const FIRST_SYNC_MS_MAX = 30_000;
 
@@ -34,8 +32,6 @@ class GarbageCollector {
   readonly #judging: Keyed;
   readonly #orphaning: Keyed;
   readonly #recorder: EventRecorder;
-  readonly #followed = new Set<string>();
-  #discovered: readonly DiscoveredResource[] = [];
 
   constructor(context: ControllerContext) {
     this.#context = context;
@@ -45,43 +41,21 @@ class GarbageCollector {
   }
 
   start(): void {
-    const { clock, scope, options, logger } = this.#context;
+    const { clock, scope, options, served } = this.#context;
+    served.onChange((resource, { kind, object }) => {
+      this.#enqueue(kind === 'deleted' ? this.#forget(object) : this.#graph.upsert(resource, object), object);
+    });
     scope.run('garbage collector', async (signal) => {
-      let started = false;
-      do {
-        try {
-          const waits = await this.#follow(signal);
-          if (started) continue;
-          await Promise.race([Promise.all(waits), pause(clock, FIRST_SYNC_MS_MAX, signal)]);
-          const workers = options.concurrent.garbageCollector;
-          this.#judging.run(workers, [], (uid, workSignal) => this.#judge(uid, workSignal));
-          this.#orphaning.run(workers, [], (uid, workSignal) => this.#orphan(uid, workSignal));
-          started = true;
-        } catch (error) {
-          if (signal.aborted) return;
-          logger.warn({ controller: 'garbage-collector', err: error }, 'cannot discover resources, will try again');
-        }
-      } while (await pause(clock, started ? RESYNC_MS : 1_000, signal));
+      const lists = (await served.caches()).map((cache) => cache.synced(signal));
+      await Promise.race([Promise.all(lists), pause(clock, FIRST_SYNC_MS_MAX, signal)]);
+      const workers = options.concurrent.garbageCollector;
+      this.#judging.run(workers, [], (uid, workSignal) => this.#judge(uid, workSignal));
+      this.#orphaning.run(workers, [], (uid, workSignal) => this.#orphan(uid, workSignal));
     });
   }
 
-  /** Watches the metadata of everything that can be deleted. @returns the new caches' first lists */
-  async #follow(signal: AbortSignal): Promise<Promise<void>[]> {
-    const { caches, client, scope } = this.#context;
-    this.#discovered = (await discover(client, signal)).resources;
-    const waits: Promise<void>[] = [];
-    for (const resource of this.#discovered.filter(collectable)) {
-      const key = `${resource.group}/${resource.resource}`;
-      if (this.#followed.has(key)) continue;
-      this.#followed.add(key);
-      const cache = caches.of(resource);
-      const stop = cache.onChange(({ kind, object }) => {
-        this.#enqueue(kind === 'deleted' ? this.#forget(object) : this.#graph.upsert(resource, object), object);
-      });
-      scope.onClose(stop);
-      waits.push(cache.synced(signal));
-    }
-    return waits;
+  #resourceOf({ resource }: GraphNode): Resource | undefined {
+    return resource === undefined ? undefined : this.#context.served.current(resource);
   }
 
   #forget(object: ApiObject): Affected {
@@ -152,7 +126,7 @@ class GarbageCollector {
 
   /** Only the server's word makes an owner absent; caches may lag behind. */
   async #ask(coordinates: Coordinates, signal: AbortSignal): Promise<OwnerState> {
-    const resource = resourceOfKind(this.#discovered, coordinates.apiVersion, coordinates.kind);
+    const resource = resourceOfKind(this.#context.served.resources, coordinates.apiVersion, coordinates.kind);
     if (resource === undefined) {
       throw new Error(
         `Cannot look for owner ${coordinates.kind} "${coordinates.name}": no such kind in ${coordinates.apiVersion}`,
@@ -165,7 +139,7 @@ class GarbageCollector {
       const found = await this.#context.client.get(resource, coordinates.name, options);
       if (found.metadata?.uid === coordinates.uid) return 'solid';
     } catch (error) {
-      if (!isNotFound(error)) throw error;
+      if (!isObjectGone(error)) throw error;
     }
     this.#absent.add(coordinates);
     return 'absent';
@@ -189,7 +163,8 @@ class GarbageCollector {
     why: string,
     signal: AbortSignal,
   ): Promise<void> {
-    const { resource, resourceVersion, uid } = node;
+    const { resourceVersion, uid } = node;
+    const resource = this.#resourceOf(node);
     if (resource === undefined) return;
     const { name, namespace } = node.coordinates;
     const preconditions = { uid, ...(resourceVersion !== undefined && { resourceVersion }) };
@@ -197,21 +172,22 @@ class GarbageCollector {
     try {
       await this.#context.client.delete(resource, name, { ...options, preconditions });
     } catch (error) {
-      if (isNotFound(error)) return this.#enqueue(this.#graph.remove(uid));
+      if (isObjectGone(error)) return this.#enqueue(this.#graph.remove(uid));
       if (!isConflict(error)) throw error;
       // Changed since: only the owners matter, so delete it all the same if these are as they were.
       if (!(await this.#ownersUnchanged(node, signal))) throw error;
       try {
         await this.#context.client.delete(resource, name, { ...options, preconditions: { uid } });
       } catch (again) {
-        if (!isNotFound(again) && !isConflict(again)) throw again;
+        if (!isObjectGone(again) && !isConflict(again)) throw again;
       }
     }
     this.#acted(node, why, { verb: `delete-${policy.toLowerCase()}`, key: keyOf(node) });
   }
 
   async #ownersUnchanged(node: GraphNode, signal: AbortSignal): Promise<boolean> {
-    const { resource, uid } = node;
+    const { uid } = node;
+    const resource = this.#resourceOf(node);
     if (resource === undefined) return false;
     const { name, namespace } = node.coordinates;
     try {
@@ -220,7 +196,7 @@ class GarbageCollector {
       const uids = (owners: readonly OwnerReference[] = []) => owners.map((owner) => owner.uid).join();
       return latest.metadata?.uid === uid && uids(latest.metadata.ownerReferences) === uids(node.owners);
     } catch (error) {
-      if (isNotFound(error)) return true;
+      if (isObjectGone(error)) return true;
       throw error;
     }
   }
@@ -251,7 +227,8 @@ class GarbageCollector {
    * conflict the key is tried again: the change is on its way to the graph. A gone object needs nothing.
    */
   async #patch(node: GraphNode, metadata: object, verb: string, why: string, signal: AbortSignal): Promise<void> {
-    const { resource, uid, resourceVersion } = node;
+    const { uid, resourceVersion } = node;
+    const resource = this.#resourceOf(node);
     if (resource === undefined) return;
     const patch = { metadata: { ...metadata, uid, resourceVersion } };
     const { name, namespace } = node.coordinates;
@@ -260,7 +237,7 @@ class GarbageCollector {
       const written = await this.#context.client.patch(resource, name, patch, options);
       this.#acted(node, why, { verb, key: keyOf(node), resourceVersion: written.metadata?.resourceVersion });
     } catch (error) {
-      if (isNotFound(error)) return this.#enqueue(this.#graph.remove(node.uid));
+      if (isObjectGone(error)) return this.#enqueue(this.#graph.remove(node.uid));
       throw error;
     }
   }
@@ -294,4 +271,9 @@ class GarbageCollector {
 function keyOf({ resource, coordinates }: GraphNode): string {
   const { namespace, name } = coordinates;
   return `${resource?.resource ?? coordinates.kind}/${namespace === '' ? name : `${namespace}/${name}`}`;
+}
+
+/** A 404 that names no object is about the path: that version is not served any more, and the object may well exist. */
+function isObjectGone(error: unknown): boolean {
+  return isNotFound(error) && (statusErrorOf(error)?.status.details?.name ?? '') !== '';
 }

@@ -1,4 +1,12 @@
-import { controllerOf, isNotFound, type Job, type JobStatus, type Pod, resources } from '@wherry/api';
+import {
+  controllerOf,
+  isNamespaceTerminating,
+  isNotFound,
+  type Job,
+  type JobStatus,
+  type Pod,
+  resources,
+} from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/daemon';
 import { claim, ownerOf } from '../../pods/ownership.ts';
@@ -7,7 +15,7 @@ import { actOnEach, slowStart } from '../../spine/batches.ts';
 import { BY_CONTROLLER, BY_TRACKING_JOB, ORPHANS } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, isNamespaceTerminating, PodActions } from '../../spine/pod-actions.ts';
+import { type Actor, PodActions } from '../../spine/pod-actions.ts';
 import { orphanOwners } from '../../spine/pod-owners.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
 import { isFinished, type JobPlan, planJob } from './plan.ts';

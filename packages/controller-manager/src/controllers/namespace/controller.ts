@@ -3,16 +3,13 @@ import type { Informer, Outcome, PlanRecord } from '@wherry/client';
 import { rfc3339 } from '@wherry/daemon';
 import { actOnEach } from '../../spine/batches.ts';
 import type { ControllerContext } from '../../spine/context.ts';
-import { collectable, type Discovered, type DiscoveredResource, discover, isEvents } from '../../spine/discovery.ts';
+import { type Discovered, discover, isEvents } from '../../spine/discovery.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
 import { textOf } from '../../spine/pod-actions.ts';
 import { groupResource, KUBERNETES_FINALIZER, planNamespace, type Round } from './plan.ts';
 
-/**
- * Between a namespace being marked and the first look into it: a create that was let in just before has landed by
- * then. Upstream waits 5 s because its API servers may lag; ours check namespaces by consistent reads.
- */
-const SETTLE_MS = 250;
+/** A change of a terminating namespace brings it back after this long. */
+const CHANGED_MS = 250;
 /** Deletions in a terminating namespace bring it back after this long, many of them at once. */
 const GATHER_MS = 50;
 /** Items of one page of a list. */
@@ -27,7 +24,8 @@ class NamespaceController {
   readonly #context: ControllerContext;
   readonly #namespaces: Informer<Namespace>;
   readonly #keyed: Keyed;
-  readonly #followed = new Set<string>();
+  /** When the content of each terminating namespace may first be deleted, on the monotonic clock. */
+  readonly #dueMs = new Map<string, number>();
 
   constructor(context: ControllerContext) {
     this.#context = context;
@@ -36,13 +34,27 @@ class NamespaceController {
   }
 
   start(): void {
-    const { scope, options } = this.#context;
+    const { scope, options, clock, served } = this.#context;
     const stop = this.#namespaces.onChange(({ key, object, kind }) => {
-      if (kind !== 'deleted' && isTerminating(object)) this.#keyed.queue.addAfter(key, SETTLE_MS);
+      if (kind === 'deleted') this.#dueMs.delete(key);
+      else if (isTerminating(object)) {
+        if (!this.#dueMs.has(key)) this.#dueMs.set(key, clock.monotonicMs() + options.namespaceDeletionDelayMs);
+        this.#enqueue(key, CHANGED_MS);
+      }
     });
     scope.onClose(stop);
+    // The last object's end is what a terminating namespace waits for.
+    served.onChange((_, { kind, object }) => {
+      if (kind === 'deleted') this.#enqueue(object.metadata?.namespace ?? '', GATHER_MS);
+    });
     const workers = options.concurrent.namespace;
     this.#keyed.run(workers, [anyCache(this.#namespaces)], (key, signal) => this.#reconcile(key, signal));
+  }
+
+  #enqueue(name: string, afterMs: number): void {
+    const dueMs = this.#dueMs.get(name);
+    if (dueMs === undefined) return;
+    this.#keyed.queue.addAfter(name, Math.max(afterMs, dueMs - this.#context.clock.monotonicMs()));
   }
 
   async #reconcile(name: string, signal: AbortSignal): Promise<Outcome | undefined> {
@@ -50,8 +62,10 @@ class NamespaceController {
     const namespace = this.#namespaces.get(name);
     if (namespace === undefined || !isTerminating(namespace)) return undefined;
     if (!namespace.spec?.finalizers?.includes(KUBERNETES_FINALIZER)) return undefined;
+    // A wait that was meant for an earlier namespace of this name.
+    const earlyMs = (this.#dueMs.get(name) ?? 0) - clock.monotonicMs();
+    if (earlyMs > 0) return { requeueAfterMs: earlyMs };
     const discovered = await discover(client, signal);
-    this.#follow(discovered.resources);
     const done: PlanRecord['actions'][number][] = [];
     const round = await this.#empty(name, discovered, signal, done);
     const step = planNamespace(namespace, round, rfc3339(clock.now()));
@@ -63,21 +77,6 @@ class NamespaceController {
     }
     this.#keyed.acted(name, [namespace], step.why, done);
     return step.kind === 'wait' ? { requeueAfterMs: step.afterMs } : undefined;
-  }
-
-  /** The last object's end is what a terminating namespace waits for. */
-  #follow(discovered: readonly DiscoveredResource[]): void {
-    for (const resource of discovered) {
-      const key = `${resource.group}/${resource.resource}`;
-      if (!resource.namespaced || !collectable(resource) || this.#followed.has(key)) continue;
-      this.#followed.add(key);
-      const stop = this.#context.caches.of(resource).onChange(({ kind, object }) => {
-        const namespace = this.#namespaces.get(object.metadata?.namespace ?? '');
-        if (kind !== 'deleted' || namespace === undefined || !isTerminating(namespace)) return;
-        this.#keyed.queue.addAfter(namespace.metadata?.name ?? '', GATHER_MS);
-      });
-      this.#context.scope.onClose(stop);
-    }
   }
 
   /** Pods first: what they use (secrets, policies, accounts) must outlive them. */

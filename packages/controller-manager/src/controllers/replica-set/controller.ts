@@ -1,6 +1,7 @@
 import {
   type ApiObject,
   controllerOf,
+  isNamespaceTerminating,
   isNotFound,
   type Pod,
   type ReplicaSet,
@@ -17,7 +18,7 @@ import { actOnEach, slowStart } from '../../spine/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, isNamespaceTerminating, PodActions, textOf } from '../../spine/pod-actions.ts';
+import { type Actor, PodActions, textOf } from '../../spine/pod-actions.ts';
 import { orphanOwners } from '../../spine/pod-owners.ts';
 import { planReplicas, type ReplicaFailure, type ReplicaPlan, type ReplicaTarget, replicaStatus } from './plan.ts';
 

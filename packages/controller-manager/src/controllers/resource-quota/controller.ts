@@ -7,14 +7,12 @@ import {
   type Resource,
   type ResourceQuota,
   resources,
-  resourceTable,
 } from '@wherry/api';
 import type { Change, Informer, Outcome } from '@wherry/client';
 import { BY_NAMESPACE } from '../../spine/caches.ts';
 import type { ControllerContext } from '../../spine/context.ts';
-import { collectable, discover } from '../../spine/discovery.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { countedResources, countsCustom, givesBack, planQuota } from './plan.ts';
+import { changesScope, countedResources, givesBack, planQuota } from './plan.ts';
 
 export function startResourceQuotas(context: ControllerContext): void {
   new ResourceQuotaController(context).start();
@@ -28,9 +26,6 @@ class ResourceQuotaController {
   readonly #context: ControllerContext;
   readonly #quotas: Informer<ResourceQuota>;
   readonly #keyed: Keyed;
-  readonly #followed = new Set<Informer<ApiObject>>();
-  #custom: readonly Resource[] = [];
-  #discoveredAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(context: ControllerContext) {
     this.#context = context;
@@ -43,6 +38,9 @@ class ResourceQuotaController {
     this.#keyed.follow(this.#quotas, ({ key, object, previous }) =>
       previous !== undefined && sameAmounts(previous.spec?.hard, object.spec?.hard) && isCounted(object) ? [] : [key],
     );
+    this.#context.served.onChange((resource, change) => {
+      for (const key of this.#replenished(resource, change)) this.#keyed.wake(key, change.object);
+    });
     this.#keyed.run(this.#context.options.concurrent.resourceQuota, [anyCache(this.#quotas)], (key, signal) =>
       this.#reconcile(key, signal),
     );
@@ -50,25 +48,28 @@ class ResourceQuotaController {
 
   async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const names = Object.keys(this.#quotas.get(key)?.spec?.hard ?? {});
-    if (countsCustom(names)) await this.#discoverCustom(signal);
-    const counted = countedResources(names, this.#custom);
+    const { caches, served } = this.#context;
+    await served.caches();
+    const customCaches: ReadonlyMap<Resource, Informer<ApiObject>> = served.custom();
+    const cacheOf = (resource: Resource) => customCaches.get(resource) ?? caches.of(resource);
+    const namespaced = [...customCaches.keys()].filter((resource) => resource.namespaced);
+    const counted = countedResources(names, namespaced);
     const silent = new Set<Resource>();
     for (const resource of counted) {
-      const informer = this.#informer(resource);
       // What is served beside the API's own resources may never answer: the others are counted all the same.
-      if (!this.#custom.includes(resource)) await informer.synced(signal);
-      else if (!(await this.#answers(informer, signal))) silent.add(resource);
+      if (!customCaches.has(resource)) await cacheOf(resource).synced(signal);
+      else if (!(await this.#answers(cacheOf(resource), signal))) silent.add(resource);
     }
     const quota = this.#quotas.get(key);
     if (quota === undefined) return undefined;
     const { client, clock, options } = this.#context;
     const namespace = quota.metadata?.namespace ?? '';
-    const objectsOf = (resource: Resource): readonly ApiObject[] => this.#objects(resource, namespace);
-    const custom = this.#custom.filter((resource) => !silent.has(resource));
+    const objectsOf = (resource: Resource): readonly ApiObject[] => objectsIn(namespace, resource, cacheOf(resource));
+    const custom = namespaced.filter((resource) => !silent.has(resource));
     const status = planQuota(quota, objectsOf, clock.now(), custom);
     // What it counts may only be defined later.
     const isUnknown = silent.size > 0 || names.some((name) => name.startsWith('count/') && !isServed(name, counted));
-    const requeueAfterMs = isUnknown ? DISCOVERY_MS : options.resourceQuotaSyncPeriodMs;
+    const requeueAfterMs = isUnknown ? UNKNOWN_RETRY_MS : options.resourceQuotaSyncPeriodMs;
     if (status === undefined) return { requeueAfterMs };
     try {
       const write = { subresource: 'status', signal };
@@ -101,55 +102,29 @@ class ResourceQuotaController {
     }
   }
 
-  async #discoverCustom(signal: AbortSignal): Promise<void> {
-    const { client, clock } = this.#context;
-    if (clock.monotonicMs() - this.#discoveredAtMs < DISCOVERY_MS) return;
-    const { resources: served } = await discover(client, signal);
-    this.#discoveredAtMs = clock.monotonicMs();
-    const isOwn = ({ group, resource }: Resource): boolean =>
-      resourceTable.some((own) => own.group === group && own.resource === resource);
-    const found = served.filter((resource) => resource.namespaced && collectable(resource) && !isOwn(resource));
-    // The same object for the same resource: caches and changes are found by it.
-    this.#custom = found.map(
-      (resource) =>
-        this.#custom.find((known) => known.group === resource.group && known.resource === resource.resource) ??
-        resource,
-    );
-  }
-
-  #objects(resource: Resource, namespace: string): readonly ApiObject[] {
-    const informer = this.#informer(resource);
-    const isIndexed = indexed.has(`${resource.group}/${resource.resource}`);
-    return isIndexed
-      ? informer.byIndex(BY_NAMESPACE, namespace)
-      : informer.list().filter(({ metadata }) => metadata?.namespace === namespace);
-  }
-
-  /** Resources are watched from when the first quota counts them. */
-  #informer(resource: Resource): Informer<ApiObject> {
-    const informer = this.#context.caches.of(resource);
-    if (!this.#followed.has(informer)) {
-      this.#followed.add(informer);
-      this.#keyed.follow(informer, (change) => this.#replenished(resource, change));
-    }
-    return informer;
-  }
-
   #replenished(resource: Resource, { kind, object, previous }: Change<ApiObject>): readonly string[] {
-    const quotas = this.#quotas.byIndex(BY_NAMESPACE, object.metadata?.namespace ?? '');
-    if (quotas.length === 0) return [];
-    const next = kind === 'deleted' ? undefined : object;
-    if (!givesBack(resource, previous, next, this.#context.clock.now())) return [];
-    return quotas
-      .filter(({ spec }) => countedResources(Object.keys(spec?.hard ?? {}), this.#custom).includes(resource))
-      .map(objectKey);
+    const evaluator = quotaEvaluatorOf(resource);
+    const quotas = this.#quotas
+      .byIndex(BY_NAMESPACE, object.metadata?.namespace ?? '')
+      .filter(({ spec }) => Object.keys(spec?.hard ?? {}).some((name) => evaluator.concerns(name)));
+    if (quotas.length === 0 || previous === undefined) return [];
+    if (givesBack(resource, previous, kind === 'deleted' ? undefined : object, this.#context.clock.now())) {
+      return quotas.map(objectKey);
+    }
+    return quotas.filter((quota) => changesScope(quota, resource, previous, object)).map(objectKey);
   }
+}
+
+function objectsIn(namespace: string, resource: Resource, informer: Informer<ApiObject>): readonly ApiObject[] {
+  return indexed.has(`${resource.group}/${resource.resource}`)
+    ? informer.byIndex(BY_NAMESPACE, namespace)
+    : informer.list().filter(({ metadata }) => metadata?.namespace === namespace);
 }
 
 const CONFLICT_RETRY_MS = 500;
 const ANSWER_MS_MAX = 1_000;
-/** How long what is served beside the API's own resources is taken as known. */
-const DISCOVERY_MS = 10_000;
+/** Between counts of a quota that names a resource which is not served or does not answer. */
+const UNKNOWN_RETRY_MS = 3_000;
 /** Caches that have an index by namespace. */
 const indexed: ReadonlySet<string> = new Set(['/pods', '/services', '/resourcequotas', '/persistentvolumeclaims']);
 

@@ -1,6 +1,6 @@
 import { type ApiObject, type Pod, type Resource, type ResourceQuota, resources } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { countedResources, countsCustom, givesBack, planQuota } from './plan.ts';
+import { countedResources, givesBack, planQuota } from './plan.ts';
 
 const quota = (hard: Record<string, string>, more: Partial<ResourceQuota> = {}): ResourceQuota => ({
   metadata: { name: 'q', namespace: 'ns' },
@@ -44,7 +44,6 @@ describe('planQuota', () => {
     const unicorns = { ...group, resource: 'unicorns', kind: 'Unicorn', namespaced: true };
     const given = quota({ 'count/unicorns.example.com': '2' });
     const objects = among({ unicorns: [{ metadata: { name: 'a' } }] });
-    expect(countsCustom(Object.keys(given.spec?.hard ?? {}))).toBe(true);
     expect(planQuota(given, objects, 0, [unicorns])?.used).toEqual({ 'count/unicorns.example.com': '1' });
   });
 

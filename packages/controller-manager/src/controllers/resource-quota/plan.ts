@@ -13,6 +13,7 @@ import {
   type ResourceQuota,
   type ResourceQuotaStatus,
   resourceTable,
+  scopeRequirements,
 } from '@wherry/api';
 
 /** Resources with rules of their own, and those that old names count. */
@@ -36,14 +37,6 @@ export function countedResources(names: readonly string[], custom: readonly Reso
     (resource) =>
       (known.has(`${resource.group}/${resource.resource}`) || names.some((name) => name.startsWith('count/'))) &&
       names.some((name) => quotaEvaluatorOf(resource).concerns(name)),
-  );
-}
-
-/** Whether a quota counts something that is no resource of the API's own. */
-export function countsCustom(names: readonly string[]): boolean {
-  const counted = countedResources(names);
-  return names.some(
-    (name) => name.startsWith('count/') && !counted.some((resource) => quotaEvaluatorOf(resource).concerns(name)),
   );
 }
 
@@ -110,4 +103,11 @@ export function givesBack(
   const before = evaluator.usage(previous, nowMs);
   const after = evaluator.usage(next, nowMs);
   return before !== after && [...before].some(([name, { nano }]) => (after.get(name)?.nano ?? 0n) < nano);
+}
+
+/** Whether an update moves an object into or out of a quota's scopes. */
+export function changesScope(quota: ResourceQuota, resource: Resource, previous: ApiObject, next: ApiObject): boolean {
+  const evaluator = quotaEvaluatorOf(resource);
+  const isInScope = (object: ApiObject) => scopeRequirements(quota).every((scope) => evaluator.inScope(object, scope));
+  return isInScope(previous) !== isInScope(next);
 }

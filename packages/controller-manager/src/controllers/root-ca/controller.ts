@@ -1,7 +1,6 @@
-import { isAlreadyExists, resources } from '@wherry/api';
+import { isAlreadyExists, isNamespaceTerminating, resources } from '@wherry/api';
 import type { ControllerContext } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { isNamespaceTerminating } from '../../spine/pod-actions.ts';
 import { planRootCa, ROOT_CA_NAME } from './plan.ts';
 
 /** Keys are names of namespaces. Without --root-ca-file there is nothing to publish. */
