@@ -64,6 +64,20 @@ describe('fittingResolver', () => {
   });
 });
 
+it('names a search domain and an option once', () => {
+  const options = ['2', '3'].map((value) => ({ name: 'ndots', value }));
+  const dotted = parseResolvConf('search cluster.local. .');
+  expect(podResolver(pod({ dnsConfig: { options } }), cluster, dotted)).toMatchObject({
+    searches: ['shop.svc.cluster.local', 'svc.cluster.local', 'cluster.local'],
+    options: ['ndots:3'],
+  });
+});
+
+it('gives a pod the node’s resolver where the cluster has none', () => {
+  const onHost = pod({ hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' });
+  expect(podResolver(onHost, { ...cluster, nameservers: [] }, host)).toEqual(host);
+});
+
 describe('hosts files', () => {
   it('names the pod at each address, with its domain if it has one', () => {
     expect(podHostsFile(pod({}), ['10.0.0.5', 'fd00::5'], 'cluster.local')).toContain(

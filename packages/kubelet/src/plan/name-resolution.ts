@@ -36,7 +36,8 @@ export function parseResolvConf(text: string): ResolverConfig {
     if (keyword === 'domain' && searches.length === 0) searches = values;
     if (keyword === 'options') options = [...options, ...values];
   }
-  return { nameservers: nameservers.filter(isReachable), searches: searches.filter((name) => name !== '.'), options };
+  const domains = searches.map((name) => name.replace(/\.$/, '')).filter((name) => name !== '');
+  return { nameservers: nameservers.filter(isReachable), searches: domains, options };
 }
 
 function unique(list: readonly string[]): readonly string[] {
@@ -70,7 +71,7 @@ export function podResolver(pod: Pod, cluster: ClusterDns, host: ResolverConfig)
   const spec = pod.spec;
   let policy = spec?.dnsPolicy ?? 'ClusterFirst';
   if (policy === 'ClusterFirst' && spec?.hostNetwork === true) policy = 'Default';
-  if (policy === 'ClusterFirst' && cluster.nameservers.length === 0) policy = 'Default';
+  if (policy !== 'None' && cluster.nameservers.length === 0) policy = 'Default';
   let base: ResolverConfig;
   if (policy === 'None') base = { nameservers: [], searches: [], options: [] };
   else if (policy === 'Default') {
@@ -83,13 +84,12 @@ export function podResolver(pod: Pod, cluster: ClusterDns, host: ResolverConfig)
     base = { nameservers: cluster.nameservers, searches: [...own, ...host.searches], options: ['ndots:5'] };
   }
   const extra = spec?.dnsConfig;
-  const given = (extra?.options ?? []).map((option) => ({ name: option.name ?? '', value: option.value }));
-  const kept = base.options.filter((option) => !given.some((one) => one.name === option.split(':')[0]));
-  const added = given.map((option) => (option.value ? `${option.name}:${option.value}` : option.name));
+  const given = (extra?.options ?? []).map(({ name = '', value }) => (value ? `${name}:${value}` : name));
+  const byName = new Map([...base.options, ...given].map((option) => [option.split(':')[0], option]));
   return {
     nameservers: unique([...base.nameservers, ...(extra?.nameservers ?? [])]),
     searches: unique([...base.searches, ...(extra?.searches ?? [])]),
-    options: [...kept, ...added],
+    options: [...byName.values()],
   };
 }
 

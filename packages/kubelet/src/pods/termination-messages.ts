@@ -1,7 +1,7 @@
 // A container's last words: the file it may have written, or the end of its log if it failed without.
 import { open } from 'node:fs/promises';
 import type { Container } from '@wherry/api';
-import { containerNamed } from '../plan/pod-containers.ts';
+import { containerNamed, everyContainer } from '../plan/pod-containers.ts';
 import type { RuntimeContainer, RuntimePod } from '../plan/runtime-state.ts';
 import type { Runtime } from '../runtime/port.ts';
 import { podPaths } from '../volumes/paths.ts';
@@ -11,29 +11,36 @@ import type { PodState } from './pod-environment.ts';
 const fileBytesMax = 4096;
 const logBytesMax = 2048;
 const logLines = 80;
+/** Shared evenly among the pod's containers. */
+const podBytesMax = 12 * 1024;
 
-async function readFilePart(path: string): Promise<string> {
+async function fileTail(path: string): Promise<Buffer> {
   try {
     const handle = await open(path, 'r');
     try {
-      const { buffer, bytesRead } = await handle.read(Buffer.alloc(fileBytesMax), 0, fileBytesMax, 0);
-      return buffer.subarray(0, bytesRead).toString('utf8');
+      const start = Math.max(0, (await handle.stat()).size - fileBytesMax);
+      const { buffer, bytesRead } = await handle.read(Buffer.alloc(fileBytesMax), 0, fileBytesMax, start);
+      return buffer.subarray(0, bytesRead);
     } finally {
       await handle.close();
     }
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return '';
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return Buffer.alloc(0);
     throw error;
   }
 }
 
-async function logTail(runtime: Runtime, id: string): Promise<string> {
+async function logTail(runtime: Runtime, id: string): Promise<Buffer> {
   const options = { follow: false, timestamps: false, tailLines: logLines, sinceMs: undefined };
-  const chunks: Buffer[] = [];
-  for await (const chunk of (await runtime.logs(id, options, new AbortController().signal)) as AsyncIterable<Buffer>)
-    chunks.push(chunk);
-  const text = Buffer.concat(chunks);
-  return text.subarray(Math.max(0, text.length - logBytesMax)).toString('utf8');
+  try {
+    let tail = Buffer.alloc(0);
+    const log: AsyncIterable<Buffer> = await runtime.logs(id, options, new AbortController().signal);
+    for await (const chunk of log) tail = Buffer.concat([tail, chunk]).subarray(-logBytesMax);
+    return tail;
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error);
+    return Buffer.from(`Error on reading termination message from logs: ${why}`);
+  }
 }
 
 async function messageOf(
@@ -41,11 +48,11 @@ async function messageOf(
   spec: Container | undefined,
   runtime: Runtime,
   rootDirectory: string,
-): Promise<string> {
+): Promise<Buffer> {
   const path = podPaths(rootDirectory, container.podUid).terminationLog(container.name, container.attempt);
-  const written = await readFilePart(path);
+  const written = await fileTail(path);
   const failed = (container.exitCode ?? 0) !== 0;
-  if (written !== '' || !failed || spec?.terminationMessagePolicy !== 'FallbackToLogsOnError') return written;
+  if (written.length > 0 || !failed || spec?.terminationMessagePolicy !== 'FallbackToLogsOnError') return written;
   return logTail(runtime, container.id);
 }
 
@@ -63,7 +70,8 @@ export async function withTerminationMessages(
       let message = state.messages.get(container.id);
       if (message === undefined) {
         const spec = containerNamed(state.pod, container.name);
-        message = await messageOf(container, spec, runtime, rootDirectory);
+        const bytesMax = podBytesMax / Math.max(1, everyContainer(state.pod).length);
+        message = (await messageOf(container, spec, runtime, rootDirectory)).subarray(0, bytesMax).toString('utf8');
         state.messages.set(container.id, message);
       }
       return message === '' ? container : { ...container, message };
