@@ -28,13 +28,6 @@ interface Step {
   readonly why: string;
 }
 
-function regularContainerHasStarted(pod: Pod, runtime: RuntimePod): boolean {
-  return (pod.spec?.containers ?? []).some((container) => {
-    const phase = latestContainer(runtime, container.name)?.phase;
-    return phase === 'created' || phase === 'running';
-  });
-}
-
 function killOf(status: RuntimeContainer, reason: ContainerKill['reason'], message: string): ContainerKill {
   return { id: status.id, name: status.name, reason, message };
 }
@@ -92,12 +85,14 @@ function stepOf(pod: Pod, container: Container, status: RuntimeContainer, probes
 }
 
 /** What the init containers need next. A pod without any is initialized. */
-export function computeInitActions(pod: Pod, runtime: RuntimePod, probes: ProbeVerdicts): InitActions {
+export function computeInitActions(pod: Pod, all: RuntimePod, probes: ProbeVerdicts): InitActions {
   const containers = pod.spec?.initContainers ?? [];
   if (containers.length === 0) {
     return { initialized: true, podFailed: false, kill: [], update: [], start: [], why: 'no init containers' };
   }
-  let initialized = regularContainerHasStarted(pod, runtime);
+  // What ran in an earlier sandbox, as before a reboot, does not count: init containers prepare the sandbox, too.
+  const runtime = { ...all, containers: all.containers.filter(({ sandboxId }) => sandboxId === all.sandboxes[0]?.id) };
+  let initialized = (pod.spec?.containers ?? []).some(({ name }) => latestContainer(runtime, name) !== undefined);
   let laterSeen = initialized;
   const kill: ContainerKill[] = [];
   const update: ContainerUpdate[] = [];

@@ -31,7 +31,7 @@ async function run(wish: Omit<PodWish, 'name'>) {
   const timeline = () => calls.map(([what, atMs]) => `${Math.round((atMs - (calls[0]?.[1] ?? 0)) / 1000)}s ${what}`);
   const reasons = () => api.list('events').map(({ reason }) => reason);
   putPod(api, { name: 'a', ...wish });
-  return { api, clock, advanceUntil, timeline, reasons };
+  return { api, clock, runtime, advanceUntil, timeline, reasons };
 }
 
 const preStop = (name: string) => ({ preStop: { exec: { command: ['preStop', name] } } });
@@ -91,4 +91,30 @@ it('a resize ends a crash back-off', async () => {
   const resizedAtMs = clock.monotonicMs();
   await advanceUntil(() => containerOf(api, 'a')?.restartCount === 4);
   expect(clock.monotonicMs() - resizedAtMs).toBeLessThan(5_000);
+});
+
+it('a sidecar in back-off does not hold up the restart of other containers', async () => {
+  const { api, clock, runtime, advanceUntil } = await run({
+    annotations: { 'hollow.wherry.io/run-time.s': '1s' },
+    spec: { initContainers: [sidecar('s')] },
+  });
+  const sidecarWait = () => statusOf(api, 'a').initContainerStatuses?.[0]?.state?.waiting?.message;
+  await advanceUntil(() => sidecarWait()?.startsWith('back-off 40s'));
+  runtime.exit(containerOf(api, 'a')?.containerID?.replace('hollow://', '') ?? '', 1);
+  await clock.advance(2_000);
+  expect(containerOf(api, 'a')).toMatchObject({ restartCount: 1, ready: true });
+});
+
+it('all init containers run again in a new sandbox, before the others', async () => {
+  const { api, runtime, advanceUntil } = await run({
+    annotations: { 'hollow.wherry.io/run-time.i': '2s', 'hollow.wherry.io/run-time.j': '2s' },
+    spec: { initContainers: ['i', 'j'].map((name) => ({ name, image: 'x:1' })) },
+  });
+  await advanceUntil(() => containerOf(api, 'a')?.ready);
+  await runtime.stopSandbox((await runtime.list())[0]?.sandboxes[0]?.id ?? '');
+  await advanceUntil(() => containerOf(api, 'a')?.restartCount === 1);
+  expect(statusOf(api, 'a').initContainerStatuses).toMatchObject([
+    { restartCount: 1, ready: true },
+    { restartCount: 1, ready: true },
+  ]);
 });

@@ -7,6 +7,7 @@ import { containerNamed } from '../plan/pod-containers.ts';
 import { podStatus, withReported } from '../plan/pod-status.ts';
 import { probeOf } from '../plan/probe-state.ts';
 import { memoryRefusal } from '../plan/resize.ts';
+import { isRestartableInit } from '../plan/restart.ts';
 import { type RuntimePod, readySandbox } from '../plan/runtime-state.ts';
 import { podGraceSeconds, probeGraceSeconds } from '../plan/termination.ts';
 import { VolumeError, VolumePending } from '../plan/volume-payload.ts';
@@ -234,7 +235,7 @@ async function startContainers(
     if (outcome.kind === 'failed') waits.push(outcome.retryAfterMs);
     // What comes after an init container is planned once that one has begun.
     else if (actions.startInit.includes(name)) waits.push(0);
-    if (outcome.kind === 'failed' && actions.startInit.includes(name)) break;
+    if (outcome.kind === 'failed' && actions.startInit.includes(name) && !isRestartableInit(container)) break;
   }
   return Math.min(...waits);
 }
