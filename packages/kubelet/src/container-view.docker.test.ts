@@ -114,7 +114,7 @@ async function logOf(pod: string, container: string, options: Partial<LogOptions
   const id = (await ended(pod, container))?.containerID?.replace('docker://', '') ?? '';
   const all = { follow: false, timestamps: false, tailLines: undefined, sinceMs: undefined, ...options };
   const bytes = await buffer(await node.runtime.logs(id, all, new AbortController().signal));
-  return bytes.toString('latin1').replace(/\d{4}-\d\d-\d\dT[\d:.]{18}Z /g, '<time>');
+  return bytes.toString('latin1').replace(/\d{4}-\d\d-\d\dT[\d:.]{18}\S+ /g, '<time>');
 }
 
 it('runAsGroup alone keeps the image’s user and that user’s groups', async () => {

@@ -30,9 +30,10 @@ export async function volumeMounts(inputs: MountInputs): Promise<readonly Mount[
   for (const [index, mount] of (inputs.container.volumeMounts ?? []).entries()) {
     mounts.push(await volumeMount(mount, index, inputs));
   }
-  for (const outer of mounts) {
+  const visible = visibleMounts(mounts);
+  for (const outer of visible) {
     const isWhole = [...inputs.volumes.values()].some(({ path, hasPayload }) => hasPayload && path === outer.hostPath);
-    if (isWhole) await makeMountPoints(outer, visibleMounts(mounts));
+    if (isWhole) await makeMountPoints(outer, visible);
   }
   return mounts;
 }

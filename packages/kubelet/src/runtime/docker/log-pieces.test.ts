@@ -3,7 +3,6 @@ import { buffer } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import { logPieces, logText } from './log-pieces.ts';
 
-const at = '2025-01-01T00:00:00.000000001Z ';
 const full = 'x'.repeat(16_384);
 
 function frame(text: string): Buffer {
@@ -12,7 +11,13 @@ function frame(text: string): Buffer {
   return Buffer.concat([header, Buffer.from(text, 'latin1')]);
 }
 
-describe.each([false, true])('a log, tty: %s,', (tty) => {
+describe.each([
+  [false, 'Z'],
+  [true, 'Z'],
+  [false, '-05:00'],
+  [true, '+01:00'],
+])('a log, tty: %s, time zone: %s,', (tty, zone) => {
+  const at = `2025-01-01T00:00:00.000000001${zone} `;
   it.each([
     ['keeps bytes that are not UTF-8', ['caf\xe9\n', '\n', 'end'], ['caf\xe9\n', '\n', 'end']],
     ['joins the pieces of a long line', [full, full, 'y\r\n', 'z\n'], [`${full}${full}y\r\n`, 'z\n']],

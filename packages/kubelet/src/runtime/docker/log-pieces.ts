@@ -13,14 +13,15 @@ export interface LogPiece {
 export type UnterminatedCheck = (piece: LogPiece) => Promise<boolean | undefined>;
 
 const pieceBytesMax = 16 << 10;
-const timestampBytes = '2006-01-02T15:04:05.000000000Z '.length;
-const timestampPattern = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}Z `;
+/** An engine may give its own time zone. */
+const timestampBytesMax = '2006-01-02T15:04:05.000000000+01:00 '.length;
+const timestampPattern = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+-]\d\d:\d\d) `;
 const timestampFirst = new RegExp(`^${timestampPattern}`);
 const timestampAfterReturn = new RegExp(`(?<=\r)${timestampPattern}`);
 const newline = 0x0a;
 
 function pieceOf(stream: string, bytes: Buffer): LogPiece {
-  const timestamp = timestampFirst.exec(bytes.toString('latin1', 0, timestampBytes))?.[0] ?? '';
+  const timestamp = timestampFirst.exec(bytes.toString('latin1', 0, timestampBytesMax))?.[0] ?? '';
   return { stream, timestamp, content: bytes.subarray(timestamp.length) };
 }
 
@@ -52,13 +53,13 @@ function terminalPieceLength(content: Buffer, last: Buffer | undefined): number 
   const lineBytes = content.subarray(0, pieceBytesMax).indexOf(newline) + 1;
   if (last?.at(-1) !== newline) {
     // The last piece of a long line may lack its newline: then the next timestamp follows the carriage return.
-    const text = content.toString('latin1', 0, lineBytes || pieceBytesMax + timestampBytes);
+    const text = content.toString('latin1', 0, lineBytes || pieceBytesMax + timestampBytesMax);
     if (last?.length === pieceBytesMax && last.at(-1) === 0x0d && timestampFirst.test(text)) return 0;
     const next = text.search(timestampAfterReturn);
     if (next >= 0) return next;
   }
   if (lineBytes > 0) return lineBytes;
-  return content.length >= pieceBytesMax + timestampBytes ? pieceBytesMax : undefined;
+  return content.length >= pieceBytesMax + timestampBytesMax ? pieceBytesMax : undefined;
 }
 
 /** The log with one timestamp for each line, or with none. */

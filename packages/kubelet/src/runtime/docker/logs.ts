@@ -67,7 +67,8 @@ function unterminatedIn(path: string): UnterminatedCheck {
   return async ({ timestamp, content }) => {
     const tail = await tailOf(path);
     if (tail === undefined) return undefined;
-    const nanos = BigInt(Date.parse(`${timestamp.slice(0, 19)}Z`)) * 1_000_000n + BigInt(timestamp.slice(20, 29));
+    const wholeSeconds = timestamp.trim().replace(/\.\d+/, '');
+    const nanos = BigInt(Date.parse(wholeSeconds)) * 1_000_000n + BigInt(timestamp.slice(20, 29));
     // time_nano, line, partial = true and the tag of partial_log_metadata.
     const head = Buffer.from([0x10, ...varint(nanos), 0x1a, ...varint(BigInt(content.length))]);
     const entry = Buffer.concat([head, content, Buffer.from([0x20, 0x01, 0x2a])]);
