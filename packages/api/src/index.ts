@@ -13,6 +13,7 @@ export { resources, resourceTable } from './generated/resources.ts';
 export type * from './generated/types.ts';
 export { byBytes, goEscaped, goJson, withSortedKeys } from './go-json/go-json.ts';
 export * from './go-json/int64.ts';
+export * from './go-json/own-keys.ts';
 export * from './json-path/json-path.ts';
 export * from './meta/conditions.ts';
 export * from './meta/int-or-string.ts';

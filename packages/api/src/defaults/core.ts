@@ -1,4 +1,5 @@
 // Defaults of the core group's other kinds.
+
 import type {
   Endpoints,
   LimitRange,
@@ -13,6 +14,7 @@ import type {
   Service,
   ServiceSpec,
 } from '../generated/types.ts';
+import { setOwn } from '../go-json/own-keys.ts';
 import type { Draft } from './draft.ts';
 import { defaultTemplate } from './pod.ts';
 import { fillResources, roundResources } from './resource-list.ts';
@@ -69,7 +71,7 @@ export function defaultSecret(secret: Draft<Secret>): void {
   if (stringData === undefined) return;
   // Write-only: it ends up in data.
   secret.data ??= {};
-  for (const key in stringData) secret.data[key] = base64Of(stringData[key] ?? '');
+  for (const key in stringData) setOwn(secret.data, key, base64Of(stringData[key] ?? ''));
   delete secret.stringData;
 }
 

@@ -1,4 +1,5 @@
 // Amounts finer than a thousandth are rounded up, wherever a list of resources stands.
+import { ownValue, setOwn } from '../go-json/own-keys.ts';
 import { milliValue, quantityOfMilli } from '../quantity/quantity.ts';
 
 type ResourceList = Record<string, string>;
@@ -14,5 +15,5 @@ export function roundResources(list: ResourceList | undefined): void {
 
 /** Fills what `list` lacks from `from`. */
 export function fillResources(list: ResourceList, from: Readonly<ResourceList> | undefined): void {
-  for (const name in from) list[name] ??= from[name] ?? '0';
+  for (const name in from) setOwn(list, name, ownValue(list, name) ?? from[name] ?? '0');
 }

@@ -1,5 +1,7 @@
 // Whether a node satisfies what a pod or volume asks of it.
+
 import type { Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from '../generated/types.ts';
+import { ownValue } from '../go-json/own-keys.ts';
 import { type LabelOperator, type Labels, requirementMatches } from '../selectors/label-selector.ts';
 
 const operators: Readonly<Record<string, LabelOperator>> = {
@@ -38,6 +40,6 @@ export function nodeSuitsPod(pod: Pod, node: Node): boolean {
 }
 
 function matches({ key, operator, values }: NodeSelectorRequirement, labels: Labels | undefined): boolean {
-  const own = operators[operator];
+  const own = ownValue(operators, operator);
   return own !== undefined && requirementMatches({ key, operator: own, values: values ?? [] }, labels);
 }

@@ -1,5 +1,7 @@
 // What a pod asks of its node.
+
 import type { Container, Pod, PodSpec } from '../generated/types.ts';
+import { ownValue, setOwn } from '../go-json/own-keys.ts';
 import { formatQuantity, milliValue, parseQuantity, type Quantity, quantityValue } from '../quantity/quantity.ts';
 
 /** Amount by resource name: `cpu` in millicores, everything else in whole units (bytes for memory). */
@@ -86,21 +88,21 @@ function podTotal<A>(
   }
   for (const [name, amount] of Object.entries(amountsBy(arithmetic, spec?.overhead))) {
     // Overhead raises a limit only where there is one.
-    if (which === 'requests' || total[name] !== undefined) merge(total, { [name]: amount }, sum);
+    if (which === 'requests' || ownValue(total, name) !== undefined) merge(total, { [name]: amount }, sum);
   }
   return total;
 }
 
 function merge<A>(total: Amounts<A>, more: Readonly<Amounts<A>>, how: (left: A, right: A) => A): void {
   for (const name in more) {
-    const [known, amount] = [total[name], more[name]];
-    if (amount !== undefined) total[name] = known === undefined ? amount : how(known, amount);
+    const [known, amount] = [ownValue(total, name), more[name]];
+    if (amount !== undefined) setOwn(total, name, known === undefined ? amount : how(known, amount));
   }
 }
 
 function amountsBy<A>({ of }: Arithmetic<A>, texts: Readonly<Record<string, string>> | undefined): Amounts<A> {
   const result: Amounts<A> = {};
-  for (const name in texts) result[name] = of(name, texts[name] ?? '0');
+  for (const name in texts) setOwn(result, name, of(name, texts[name] ?? '0'));
   return result;
 }
 

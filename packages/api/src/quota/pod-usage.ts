@@ -1,5 +1,7 @@
 // What a pod takes of a quota.
+
 import type { Pod, ResourceRequirements } from '../generated/types.ts';
+import { ownValue } from '../go-json/own-keys.ts';
 import { podLimits, podRequests, type ResourceAmounts } from '../pods/requests.ts';
 import { parseQuantity, type Quantity, type QuantityFormat } from '../quantity/quantity.ts';
 import { oneItem } from './amounts.ts';
@@ -84,7 +86,7 @@ function withFormats(pod: Pod, which: Which, sums: ResourceAmounts): Map<string,
 
 function formatOf({ spec }: Pod, which: Which, name: string): QuantityFormat {
   for (const holder of [...(spec?.containers ?? []), ...(spec?.initContainers ?? []), { resources: spec?.resources }]) {
-    const text = holder.resources?.[which]?.[name];
+    const text = ownValue(holder.resources?.[which], name);
     if (text !== undefined) return parseQuantity(text).format;
   }
   return 'decimalSI';

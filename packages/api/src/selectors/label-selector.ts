@@ -1,5 +1,7 @@
 // Label selectors: compiled requirements, and the LabelSelector objects that specs hold.
+
 import type { LabelSelector } from '../generated/types.ts';
+import { ownValue } from '../go-json/own-keys.ts';
 import { labelValueProblems, qualifiedNameProblems } from '../names/names.ts';
 import { aggregateText, type FieldError, forbiddenField, invalidValue, required } from '../status/field-error.ts';
 
@@ -73,7 +75,7 @@ export function compileLabelSelector(selector: LabelSelector | undefined): Label
     return { key, operator: '=', values: [value] };
   });
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
-    const own = specOperators[operator];
+    const own = ownValue(specOperators, operator);
     if (own === undefined) throw new SelectorError(`"${operator}" is not a valid label selector operator`);
     requirements.push({ key, operator: own, values: values ?? [] });
   }

@@ -1,4 +1,5 @@
 // The text form of label selectors: `app=web,tier in (a, b),!canary,version>3`. Grammar and messages are upstream's.
+import { ownValue } from '../go-json/own-keys.ts';
 import { qualifiedNameProblems } from '../names/names.ts';
 import { invalidValue } from '../status/field-error.ts';
 import {
@@ -62,7 +63,7 @@ function parseRequirement(cursor: Cursor): LabelRequirement {
     if (negated) return { key: key.text, operator: '!', values: [] };
     if (cursor.next.kind === 'end' || cursor.next.kind === ',')
       return { key: key.text, operator: 'exists', values: [] };
-    const operator = operators[cursor.next.text];
+    const operator = ownValue(operators, cursor.next.text);
     if (operator === undefined) throw unexpected(cursor.next, 'in, notin, =, ==, !=, gt, lt');
     cursor.take();
     const values = operator === 'in' || operator === 'notin' ? parseValues(cursor) : [parseValue(cursor)];

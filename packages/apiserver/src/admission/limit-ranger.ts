@@ -5,6 +5,7 @@ import {
   forbidden,
   type LimitRange,
   type LimitRangeItem,
+  ownValue,
   type PersistentVolumeClaim,
   type Pod,
   type PodSpec,
@@ -107,7 +108,7 @@ function merged(which: 'requests' | 'limits', own: Requirements, added: Amounts)
 }
 
 function absent(defaults: Amounts, given: Amounts | undefined): Amounts {
-  return Object.fromEntries(Object.entries(defaults).filter(([name]) => given?.[name] === undefined));
+  return Object.fromEntries(Object.entries(defaults).filter(([name]) => ownValue(given, name) === undefined));
 }
 
 function isEmpty(amounts: Amounts): boolean {
@@ -147,9 +148,15 @@ function sums(amounts: Readonly<Record<string, number>>): Amounts {
 
 function problemsOf({ requests = {}, limits = {} }: Requirements, item: LimitRangeItem): readonly string[] {
   return [
-    ...each(item.min, (name, bound) => tooSmall(name, item.type, bound, requests[name], limits[name])),
-    ...each(item.max, (name, bound) => tooLarge(name, item.type, bound, requests[name], limits[name])),
-    ...each(item.maxLimitRequestRatio, (name, bound) => tooFar(name, item.type, bound, requests[name], limits[name])),
+    ...each(item.min, (name, bound) =>
+      tooSmall(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
+    ),
+    ...each(item.max, (name, bound) =>
+      tooLarge(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
+    ),
+    ...each(item.maxLimitRequestRatio, (name, bound) =>
+      tooFar(name, item.type, bound, ownValue(requests, name), ownValue(limits, name)),
+    ),
   ];
 }
 
@@ -159,9 +166,9 @@ function claimProblems({ spec }: PersistentVolumeClaim, item: LimitRangeItem): r
   }
   const requests = spec?.resources?.requests ?? {};
   return [
-    ...each(item.min, (name, bound) => tooSmall(name, item.type, bound, requests[name], undefined)),
+    ...each(item.min, (name, bound) => tooSmall(name, item.type, bound, ownValue(requests, name), undefined)),
     ...each(item.max, (name, bound) => {
-      const request = requests[name];
+      const request = ownValue(requests, name);
       const text = `maximum ${name} usage per ${item.type} is ${bound}`;
       if (request === undefined) {
         return `${text}.  No request is specified`;

@@ -1,4 +1,12 @@
-import { forbidden, type Pod, type RuntimeClass, resources, type StatusError, type Toleration } from '@wherry/api';
+import {
+  forbidden,
+  ownValue,
+  type Pod,
+  type RuntimeClass,
+  resources,
+  type StatusError,
+  type Toleration,
+} from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { sameValue } from '../kinds/equality.ts';
 import { sameQuantity } from '../kinds/quantities.ts';
@@ -69,7 +77,7 @@ function sameAmounts(left: Amounts, right: Amounts): boolean {
   const names = Object.keys(left);
   return (
     names.length === Object.keys(right).length &&
-    names.every((name) => right[name] !== undefined && sameQuantity(left[name] ?? '', right[name]))
+    names.every((name) => Object.hasOwn(right, name) && sameQuantity(left[name] ?? '', right[name] ?? ''))
   );
 }
 
@@ -80,7 +88,7 @@ function withScheduling(attributes: AdmissionAttributes, pod: Pod, { scheduling 
     return pod;
   }
   for (const [key, value] of Object.entries(scheduling.nodeSelector ?? {})) {
-    const own = spec.nodeSelector?.[key];
+    const own = ownValue(spec.nodeSelector, key);
     if (own !== undefined && own !== value) {
       throw refuse(
         attributes,

@@ -3,6 +3,7 @@ import {
   compareQuantities,
   forbidden,
   type Ingress,
+  ownValue,
   type PersistentVolumeClaim,
   resources,
   type StorageClass,
@@ -76,7 +77,7 @@ export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
   resources: ['/persistentvolumeclaims', '/persistentvolumes'],
   admit({ operation, subresource, stored }, object) {
-    const finalizer = protections[stored.resource];
+    const finalizer = ownValue(protections, stored.resource);
     const finalizers = object.metadata?.finalizers ?? [];
     if (operation !== 'CREATE' || subresource !== '' || finalizer === undefined || finalizers.includes(finalizer)) {
       return object;

@@ -1,5 +1,5 @@
 // The APIServices of what this server serves itself: clients read the order of groups from them, and see that all is there.
-import type { APIService } from '@wherry/api';
+import { type APIService, ownValue } from '@wherry/api';
 
 export const AUTOMANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 
@@ -37,7 +37,7 @@ interface GroupVersion {
 }
 
 function prioritiesOf({ group, version }: GroupVersion) {
-  const known = groupPriorities[group];
+  const known = ownValue(groupPriorities, group);
   if (known === undefined) return customPriority;
   const stable = group === '' ? 1 : versionPriorities.v1;
   // Of autoscaling v2 is preferred.
@@ -56,7 +56,7 @@ export function localServices(served: Iterable<GroupVersion>): readonly APIServi
   return [...names].map(([name, groupVersion]) => {
     const priorities = prioritiesOf(groupVersion);
     // Those of custom resources go with their definitions.
-    const managed = groupVersion.group in groupPriorities ? 'onstart' : 'true';
+    const managed = Object.hasOwn(groupPriorities, groupVersion.group) ? 'onstart' : 'true';
     return {
       kind: 'APIService',
       apiVersion: 'apiregistration.k8s.io/v1',

@@ -1,4 +1,5 @@
 // How upstream's request metrics call a request: rules and dashboards ask for these words.
+import { ownValue } from '@wherry/api';
 import type { ApiRequest } from './exchange.ts';
 import type { RequestInfo } from './request-info.ts';
 
@@ -28,7 +29,7 @@ function verbOf({ isResourceRequest, verb, subresource }: RequestInfo, request: 
   if (!isResourceRequest) return methods.has(request.method) ? request.method : 'other';
   if (connections.has(subresource)) return 'CONNECT';
   if (verb === 'patch' && request.header('content-type') === 'application/apply-patch+yaml') return 'APPLY';
-  return reported[verb] ?? verb.toUpperCase();
+  return ownValue(reported, verb) ?? verb.toUpperCase();
 }
 
 function healthPath(path: string): string {

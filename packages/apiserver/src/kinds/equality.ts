@@ -1,3 +1,4 @@
+import { ownValue } from '@wherry/api';
 import { sameQuantity } from './quantities.ts';
 
 /**
@@ -99,10 +100,10 @@ function sameRecord(
     return isPod && key === 'resources' ? 'podResources' : key;
   };
   for (const key in left) {
-    if (!sameValue(left[key], right[key], fieldOf(key, left[key]))) return false;
+    if (!sameValue(left[key], ownValue(right, key), fieldOf(key, left[key]))) return false;
   }
   for (const key in right) {
-    if (!(key in left) && !isAbsent(right[key], fieldOf(key, right[key]))) return false;
+    if (!Object.hasOwn(left, key) && !isAbsent(right[key], fieldOf(key, right[key]))) return false;
   }
   return true;
 }
@@ -111,7 +112,8 @@ function collectDifference(left: unknown, right: unknown, field: string, path: s
   if (sameValue(left, right, field)) return;
   if (isRecord(left) && isRecord(right)) {
     const keys = new Set([...Object.keys(left), ...Object.keys(right)]);
-    for (const key of keys) collectDifference(left[key], right[key], key, path === '' ? key : `${path}.${key}`, lines);
+    for (const key of keys)
+      collectDifference(ownValue(left, key), ownValue(right, key), key, path === '' ? key : `${path}.${key}`, lines);
     return;
   }
   if (Array.isArray(left) && Array.isArray(right) && left.length === right.length) {

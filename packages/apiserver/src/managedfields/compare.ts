@@ -1,4 +1,5 @@
 // What changed between two versions of an object.
+import { ownValue } from '@wherry/api';
 import { wholeOf } from './extract.ts';
 import { type FieldSet, isEmpty, leaf, nodeOf } from './field-set.ts';
 import { itemsByElement, sameKeys } from './list-items.ts';
@@ -112,7 +113,7 @@ function asBag(value: unknown): Bag {
 function compareFields(shape: StructShape, before: Bag, after: Bag, skipped: ReadonlySet<string>): Change | undefined {
   let changes: Changes | undefined;
   for (const name in after) {
-    const old = before[name];
+    const old = ownValue(before, name);
     const next = after[name];
     if (old === next) continue;
     const field = fieldOf(shape, name);
@@ -144,7 +145,7 @@ function compareEntries(values: Shape, before: Bag, after: Bag): Change | undefi
   let changes: Changes | undefined;
   for (const name in after) {
     // Clients choose the names, and may choose those that all objects inherit.
-    const old = Object.hasOwn(before, name) ? before[name] : undefined;
+    const old = ownValue(before, name);
     const next = after[name];
     if (old === next) continue;
     changes ??= new Changes();

@@ -1,4 +1,5 @@
 // The set of an object that is new, written at once: the commonest way in which one comes to be.
+import { ownValue } from '@wherry/api';
 import { sortedItems } from './list-items.ts';
 import { compareText, fieldElement } from './path-element.ts';
 import { entrySteps, fieldsIn, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
@@ -24,7 +25,7 @@ function addedFields(shape: StructShape, blank: Bag, value: Bag, skipped: Readon
   for (const { name, step, shape: inner, untracked } of fieldsIn(shape, value)) {
     const given = value[name];
     if (given === undefined || untracked || skipped.has(name)) continue;
-    const before = blank[name];
+    const before = ownValue(blank, name);
     let part: string;
     if (before === undefined) {
       part = withBelow(step, whole(inner, given));

@@ -1,3 +1,4 @@
+import { ownValue } from '@wherry/api';
 import { compareElements, keyElement, valueElement } from './path-element.ts';
 import type { ListKey, ListShape, SetShape } from './shape.ts';
 import type { Step } from './steps.ts';
@@ -16,7 +17,7 @@ function keyedStep({ keys, steps }: ListShape, item: unknown): ItemStep {
   const values: unknown[] = [];
   let known = false;
   for (const { name, preset } of keys) {
-    const value = item[name] ?? preset;
+    const value = ownValue(item, name) ?? preset;
     known ||= value !== undefined;
     values.push(value);
   }
@@ -42,7 +43,8 @@ function memberStep({ steps }: SetShape, item: unknown): ItemStep {
 export function sameKeys(shape: ListShape | SetShape, left: unknown, right: unknown): boolean {
   if (shape.kind === 'set') return left === right;
   if (!isBag(left) || !isBag(right)) return false;
-  for (const { name, preset } of shape.keys) if ((left[name] ?? preset) !== (right[name] ?? preset)) return false;
+  for (const { name, preset } of shape.keys)
+    if ((ownValue(left, name) ?? preset) !== (ownValue(right, name) ?? preset)) return false;
   return true;
 }
 

@@ -1,4 +1,5 @@
 // Lays an applied configuration over the object that is there.
+import { ownValue, setOwn } from '@wherry/api';
 import { itemStep } from './list-items.ts';
 import type { AnyShape, ListShape, SetShape, Shape, StructShape } from './shape.ts';
 import { type Bag, isBag, isEmptyBag, isEmptyList } from './values.ts';
@@ -38,17 +39,11 @@ function mergeBags(shapeOf: (name: string) => Shape, live: unknown, config: unkn
   const theirs: Bag = isBag(config) ? config : {};
   const merged: Record<string, unknown> = {};
   for (const name of Object.keys(mine)) {
-    const stated = Object.hasOwn(theirs, name) ? theirs[name] : undefined;
-    put(merged, name, mergeValues(shapeOf(name), mine[name], stated));
+    const stated = ownValue(theirs, name);
+    setOwn(merged, name, mergeValues(shapeOf(name), mine[name], stated));
   }
-  for (const name of Object.keys(theirs)) if (!Object.hasOwn(mine, name)) put(merged, name, theirs[name]);
+  for (const name of Object.keys(theirs)) if (!Object.hasOwn(mine, name)) setOwn(merged, name, theirs[name]);
   return merged;
-}
-
-/** Sets a field even if its name is one that objects treat in a way of their own. */
-function put(bag: Record<string, unknown>, name: string, value: unknown): void {
-  if (name === '__proto__') Object.defineProperty(bag, name, { value, enumerable: true, writable: true });
-  else bag[name] = value;
 }
 
 interface Item {

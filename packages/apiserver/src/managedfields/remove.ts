@@ -1,4 +1,5 @@
 // Takes fields out of a value.
+import { setOwn } from '@wherry/api';
 import { below, type FieldSet, has, hasChildren, isEmpty, leaf, union, withSelf } from './field-set.ts';
 import { itemStep } from './list-items.ts';
 import { fieldElement, self } from './path-element.ts';
@@ -39,7 +40,7 @@ function removeFromBag(shapeOf: (name: string) => Shape, value: unknown, set: Fi
     const element = fieldElement(name);
     if (has(set, [element])) continue;
     const part = below(set, element);
-    kept[name] = hasChildren(part) ? removeFrom(shapeOf(name), value[name], part) : value[name];
+    setOwn(kept, name, hasChildren(part) ? removeFrom(shapeOf(name), value[name], part) : value[name]);
     any = true;
   }
   return any ? kept : null;

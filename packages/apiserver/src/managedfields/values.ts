@@ -1,3 +1,5 @@
+import { ownValue } from '@wherry/api';
+
 /** A JSON object, for reading. */
 export type Bag = Readonly<Record<string, unknown>>;
 
@@ -32,7 +34,7 @@ function sameBag(left: Bag, right: Bag): boolean {
   for (const name in left) {
     if (left[name] === undefined) continue;
     count += 1;
-    if (!sameValue(left[name], right[name])) return false;
+    if (!sameValue(left[name], ownValue(right, name))) return false;
   }
   for (const name in right) if (right[name] !== undefined) count -= 1;
   return count === 0;

@@ -1,5 +1,5 @@
+import { setOwn } from '@wherry/api';
 import { isList, isObject, type Json, type JsonObject, jsonEqual, PatchError } from './json.ts';
-import { setOwn } from './merge-patch.ts';
 
 /** Upstream refuses longer patches with 413. */
 export const JSON_PATCH_OPERATIONS_MAX = 10_000;

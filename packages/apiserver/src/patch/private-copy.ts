@@ -1,5 +1,5 @@
+import { setOwn } from '@wherry/api';
 import { isList, type Json } from './json.ts';
-import { setOwn } from './merge-patch.ts';
 
 /** A value that shares nothing with the original, faster than by way of its text. */
 export function privateCopy(value: Json): Json {

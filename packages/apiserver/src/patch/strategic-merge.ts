@@ -1,5 +1,5 @@
+import { setOwn } from '@wherry/api';
 import { isList, isObject, type Json, type JsonObject, jsonEqual, PatchError } from './json.ts';
-import { setOwn } from './merge-patch.ts';
 import { indexIn, keyOf, orderList, takeSpecialElements, unionOfScalars } from './strategic-lists.ts';
 
 /** What strategic merge must know about an object's fields; `undefined` means merge as plain JSON. */
@@ -122,7 +122,7 @@ function mergeOrdered(
       ? mergeList(original, items, field)
       : (dropDirectives(items) as readonly Json[])
     : server;
-  result[name] = orderList(merged, order, server, mergeKey);
+  setOwn(result, name, orderList(merged, order, server, mergeKey));
 }
 
 /** Every item of the patch must be named in the order list, in the same order. */

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { setOwn } from '@wherry/api';
 import type { ApiRequest, ChunksResponse, Headers } from '../http/exchange.ts';
 
 const hopHeaders = new Set([
@@ -30,7 +31,7 @@ export function forwardedHeaders(request: ApiRequest): Record<string, readonly s
       !callerHeaders.has(name) &&
       !callerPrefixes.some((prefix) => name.startsWith(prefix))
     ) {
-      headers[name] = request.headers(name);
+      setOwn(headers, name, request.headers(name));
     }
   }
   return headers;

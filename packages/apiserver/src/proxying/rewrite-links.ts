@@ -1,7 +1,9 @@
 // Pages that come through a proxy lead on through it: their links to the same host get the proxy's path in front.
+
 import type { IncomingMessage } from 'node:http';
 import { pipeline, type Readable, type Transform } from 'node:stream';
 import { createGunzip, createInflate } from 'node:zlib';
+import { ownValue } from '@wherry/api';
 import type { ChunksResponse } from '../http/exchange.ts';
 import { type Proxied, proxiedUrl } from './proxied-url.ts';
 
@@ -56,7 +58,7 @@ export async function withProxiedLinks(
   const isPage = /^\s*text\/html\s*(?:;|$)/.test(String(headers['content-type'] ?? ''));
   // Nothing at all is no packed page either: unpacking it would fail.
   const isBare = method === 'HEAD' || answer.status === 304;
-  if (!isPage || isBare || (encoding !== '' && decoders[encoding] === undefined)) {
+  if (!isPage || isBare || (encoding !== '' && ownValue(decoders, encoding) === undefined)) {
     return { ...answer, headers };
   }
   const { 'content-encoding': _encoding, 'content-length': _length, ...rest } = headers;
@@ -79,7 +81,7 @@ async function rewritten(page: Readable, encoding: string, proxied: Proxied): Pr
     }
     rewriter.emitStartTag(tag);
   });
-  const decoder = decoders[encoding]?.();
+  const decoder = ownValue(decoders, encoding)?.();
   // An error ends the last stream with it, and so the client's answer.
   const ended = (): void => undefined;
   return decoder === undefined

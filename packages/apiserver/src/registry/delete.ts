@@ -9,6 +9,7 @@ import {
   invalidValue,
   nextInt64,
   notSupported,
+  ownValue,
   type Status,
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/daemon';
@@ -84,7 +85,7 @@ async function answerTo(from: StoredRequest, result: Updated): Promise<ApiRespon
     const last = lastMoment(result.entry.object(), rfc3339(from.registry.clock.now()));
     return valueResponse(200, last, from.how);
   }
-  if (result.kind !== 'removed' || answersObject[stored.group]?.has(stored.resource) === true) {
+  if (result.kind !== 'removed' || ownValue(answersObject, stored.group)?.has(stored.resource) === true) {
     return entryResponse(from, 200, result.entry);
   }
   return valueResponse(200, removedStatus(from, result.entry), { ...from.how, form: 'object' });

@@ -100,6 +100,14 @@ describe('an int64 of a custom resource', () => {
     ];
     expect(await patch(target, 'json-patch+json', replace(ID))).toMatchObject({ code: 422 });
     expect(await patch(target, 'json-patch+json', replace(ID + 1n))).toMatchObject(state(3, MAX));
+    const rawBody = `{apiVersion: test.example/v1, kind: Counter, metadata: {name: b}, spec: {id: ${ID}, set: [${MIN}, ${MAX}]}}`;
+    const apply = (query: string) =>
+      send('PATCH', `${target}?fieldManager=m${query}`, { rawBody, contentType: 'application/apply-patch+yaml' });
+    expect(await apply('')).toMatchObject({ code: 409 });
+    expect(await apply('&force=true')).toMatchObject(state(4, ID));
+    const again = await apply('');
+    expect(again).toMatchObject({ ...state(4, ID), spec: { set: [MIN, MAX] } });
+    expect(JSON.stringify(again)).toContain(`"f:set":{"v:${MIN}":{},"v:${MAX}":{}}`);
   });
 
   it.each([

@@ -5,6 +5,7 @@ import {
   fieldsMatch,
   type LabelFilter,
   labelsMatch,
+  ownValue,
 } from '@wherry/api';
 import type { Entry } from '../cache/entry.ts';
 import type { Selection } from '../cache/watcher.ts';
@@ -75,7 +76,7 @@ function checkFields(
     if (field === 'metadata.name' || (field === 'metadata.namespace' && stored.namespaced)) {
       return requirement;
     }
-    const renamed = kind.resource.group === 'events.k8s.io' ? (eventFields[field] ?? field) : field;
+    const renamed = kind.resource.group === 'events.k8s.io' ? (ownValue(eventFields, field) ?? field) : field;
     if (kind.strategy.fieldSelectors === undefined || !Object.hasOwn(kind.strategy.fieldSelectors, renamed)) {
       throw badRequest(unknownField(field, kind.strategy.fieldSelectors !== undefined));
     }

@@ -1,3 +1,4 @@
+import { ownValue } from '@wherry/api';
 import { pattern } from '../functions/text.ts';
 import { type Call, type ListLiteral, walk } from '../syntax/expression.ts';
 import type { Issue } from '../syntax/issue.ts';
@@ -59,7 +60,7 @@ export function checkLiterals({ expression, types }: Pick<Checked, 'expression' 
 }
 
 function checkText({ name, target, arguments: given }: Call): readonly Issue[] {
-  const rule = TEXTS[name];
+  const rule = ownValue(TEXTS, name);
   if (rule === undefined) return [];
   const text = given[target === undefined ? rule.at : rule.at - 1];
   if (text?.kind !== 'literal' || typeof text.value !== 'string' || rule.isValid(text.value)) return [];

@@ -1,3 +1,4 @@
+import { ownValue } from '@wherry/api';
 import { clockIn, formatDuration, formatTimestamp, parseDuration, parseTimestamp, timestamp } from '../values/time.ts';
 import {
   type Duration,
@@ -60,7 +61,7 @@ const conversions = declare({
       ? doubleOf(text)
       : cannot('string', 'double'),
   'bool(bool): bool': identity,
-  'bool(string): bool': (text: string) => BOOLS[text] ?? cannot('string', 'bool'),
+  'bool(string): bool': (text: string) => ownValue(BOOLS, text) ?? cannot('string', 'bool'),
   'string(string): string': identity,
   'string(bool): string': String,
   'string(int): string': String,

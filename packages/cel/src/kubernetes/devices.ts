@@ -1,4 +1,4 @@
-import { parseQuantity } from '@wherry/api';
+import { ownValue, parseQuantity } from '@wherry/api';
 import { estimateCost, type SizeMax } from '../cost/estimate.ts';
 import type { Environment, Program } from '../environment.ts';
 import { ANY, BOOL, mapOf, objectType, opaque, STRING, type Type, typeName } from '../types/type.ts';
@@ -41,7 +41,7 @@ const SIZES: Readonly<Record<string, number>> = {
     ]),
   ),
 };
-const deviceSizeMax: SizeMax = (path) => SIZES[path.slice(1).join('.')];
+const deviceSizeMax: SizeMax = (path) => ownValue(SIZES, path.slice(1).join('.'));
 
 export type DeviceSelector =
   | { readonly program: Program }

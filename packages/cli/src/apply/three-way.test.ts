@@ -73,3 +73,11 @@ describe('threeWayPatch', () => {
     });
   });
 });
+
+it.each(['constructor', 'toString', '__proto__'])('threeWayPatch adds, changes and removes the key %s', (key) => {
+  const patch = (last: object, wanted: object) =>
+    JSON.stringify(threeWayPatch({ data: last }, { data: wanted }, { data: last }, undefined));
+  expect(patch({}, { [key]: {} })).toBe(`{"data":{"${key}":{}}}`);
+  expect(patch({ [key]: 'a' }, { [key]: 'b' })).toBe(`{"data":{"${key}":"b"}}`);
+  expect(patch({ [key]: 'a' }, {})).toBe(`{"data":{"${key}":null}}`);
+});

@@ -1,6 +1,6 @@
 // The patch that client-side apply sends: what the manifest adds and changes against the live object, and what it has
 // dropped since it was last applied. Everything else in the live object belongs to others and stays.
-import type { SchemaNode } from '@wherry/api';
+import { ownValue, type SchemaNode, setOwn } from '@wherry/api';
 
 type Json = unknown;
 type JsonObject = Readonly<Record<string, Json>>;
@@ -26,20 +26,20 @@ function diffObjects(
 ): JsonObject {
   const patch: Record<string, Json> = {};
   for (const key of Object.keys(last)) {
-    if (!(key in wanted) && key in live) patch[key] = null;
+    if (!Object.hasOwn(wanted, key) && Object.hasOwn(live, key)) setOwn(patch, key, null);
   }
   for (const [key, value] of Object.entries(wanted)) {
     const field = childOf(schema, key);
-    const current = live[key];
+    const current = ownValue(live, key);
     if (field?.merges === true && field.mergeKey === undefined && Array.isArray(value) && Array.isArray(current)) {
-      Object.assign(patch, diffSets(key, last[key], value, current));
+      Object.assign(patch, diffSets(key, ownValue(last, key), value, current));
       continue;
     }
-    const difference = diffValue(last[key], value, current, field);
+    const difference = diffValue(ownValue(last, key), value, current, field);
     if (difference === undefined) continue;
     if (isObject(difference) && field?.retainKeys === true && isObject(value)) {
       patch[key] = { ...difference, $retainKeys: Object.keys(value).sort() };
-    } else patch[key] = difference;
+    } else setOwn(patch, key, difference);
   }
   return patch;
 }
@@ -123,5 +123,5 @@ function equal(a: Json, b: Json): boolean {
     return a.length === b.length && a.every((item, index) => equal(item, b[index]));
   if (!isObject(a) || !isObject(b)) return false;
   const keys = Object.keys(a);
-  return keys.length === Object.keys(b).length && keys.every((key) => key in b && equal(a[key], b[key]));
+  return keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && equal(a[key], b[key]));
 }

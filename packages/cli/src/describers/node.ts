@@ -1,4 +1,4 @@
-import { isNotFound, type Lease, type Node, type Pod, resources } from '@wherry/api';
+import { isNotFound, type Lease, type Node, ownValue, type Pod, resources } from '@wherry/api';
 import { ageText } from '../printers/age.ts';
 import { type Amounts, amountText, podAmounts, shareText, sumOf } from './amounts.ts';
 import { type Describer, describeWords } from './describer.ts';
@@ -132,7 +132,7 @@ function describePods(outline: Outline, pods: readonly Pod[], { status }: Node, 
   for (const name of [...BASIC, ...others]) {
     const isBasic = BASIC.includes(name) || name.startsWith('hugepages-');
     const text = (amounts: Amounts) =>
-      isBasic ? shareText(amounts[name], allocatable[name]) : amountText(amounts[name]);
+      isBasic ? shareText(ownValue(amounts, name), ownValue(allocatable, name)) : amountText(ownValue(amounts, name));
     inner.row(name, text(requests), text(limits));
   }
 }

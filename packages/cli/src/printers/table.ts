@@ -1,4 +1,4 @@
-import { type ApiObject, byBytes, type Table } from '@wherry/api';
+import { type ApiObject, byBytes, ownValue, type Table } from '@wherry/api';
 
 export interface TableOptions {
   /** Also columns of a priority above 0. */
@@ -26,7 +26,7 @@ export function tableCells(table: Table, options: TableOptions): readonly (reado
     return [
       ...(options.namespaces ? [metadata?.namespace ?? ''] : []),
       ...shown.map(({ index, name }) => (name === 'Name' ? options.namePrefix : '') + cellText(cells[index])),
-      ...options.labelColumns.map((key) => metadata?.labels?.[key] ?? ''),
+      ...options.labelColumns.map((key) => ownValue(metadata?.labels, key) ?? ''),
       ...(options.showLabels ? [labelsText(metadata?.labels)] : []),
     ];
   });

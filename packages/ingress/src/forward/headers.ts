@@ -76,15 +76,15 @@ export function responseHeaders(
   headers: Readonly<Record<string, string | readonly string[] | undefined>>,
   changes?: HeaderChanges,
 ): Record<string, string | string[]> {
-  const kept: Record<string, string | string[]> = {};
+  const kept = new Map<string, string | string[]>();
   for (const [name, value] of Object.entries(headers)) {
     if (value === undefined || HOP_BY_HOP.has(name)) continue;
-    kept[name] = typeof value === 'string' ? value : [...value];
+    kept.set(name, typeof value === 'string' ? value : [...value]);
   }
-  for (const name of changes?.remove ?? []) delete kept[name];
-  for (const [name, value] of changes?.set ?? []) kept[name] = value;
-  for (const [name, value] of changes?.add ?? []) kept[name] = [kept[name] ?? [], value].flat();
-  return kept;
+  for (const name of changes?.remove ?? []) kept.delete(name);
+  for (const [name, value] of changes?.set ?? []) kept.set(name, value);
+  for (const [name, value] of changes?.add ?? []) kept.set(name, [kept.get(name) ?? [], value].flat());
+  return Object.fromEntries(kept);
 }
 
 /** The Connection header names further headers that end here. */

@@ -1,3 +1,4 @@
+import { ownValue } from '@wherry/api';
 import { ofHost } from './hosts.ts';
 import type { Conditions, PathRoute, RoutingTable, Wanted } from './routing-table.ts';
 import type { Target } from './target.ts';
@@ -27,7 +28,7 @@ function matchesPath({ path, isExact }: PathRoute, requested: string): boolean {
 function meets({ pattern, method, headers, query }: Conditions, path: string, head: RequestHead): boolean {
   if (method !== undefined && method !== head.method) return false;
   if (pattern !== undefined && !pattern.test(path)) return false;
-  if (!headers.every(([name, wanted]) => fits(head.headers[name], wanted))) return false;
+  if (!headers.every(([name, wanted]) => fits(ownValue(head.headers, name), wanted))) return false;
   if (query.length === 0) return true;
   const [, text = ''] = /\?([^#]*)/.exec(head.url ?? '') ?? [];
   const given = new URLSearchParams(text);

@@ -1,3 +1,4 @@
+import { setOwn } from '@wherry/api';
 import type { Json } from '../../patch/json.ts';
 import { ProtobufError } from './errors.ts';
 import { type FieldType, type Message, type MessageField, messageAt, type ScalarCode } from './messages.ts';
@@ -81,12 +82,7 @@ function readEntry(reader: Reader, message: Message, values: FieldType, end: num
     }
   }
   value ??= values.kind === 'message' ? (messageAt(values.line).isList ? [] : {}) : emptyScalar(values);
-  if (key === '__proto__') {
-    // Assigning it would set the prototype instead of a key.
-    Object.defineProperty(into, key, { value, enumerable: true, configurable: true, writable: true });
-  } else {
-    into[key] = value;
-  }
+  setOwn(into, key, value);
 }
 
 function emptyScalar(type: FieldType): Json {

@@ -1,11 +1,12 @@
-import type {
-  CrossVersionObjectReference,
-  HorizontalPodAutoscalerSpec,
-  HPAScalingPolicy,
-  HPAScalingRules,
-  MetricIdentifier,
-  MetricSpec,
-  MetricTarget,
+import {
+  type CrossVersionObjectReference,
+  type HorizontalPodAutoscalerSpec,
+  type HPAScalingPolicy,
+  type HPAScalingRules,
+  type MetricIdentifier,
+  type MetricSpec,
+  type MetricTarget,
+  ownValue,
 } from '@wherry/api';
 import { checkDnsLabel, checkName, checkRequired, checkSupported, notNegative } from '../checks.ts';
 import { checkContainerResourceName } from '../core/resource-names.ts';
@@ -105,7 +106,7 @@ function checkMetric(findings: Findings, metric: MetricSpec, path: string): void
   const present = sources.filter((source) => metric[source] !== undefined);
   const first = present[0];
   if (first !== undefined) checkSource(findings, metric, first, `${path}.${first}`);
-  const expected = sourceOfType[metric.type];
+  const expected = ownValue(sourceOfType, metric.type);
   if (expected !== undefined && metric[expected] === undefined) {
     findings.push(required(`${path}.${expected}`, 'must populate information for the given metric source'));
   }

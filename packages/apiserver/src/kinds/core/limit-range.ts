@@ -1,4 +1,4 @@
-import type { LimitRange, LimitRangeItem } from '@wherry/api';
+import { type LimitRange, type LimitRangeItem, ownValue } from '@wherry/api';
 import { checkName } from '../checks.ts';
 import { duplicate, type Findings, forbidden, invalid, required } from '../findings.ts';
 import { asPrefix, dns1123Subdomain, qualifiedName } from '../names.ts';
@@ -64,10 +64,10 @@ function checkItem(findings: Findings, item: LimitRangeItem, path: string): void
 
 /** min ≤ defaultRequest ≤ default ≤ max, wherever two of them are given. */
 function checkOrder(findings: Findings, item: LimitRangeItem, name: string, path: string): void {
-  const min = item.min?.[name];
-  const max = item.max?.[name];
-  const limit = item.type === 'Pod' ? undefined : item.default?.[name];
-  const request = item.type === 'Pod' ? undefined : item.defaultRequest?.[name];
+  const min = ownValue(item.min, name);
+  const max = ownValue(item.max, name);
+  const limit = item.type === 'Pod' ? undefined : ownValue(item.default, name);
+  const request = item.type === 'Pod' ? undefined : ownValue(item.defaultRequest, name);
   const checkPair = (
     low: string | undefined,
     high: string | undefined,
@@ -85,7 +85,7 @@ function checkOrder(findings: Findings, item: LimitRangeItem, name: string, path
   // The number shown is the bound, not the default that breaks it.
   checkPair(min, limit, 'default', min, ['min value', 'default value']);
   checkPair(limit, max, 'default', max, ['default value', 'max value']);
-  const ratio = item.maxLimitRequestRatio?.[name];
+  const ratio = ownValue(item.maxLimitRequestRatio, name);
   if (ratio !== undefined && compareQuantities(ratio, '1') < 0) {
     findings.push(invalid(`${path}.maxLimitRequestRatio[${name}]`, ratio, `ratio ${ratio} is less than 1`));
   }

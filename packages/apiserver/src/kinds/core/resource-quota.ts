@@ -1,4 +1,4 @@
-import type { ResourceQuota, ResourceQuotaSpec } from '@wherry/api';
+import { ownValue, type ResourceQuota, type ResourceQuotaSpec } from '@wherry/api';
 import { ageColumn, nameColumn, text } from '../cells.ts';
 import { fieldIsImmutable, type StringMap } from '../checks.ts';
 import { type Findings, invalid, required } from '../findings.ts';
@@ -130,5 +130,5 @@ function checkAmounts(findings: Findings, amounts: StringMap | undefined, path: 
 function usage(quota: ResourceQuota, isShown: (name: string) => boolean): string {
   const hard = quota.status?.hard ?? {};
   const names = Object.keys(hard).filter(isShown).sort();
-  return names.map((name) => `${name}: ${quota.status?.used?.[name] ?? '0'}/${hard[name] ?? '0'}`).join(', ');
+  return names.map((name) => `${name}: ${ownValue(quota.status?.used, name) ?? '0'}/${hard[name] ?? '0'}`).join(', ');
 }

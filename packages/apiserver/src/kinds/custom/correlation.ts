@@ -1,5 +1,5 @@
 // What a part of an object was before an update, as far as that can be told.
-import type { JSONSchemaProps } from '@wherry/api';
+import { type JSONSchemaProps, ownValue } from '@wherry/api';
 import { isObject, type Json, type JsonObject } from '../../patch/json.ts';
 
 /** Of each item of a list: only those that have keys can be told. */
@@ -13,7 +13,7 @@ export function oldItems(
 }
 
 function keyOf(item: Json, keys: readonly string[]): string {
-  return isObject(item) ? JSON.stringify(keys.map((key) => (item as JsonObject)[key] ?? null)) : '';
+  return isObject(item) ? JSON.stringify(keys.map((key) => ownValue(item as JsonObject, key) ?? null)) : '';
 }
 
 export function oldField(old: Json | undefined, name: string): Json | undefined {

@@ -1,5 +1,5 @@
 // Where a rule says that its failure is: `.spec.a`, `['odd.name']`.
-import type { JSONSchemaProps } from '@wherry/api';
+import { type JSONSchemaProps, ownValue } from '@wherry/api';
 
 const step = /\.([^.[\]]+)|\['((?:\\.|[^'\\])*)'\]/y;
 const escapes: Readonly<Record<string, string>> = {
@@ -33,7 +33,7 @@ interface Place {
 }
 
 function below({ schema: { properties, additionalProperties }, text }: Place, name: string): Place | undefined {
-  const field = properties?.[name];
+  const field = ownValue(properties, name);
   if (field !== undefined) return { schema: field, text: text === '' ? name : `${text}.${name}` };
   const isMap = properties === undefined && typeof additionalProperties === 'object';
   return isMap ? { schema: additionalProperties, text: `${text}[${name}]` } : undefined;

@@ -1,11 +1,12 @@
 // The formats that schemas of custom resources may ask of texts. Others mean nothing to the server.
+import { ownValue } from '@wherry/api';
 import { parseCidr, parseIp } from '../addresses.ts';
 
 type Format = (text: string) => boolean;
 
 /** Upstream takes `date-time` and `datetime` for one. Undefined: a format that is not checked. */
 export function formatOf(name: string): Format | undefined {
-  return formats[name.replaceAll('-', '')];
+  return ownValue(formats, name.replaceAll('-', ''));
 }
 
 const matching =

@@ -6,6 +6,7 @@ import {
   invalidValue,
   isInt64,
   isJsonNumber,
+  ownValue,
 } from '@wherry/api';
 import { goText } from '../../patch/go-text.ts';
 import { isObject, type Json } from '../../patch/json.ts';
@@ -49,7 +50,7 @@ export function withField({ names }: ScaleField, object: ApiObject, value: Json)
   const set = (part: Json | undefined, [name, ...rest]: readonly string[]): Json =>
     name === undefined
       ? value
-      : { ...(isObject(part) ? part : {}), [name]: set(isObject(part) ? part[name] : undefined, rest) };
+      : { ...(isObject(part) ? part : {}), [name]: set(isObject(part) ? ownValue(part, name) : undefined, rest) };
   return set(object as unknown as Json, names) as unknown as ApiObject;
 }
 

@@ -1,5 +1,5 @@
 // Makes a value fit the form of its schema: what is unknown goes, what is missing gets its default.
-import { decodeObject, facts, type ObjectNode } from '@wherry/api';
+import { decodeObject, facts, type ObjectNode, setOwn } from '@wherry/api';
 import { type Json, jsonEqual } from '../../patch/json.ts';
 import { privateCopy } from '../../patch/private-copy.ts';
 import type { Structure } from './structure.ts';
@@ -85,7 +85,7 @@ export class Settling {
       if (Object.hasOwn(kept, name)) continue;
       this.changed = true;
       const below = properties.get(name) as Structure;
-      kept[name] = this.value(below, privateCopy(preset));
+      setOwn(kept, name, this.value(below, privateCopy(preset)));
     }
     if (isWhole && this.#path.length > 0) this.#embedded(kept);
     return kept;
@@ -123,7 +123,7 @@ export class Settling {
   #without(object: Bag, dropped: ReadonlySet<string>): Bag {
     this.changed = true;
     const kept: Bag = {};
-    for (const name in object) if (!dropped.has(name)) kept[name] = object[name] as Json;
+    for (const name in object) if (!dropped.has(name)) setOwn(kept, name, object[name] as Json);
     return kept;
   }
 

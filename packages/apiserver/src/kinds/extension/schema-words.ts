@@ -1,5 +1,5 @@
 // JSON schema has more words than custom resources understand, and some that only fit together.
-import type { JSONSchemaProps } from '@wherry/api';
+import { type JSONSchemaProps, ownValue } from '@wherry/api';
 import { type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
 import { checkRuleWords } from './schema-rules.ts';
 
@@ -125,7 +125,7 @@ function checkKeys(findings: Findings, keys: readonly string[], items: Schema | 
   }
   const seen = new Set<string>();
   for (const key of keys) {
-    const field = items.properties?.[key];
+    const field = ownValue(items.properties, key);
     if (field === undefined) findings.push(invalid(at, keys, 'entries must all be names of item properties'));
     else if (field.type === 'array' || field.type === 'object') {
       const detail = "must be a scalar type if parent array's x-kubernetes-list-type is map";
@@ -138,7 +138,7 @@ function checkKeys(findings: Findings, keys: readonly string[], items: Schema | 
     findings.push(forbidden(`${path}.items.nullable`, 'cannot be nullable when x-kubernetes-list-type is map'));
   }
   for (const key of keys) {
-    const field = items.properties?.[key];
+    const field = ownValue(items.properties, key);
     if (field === undefined) continue;
     const isKey = 'this property is in x-kubernetes-list-map-keys, so it';
     if (field.default === undefined && items.required?.includes(key) !== true) {

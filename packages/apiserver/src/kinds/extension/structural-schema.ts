@@ -1,6 +1,6 @@
 // Schemas of custom resources have to say the type of every field once, so that objects can be pruned and defaulted. What
 // only restricts values (allOf, anyOf, oneOf, not) leaves types to the rest of the schema, and says nothing of its own.
-import type { JSONSchemaProps } from '@wherry/api';
+import { type JSONSchemaProps, ownValue } from '@wherry/api';
 import { sameValue } from '../equality.ts';
 import { type Findings, forbidden, invalid, required } from '../findings.ts';
 import { patternProblem } from './patterns.ts';
@@ -157,7 +157,7 @@ function checkCondition(findings: Findings, schema: Schema, path: string, struct
     checkCondition(findings, items, `${path}.items`, inner === undefined || isList(inner) ? undefined : inner);
   }
   for (const [name, property] of Object.entries(properties)) {
-    checkCondition(findings, property, `${path}.properties[${name}]`, structure?.properties?.[name]);
+    checkCondition(findings, property, `${path}.properties[${name}]`, ownValue(structure?.properties, name));
   }
   for (const [word, state] of Object.entries(structuralWords)) {
     const value = schema[word as keyof typeof structuralWords];

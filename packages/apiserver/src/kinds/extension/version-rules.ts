@@ -1,11 +1,12 @@
 // What a definition says of its versions beside their schemas. Upstream gathers what all versions share in a place of its
 // own, and names that place in what it finds.
-import type {
-  CustomResourceColumnDefinition,
-  CustomResourceDefinitionVersion,
-  CustomResourceSubresourceScale,
-  JSONSchemaProps,
-  SelectableField,
+import {
+  type CustomResourceColumnDefinition,
+  type CustomResourceDefinitionVersion,
+  type CustomResourceSubresourceScale,
+  type JSONSchemaProps,
+  ownValue,
+  type SelectableField,
 } from '@wherry/api';
 import { checkRequired } from '../checks.ts';
 import { sameValue } from '../equality.ts';
@@ -182,7 +183,7 @@ function selectableProblem(jsonPath: string, schema: JSONSchemaProps | undefined
   let field = schema;
   for (const name of names) {
     const isOwn = field === schema && name === 'metadata';
-    field = isOwn || field === undefined || isList(field.items) ? undefined : field.properties?.[name];
+    field = isOwn || field === undefined || isList(field.items) ? undefined : ownValue(field.properties, name);
   }
   if (field === undefined) return 'is an invalid path: does not refer to a valid field';
   return selectableTypes.has(field.type)

@@ -1,3 +1,4 @@
+import { ownValue } from '@wherry/api';
 import type { Context } from '../../context.ts';
 import type { DiscoveredResource } from '../../kube/discovery.ts';
 import { OpenApi, type OpenApiSchema } from '../../kube/open-api.ts';
@@ -49,7 +50,7 @@ function follow(
 ): { schema: OpenApiSchema; last: string | undefined } {
   let schema = root;
   for (const field of fields) {
-    const next = api.inner(schema).schema.properties?.[field];
+    const next = ownValue(api.inner(schema).schema.properties, field);
     if (next === undefined) throw new VerbError(`field "${field}" does not exist`);
     schema = next;
   }

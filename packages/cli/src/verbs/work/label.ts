@@ -1,4 +1,4 @@
-import type { ApiObject } from '@wherry/api';
+import { type ApiObject, ownValue } from '@wherry/api';
 import type { Context } from '../../context.ts';
 import { dryRunOf } from '../../kube/dry-run.ts';
 import { scopeOf } from '../../kube/edit-objects.ts';
@@ -57,11 +57,11 @@ async function changeOne(
 ): Promise<void> {
   const current = object.metadata?.[field] ?? {};
   const clash = [...changes].find(
-    ([key, value]) => value !== null && current[key] !== undefined && current[key] !== value,
+    ([key, value]) => value !== null && ownValue(current, key) !== undefined && ownValue(current, key) !== value,
   );
   if (clash !== undefined && flags.overwrite !== true) {
     const [key] = clash;
-    const clashing = `'${key}' already has a value (${current[key]})`;
+    const clashing = `'${key}' already has a value (${ownValue(current, key)})`;
     throw new VerbError(
       field === 'labels'
         ? `${clashing}, and --overwrite is false`
@@ -69,12 +69,12 @@ async function changeOne(
     );
   }
   for (const [key, value] of changes) {
-    if (field === 'labels' && value === null && current[key] === undefined) {
+    if (field === 'labels' && value === null && ownValue(current, key) === undefined) {
       context.terminal.out(`label "${key}" not found.`);
     }
   }
   const real = [...changes].filter(([key, value]) =>
-    value === null ? current[key] !== undefined : current[key] !== value,
+    value === null ? ownValue(current, key) !== undefined : ownValue(current, key) !== value,
   );
   const strategy = dryRunOf(flags.dryRun);
   let changed = object;

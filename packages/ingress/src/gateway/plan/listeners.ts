@@ -1,4 +1,4 @@
-import { objectKey } from '@wherry/api';
+import { objectKey, ownValue } from '@wherry/api';
 import { coversHost } from '../../routing/hosts.ts';
 import { no, type Wish, yes } from './conditions.ts';
 import { mayRefer } from './references.ts';
@@ -44,7 +44,7 @@ const HTTP_ROUTE: RouteKind = { group: GATEWAY_GROUP, kind: 'HTTPRoute' };
 export const claimOf = ({ scheme, host }: Pick<ListenerPlan, 'scheme' | 'host'>): string => `${scheme} ${host}`;
 
 export function planListener(gateway: Gateway, listener: Listener, facts: ListenerFacts): ListenerPlan {
-  const scheme = SCHEMES[listener.protocol];
+  const scheme = ownValue(SCHEMES, listener.protocol);
   const host = (listener.hostname ?? '').toLowerCase();
   const conflict = conflictOf(gateway, listener, facts);
   const flaw = conflict ?? flawOf(gateway, listener, facts.doors);
@@ -83,10 +83,10 @@ interface Flaw {
 
 /** Why a listener cannot be served beside the others. In one Gateway none of those that collide wins. */
 function conflictOf(gateway: Gateway, listener: Listener, { taken, doors }: ListenerFacts): Flaw | undefined {
-  const scheme = SCHEMES[listener.protocol];
+  const scheme = ownValue(SCHEMES, listener.protocol);
   if (scheme === undefined) return undefined;
   const rivals = gateway.spec.listeners.filter(
-    (other) => other !== listener && other.port === listener.port && SCHEMES[other.protocol] !== undefined,
+    (other) => other !== listener && other.port === listener.port && ownValue(SCHEMES, other.protocol) !== undefined,
   );
   const protocol = rivals.find((other) => other.protocol !== listener.protocol);
   if (protocol !== undefined) {
@@ -104,7 +104,7 @@ function conflictOf(gateway: Gateway, listener: Listener, { taken, doors }: List
 
 /** Why this controller cannot do what the listener wants. */
 function flawOf({ spec }: Gateway, { protocol, port, tls }: Listener, { ports }: Doors): Flaw | undefined {
-  const scheme = SCHEMES[protocol];
+  const scheme = ownValue(SCHEMES, protocol);
   if (scheme === undefined) {
     return { reason: 'UnsupportedProtocol', message: `protocol ${protocol} is not supported, only HTTP and HTTPS` };
   }

@@ -1,4 +1,4 @@
-import { forbidden, type StatusCause, StatusError } from '@wherry/api';
+import { forbidden, ownValue, type StatusCause, StatusError } from '@wherry/api';
 import { calledName } from '../../chain.ts';
 import type { Asked } from '../../matching/asked.ts';
 import type { Binding } from '../catalog.ts';
@@ -62,7 +62,12 @@ export class Findings {
     const name = calledName({ name: asked, object: attributes.object });
     const { status } = forbidden(asPut.served.resource, name, message);
     const causes: readonly StatusCause[] = [{ message }];
-    throw new StatusError({ ...status, reason, code: CODES[reason] ?? 422, details: { ...status.details, causes } });
+    throw new StatusError({
+      ...status,
+      reason,
+      code: ownValue(CODES, reason) ?? 422,
+      details: { ...status.details, causes },
+    });
   }
 
   #object(policy: ValidatingPolicy, binding: Binding, objection: Objection, seconds: number): void {

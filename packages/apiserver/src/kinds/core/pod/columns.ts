@@ -1,4 +1,4 @@
-import type { ContainerStatus, Pod, PodStatus, TableRowCondition } from '@wherry/api';
+import { type ContainerStatus, ownValue, type Pod, type PodStatus, type TableRowCondition } from '@wherry/api';
 import { ageColumn, nameColumn, none, text, wide } from '../../cells.ts';
 import { since } from '../../human-duration.ts';
 import type { Column } from '../../strategy.ts';
@@ -35,7 +35,7 @@ export const podColumnList: readonly Column<Pod>[] = [
 ];
 
 export function podRowConditions(pod: Pod): readonly TableRowCondition[] {
-  return rowConditions[pod.status?.phase ?? ''] ?? noConditions;
+  return ownValue(rowConditions, pod.status?.phase ?? '') ?? noConditions;
 }
 
 const noConditions: readonly TableRowCondition[] = [];

@@ -1,5 +1,5 @@
 // Requests and limits of a pod as a whole (KEP-2837).
-import { containerTotals, type PodSpec } from '@wherry/api';
+import { containerTotals, ownValue, type PodSpec } from '@wherry/api';
 import { type Findings, forbidden, invalid, notSupported } from '../../findings.ts';
 import { compareQuantities } from '../../quantities.ts';
 import { checkResourceName, isHugePages } from '../resource-names.ts';
@@ -38,7 +38,7 @@ function checkContainersFit(findings: Findings, spec: PodSpec, path: string): vo
   const { resources = {} } = spec;
   for (const which of ['requests', 'limits'] as const) {
     for (const [name, sum] of Object.entries(containerTotals(spec, which))) {
-      const own = resources[which]?.[name];
+      const own = ownValue(resources[which], name);
       if (own === undefined || (which === 'limits' && !isHugePages(name))) continue;
       if (compareQuantities(sum, own) <= 0) continue;
       const detail = `must be greater than or equal to aggregate container ${which} of ${sum}`;
@@ -48,7 +48,7 @@ function checkContainersFit(findings: Findings, spec: PodSpec, path: string): vo
   for (const [index, container] of spec.containers.entries()) {
     for (const name in container.resources?.limits) {
       const limit = container.resources.limits[name] ?? '';
-      const whole = resources.limits?.[name];
+      const whole = ownValue(resources.limits, name);
       if (whole === undefined || compareQuantities(limit, whole) <= 0) continue;
       const at = `${path}.containers[${index}][${name}].limits`;
       findings.push(invalid(at, limit, `must be less than or equal to pod limits of ${whole}`));

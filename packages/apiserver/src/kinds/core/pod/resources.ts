@@ -1,4 +1,4 @@
-import type { ContainerResizePolicy, PodResourceClaim, ResourceRequirements } from '@wherry/api';
+import { type ContainerResizePolicy, ownValue, type PodResourceClaim, type ResourceRequirements } from '@wherry/api';
 import { checkDnsLabel, checkDnsSubdomain, checkSupported, type StringMap } from '../../checks.ts';
 import { duplicate, type Findings, forbidden, invalid, notFound, required } from '../../findings.ts';
 import { compareQuantities, isMultipleOf } from '../../quantities.ts';
@@ -114,7 +114,7 @@ function checkHugePages(findings: Findings, name: string, quantity: string, path
 }
 
 function checkAgainstLimit(findings: Findings, name: string, request: string, limits: StringMap, path: string): void {
-  const limit = limits[name];
+  const limit = ownValue(limits, name);
   if (limit === undefined) {
     if (!isOvercommitAllowed(name)) {
       findings.push(required(`${path}.limits`, 'Limit must be set for non overcommitable resources'));

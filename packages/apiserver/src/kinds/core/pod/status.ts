@@ -1,4 +1,12 @@
-import type { ContainerStatus, Pod, PodCondition, PodSpec, PodStatus, ResourceRequirements } from '@wherry/api';
+import {
+  type ContainerStatus,
+  ownValue,
+  type Pod,
+  type PodCondition,
+  type PodSpec,
+  type PodStatus,
+  type ResourceRequirements,
+} from '@wherry/api';
 import { ipWarnings } from '../../address-texts.ts';
 import { checkIp, isIpv6, parseIp } from '../../addresses.ts';
 import { checkDnsSubdomain, checkImmutable, checkQualifiedName, checkRange, checkSupported } from '../../checks.ts';
@@ -142,7 +150,9 @@ function checkDeviceHealth(
 
 function unrequested(name: string, resources: ResourceRequirements): string | undefined {
   if (!name.startsWith('claim:')) {
-    return resources.requests?.[name] === undefined ? "must match one of the container's resource requests" : undefined;
+    return ownValue(resources.requests, name) === undefined
+      ? "must match one of the container's resource requests"
+      : undefined;
   }
   const claimed = (resources.claims ?? []).some((claim) => {
     return name === `claim:${claim.name}${claim.request ? `/${claim.request}` : ''}`;

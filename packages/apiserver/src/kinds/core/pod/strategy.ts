@@ -1,13 +1,14 @@
-import type {
-  Container,
-  LabelSelector,
-  LabelSelectorRequirement,
-  ObjectMeta,
-  Pod,
-  PodAffinity,
-  PodAffinityTerm,
-  PodSpec,
-  PodStatus,
+import {
+  type Container,
+  type LabelSelector,
+  type LabelSelectorRequirement,
+  type ObjectMeta,
+  ownValue,
+  type Pod,
+  type PodAffinity,
+  type PodAffinityTerm,
+  type PodSpec,
+  type PodStatus,
 } from '@wherry/api';
 import type { StringMap } from '../../checks.ts';
 import { sameValue } from '../../equality.ts';
@@ -209,7 +210,7 @@ function requirementsOf(
   labels: StringMap,
 ): LabelSelectorRequirement[] {
   return (keys ?? []).flatMap((key) => {
-    const value = labels[key];
+    const value = ownValue(labels, key);
     return value === undefined ? [] : [{ key, operator, values: [value] }];
   });
 }

@@ -1,4 +1,4 @@
-import type { Container, EphemeralContainer, Pod } from '@wherry/api';
+import { type Container, type EphemeralContainer, ownValue, type Pod } from '@wherry/api';
 import { describeDifference, sameValue } from '../../equality.ts';
 import { type Findings, forbidden, invalid } from '../../findings.ts';
 import type { UpdateRules } from '../../plain.ts';
@@ -93,7 +93,7 @@ function fixedText(field: 'containers' | 'initContainers', isPlainInit: boolean)
 function checkNothingRemoved(findings: Findings, next: Container, old: Container, path: string): void {
   for (const part of ['requests', 'limits'] as const) {
     const names = Object.keys(old.resources?.[part] ?? {});
-    if (names.every((name) => next.resources?.[part]?.[name] !== undefined)) continue;
+    if (names.every((name) => ownValue(next.resources?.[part], name) !== undefined)) continue;
     findings.push(forbidden(`${path}.${part}`, `resource ${part} cannot be removed`));
   }
 }
