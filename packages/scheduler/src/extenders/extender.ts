@@ -1,4 +1,4 @@
-import type { Binding, Node, Pod } from '@wherry/api';
+import { type Binding, type Node, ownValue, type Pod } from '@wherry/api';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
 import type { Refusal } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
@@ -111,7 +111,7 @@ export class Extender {
     const { preemptVerb = '' } = this.#configuration;
     const answer = (await this.#post(preemptVerb, question, signal)) as PreemptionAnswer;
     return candidates.flatMap((candidate): Candidate[] => {
-      const agreed = answer.NodeNameToMetaVictims?.[candidate.nodeName];
+      const agreed = ownValue(answer.NodeNameToMetaVictims ?? undefined, candidate.nodeName);
       if (agreed === undefined) return [];
       const uids = new Set(agreed.Pods?.map(({ UID }) => UID));
       const { NumPDBViolations: brokenBudgets = 0 } = agreed;

@@ -1,4 +1,4 @@
-import type { Labels } from '@wherry/api';
+import { type Labels, ownValue } from '@wherry/api';
 
 /** One label of all nodes as numbers: nodes with the same value have the same id, those without the label have -1. */
 export class TopologyColumn {
@@ -30,7 +30,7 @@ export class TopologyColumn {
       ids.set(this.ids);
       this.ids = ids;
     }
-    const value = labels?.[this.#key];
+    const value = ownValue(labels, this.#key);
     if (value === undefined) {
       this.ids[row] = -1;
       return;

@@ -211,6 +211,20 @@ describe('filters, in upstream’s words', () => {
       "0/1 nodes are available: 1 node(s) didn't match pod topology spread constraints (missing required label).",
     ],
     [
+      'spread: no label named constructor',
+      pod('p', { labels: web, spec: spread('DoNotSchedule', { topologyKey: 'constructor' }) }),
+      [node('n')],
+      {},
+      "0/1 nodes are available: 1 node(s) didn't match pod topology spread constraints (missing required label).",
+    ],
+    [
+      'spread: matchLabelKeys that the pod lacks',
+      pod('p', { labels: web, spec: spread('DoNotSchedule', { matchLabelKeys: ['toString'], minDomains: 2 }) }),
+      [zones[0] as Node],
+      { a1: [pod('q', { labels: web })] },
+      "0/1 nodes are available: 1 node(s) didn't match pod topology spread constraints.",
+    ],
+    [
       'spread: too few domains count as empty',
       pod('p', { labels: web, spec: spread('DoNotSchedule', { minDomains: 2 }) }),
       [zones[0] as Node],

@@ -4,6 +4,7 @@ import {
   labelFilterOf,
   labelsMatch,
   nodeSuitsPod,
+  ownValue,
   type TopologySpreadConstraint,
   untoleratedTaint,
 } from '@wherry/api';
@@ -268,7 +269,7 @@ function filterOf(constraint: TopologySpreadConstraint, pod: PodInfo): LabelFilt
   const filter = compileLabelSelector(constraint.labelSelector);
   const shared: Record<string, string> = {};
   for (const key of constraint.matchLabelKeys ?? []) {
-    const value = pod.labels?.[key];
+    const value = ownValue(pod.labels, key);
     if (value !== undefined) shared[key] = value;
   }
   if (Object.keys(shared).length === 0) return filter;

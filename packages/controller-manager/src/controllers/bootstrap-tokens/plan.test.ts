@@ -41,6 +41,11 @@ describe('planSignatures', () => {
     expect(plan({ kubeconfig: 'k', 'jws-kubeconfig-a': 'k/a/sa' }, [token('a')]).data).toBeUndefined();
   });
 
+  it('keeps a key named __proto__', () => {
+    const { data = {} } = plan({ kubeconfig: 'k', ['__proto__']: 'p' }, [token('a')]);
+    expect(Object.entries(data)).toContainEqual(['__proto__', 'p']);
+  });
+
   it('signs anew what has changed', () => {
     expect(plan({ kubeconfig: 'new', 'jws-kubeconfig-a': 'k/a/sa' }, [token('a')]).data).toEqual({
       kubeconfig: 'new',

@@ -38,8 +38,7 @@ export function planSignatures(
 ): SigningPlan {
   const content = data[CONTENT_KEY];
   if (content === undefined) return { data: undefined, againInMs: undefined };
-  const next: Record<string, string> = {};
-  for (const [key, value] of Object.entries(data)) if (!key.startsWith(SIGNATURE_PREFIX)) next[key] = value;
+  const next = Object.fromEntries(Object.entries(data).filter(([key]) => !key.startsWith(SIGNATURE_PREFIX)));
   let againInMs: number | undefined;
   for (const secret of secrets) {
     const leftMs = expiresInMs(secret, tools.decode, nowMs);

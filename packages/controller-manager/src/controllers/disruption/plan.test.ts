@@ -32,6 +32,9 @@ describe('planDisruption', () => {
       disruptionsAllowed,
     });
   });
+  it('counts a pod named constructor', () => {
+    expect(plan(budgetOf({ minAvailable: 1 }), [podOf('constructor')]).status?.currentHealthy).toBe(1);
+  });
   it('counts granted evictions until they are carried out or too old', () => {
     const disruptedPods = { a: '2025-01-01T00:09:30Z', b: '2025-01-01T00:00:00Z', gone: NOW };
     const status = { currentHealthy: 0, desiredHealthy: 0, expectedPods: 0, disruptionsAllowed: 0, disruptedPods };

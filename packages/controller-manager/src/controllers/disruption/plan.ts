@@ -43,7 +43,8 @@ export function planDisruption(input: DisruptionInput): DisruptionPlan {
   const { budget, pods } = input;
   const { disruptedPods, requeueAfterMs } = underWay(input);
   const healthy = pods.filter(
-    (pod) => isPodReady(pod) && pod.metadata?.deletionTimestamp === undefined && !(podName(pod) in disruptedPods),
+    (pod) =>
+      isPodReady(pod) && pod.metadata?.deletionTimestamp === undefined && !Object.hasOwn(disruptedPods, podName(pod)),
   ).length;
   const { expected, desired, unmanaged } = expectations(input);
   const disruptionsAllowed = expected === 0 ? 0 : Math.max(0, healthy - desired);

@@ -5,6 +5,7 @@ import {
   type MetricSpec,
   milliValue,
   objectKey,
+  ownValue,
   type Pod,
   parseLabelSelector,
   type Resource,
@@ -222,7 +223,7 @@ class HorizontalPodAutoscalerController {
     const metrics = new Map<string, PodMetric>();
     for (const { pod, atMs, windowMs, containers } of found) {
       const counted = container === '' ? containers : containers.filter(({ name }) => name === container);
-      const usages = counted.map(({ usage }) => usage[resource]).filter((usage) => usage !== undefined);
+      const usages = counted.map(({ usage }) => ownValue(usage, resource)).filter((usage) => usage !== undefined);
       if (usages.length === 0 || usages.length < counted.length) continue;
       metrics.set(pod, { value: usages.reduce((sum, usage) => sum + milliValue(usage), 0), atMs, windowMs });
     }

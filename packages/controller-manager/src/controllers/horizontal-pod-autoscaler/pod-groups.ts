@@ -1,5 +1,5 @@
 // Which pods an autoscaler may judge by their figures, and which have to be guessed.
-import { allContainers, isSidecar, milliValue, type Pod } from '@wherry/api';
+import { allContainers, isSidecar, milliValue, ownValue, type Pod } from '@wherry/api';
 import { timeMs } from '../../pods/readiness.ts';
 import { MetricFailure, type PodMetrics } from './readings.ts';
 
@@ -68,14 +68,14 @@ export function podRequests(pods: readonly Pod[], container: string, resource: s
 }
 
 function requestOf(pod: Pod, container: string, resource: string): number {
-  const ofPod = pod.spec?.resources?.requests?.[resource];
+  const ofPod = ownValue(pod.spec?.resources?.requests, resource);
   if (container === '' && ofPod !== undefined) return milliValue(ofPod);
   const init = new Set(pod.spec?.initContainers ?? []);
   const counted = allContainers(pod.spec).filter(
     (one) => (!init.has(one) || isSidecar(one)) && (container === '' || one.name === container),
   );
   return counted.reduce((sum, { name, resources }) => {
-    const request = resources?.requests?.[resource];
+    const request = ownValue(resources?.requests, resource);
     if (request === undefined) {
       throw new MetricFailure(`missing request for ${resource} in container ${name} of Pod ${nameOf(pod)}`);
     }

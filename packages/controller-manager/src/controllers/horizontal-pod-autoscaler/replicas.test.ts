@@ -101,6 +101,10 @@ describe('byUtilization', () => {
   ])('says why there is no answer: %s', (_what, more, levels, message) => {
     expect(() => byUtilization(situation(1, '+', more), metricsOf(levels), 'cpu', '', 50)).toThrow(message);
   });
+  it('finds no request for a resource named constructor', () => {
+    const utilization = () => byUtilization(situation(1, '+'), metricsOf([1]), 'constructor', '', 50);
+    expect(utilization).toThrow('missing request for constructor');
+  });
 });
 
 describe('byUsage', () => {
