@@ -45,6 +45,23 @@ describe('Service endpoints', () => {
     await world.run(100);
     expect(world.api.list(resources.endpoints)).toEqual([]);
   });
+  it('follow pods while a finalizer holds the deleted Service, but get no new slice', async () => {
+    world = new World('endpointslice-controller', 'deployment-controller', 'replicaset-controller');
+    const slices = () => world.api.list(resources.endpointslices);
+    await world.addNode('n1');
+    await world.client.create(resources.services, {
+      ...service,
+      metadata: { ...service.metadata, finalizers: ['a/b'] },
+    });
+    await world.run(100);
+    await world.client.delete(resources.services, 'web', { namespace: 'ns' });
+    await world.client.create(resources.deployments, deployment('v1', 2));
+    await world.run(1_000);
+    expect(slices().map(({ endpoints }) => endpoints.length)).toEqual([2]);
+    await world.client.delete(resources.endpointslices, slices()[0]?.metadata?.name ?? '', { namespace: 'ns' });
+    await world.run(1_000);
+    expect(slices()).toEqual([]);
+  });
   it('are shared out among zones when the Service asks for it, as long as there are zones', async () => {
     world = new World('endpointslice-controller', 'deployment-controller', 'replicaset-controller');
     for (const zone of ['a', 'b']) {

@@ -75,8 +75,7 @@ class EndpointSliceController {
   async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const service = this.#services.get(key);
     // Without their Service slices are the garbage collector's.
-    if (service === undefined || service.metadata?.deletionTimestamp !== undefined) return undefined;
-    if (!isSelecting(service)) return undefined;
+    if (service === undefined || !isSelecting(service)) return undefined;
     const slices = this.#slices.byIndex(BY_SERVICE, key).filter((slice) => ownServiceOf(slice) !== undefined);
     const pods = this.#context.caches.pods
       .byIndex(BY_NAMESPACE, service.metadata?.namespace ?? '')

@@ -56,7 +56,6 @@ export function desiredGroups(
     // A pod on a node that is gone serves nobody; the node's return brings the Service back to us.
     if (node === undefined && service.spec?.publishNotReadyAddresses !== true) continue;
     const ports = endpointPorts(service, pod);
-    if (ports.length === 0 && !(isHeadless(service) && (service.spec?.ports ?? []).length === 0)) continue;
     const group = groups.get(portsKey(ports)) ?? { ports, endpoints: new Map<string, DesiredEndpoint>() };
     const endpoint = podEndpoint(service, pod, node, addresses);
     group.endpoints.set(endpointKey(endpoint), { endpoint, sinceMs: readySinceMs(pod) });

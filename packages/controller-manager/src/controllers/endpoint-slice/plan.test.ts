@@ -165,6 +165,11 @@ describe('planSlices', () => {
     expect(result.create.map((slice) => slice.ports?.[0]?.port)).toEqual([8080, 9090]);
   });
 
+  it('lists a pod that lacks the named port, in a slice without ports', () => {
+    const { create } = plan(serviceOf({ ports: [{ port: 80, targetPort: 'other' }] }), [podOf('a')]);
+    expect(create).toMatchObject([{ ports: [], endpoints: [{ targetRef: { name: 'a' } }] }]);
+  });
+
   it('a headless Service needs no ports', () => {
     const [slice] = plan(serviceOf({ clusterIP: 'None', ports: [] }), [podOf('a')]).create;
     expect(slice).toMatchObject({ ports: [], metadata: { labels: { 'service.kubernetes.io/headless': '' } } });

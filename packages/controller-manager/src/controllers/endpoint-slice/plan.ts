@@ -50,7 +50,9 @@ export function planSlices(input: SliceInput): SlicePlan & { readonly notices: r
     placeholder: true,
     createdMs: timeMs(creationTimestamp),
   };
-  return { ...packSlices(frame, wanted, slices), notices };
+  const plan = packSlices(frame, wanted, slices);
+  // The garbage collector would only have to delete them again.
+  return { ...plan, ...(service.metadata?.deletionTimestamp !== undefined && { create: [] }), notices };
 }
 
 /** The Service's own labels, and those by which slices are found. */
