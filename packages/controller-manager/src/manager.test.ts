@@ -207,6 +207,40 @@ describe('StatefulSet', () => {
     expect(stored?.status?.currentRevision).toBe(stored?.status?.updateRevision);
     expect(world.api.list(resources.controllerrevisions).map(({ revision }) => revision)).toEqual([1, 2]);
   });
+  const inNamespace = { namespace: 'ns' };
+  const uids = () => pods().map(({ metadata }) => metadata?.uid);
+  it('keeps its pods when it is deleted with orphans and made again, or loses its revision', async () => {
+    world = new World('statefulset-controller', 'garbage-collector-controller');
+    const revisions = () => world.api.list(resources.controllerrevisions).map(({ metadata }) => metadata?.name ?? '');
+    await world.client.create(resources.statefulsets, set('v1'));
+    await world.run(2_000);
+    const before = [uids(), revisions()];
+    expect(pods()[0]?.metadata).toMatchObject({ name: 'db-0', generateName: 'db-' });
+    await world.client.patch(resources.statefulsets, 'db', { metadata: { finalizers: ['a/b'] } }, inNamespace);
+    await world.client.delete(resources.statefulsets, 'db', { ...inNamespace, propagationPolicy: 'Orphan' });
+    await world.run(1_000);
+    await world.client.patch(resources.statefulsets, 'db', { metadata: { finalizers: [] } }, inNamespace);
+    await world.client.create(resources.statefulsets, set('v1'));
+    await world.run(2_000);
+    expect([uids(), revisions()]).toEqual(before);
+    await world.client.delete(resources.controllerrevisions, revisions()[0] ?? '', inNamespace);
+    await world.client.patch(resources.statefulsets, 'db', { metadata: { labels: { a: 'b' } } }, inNamespace);
+    await world.run(2_000);
+    expect([uids(), revisions()]).toEqual(before);
+  });
+  it('adopts no pod while its cache does not show that it is gone', async () => {
+    world = new World('statefulset-controller');
+    await world.client.create(resources.pods, {
+      metadata: { name: 'db-0', labels: { app: 'db' }, ...inNamespace },
+      spec: { containers: [] },
+    });
+    const answer = world.api.request.bind(world.api);
+    world.api.request = (request) =>
+      answer({ ...request, path: request.path.replace(/statefulsets\/db$/, 'statefulsets/gone') });
+    await world.client.create(resources.statefulsets, set('v1'));
+    await world.run(1_000);
+    expect(pods().map(({ metadata }) => metadata?.ownerReferences)).toEqual([undefined]);
+  });
 });
 
 describe('DaemonSet', () => {

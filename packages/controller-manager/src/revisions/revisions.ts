@@ -45,6 +45,8 @@ export function findCurrentRevision(input: RevisionInput): CurrentRevision {
   const last = sorted.at(-1);
   const number = nextInt64(last?.revision ?? 0);
   const same = equal.at(-1);
+  // An owner that is being deleted writes no history: its revisions may just have been orphaned.
+  if (input.owner.deleting) return { revision: same ?? buildRevision(input, number), step: { kind: 'none' } };
   if (same === undefined) return { revision: buildRevision(input, number), step: { kind: 'create' } };
   if (same === last) return { revision: same, step: { kind: 'none' } };
   return { revision: { ...same, revision: number }, step: { kind: 'renumber', number } };
@@ -56,9 +58,10 @@ function templateData(template: PodTemplateSpec): Readonly<Record<string, unknow
 }
 
 function buildRevision(input: RevisionInput, number: number | bigint): ControllerRevision {
-  const { owner, template, hashLabel, annotations, collisionCount } = input;
+  const { owner, template, hashLabel, annotations, collisionCount = 0 } = input;
   const data = templateData(template);
-  const hash = safeHash(canonicalJson(data) + (collisionCount === undefined ? '' : `#${collisionCount}`));
+  // A count of 0 is none: the same template must get the same name before and after the first status.
+  const hash = safeHash(canonicalJson(data) + (collisionCount === 0 ? '' : `#${collisionCount}`));
   return {
     apiVersion: 'apps/v1',
     kind: 'ControllerRevision',

@@ -144,18 +144,17 @@ class StatefulSetController {
       const message = `PersistentVolumeClaim ${name} has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim`;
       this.#recorder.event(actor.regarding, 'Warning', 'ConflictingController', message);
     }
-    await actOnEach(plan.relabel, ({ pod, labels }) =>
-      this.#pods.patch(actor, pod, 'relabel', { metadata: { labels } }),
-    );
+    await actOnEach(plan.relabel, async ({ pod, labels }) => {
+      await this.#pods.patch(actor, pod, 'relabel', { metadata: { labels } });
+      const message = `update Pod ${pod.metadata?.name} in StatefulSet ${set.metadata?.name} successful`;
+      this.#recorder.event(actor.regarding, 'Normal', 'SuccessfulUpdate', message);
+    });
     for (const { pod, error } of plan.failures) {
       const message = WORDING.notCreated(pod, set.metadata?.name ?? '', error);
       this.#recorder.event(actor.regarding, 'Warning', 'FailedCreate', message);
     }
     const created = await this.#create(actor, set, plan);
-    await actOnEach(plan.delete, async ({ pod, event }) => {
-      if (event !== undefined) this.#recorder.event(actor.regarding, event.type, event.reason, event.message);
-      await this.#pods.delete(actor, pod);
-    });
+    await actOnEach(plan.delete, (pod) => this.#pods.delete(actor, pod));
     if (plan.status !== undefined) await this.#writeStatus(actor, set, plan.status);
     await this.#history.prune(actor, plan.deleteRevisions);
     if (created.failed && !isNamespaceTerminating(created.failure)) throw created.failure;

@@ -38,7 +38,7 @@ export function buildPod(
   ordinal: number,
 ): Pod {
   const pod = podFromTemplate(template, owner);
-  const { generateName: _, ...metadata } = pod.metadata ?? {};
+  const { metadata = {} } = pod;
   const claims: readonly Volume[] = claimTemplates(set).map((claim) => ({
     name: claim.metadata?.name ?? '',
     persistentVolumeClaim: { claimName: claimName(set, claim, ordinal) },

@@ -65,7 +65,7 @@ const podOf = (ordinal: number, state: State = 'ready', revision = v1): Pod => {
 };
 const told = (result: StatefulSetPlan) => [
   ...result.create.map(({ metadata }) => `+${metadata?.name}`),
-  ...result.delete.map(({ pod }) => `-${pod.metadata?.name}`),
+  ...result.delete.map((pod) => `-${pod.metadata?.name}`),
 ];
 const parallel = { podManagementPolicy: 'Parallel' };
 

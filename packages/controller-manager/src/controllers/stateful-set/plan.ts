@@ -29,13 +29,6 @@ export interface StatefulSetInput {
   readonly nowMs: number;
 }
 
-export interface Deletion {
-  readonly pod: Pod;
-  readonly event:
-    | { readonly type: 'Normal' | 'Warning'; readonly reason: string; readonly message: string }
-    | undefined;
-}
-
 export interface StatefulSetPlan {
   readonly revision: CurrentRevision['step'] & { readonly of: ControllerRevision };
   readonly deleteRevisions: readonly ControllerRevision[];
@@ -47,7 +40,7 @@ export interface StatefulSetPlan {
   readonly create: readonly Pod[];
   /** Missing pods that cannot be made now, and why. */
   readonly failures: readonly { readonly pod: string; readonly error: string }[];
-  readonly delete: readonly Deletion[];
+  readonly delete: readonly Pod[];
   /** Pods whose identity labels were changed by somebody. */
   readonly relabel: readonly { readonly pod: Pod; readonly labels: Readonly<Record<string, string>> }[];
   readonly status: StatefulSetStatus | undefined;
@@ -68,7 +61,7 @@ interface View extends StatefulSetInput {
 
 interface Steps {
   readonly create: Pod[];
-  readonly delete: Deletion[];
+  readonly delete: Pod[];
   readonly why: string;
 }
 
@@ -133,7 +126,7 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
 
 /** Creations, then removals, then the update, each only when what comes before is done; ordered sets one at a time. */
 function decide(view: View): Steps {
-  const steps = { create: [] as Pod[], delete: [] as Deletion[] };
+  const steps = { create: [] as Pod[], delete: [] as Pod[] };
   for (let ordinal = view.first; ordinal < view.first + view.replicas; ordinal++) {
     const waits = bringUp(view, ordinal, steps);
     if (waits !== undefined && view.ordered) return { ...steps, why: waits };
@@ -147,7 +140,7 @@ function decide(view: View): Steps {
     if (view.ordered && !isAvailable(view, pod) && pod !== unhealthy) {
       return { ...steps, why: `another pod must be well before pod ${ordinal} goes` };
     }
-    steps.delete.push({ pod, event: undefined });
+    steps.delete.push(pod);
     if (view.ordered) return { ...steps, why: `pod ${ordinal} is beyond ${view.replicas} replicas` };
   }
   if (steps.create.length + steps.delete.length > 0) return { ...steps, why: 'pods are missing or too many' };
@@ -155,7 +148,7 @@ function decide(view: View): Steps {
 }
 
 /** @returns what to wait for before the next ordinal */
-function bringUp(view: View, ordinal: number, steps: { create: Pod[]; delete: Deletion[] }): string | undefined {
+function bringUp(view: View, ordinal: number, steps: { create: Pod[]; delete: Pod[] }): string | undefined {
   const pod = view.byOrdinal.get(ordinal);
   if (pod === undefined) {
     steps.create.push(newPod(view, ordinal));
@@ -164,20 +157,11 @@ function bringUp(view: View, ordinal: number, steps: { create: Pod[]; delete: De
   const terminating = pod.metadata?.deletionTimestamp !== undefined;
   const { phase } = pod.status ?? {};
   if (phase === 'Failed' || phase === 'Succeeded') {
-    if (!terminating) steps.delete.push({ pod, event: recreating(view, pod, phase) });
+    if (!terminating) steps.delete.push(pod);
     return `pod ${ordinal} has ended`;
   }
   if (terminating) return `pod ${ordinal} is ending`;
   return isAvailable(view, pod) ? undefined : `pod ${ordinal} is not available`;
-}
-
-function recreating({ owner }: View, pod: Pod, phase: string): Deletion['event'] {
-  const [type, reason, what] =
-    phase === 'Failed'
-      ? (['Warning', 'RecreatingFailedPod', 'failed'] as const)
-      : (['Normal', 'RecreatingTerminatedPod', 'terminated'] as const);
-  const message = `StatefulSet ${owner.namespace}/${owner.name} is recreating ${what} Pod ${pod.metadata?.name}`;
-  return { type, reason, message };
 }
 
 /** Pods below the partition, and those not yet reached by the update, come back in the old revision. */
@@ -213,7 +197,7 @@ function rollingUpdate(view: View): Steps {
   const broken = old.filter((pod) => !healthy.includes(pod));
   const replaced = [...broken, ...healthy.slice(0, Math.max(0, most - unavailable))];
   const why = replaced.length > 0 ? `pods are not of revision ${update.metadata?.name}` : 'status changed';
-  return { ...steps, delete: replaced.map((pod) => ({ pod, event: undefined })), why };
+  return { ...steps, delete: replaced, why };
 }
 
 /** Pods beyond the replicas, highest ordinal first. */
