@@ -72,7 +72,8 @@ Profiles:
   upstream  Kubernetes' own timings: a silent node is NotReady after 50 s, its pods are evicted after 300 s more;
             a dead scheduler or controller-manager is replaced by a standby after 15 s.
   fast      For tests and for watching: NotReady after 4 s (checked every 0.5 s), evicted after 2 s more,
-            node leases renewed every second, node status every second; standbys take over after 6 s.
+            node leases renewed every second, node status every second; standbys take over after 6 s;
+            a deleted namespace is emptied after 1 s instead of 5 s.
 
 Flags for daemons:
   --etcd-arg pre-vote=false  gives one, in place of a generated one of that name; it is kept. May be repeated.

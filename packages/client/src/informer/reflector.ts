@@ -1,4 +1,4 @@
-import { type ApiObject, objectKey, type Resource, StatusError } from '@wherry/api';
+import { type ApiObject, isNotFound, objectKey, type Resource, StatusError } from '@wherry/api';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import type { ApiClient } from '../api/api-client.ts';
 import type { InformerCache } from './informer.ts';
@@ -67,7 +67,11 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
         needsList = true;
       } else {
         isLost = true;
-        logger.warn({ resource: resource.resource, reason: describe(error), backoffMs }, 'list or watch failed');
+        // A custom resource is asked for a few more times after its definition has gone.
+        logger[isNotFound(error) ? 'info' : 'warn'](
+          { resource: resource.resource, reason: describe(error), backoffMs },
+          'list or watch failed',
+        );
       }
     }
     // Only a connection that held shows that the server is back: one that fails at once makes the wait grow.

@@ -75,7 +75,7 @@ export class Keyed {
         queue: this.queue,
         workers,
         scope,
-        logger: this.logger,
+        logger: this.#context.logger,
         metrics: { queues, clock },
         reconcile: async (key, workerSignal) => {
           if (!this.own.settled(key)) return undefined;

@@ -1,4 +1,12 @@
-import { type ApiObject, isConflict, isNotFound, type OwnerReference, type Resource, statusErrorOf } from '@wherry/api';
+import {
+  type ApiObject,
+  isConflict,
+  isNotFound,
+  notFound,
+  type OwnerReference,
+  type Resource,
+  statusErrorOf,
+} from '@wherry/api';
 import type { EventRecorder, Outcome, PlanRecord } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { actOnEach } from '../../spine/batches.ts';
@@ -119,7 +127,8 @@ class GarbageCollector {
     const owner = this.#graph.get(reference.uid);
     if (owner?.observed === true) {
       if (pointsAt(reference, dependent, owner.coordinates)) return waitsForDependents(owner) ? 'waiting' : 'solid';
-      this.#warnWrongReference(reference, dependent);
+      const { namespace } = owner.coordinates;
+      if (namespace !== '' && namespace !== coordinates.namespace) this.#warnWrongReference(reference, dependent);
     }
     return this.#ask(coordinates, signal);
   }
@@ -127,11 +136,9 @@ class GarbageCollector {
   /** Only the server's word makes an owner absent; caches may lag behind. */
   async #ask(coordinates: Coordinates, signal: AbortSignal): Promise<OwnerState> {
     const resource = resourceOfKind(this.#context.served.resources, coordinates.apiVersion, coordinates.kind);
-    if (resource === undefined) {
-      throw new Error(
-        `Cannot look for owner ${coordinates.kind} "${coordinates.name}": no such kind in ${coordinates.apiVersion}`,
-      );
-    }
+    // Tried again without a warning: its CustomResourceDefinition may come later, or never.
+    if (resource === undefined)
+      throw notFound({ group: coordinates.apiVersion, resource: coordinates.kind }, coordinates.name);
     // A cluster-wide object cannot have an owner in a namespace: nobody can tell which, so it stays.
     if (resource.namespaced && coordinates.namespace === '') return 'solid';
     const options = { signal, ...(resource.namespaced && { namespace: coordinates.namespace }) };
