@@ -63,6 +63,7 @@ describe('planCronJob', () => {
     ['it is suspended', { suspend: true }, {}, []],
     ['the previous one runs', { concurrencyPolicy: 'Forbid' }, { active }, ['JobAlreadyActive']],
     ['the schedule makes no sense', { schedule: 'often' }, {}, ['UnparseableSchedule']],
+    ['the schedule never fires', { schedule: '0 0 31 2 *' }, {}, ['InvalidSchedule']],
     ['the time zone does not exist', { timeZone: 'Mars/Olympus' }, {}, ['UnknownTimeZone']],
   ] as const)('starts nothing when %s', (_, spec, status, expected) => {
     const result = plan(cronJobOf(spec, status), '2025-01-01T00:05:00Z', 'active' in status ? [jobOf('old')] : []);

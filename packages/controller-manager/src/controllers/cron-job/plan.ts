@@ -75,6 +75,11 @@ export function planCronJob(input: CronJobInput): CronJobPlan {
   const due = mostRecentDue(input, schedule);
   const requeueAfterMs = due.nextMs === undefined ? undefined : due.nextMs - input.nowMs + SLACK_MS;
   const waiting = { ...base, requeueAfterMs };
+  if (due.atMs === undefined && due.nextMs === undefined) {
+    // Upstream's words for a schedule that never fires.
+    const message = `invalid schedule: ${cronJob.spec?.schedule} : time difference between two schedules is less than 1 second`;
+    events.push({ type: 'Warning', reason: 'InvalidSchedule', message });
+  }
   if (due.missed > MISSED_MAX) events.push(TOO_MANY_MISSED);
   if (due.atMs === undefined) return { ...waiting, events, why: 'no start is due' };
   return start(input, due.atMs, status, events, waiting);

@@ -187,6 +187,11 @@ describe('planStatefulSet, update', () => {
   });
 });
 
+it('gives identity labels to pods that stay, not to those beyond the replicas', () => {
+  const pods = [0, 7].map((ordinal) => ({ ...podOf(ordinal), metadata: { name: `db-${ordinal}` } }));
+  expect(plan(setOf(), pods, [v1]).relabel.map(({ pod }) => pod.metadata?.name)).toEqual(['db-0']);
+});
+
 describe('planStatefulSet, claims', () => {
   const claims = { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'] } }] };
   const claimOf = (ordinal: number): PersistentVolumeClaim => ({

@@ -235,7 +235,8 @@ function misnamed(view: View): StatefulSetPlan['relabel'] {
   return [...view.byOrdinal].flatMap(([ordinal, pod]) => {
     const labels = identityLabels(view.set, ordinal);
     const same = Object.entries(labels).every(([key, value]) => pod.metadata?.labels?.[key] === value);
-    return same || pod.metadata?.deletionTimestamp !== undefined ? [] : [{ pod, labels }];
+    const isCondemned = ordinal < view.first || ordinal >= view.first + view.replicas;
+    return same || isCondemned || pod.metadata?.deletionTimestamp !== undefined ? [] : [{ pod, labels }];
   });
 }
 
