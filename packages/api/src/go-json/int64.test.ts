@@ -20,6 +20,17 @@ describe('parseJson', () => {
     expect(parseJson(`{"a":\n${text}\n}`)).toEqual({ a: value });
   });
 
+  it('leaves strings, keys and fractions beside a long integer alone', () => {
+    const others = String.raw`{"\"9007199254740993":"\\","a":" 9007199254740993","b":[0.1234567890123456,1e-1234567890123456,1e18]}`;
+    expect(parseJson(`[${others},9007199254740993]`)).toEqual([JSON.parse(others), 9007199254740993n]);
+  });
+
+  it('does not overflow the stack on deep nesting or many escapes', () => {
+    const deep = `${'['.repeat(100_000)}${']'.repeat(100_000)}`;
+    const parsed = parseJson(`[${deep},"${'\\n'.repeat(1_500_000)}",9007199254740993]`) as unknown[];
+    expect(parsed[2]).toBe(9007199254740993n);
+  });
+
   it('gives values that are written with the same digits', () => {
     const text = '{"__proto__":9223372036854775807,"a":[-1234567890123456789,1.5]}';
     expect(JSON.stringify(parseJson(text))).toBe(text);

@@ -1,11 +1,8 @@
 // Integers in JSON values, as Go's decoder keeps them: exact within int64, floating point outside it. A value is a
 // `number` wherever that is exact and a `bigint` otherwise, so each integer has one form and `===` compares them.
 
-/** JSON.parse's source text and JSON.rawJSON, which TypeScript's library does not declare yet. */
-const json = JSON as unknown as {
-  parse(text: string, reviver: (key: string, value: unknown, context: { readonly source: string }) => unknown): unknown;
-  rawJSON(text: string): unknown;
-};
+/** TypeScript's library does not declare it yet. */
+const json = JSON as unknown as { rawJSON(text: string): unknown };
 
 // Without this JSON.stringify throws on a bigint. A replacer at each call would slow down every object.
 Object.defineProperty(BigInt.prototype, 'toJSON', {
@@ -37,21 +34,56 @@ export function isInt64(value: unknown): value is number | bigint {
   return Number.isInteger(value) && Math.abs(value as number) < 2 ** 63;
 }
 
-/** 2^53 has 16 digits. Written out, because V8 skips through the text only for a pattern without a loop. */
+/** 2^53 has 16 digits. Written out, V8 finds them seven times faster than with `{16}`: in about 1 µs for a pod. */
 const manyDigits = new RegExp('\\d'.repeat(16));
-const longInteger = /(?:^|[\s:,[])-?\d{16,19}(?:$|[\s,\]}])/;
+/** Strings, so that digits inside them are passed over, and integers that may be an int64 beyond 2^53. */
+const stringOrLongInteger = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])-?\d{16,19}(?![\d.eE])/g;
 
 /**
- * `JSON.parse` that keeps the digits of every int64. Only a text with a long integer takes the slow path.
+ * `JSON.parse` that keeps the digits of every int64. Only a text with a number beyond 2^53 is parsed a second time, with
+ * its long integers in quotes. A reviver could read the digits too, but takes seconds for a request of 3 MB.
  * @throws SyntaxError as `JSON.parse` does
  */
 export function parseJson(text: string): unknown {
-  return manyDigits.test(text) && longInteger.test(text) ? json.parse(text, keepDigits) : JSON.parse(text);
+  if (!manyDigits.test(text)) return JSON.parse(text);
+  const root = [JSON.parse(text)];
+  if (hasRounded(root)) {
+    const quoted = text.replace(stringOrLongInteger, (found) => (found[0] === '"' ? found : `"${found}"`));
+    restoreDigits(root, [JSON.parse(quoted)]);
+  }
+  return root[0];
 }
 
-function keepDigits(_key: string, value: unknown, { source }: { readonly source: string }): unknown {
-  const isRounded = typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d{16,19}$/.test(source);
-  return isRounded ? jsonInteger(source) : value;
+type Container = Record<string | number, unknown>;
+
+/** This and `restoreDigits` do not recurse: the nesting of the text is not checked yet. */
+function hasRounded(root: object): boolean {
+  const waiting = [root];
+  const isRounded = (value: unknown): boolean => {
+    if (typeof value === 'object' && value !== null) waiting.push(value);
+    return typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER;
+  };
+  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    if (Array.isArray(next)) {
+      if (next.some(isRounded)) return true;
+    } else {
+      for (const key in next) if (isRounded((next as Container)[key])) return true;
+    }
+  }
+  return false;
+}
+
+/** Where `root` has a number and `quotedRoot` a string, the string has the digits. */
+function restoreDigits(root: object, quotedRoot: object): void {
+  const waiting = [[root, quotedRoot]] as [Container, Container][];
+  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    const [container, quoted] = next;
+    for (const key of Array.isArray(container) ? container.keys() : Object.keys(container)) {
+      const [value, digits] = [container[key], quoted[key]];
+      if (typeof value === 'number' && typeof digits === 'string') container[key] = jsonInteger(digits);
+      else if (typeof value === 'object' && value !== null) waiting.push([value as Container, digits as Container]);
+    }
+  }
 }
 
 /** The integer after this one; wraps around like Go's int64. */
