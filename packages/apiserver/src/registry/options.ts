@@ -5,6 +5,8 @@ import {
   type FieldValidation,
   forbiddenField,
   invalid,
+  isInt64,
+  jsonInteger,
   type LabelFilter,
   notSupported,
   parseFieldSelector,
@@ -36,6 +38,7 @@ export function parseListOptions(query: URLSearchParams, watch: boolean): ListOp
   const fieldText = query.get('fieldSelector') ?? '';
   const match = query.get('resourceVersionMatch') ?? '';
   const sendInitial = query.get('sendInitialEvents');
+  const timeoutSeconds = parseNumber(query, 'timeoutSeconds');
   const options: ListOptions = {
     labels: labelText === '' ? undefined : parsing(() => parseLabelSelector(labelText)),
     fields: fieldText === '' ? [] : parsing(() => parseFieldSelector(fieldText)),
@@ -44,9 +47,9 @@ export function parseListOptions(query: URLSearchParams, watch: boolean): ListOp
       watch ? '' : 'invalid resource version: ',
     ),
     match: match === 'Exact' || match === 'NotOlderThan' ? match : '',
-    limit: parseNumber(query, 'limit') ?? 0,
+    limit: Number(parseNumber(query, 'limit') ?? 0),
     continueToken: query.get('continue') ?? '',
-    timeoutSeconds: parseNumber(query, 'timeoutSeconds'),
+    timeoutSeconds: timeoutSeconds === undefined ? undefined : Number(timeoutSeconds),
     allowWatchBookmarks: isTrue(query.get('allowWatchBookmarks')),
     sendInitialEvents: sendInitial === null || sendInitial === '' ? undefined : isTrue(sendInitial),
   };
@@ -79,16 +82,16 @@ export function parseResourceVersion(text: string, prefix = ''): number | undefi
   return value;
 }
 
-export function parseNumber(query: URLSearchParams, name: string): number | undefined {
+export function parseNumber(query: URLSearchParams, name: string): number | bigint | undefined {
   const text = query.get(name);
   if (text === null || text === '') {
     return undefined;
   }
-  const value = Number(text);
-  if (!/^-?\d+$/.test(text) || !Number.isSafeInteger(value)) {
+  const value = /^-?\d+$/.test(text) ? jsonInteger(text) : undefined;
+  if (!isInt64(value)) {
     throw badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
   }
-  return Math.max(0, value);
+  return value < 0 ? 0 : value;
 }
 
 function listErrors(options: ListOptions, match: string, resourceVersion: string): readonly FieldError[] {
