@@ -173,6 +173,8 @@ async function carryOut(
 ): Promise<number> {
   if (actions.createSandbox && runtime.sandboxes.length > 0) {
     environment.events.pod(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
+    // Their address has gone with the sandbox.
+    environment.probes.stop(state.identity.uid);
   }
   if (actions.killPod) await killForRestart(state, pod, runtime, environment, signal);
   if (actions.killPod && !actions.createSandbox) return 0;
