@@ -38,7 +38,7 @@ it.each([
     'HTTP/1.1 101 Switching\r\nUpgrade: x\r\nConnection: upgrade\r\n\r\n',
     'failure: HTTP probe failed with statuscode: 101',
   ],
-  ['HTTP/1.1 302 Found\r\nLocation: /\r\n\r\n', 'failure: stopped after 10 redirects'],
+  ['HTTP/1.1 302 Found\r\nLocation: /\r\n\r\n', 'failure: Get "/": stopped after 10 redirects'],
   ['', 'failure: EOF'],
   ['ok\n', `${broken} malformed HTTP response "ok"`],
   ['SSH-2.0 x\r\n', `${broken} malformed HTTP status code "x"`],

@@ -65,6 +65,7 @@ export async function httpGet(first: HttpRequest, signal: AbortSignal): Promise<
   let request = first;
   for (let count = 1; ; count++) {
     let socket: Socket | undefined;
+    let shownUrl = requestUrl(request);
     try {
       const text = requestText(request);
       socket = addAbortSignal(signal, open(request));
@@ -75,13 +76,14 @@ export async function httpGet(first: HttpRequest, signal: AbortSignal): Promise<
       const location = redirects.includes(head.status) ? head.location : undefined;
       const next = location === undefined ? undefined : redirected(first, request, location);
       if (next === undefined) return await bodyOf(reader, head, signal);
+      shownUrl = location ?? shownUrl;
       if (count >= requestsMax) throw new Error(`stopped after ${requestsMax} redirects`);
       request = next;
     } catch (cause) {
       const why = signal.aborted
         ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
         : headErrorMessage(cause, request, socket);
-      throw new Error(`Get ${quote(requestUrl(request))}: ${why}`, { cause });
+      throw new Error(`Get ${quote(shownUrl)}: ${why}`, { cause });
     } finally {
       socket?.destroy();
     }

@@ -94,8 +94,9 @@ describe('gRPC probes', () => {
   it('fails when the server has no health service, or nobody listens', async () => {
     const port = await serve([], 12, 'unknown service');
     expect(await run({ grpc: { port } })).toMatchObject({ output: expect.stringContaining('does not implement') });
-    const nobody = await run({ grpc: { port: 1 } });
-    expect(nobody).toMatchObject({ kind: 'failure', output: expect.stringContaining('connection refused') });
+    const nobody = await run({ grpc: { port: 1 }, timeoutSeconds: 0.1 });
+    const output = 'timeout: failed to connect service "127.0.0.1:1" within 0.1s: context deadline exceeded';
+    expect(nobody).toEqual({ kind: 'failure', output });
   });
 
   it('takes a message that is not encoded as it comes', async () => {

@@ -75,6 +75,21 @@ async function probeTcp(probe: Probe, target: ProbeTarget, clock: Clock, signal:
 
 const codes = { deadlineExceeded: 4, unimplemented: 12 } as const;
 
+/** gRPC's first back-off between attempts to connect. */
+const reconnectMs = 1_000;
+
+/** Upstream's gRPC client goes on connecting until the probe's time is up. */
+async function onceConnected<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
+  for (;;) {
+    try {
+      return await call();
+    } catch (error) {
+      if (!(error instanceof Error && 'syscall' in error && error.syscall === 'connect')) throw error;
+    }
+    await clock.sleep(reconnectMs, signal);
+  }
+}
+
 async function probeGrpc(probe: Probe, target: ProbeTarget, clock: Clock, signal: AbortSignal): Promise<ProbeResult> {
   const { port = 0, service = '' } = probe.grpc ?? {};
   const { timeoutMs } = probeTiming(probe);
@@ -82,7 +97,7 @@ async function probeGrpc(probe: Probe, target: ProbeTarget, clock: Clock, signal
   const failure = (output: string): ProbeResult => ({ kind: 'failure', output });
   try {
     const { code, message, serving } = await withDeadline(clock, timeoutMs, signal, (inner) =>
-      checkHealth(target.podIp, port, service, inner),
+      onceConnected(() => checkHealth(target.podIp, port, service, inner), clock, inner),
     );
     if (code === codes.unimplemented) {
       const what = 'this server does not implement the grpc health protocol (grpc.health.v1.Health)';
