@@ -11,6 +11,7 @@ import type { KubeletClient } from './kubelet-client.ts';
 import { execPath, logPath, portForwardPath } from './pod-streams.ts';
 import { type ProxyTarget, proxyTarget, splitName } from './proxy-target.ts';
 import { withProxiedLinks } from './rewrite-links.ts';
+import { spdyTranslation } from './spdy-translation.ts';
 import { upgradeTo } from './upgrade.ts';
 
 /** Up to `/proxy`, and what follows it. */
@@ -74,7 +75,12 @@ export class NodeConnections {
       throw badRequest(`pod ${from.info.name} does not have a host assigned`);
     }
     const address = await this.#addressOf(from, nodeName);
-    const target = { ...address, path, tls: this.#client().tls() };
+    const target = {
+      ...address,
+      path,
+      tls: this.#client().tls(),
+      translation: spdyTranslation(from.request, kind, path),
+    };
     return upgradeTo(from.request, target, this.#dialer, this.#clock, (error) => this.#failed(error, from));
   }
 

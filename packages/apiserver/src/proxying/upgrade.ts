@@ -1,9 +1,10 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
-import { pipeline } from 'node:stream';
+import { type Duplex, pipeline } from 'node:stream';
 import { type Clock, formatHostPort } from '@wherry/daemon';
 import type { ApiRequest, UpgradeResponse } from '../http/exchange.ts';
 import type { Destination, Dialer } from './dialer.ts';
 import { forwardedHeaders, isOfConnection } from './forwarding.ts';
+import type { SpdyTranslation } from './spdy-translation.ts';
 
 const CONNECT_MS_MAX = 10_000;
 
@@ -23,6 +24,8 @@ export interface UpgradeTarget extends Destination {
     | undefined;
   /** Added to the client's own. */
   readonly headers?: Readonly<Record<string, readonly string[]>>;
+  /** What is tried next if the target refuses the client's WebSocket. */
+  readonly translation?: SpdyTranslation | undefined;
 }
 
 /**
@@ -47,26 +50,34 @@ export function upgradeTo(
         onFailure(error);
         client.end(badGateway(error, target));
       };
-      try {
-        const backend = target.tls === undefined ? dialer.plain(target) : dialer.secure(target, target.tls);
-        const patience = clock.setTimer(CONNECT_MS_MAX, () =>
-          backend.destroy(new Error(`no connection in ${CONNECT_MS_MAX} ms`)),
-        );
-        backend.once(target.tls === undefined ? 'connect' : 'secureConnect', () => patience.cancel());
-        backend.once('close', () => patience.cancel());
-        backend.once('error', failed);
-        client.once('close', () => backend.destroy());
-        const { method } = request;
-        const outgoing = httpRequest({
-          createConnection: () => backend,
-          method,
-          path: target.path,
-          headers: requestHeaders(request, target),
-        });
-        // Told by the connection itself, or that it ended without an answer.
-        outgoing.on('error', failed);
-        outgoing.once('upgrade', (answer, _connection, head) => {
-          backend.off('error', failed);
+      const send = ({ method, headers, upgraded, refused }: Attempt): void => {
+        try {
+          const backend = connect(target, dialer, clock);
+          backend.once('error', failed);
+          client.once('close', () => backend.destroy());
+          const outgoing = httpRequest({ createConnection: () => backend, method, path: target.path, headers });
+          // Told by the connection itself, or that it ended without an answer.
+          outgoing.on('error', failed);
+          outgoing.once('upgrade', (answer, _connection, head) => {
+            backend.off('error', failed);
+            upgraded(answer, backend, head);
+          });
+          outgoing.once('response', (answer) => refused(answer, backend));
+          outgoing.end();
+        } catch (error) {
+          // A pod that is on no node, a port that is none.
+          failed(error as Error);
+        }
+      };
+      const relay = (answer: IncomingMessage, backend: Duplex): void => {
+        client.write(answerHead(answer, [...endToEnd(answer.rawHeaders), 'Connection', 'close']));
+        pipeline(answer, client, () => backend.destroy());
+      };
+      const { translation } = target;
+      send({
+        method: request.method,
+        headers: requestHeaders(request, target),
+        upgraded: (answer, backend, head) => {
           backend.once('error', (error) => {
             onFailure(error);
             client.destroy();
@@ -77,17 +88,52 @@ export function upgradeTo(
           backend.write(clientHead);
           client.pipe(backend);
           backend.pipe(client);
-        });
-        outgoing.once('response', (answer) => {
-          client.write(answerHead(answer, [...endToEnd(answer.rawHeaders), 'Connection', 'close']));
-          pipeline(answer, client, () => backend.destroy());
-        });
-        outgoing.end();
-      } catch (error) {
-        // A pod that is on no node, a port that is none.
-        failed(error as Error);
-      }
+        },
+        refused: (answer, backend) => {
+          if (translation === undefined) return relay(answer, backend);
+          answer.destroy();
+          if (client.destroyed) return;
+          send({
+            method: 'POST',
+            headers: spdyHeaders(target, translation.spdyProtocol),
+            upgraded: (_answer, kubelet, head) => {
+              kubelet.on('error', (error) => !client.destroyed && onFailure(error));
+              kubelet.unshift(head);
+              translation.join(client, clientHead, kubelet, onFailure);
+            },
+            refused: relay,
+          });
+        },
+      });
     },
+  };
+}
+
+/** One request to the target, on a connection of its own. */
+interface Attempt {
+  readonly method: string;
+  readonly headers: Record<string, string | string[]>;
+  upgraded(answer: IncomingMessage, backend: Duplex, head: Buffer): void;
+  refused(answer: IncomingMessage, backend: Duplex): void;
+}
+
+function connect(target: UpgradeTarget, dialer: Dialer, clock: Clock): Duplex {
+  const backend = target.tls === undefined ? dialer.plain(target) : dialer.secure(target, target.tls);
+  const patience = clock.setTimer(CONNECT_MS_MAX, () =>
+    backend.destroy(new Error(`no connection in ${CONNECT_MS_MAX} ms`)),
+  );
+  backend.once(target.tls === undefined ? 'connect' : 'secureConnect', () => patience.cancel());
+  backend.once('close', () => patience.cancel());
+  return backend;
+}
+
+function spdyHeaders({ host, port }: UpgradeTarget, protocol: string): Record<string, string> {
+  return {
+    host: formatHostPort(host, port),
+    connection: 'Upgrade',
+    upgrade: 'SPDY/3.1',
+    'x-stream-protocol-version': protocol,
+    'content-length': '0',
   };
 }
 
@@ -98,6 +144,8 @@ function requestHeaders(request: ApiRequest, target: UpgradeTarget): Record<stri
   return {
     ...headers,
     ...(protocols !== undefined && { 'sec-websocket-protocol': protocols.map(withoutToken) }),
+    // Of several protocols a kubelet would pick an older one, which cannot end stdin.
+    ...(target.translation !== undefined && { 'sec-websocket-protocol': target.translation.webSocketProtocol }),
     ...target.headers,
     host: formatHostPort(target.host, target.port),
     connection: 'Upgrade',

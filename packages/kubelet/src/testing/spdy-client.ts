@@ -1,6 +1,5 @@
 import { Duplex } from 'node:stream';
-import { dataHead, FrameReader, ping, synStream } from '../server/spdy/frames.ts';
-import { HeaderReader, HeaderWriter } from '../server/spdy/header-blocks.ts';
+import { dataHead, FrameReader, HeaderReader, HeaderWriter, ping, synStream } from '@wherry/daemon/spdy';
 
 /** What a stream of the server sent until its end or reset. */
 export interface Heard {

@@ -1,10 +1,21 @@
 // The serving side of a SPDY/3.1 connection: the client opens streams, each is a Duplex here. Bytes travel over any
 // Duplex: a socket after an HTTP upgrade, or a WebSocket that tunnels them.
 import { Duplex } from 'node:stream';
-import { dataHead, type Frame, FrameReader, goAway, ping, reset, SpdyError, synReply } from './frames.ts';
-import { HeaderReader, type Headers, HeaderWriter } from './header-blocks.ts';
+import {
+  dataHead,
+  type Frame,
+  FrameReader,
+  goAway,
+  HeaderReader,
+  type Headers,
+  HeaderWriter,
+  ping,
+  reset,
+  SpdyError,
+  synReply,
+} from '@wherry/daemon/spdy';
 
-export { SpdyError } from './frames.ts';
+export { SpdyError } from '@wherry/daemon/spdy';
 
 /** Open at a time; a forwarded connection takes two. */
 const STREAMS_MAX = 1_024;

@@ -1,12 +1,21 @@
 import { duplexPair, Readable } from 'node:stream';
 import { createDeflate } from 'node:zlib';
+import {
+  CONTROL_BYTES_MAX,
+  dataHead,
+  type Frame,
+  FrameReader,
+  HeaderReader,
+  HeaderWriter,
+  headerDictionary,
+  ping,
+  reset,
+  synStream,
+} from '@wherry/daemon/spdy';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { SpdyTestClient } from '../../testing/spdy-client.ts';
 import { SpdyConnection, type SpdyStream } from './connection.ts';
-import { headerDictionary } from './dictionary.ts';
-import { CONTROL_BYTES_MAX, dataHead, type Frame, FrameReader, ping, reset, synStream } from './frames.ts';
-import { HeaderReader, HeaderWriter } from './header-blocks.ts';
 
 const read = (chunks: readonly Buffer[]): readonly Frame[] => {
   const reader = new FrameReader();
