@@ -27,6 +27,7 @@ export * from './nodes/tolerations.ts';
 export type { CustomKind } from './openapi/custom-kinds.ts';
 export { customOpenApiV2Part, openApiV2Document } from './openapi/v2.ts';
 export { customOpenApiV3Document, hashText, openApiV3Document, openApiV3Index } from './openapi/v3.ts';
+export * from './patterns/pattern-size.ts';
 export * from './pods/requests.ts';
 export * from './pods/state.ts';
 export * from './quantity/quantity.ts';

@@ -1,5 +1,6 @@
 import { type Checked, check, type Declarations } from './check/checker.ts';
 import { checkLiterals } from './check/literals.ts';
+import { walkSurcharge } from './cost/surcharge.ts';
 import { constantFailure } from './evaluate/constants.ts';
 import { CostExceeded, Frame, type Step } from './evaluate/frame.ts';
 import { Planner } from './evaluate/plan.ts';
@@ -114,6 +115,8 @@ function evaluate(step: Step, variables: Readonly<Record<string, Value>>, costMa
   const frame = new Frame({ ...TYPE_VALUES, ...variables }, costMax);
   try {
     const value = step(frame);
+    // The caller may turn it into JSON.
+    if (typeof value === 'object') frame.charge(walkSurcharge([value]));
     return value instanceof Failure
       ? { failure: value.message, cost: frame.cost, costExceeded: false }
       : { value, cost: frame.cost };

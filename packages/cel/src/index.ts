@@ -3,6 +3,7 @@
 export { estimateCost } from './cost/estimate.ts';
 export type { Compiled, Environment, Outcome, Program } from './environment.ts';
 export { PER_CALL_LIMIT } from './environment.ts';
+export { patternOf, patternProblem, SEARCH_STEPS_MAX } from './functions/patterns.ts';
 export * from './kubernetes/admission.ts';
 export * from './kubernetes/authorizer.ts';
 export * from './kubernetes/devices.ts';

@@ -25,9 +25,23 @@ type Operand =
 
 export type JsonPath = readonly Step[];
 
-/** All values at a path. */
-export function valuesAtPath(path: JsonPath, value: unknown): readonly unknown[] {
-  return walk(path, [value]);
+const LENGTH_MAX = 4_096;
+
+/** A path that visits too many values: `..`, `[0,0]` and filters multiply them. */
+export class JsonPathLimitError extends Error {
+  override readonly name = 'JsonPathLimitError';
+}
+
+/** Counts values that a step has yielded. @throws JsonPathLimitError */
+type Meter = (count: number) => void;
+
+/** All values at a path. @throws JsonPathLimitError */
+export function valuesAtPath(path: JsonPath, value: unknown, visitsMax = 10_000_000): readonly unknown[] {
+  let visits = 0;
+  return walk(path, value, (count) => {
+    visits += count;
+    if (visits > visitsMax) throw new JsonPathLimitError(`the path visits more than ${visitsMax} values`);
+  });
 }
 
 /** The text between the quotes of a literal. */
@@ -38,6 +52,7 @@ export function unquoted(text: string): string {
 
 /** @throws JsonPathSyntaxError */
 export function parseJsonPath(text: string): JsonPath {
+  if (text.length > LENGTH_MAX) throw new JsonPathSyntaxError(`a path has at most ${LENGTH_MAX} characters`);
   const steps: Step[] = [];
   let rest = text.replace(/^[$@]/, '');
   while (rest !== '') {
@@ -92,7 +107,7 @@ function quotedNames(text: string): readonly string[] {
 }
 
 function filterStep(text: string): Step {
-  const match = /^\s*(@.*?)\s*(==|!=|<=|>=|<|>)\s*(.+?)\s*$/s.exec(text);
+  const match = /^(@.*?)(==|!=|<=|>=|<|>)(.+)$/s.exec(text.trim());
   if (match === null)
     return {
       kind: 'filter',
@@ -101,7 +116,7 @@ function filterStep(text: string): Step {
       right: { kind: 'value', value: true },
     };
   const [, left = '', operator = '', right = ''] = match;
-  return { kind: 'filter', left: parseJsonPath(left), operator, right: operand(right) };
+  return { kind: 'filter', left: parseJsonPath(left.trim()), operator, right: operand(right.trim()) };
 }
 
 function operand(text: string): Operand {
@@ -113,20 +128,33 @@ function operand(text: string): Operand {
   return { kind: 'value', value };
 }
 
-function walk(steps: readonly Step[], from: readonly unknown[]): readonly unknown[] {
-  let values = from;
-  for (const step of steps) values = values.flatMap((value) => take(step, value));
+function walk(steps: readonly Step[], from: unknown, meter: Meter): readonly unknown[] {
+  let values = [from];
+  for (const step of steps) {
+    if (values.length === 0) break;
+    values = values.flatMap((value) => {
+      const taken = take(step, value, meter);
+      meter(1 + taken.length);
+      return taken;
+    });
+  }
   return values;
 }
 
-function take(step: Step, value: unknown): readonly unknown[] {
+function withDescendants(value: unknown, found: unknown[]): readonly unknown[] {
+  found.push(value);
+  for (const child of childrenOf(value)) withDescendants(child, found);
+  return found;
+}
+
+function take(step: Step, value: unknown, meter: Meter): readonly unknown[] {
   switch (step.kind) {
     case 'fields':
       return isRecord(value) ? step.names.filter((name) => Object.hasOwn(value, name)).map((name) => value[name]) : [];
     case 'wildcard':
       return childrenOf(value);
     case 'descend':
-      return [value, ...childrenOf(value).flatMap((child) => take(step, child))];
+      return withDescendants(value, []);
     case 'index':
       return Array.isArray(value)
         ? step.indexes.map((index) => value.at(index)).filter((item) => item !== undefined)
@@ -136,14 +164,15 @@ function take(step: Step, value: unknown): readonly unknown[] {
         ? value.slice(step.start ?? 0, step.end).filter((_, index) => index % step.step === 0)
         : [];
     case 'filter':
-      return childrenOf(value).filter((child) => passes(step, child));
+      return childrenOf(value).filter((child) => passes(step, child, meter));
   }
 }
 
-function passes(step: Step & { readonly kind: 'filter' }, child: unknown): boolean {
-  const left = walk(step.left, [child]);
+function passes(step: Step & { readonly kind: 'filter' }, child: unknown, meter: Meter): boolean {
+  meter(1);
+  const left = walk(step.left, child, meter);
   if (step.operator === 'exists') return left.length > 0;
-  const right = step.right.kind === 'value' ? step.right.value : walk(step.right.steps, [child])[0];
+  const right = step.right.kind === 'value' ? step.right.value : walk(step.right.steps, child, meter)[0];
   return left.length > 0 && compare(left[0], step.operator, right);
 }
 

@@ -56,11 +56,15 @@ const recent = new Map<string, Quantity>();
 const recentMax = 1_024;
 const recentLengthMax = 12;
 
+/** Digits take more than linear time to convert. */
+const lengthMax = 1_024;
+
 function parse(text: string): Quantity {
+  if (text.length > lengthMax) throw new QuantityFormatError(`quantities must have at most ${lengthMax} characters`);
   const parts = shape.exec(text);
   const [, sign = '', whole = '', fraction = '', letters = '', power = ''] = parts ?? [];
   if (parts === null || (whole === '' && fraction === '')) throw new QuantityFormatError(wrongFormat);
-  const { format, exponent, shift } = suffixOf(letters, power);
+  const { format, exponent, shift } = suffixOf(letters, power, whole.length + fraction.length);
   const digits = BigInt(whole + fraction);
   const scale = exponent - fraction.length + 9;
   let nano = scale >= 0 ? (digits << shift) * 10n ** BigInt(scale) : divideUp(digits << shift, 10n ** BigInt(-scale));
@@ -68,12 +72,17 @@ function parse(text: string): Quantity {
   return { nano: sign === '-' ? -nano : nano, format };
 }
 
-function suffixOf(letters: string, power: string): { format: QuantityFormat; exponent: number; shift: bigint } {
+function suffixOf(
+  letters: string,
+  power: string,
+  digitCount: number,
+): { format: QuantityFormat; exponent: number; shift: bigint } {
   if ((letters === 'e' || letters === 'E') && power !== '' && power !== '+' && power !== '-') {
     const exponent = Number(power);
-    // Beyond this every amount is zero-like or cut anyway; it keeps 10n ** exponent affordable.
-    if (Math.abs(exponent) > 10_000) throw new QuantityFormatError("unable to parse quantity's suffix");
-    return { format: 'decimalExponent', exponent, shift: 0n };
+    if (Math.abs(exponent) >= 2 ** 31) throw new QuantityFormatError("unable to parse quantity's suffix");
+    // Beyond this every amount is one billionth or cut anyway; it keeps 10n ** exponent affordable.
+    const bound = digitCount + 20;
+    return { format: 'decimalExponent', exponent: Math.max(-bound, Math.min(bound, exponent)), shift: 0n };
   }
   const exponent = decimalExponents[letters];
   const shift = binaryPowers[letters];

@@ -75,7 +75,10 @@ export function applyConflict(causes: readonly StatusCause[], message: string): 
   return failure('Conflict', message, { causes });
 }
 
-export function invalid(kind: GroupKind, name: string, errors: readonly FieldError[]): StatusError {
+const causesMax = 1_000;
+
+export function invalid(kind: GroupKind, name: string, allErrors: readonly FieldError[]): StatusError {
+  const errors = allErrors.slice(0, causesMax);
   const label = kind.group === '' ? kind.kind : `${kind.kind}.${kind.group}`;
   const text = aggregateText(errors);
   const causes = errors.map(({ type, field, message }) => ({ reason: type, message, field }));

@@ -10,15 +10,13 @@ import {
 } from '@wherry/api';
 import { readYaml, yamlProblem } from '@wherry/client';
 import { isObject, type Json } from '../patch/json.ts';
+import { isNestedTooDeeply, NESTING_MAX } from '../patch/nesting.ts';
 import { jsonSyntaxProblem } from './json-syntax.ts';
 import { decodeProtobuf } from './protobuf/decode.ts';
 import { ProtobufError } from './protobuf/errors.ts';
 
 /** Upstream's limit of a request body. */
 export const BODY_BYTES_MAX = 3 * 1024 * 1024;
-
-/** Longest nesting that is decoded; Go's decoder stops at 10,000, JSON.stringify's stack earlier. */
-const NESTING_MAX = 1_000;
 
 /** Of a body that is no message at all, so much is shown. */
 const SUMMARY_BYTES = 30;
@@ -81,7 +79,7 @@ export function parseBody(bytes: Buffer, type: BodyType, expected: BodyKind): Bo
 
 /** @throws StatusError BadRequest */
 export function checkNesting(value: Json): void {
-  if (depthExceeds(value, NESTING_MAX)) {
+  if (isNestedTooDeeply(value)) {
     throw badRequest(`the body is nested deeper than ${NESTING_MAX} levels`);
   }
 }
@@ -175,20 +173,4 @@ function parseYaml(bytes: Buffer, expected: BodyKind): Body {
   } catch (cause) {
     throw unrecognized(yamlProblem(cause), bytes, expected, cause);
   }
-}
-
-function depthExceeds(value: Json, limit: number): boolean {
-  if (typeof value !== 'object' || value === null) {
-    return false;
-  }
-  if (limit === 0) {
-    return true;
-  }
-  const children = Array.isArray(value) ? value : Object.values(value);
-  for (const child of children) {
-    if (typeof child === 'object' && child !== null && depthExceeds(child, limit - 1)) {
-      return true;
-    }
-  }
-  return false;
 }

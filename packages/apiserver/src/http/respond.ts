@@ -97,8 +97,14 @@ export function warningHeaders(warnings: readonly string[]): readonly string[] {
   const texts = [...new Set(warnings)].filter((text) => text !== '');
   const lengthOf = (all: readonly string[]) => all.reduce((sum, text) => sum + text.length, 0);
   if (lengthOf(texts) <= WARNINGS_LENGTH_MAX) return texts.map(warningHeader);
-  const cut = texts.map((text) => text.slice(0, CUT_WARNING_LENGTH));
-  return cut.filter((_, index) => lengthOf(cut.slice(0, index)) < WARNINGS_LENGTH_MAX).map(warningHeader);
+  const headers: string[] = [];
+  let length = 0;
+  for (const text of texts) {
+    if (length >= WARNINGS_LENGTH_MAX) break;
+    headers.push(warningHeader(text.slice(0, CUT_WARNING_LENGTH)));
+    length += Math.min(text.length, CUT_WARNING_LENGTH);
+  }
+  return headers;
 }
 
 /** A Warning header (RFC 7234, code 299); quotes and control characters cannot stand in it as they are. */

@@ -1,17 +1,60 @@
 // What validation finds. Checks append to a list instead of returning one: a good object allocates nothing.
-import { type FieldError, notFoundValue, tooLong as tooLongField } from '@wherry/api';
-
-export {
-  duplicate,
-  forbiddenField as forbidden,
-  internalProblem as internal,
-  invalidValue as invalid,
-  notSupported,
-  required,
-  tooMany,
+import {
+  duplicate as duplicateField,
+  type FieldError,
+  forbiddenField,
+  internalProblem,
+  invalidValue,
+  notFoundValue,
+  notSupported as notSupportedField,
+  required as requiredField,
+  tooLong as tooLongField,
+  tooMany as tooManyField,
 } from '@wherry/api';
 
 export type Findings = FieldError[];
+
+/** Of one object. Each item of a long list can be wrong in many ways, and each finding can repeat a long value. */
+const FINDINGS_MAX = 1_000;
+const TEXT_LENGTH_MAX = 4 << 20;
+
+/** What the validation that is running has found; it is synchronous, so there is at most one. */
+let running: { readonly findings: Findings; textLength: number } | undefined;
+
+class TooManyFindings extends Error {}
+
+/** Runs a validation, and ends it once it has found more than an answer can hold. */
+export function boundedFindings(validate: () => readonly FieldError[]): readonly FieldError[] {
+  const findings: Findings = [];
+  running = { findings, textLength: 0 };
+  try {
+    return validate();
+  } catch (error) {
+    if (error instanceof TooManyFindings) return findings;
+    throw error;
+  } finally {
+    running = undefined;
+  }
+}
+
+function counted<Given extends unknown[]>(make: (...given: Given) => FieldError): (...given: Given) => FieldError {
+  return (...given) => {
+    const finding = make(...given);
+    if (running === undefined) return finding;
+    running.textLength += finding.field.length + finding.message.length;
+    if (running.findings.push(finding) >= FINDINGS_MAX || running.textLength > TEXT_LENGTH_MAX)
+      throw new TooManyFindings();
+    return finding;
+  };
+}
+
+export const duplicate = counted(duplicateField);
+export const forbidden = counted(forbiddenField);
+export const internal = counted(internalProblem);
+export const invalid = counted(invalidValue);
+export const notSupported = counted(notSupportedField);
+export const required = counted(requiredField);
+export const tooMany = counted(tooManyField);
 
 /** `detail` for the few places where upstream says what could have been meant. */
 export function notFound(path: string, value: unknown, detail = ''): FieldError {

@@ -80,12 +80,7 @@ export function sortedItems(shape: ListShape | SetShape, list: readonly unknown[
   return items.filter((item, at) => {
     const before = items[at - 1];
     if (before === undefined || before.step.element !== item.step.element) return true;
-    markRepeated(items, at);
+    before.repeated = true;
     return false;
   });
-}
-
-function markRepeated(items: readonly Item[], at: number): void {
-  const element = items[at]?.step.element;
-  for (let first = at - 1; items[first]?.step.element === element; first -= 1) (items[first] as Item).repeated = true;
 }

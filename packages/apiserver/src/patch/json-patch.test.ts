@@ -28,6 +28,26 @@ describe('applyJsonPatch', () => {
       ],
       { 'x/y': 1, 'm~n': 2 },
     ],
+    [
+      'counts negative indexes from the end, as upstream',
+      [
+        { op: 'remove', path: '/a/b/-1' },
+        { op: 'add', path: '/a/b/-1', value: 9 },
+        { op: 'replace', path: '/a/b/-2', value: 7 },
+        { op: 'test', path: '/a/b/-1', value: 9 },
+        { op: 'add', path: '/a/b/01', value: 5 },
+      ],
+      { ...document, a: { b: [1, 5, 7, 9] } },
+    ],
+    [
+      'changes a copy apart from its original',
+      [
+        { op: 'add', path: '/a/b/-', value: 4 },
+        { op: 'copy', from: '/a', path: '/c' },
+        { op: 'remove', path: '/c/b/0' },
+      ],
+      { ...document, a: { b: [1, 2, 3, 4] }, c: { b: [2, 3, 4] } },
+    ],
     ['replaces the whole document', [{ op: 'replace', path: '', value: [] }], []],
   ])('%s', (_name, patch, expected) => {
     expect(applyJsonPatch(document, patch)).toEqual(expected);

@@ -1,8 +1,14 @@
 import { setOwn } from '@wherry/api';
-import { isList, isObject, type Json, type JsonObject, jsonEqual, PatchError } from './json.ts';
+import { isList, isObject, type Json, jsonEqual, PatchError } from './json.ts';
+import { isNestedTooDeeply, NESTING_MAX } from './nesting.ts';
+import { privateCopy } from './private-copy.ts';
 
 /** Upstream refuses longer patches with 413. */
 export const JSON_PATCH_OPERATIONS_MAX = 10_000;
+/** What the `copy` operations of one patch may add, as upstream: each can double the document. */
+const COPIED_BYTES_MAX = 3 * 1024 * 1024;
+/** List items that the insertions and removals of one patch may move. */
+const SHIFTED_ITEMS_MAX = 200_000_000;
 
 /** An operation `test` found something else. */
 export class FailedTest extends PatchError {
@@ -33,11 +39,19 @@ export function applyJsonPatch(document: Json, patch: Json): Json {
       `The allowed maximum operations in a JSON patch is ${JSON_PATCH_OPERATIONS_MAX}, got ${patch.length}`,
     );
   }
-  let result = document;
+  checkNesting(patch);
+  const draft = new Draft(document);
   for (const item of patch) {
-    result = applyOne(result, parseOperation(item));
+    draft.apply(parseOperation(item));
   }
-  return result;
+  checkNesting(draft.root);
+  return draft.root;
+}
+
+function checkNesting(value: Json): void {
+  if (isNestedTooDeeply(value)) {
+    throw new PatchError('malformed', `the patched object is nested deeper than ${NESTING_MAX} levels`);
+  }
 }
 
 const operationFields = new Set(['op', 'path', 'from', 'value']);
@@ -88,54 +102,119 @@ function parsePointer(pointer: string): readonly string[] {
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
 }
 
-function applyOne(document: Json, operation: Operation): Json {
-  switch (operation.op) {
-    case 'add':
-      return add(document, operation.path, 0, required(operation), operation.text);
-    case 'remove':
-      return remove(document, operation.path, 0, operation.text);
-    case 'replace':
-      return replace(document, operation.path, 0, required(operation), operation.text);
-    case 'move': {
-      const value = find(document, operation.from ?? [], 'move', operation.text);
-      return add(remove(document, operation.from ?? [], 0, operation.text), operation.path, 0, value, operation.text);
+type Container = Json[] | Record<string, Json>;
+
+/** A document while it is patched. Each list or object is copied once, when it is first changed. */
+class Draft {
+  root: Json;
+  readonly #copies = new Set<Json>();
+  #copiedBytes = 0;
+  #shiftedItems = 0;
+
+  constructor(root: Json) {
+    this.root = root;
+  }
+
+  apply({ op, path, text, from = [], value = null }: Operation): void {
+    if (op === 'add' || op === 'replace') {
+      this.#put(op, path, value, text);
+    } else if (op === 'remove') {
+      this.#remove(path, text);
+    } else if (op === 'move') {
+      const moved = find(this.root, from, op, text);
+      this.#remove(from, text);
+      this.#put('add', path, moved, text);
+    } else if (op === 'copy') {
+      this.#put('add', path, this.#copyOf(find(this.root, from, op, text)), text);
+    } else if (op !== 'test') {
+      throw new PatchError('unprocessable', `Unexpected kind: ${op}`);
+    } else if (!jsonEqual(lookup(this.root, path) ?? null, value)) {
+      throw new FailedTest(text);
     }
-    case 'copy':
-      return add(
-        document,
-        operation.path,
-        0,
-        find(document, operation.from ?? [], 'copy', operation.text),
-        operation.text,
-      );
-    case 'test': {
-      const actual = lookup(document, operation.path);
-      if (!jsonEqual(actual ?? null, operation.value ?? null)) {
-        throw new FailedTest(operation.text);
+  }
+
+  /** Upstream also "replaces" members that are not there: many a webhook counts on it. */
+  #put(op: 'add' | 'replace', path: readonly string[], value: Json, text: string): void {
+    const name = path.at(-1);
+    if (name === undefined) {
+      this.root = value;
+      return;
+    }
+    const parent = this.#parentOf(path, op, text);
+    if (!Array.isArray(parent)) setOwn(parent, name, value);
+    else if (op === 'replace') parent[listIndex(name, parent.length, text)] = value;
+    else this.#splice(parent, name === '-' ? parent.length : listIndex(name, parent.length + 1, text), 0, value);
+  }
+
+  #remove(path: readonly string[], text: string): void {
+    const name = path.at(-1);
+    if (name === undefined) {
+      this.root = null;
+      return;
+    }
+    const parent = this.#parentOf(path, 'remove', text);
+    if (Array.isArray(parent)) {
+      this.#splice(parent, listIndex(name, parent.length, text), 1);
+    } else if (Object.hasOwn(parent, name)) {
+      delete parent[name];
+    } else {
+      const why = `Unable to remove nonexistent key: ${name}: missing value`;
+      throw new PatchError('unprocessable', `error in remove for path: '${text}': ${why}`);
+    }
+  }
+
+  #splice(list: Json[], index: number, removed: number, ...added: Json[]): void {
+    this.#shiftedItems += list.length - index;
+    if (this.#shiftedItems > SHIFTED_ITEMS_MAX) {
+      throw new PatchError('tooLarge', `A JSON patch may move at most ${SHIFTED_ITEMS_MAX} items within lists`);
+    }
+    list.splice(index, removed, ...added);
+  }
+
+  #copyOf(value: Json): Json {
+    checkNesting(value);
+    this.#copiedBytes += Buffer.byteLength(JSON.stringify(value));
+    if (this.#copiedBytes > COPIED_BYTES_MAX) {
+      const why = `the accumulated size increase of copy is ${this.#copiedBytes}, exceeding the limit ${COPIED_BYTES_MAX}`;
+      throw new PatchError('unprocessable', `Unable to complete the copy, ${why}`);
+    }
+    return privateCopy(value);
+  }
+
+  /** What holds the end of a path, ready to be changed. */
+  #parentOf(path: readonly string[], op: string, text: string): Container {
+    const own = (node: Json | undefined): Container => {
+      if (!isList(node) && !isObject(node)) {
+        const shown = op === 'replace' ? text : `"${text}"`;
+        throw new PatchError(
+          'unprocessable',
+          `${op} operation does not apply: doc is missing path: ${shown}: missing value`,
+        );
       }
-      return document;
+      if (this.#copies.has(node)) return node as Container;
+      const copy = isList(node) ? [...node] : { ...node };
+      this.#copies.add(copy);
+      return copy;
+    };
+    let parent = own(this.root);
+    this.root = parent;
+    for (const name of path.slice(0, -1)) {
+      const key = Array.isArray(parent) ? String(listIndex(name, parent.length, text)) : name;
+      const child = own(childOf(parent, key));
+      setOwn(parent as Record<string, Json>, key, child);
+      parent = child;
     }
-    default:
-      throw new PatchError('unprocessable', `Unexpected kind: ${operation.op}`);
+    return parent;
   }
 }
 
-function required(operation: Operation): Json {
-  return operation.value ?? null;
+function childOf(node: Json | undefined, name: string): Json | undefined {
+  if (isList(node)) return node[indexOf(name, node.length)];
+  return isObject(node) && Object.hasOwn(node, name) ? node[name] : undefined;
 }
 
 function lookup(document: Json, path: readonly string[]): Json | undefined {
-  let current: Json | undefined = document;
-  for (const part of path) {
-    if (isList(current)) {
-      current = /^(0|[1-9]\d*)$/.test(part) ? current[Number(part)] : undefined;
-    } else if (isObject(current) && Object.hasOwn(current, part)) {
-      current = current[part];
-    } else {
-      return undefined;
-    }
-  }
-  return current;
+  return path.reduce<Json | undefined>(childOf, document);
 }
 
 /** A member that is not there counts as null, as upstream, where its parent is there. */
@@ -153,84 +232,17 @@ function find(document: Json, path: readonly string[], operation: string, text: 
   return value;
 }
 
-function listIndex(part: string, length: number, inclusive: boolean, text: string): number {
-  if (inclusive && part === '-') {
-    return length;
-  }
-  const index = /^(0|[1-9]\d*)$/.test(part) ? Number(part) : Number.NaN;
-  if (!(index < length || (inclusive && index === length))) {
+/** As upstream's library reads it: with leading zeros, and from the end if negative. -1: none below `length`. */
+function indexOf(name: string, length: number): number {
+  const given = /^[+-]?\d+$/.test(name) ? Number(name) : Number.NaN;
+  const index = given < 0 ? given + length : given;
+  return index >= 0 && index < length ? index : -1;
+}
+
+function listIndex(name: string, length: number, text: string): number {
+  const index = indexOf(name, length);
+  if (index < 0) {
     throw new PatchError('unprocessable', `Unable to access invalid index: ${text}: invalid index referenced`);
   }
   return index;
-}
-
-function add(node: Json, path: readonly string[], depth: number, value: Json, text: string): Json {
-  const part = path[depth];
-  if (part === undefined) {
-    return value;
-  }
-  const last = depth === path.length - 1;
-  if (isList(node)) {
-    const index = listIndex(part, node.length, last, text);
-    return last
-      ? node.toSpliced(index, 0, value)
-      : node.with(index, add(node[index] ?? null, path, depth + 1, value, text));
-  }
-  if (!isObject(node) || (!last && !Object.hasOwn(node, part))) {
-    throw new PatchError(
-      'unprocessable',
-      `add operation does not apply: doc is missing path: "${text}": missing value`,
-    );
-  }
-  return withField(node, part, last ? value : add(node[part] ?? null, path, depth + 1, value, text));
-}
-
-/** Upstream also "replaces" members that are not there: many a webhook counts on it. */
-function replace(node: Json, path: readonly string[], depth: number, value: Json, text: string): Json {
-  const part = path[depth];
-  if (part === undefined) {
-    return value;
-  }
-  const last = depth === path.length - 1;
-  if (isList(node)) {
-    const index = listIndex(part, node.length, false, text);
-    return node.with(index, replace(node[index] ?? null, path, depth + 1, value, text));
-  }
-  if (!isObject(node) || (!last && !Object.hasOwn(node, part))) {
-    throw new PatchError(
-      'unprocessable',
-      `replace operation does not apply: doc is missing path: ${text}: missing value`,
-    );
-  }
-  return withField(node, part, last ? value : replace(node[part] ?? null, path, depth + 1, value, text));
-}
-
-function remove(node: Json, path: readonly string[], depth: number, text: string): Json {
-  const part = path[depth];
-  if (part === undefined) {
-    return null;
-  }
-  const last = depth === path.length - 1;
-  if (isList(node)) {
-    const index = listIndex(part, node.length, false, text);
-    return last ? node.toSpliced(index, 1) : node.with(index, remove(node[index] ?? null, path, depth + 1, text));
-  }
-  if (!isObject(node) || !Object.hasOwn(node, part)) {
-    const why =
-      last && isObject(node)
-        ? `error in remove for path: '${text}': Unable to remove nonexistent key: ${part}: missing value`
-        : `remove operation does not apply: doc is missing path: "${text}": missing value`;
-    throw new PatchError('unprocessable', why);
-  }
-  if (!last) {
-    return withField(node, part, remove(node[part] ?? null, path, depth + 1, text));
-  }
-  const { [part]: _removed, ...rest } = node;
-  return rest;
-}
-
-function withField(node: JsonObject, key: string, value: Json): JsonObject {
-  const copy: Record<string, Json> = { ...node };
-  setOwn(copy, key, value);
-  return copy;
 }

@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject, jsonEqual, PatchError } from './json.ts';
+import { isObject, type Json, type JsonObject, PatchError } from './json.ts';
 
 /**
  * Order rules of strategic merge (Kubernetes design document "preserve order in strategic merge patch"):
@@ -11,60 +11,60 @@ export function orderList(
   serverOrder: readonly Json[],
   mergeKey: string | undefined,
 ): readonly Json[] {
-  const fromPatch: Json[] = [];
-  const serverOnly: Json[] = [];
-  for (const item of merged) {
-    (indexIn(patchOrder, item, mergeKey) >= 0 ? fromPatch : serverOnly).push(item);
-  }
-  sortBy(fromPatch, patchOrder, mergeKey);
-  sortBy(serverOnly, serverOrder, mergeKey);
-  return weave(serverOnly, fromPatch, serverOrder, mergeKey);
+  const inPatch = new Positions(patchOrder, mergeKey);
+  const onServer = new Positions(serverOrder, mergeKey);
+  const fromPatch = sorted(
+    merged.filter((item) => inPatch.of(item) >= 0),
+    inPatch,
+  );
+  const serverOnly = sorted(
+    merged.filter((item) => inPatch.of(item) < 0),
+    onServer,
+  );
+  return weave(serverOnly, fromPatch, onServer);
 }
 
-function sortBy(items: Json[], order: readonly Json[], mergeKey: string | undefined): void {
-  const ranks = new Map(items.map((item) => [item, indexIn(order, item, mergeKey)]));
-  items.sort((left, right) => (ranks.get(left) ?? 0) - (ranks.get(right) ?? 0));
+function sorted(items: readonly Json[], order: Positions): readonly Json[] {
+  const ranked = items.map((item) => ({ item, rank: order.of(item) }));
+  return ranked.sort((left, right) => left.rank - right.rank).map(({ item }) => item);
 }
 
-function weave(
-  left: readonly Json[],
-  right: readonly Json[],
-  serverOrder: readonly Json[],
-  mergeKey: string | undefined,
-): readonly Json[] {
+function weave(left: readonly Json[], right: readonly Json[], onServer: Positions): readonly Json[] {
   const result: Json[] = [];
-  let i = 0;
-  let j = 0;
-  while (i < left.length || j < right.length) {
-    const l = left[i];
-    const r = right[j];
-    if (l === undefined) {
-      result.push(r as Json);
-      j += 1;
-    } else if (r === undefined) {
-      result.push(l);
-      i += 1;
-    } else {
-      const li = indexIn(serverOrder, l, mergeKey);
-      const ri = indexIn(serverOrder, r, mergeKey);
-      if (li >= 0 && ri >= 0 && li < ri) {
-        result.push(l);
-        i += 1;
-      } else {
-        result.push(r);
-        j += 1;
-      }
-    }
+  const leftRanks = left.map((item) => onServer.of(item));
+  let next = 0;
+  for (const item of right) {
+    const rank = onServer.of(item);
+    for (; (leftRanks[next] ?? -1) >= 0 && (leftRanks[next] ?? rank) < rank; next += 1) result.push(left[next] as Json);
+    result.push(item);
   }
-  return result;
+  return result.concat(left.slice(next));
 }
 
-export function indexIn(list: readonly Json[], item: Json, mergeKey: string | undefined): number {
-  if (mergeKey === undefined || !isObject(item)) {
-    return list.findIndex((other) => jsonEqual(other, item));
+/** Where items first stand in a list, by their merge key or else their value. Searching the list for each is quadratic. */
+export class Positions {
+  readonly #mergeKey: string | undefined;
+  readonly #first = new Map<string, number>();
+
+  constructor(list: readonly Json[], mergeKey: string | undefined) {
+    this.#mergeKey = mergeKey;
+    for (const [index, item] of list.entries()) this.add(item, index);
   }
-  const value = item[mergeKey];
-  return list.findIndex((other) => isObject(other) && jsonEqual(other[mergeKey], value));
+
+  add(item: Json, index: number): void {
+    const identity = this.#identityOf(item);
+    if (!this.#first.has(identity)) this.#first.set(identity, index);
+  }
+
+  /** -1: nowhere. */
+  of(item: Json): number {
+    return this.#first.get(this.#identityOf(item)) ?? -1;
+  }
+
+  #identityOf(item: Json): string {
+    const mergeKey = this.#mergeKey;
+    return mergeKey !== undefined && isObject(item) ? `key ${JSON.stringify(item[mergeKey])}` : JSON.stringify(item);
+  }
 }
 
 /** A list of scalars keeps the first of equal values. */
@@ -86,15 +86,15 @@ export function takeSpecialElements(
   mergeKey: string,
 ): SpecialElements {
   const rest: Json[] = [];
-  let left = original;
+  const deleted = new Positions([], mergeKey);
   let replaced = false;
   for (const item of patch) {
     const directive = isObject(item) ? item['$patch'] : undefined;
     if (directive === undefined) {
       rest.push(item);
     } else if (directive === 'delete') {
-      const value = keyOf(item as JsonObject, mergeKey);
-      left = left.filter((other) => !isObject(other) || !jsonEqual(other[mergeKey], value));
+      keyOf(item as JsonObject, mergeKey);
+      deleted.add(item, 0);
     } else if (directive === 'replace') {
       replaced = true;
     } else if (directive === 'merge') {
@@ -103,7 +103,7 @@ export function takeSpecialElements(
       throw new PatchError('malformed', `unknown patch type found: ${String(directive)}`);
     }
   }
-  return { original: left, patch: rest, replaced };
+  return { original: original.filter((item) => deleted.of(item) < 0), patch: rest, replaced };
 }
 
 export function keyOf(item: JsonObject, mergeKey: string): Json {

@@ -1,6 +1,6 @@
 import { setOwn } from '@wherry/api';
-import { isList, isObject, type Json, type JsonObject, jsonEqual, PatchError } from './json.ts';
-import { indexIn, keyOf, orderList, takeSpecialElements, unionOfScalars } from './strategic-lists.ts';
+import { isList, isObject, type Json, type JsonObject, PatchError } from './json.ts';
+import { keyOf, orderList, Positions, takeSpecialElements, unionOfScalars } from './strategic-lists.ts';
 
 /** What strategic merge must know about an object's fields; `undefined` means merge as plain JSON. */
 export interface MergeFacts {
@@ -15,6 +15,9 @@ export interface MergeField {
   readonly replace: boolean;
   readonly retainKeys: boolean;
 }
+
+/** Items of one list with the same merge key: each is merged into all that the others made. */
+const SAME_KEY_MAX = 32;
 
 const ORDER = '$setElementOrder/';
 const DELETE_PRIMITIVES = '$deleteFromPrimitiveList/';
@@ -75,12 +78,13 @@ function retained(original: JsonObject, patch: JsonObject): JsonObject {
   if (!isList(keep)) {
     throw new PatchError('malformed', `invalid patch format of retainKeys list: ${JSON.stringify(keep)}`);
   }
+  const kept = new Set(keep);
   for (const key of Object.keys(patch)) {
-    if (key !== RETAIN && !key.startsWith('$') && patch[key] !== null && !keep.includes(key)) {
+    if (key !== RETAIN && !key.startsWith('$') && patch[key] !== null && !kept.has(key)) {
       throw new PatchError('malformed', 'patch contains fields that are not in the retainKeys list');
     }
   }
-  return Object.fromEntries(Object.entries(original).filter(([key]) => keep.includes(key)));
+  return Object.fromEntries(Object.entries(original).filter(([key]) => kept.has(key)));
 }
 
 function deletePrimitives(result: Record<string, Json>, name: string, values: Json | undefined): void {
@@ -89,7 +93,8 @@ function deletePrimitives(result: Record<string, Json>, name: string, values: Js
   }
   const current = result[name];
   if (isList(current)) {
-    result[name] = current.filter((item) => !values.some((value) => jsonEqual(item, value)));
+    const deleted = new Positions(values, undefined);
+    result[name] = current.filter((item) => deleted.of(item) < 0);
   }
 }
 
@@ -127,12 +132,13 @@ function mergeOrdered(
 
 /** Every item of the patch must be named in the order list, in the same order. */
 function checkOrder(items: readonly Json[], order: readonly Json[], mergeKey: string | undefined, name: string): void {
+  const positions = new Positions(order, mergeKey);
   let last = -1;
   for (const item of items) {
     if (isObject(item) && item[PATCH] !== undefined) {
       continue;
     }
-    const at = indexIn(order, item, mergeKey);
+    const at = positions.of(item);
     if (at <= last) {
       throw new PatchError(
         'malformed',
@@ -182,16 +188,27 @@ function mergeList(original: readonly Json[], patch: readonly Json[], field: Mer
   // As it is, whatever of it shares a key: a node has an InternalIP of each family.
   if (special.replaced) return dropDirectives(special.patch) as readonly Json[];
   const merged: Json[] = [...special.original];
+  const positions = new Positions(merged, mergeKey);
+  const merges = new Map<number, number>();
   for (const item of special.patch) {
     if (!isObject(item)) {
       throw new PatchError('malformed', 'a list of objects cannot be merged with scalars');
     }
     keyOf(item, mergeKey);
-    const at = indexIn(merged, item, mergeKey);
+    const at = positions.of(item);
     const current = merged[at];
     if (isObject(current)) {
+      const count = (merges.get(at) ?? 0) + 1;
+      if (count > SAME_KEY_MAX) {
+        throw new PatchError(
+          'tooLarge',
+          `A list of a patch may have at most ${SAME_KEY_MAX} items with one ${mergeKey}`,
+        );
+      }
+      merges.set(at, count);
       merged[at] = mergeMap(current, item, field.facts);
     } else {
+      positions.add(item, merged.length);
       merged.push(dropDirectives(item) as JsonObject);
     }
   }

@@ -13,6 +13,7 @@ import { randomSuffix, rfc3339 } from '@wherry/daemon';
 import type { UserInfo } from '../auth/identity.ts';
 import type { Entry } from '../cache/entry.ts';
 import type { ApiResponse } from '../http/exchange.ts';
+import { boundedFindings } from '../kinds/findings.ts';
 import type { Entries } from '../managedfields/track-update.ts';
 import { type Registry, type ResourceRequest, type StoredRequest, strategyContext } from './context.ts';
 import { expectedOf, readObject } from './decode.ts';
@@ -170,7 +171,7 @@ async function validated(
   const ready = strategy.prepareForCreate({ ...admitted, metadata }, context);
   const errors = [
     ...metadataErrors({ ...stored, strategy }, ready.metadata ?? {}),
-    ...strategy.validate(ready, context),
+    ...boundedFindings(() => strategy.validate(ready, context)),
   ];
   if (errors.length > 0) {
     throw invalid(stored, name, errors);

@@ -11,6 +11,7 @@ import {
   type ManagedFieldsEntry,
   type ObjectNode,
   parseGroupVersion,
+  requestEntityTooLarge,
   strictDecodingText,
 } from '@wherry/api';
 import { YAML_STRICT_ERRORS } from '@wherry/client';
@@ -19,7 +20,7 @@ import type { ApiRequest } from '../http/exchange.ts';
 import { messageOfKind } from '../http/protobuf/messages.ts';
 import type { CustomForm } from '../kinds/custom/form.ts';
 import { forgetsManagers } from '../managedfields/reset-fields.ts';
-import { isObject, type Json, type JsonObject } from '../patch/json.ts';
+import { isList, isObject, type Json, type JsonObject } from '../patch/json.ts';
 import type { ServedKind } from './served-kind.ts';
 
 /** What a body must be. */
@@ -94,6 +95,9 @@ export function decodeValue(
   if (form !== undefined) {
     checkCustomKind(value, expected);
   }
+  if (form === undefined && listItemsOf(value) > LIST_ITEMS_MAX) {
+    throw requestEntityTooLarge(`an object may have at most ${LIST_ITEMS_MAX} list items`);
+  }
   const forgets = asksToForgetManagers(value);
   const decoded = form?.decode(value, fieldValidation) ?? decodeObject(expected.node, value, { fieldValidation });
   if (decoded.error !== undefined) {
@@ -106,6 +110,17 @@ export function decodeValue(
   const read: ApiObject = { ...decoded.object, apiVersion: groupVersion(expected), kind: expected.kind };
   const object = forgets ? { ...read, metadata: { ...read.metadata, managedFields: [] } } : read;
   return { object, warnings: problems.flatMap(warningsOf) };
+}
+
+/** Of all lists of a built-in kind's object. Three bytes, `{},`, can mean a container with all its defaults. */
+const LIST_ITEMS_MAX = 100_000;
+
+function listItemsOf(value: Json | undefined): number {
+  if (typeof value !== 'object' || value === null) return 0;
+  let count = 0;
+  if (isList(value)) for (const item of value) count += 1 + listItemsOf(item);
+  else for (const name in value) count += listItemsOf(value[name]);
+  return count;
 }
 
 /** Of custom kinds upstream knows only later what is unknown. */

@@ -47,7 +47,7 @@ export function metadataErrors(
   } else if (metadata.namespace !== undefined && metadata.namespace !== '') {
     errors.push(forbiddenField('metadata.namespace', 'not allowed on this type'));
   }
-  errors.push(...contentErrors(stored, metadata));
+  for (const error of contentErrors(stored, metadata)) errors.push(error);
   return errors;
 }
 
@@ -180,7 +180,7 @@ export function metadataUpdateErrors(
       errors.push(invalidValue(`metadata.${field}`, next[field] ?? '', 'field is immutable'));
     }
   }
-  errors.push(...contentErrors(stored, next));
+  for (const error of contentErrors(stored, next)) errors.push(error);
   return errors;
 }
 

@@ -30,12 +30,18 @@ export interface ListOptions {
   readonly sendInitialEvents: boolean | undefined;
 }
 
+/** Each is held against every object of a list and every event of a watch. */
+const SELECTOR_TERMS_MAX = 5_000;
+
 const listOptionsKind = { group: 'meta.k8s.io', kind: 'ListOptions' };
 
 /** @throws StatusError BadRequest, Invalid */
 export function parseListOptions(query: URLSearchParams, watch: boolean): ListOptions {
   const labelText = query.get('labelSelector') ?? '';
   const fieldText = query.get('fieldSelector') ?? '';
+  if (Math.max(labelText.split(',').length, fieldText.split(',').length) > SELECTOR_TERMS_MAX) {
+    throw badRequest(`a selector may have at most ${SELECTOR_TERMS_MAX} requirements and values`);
+  }
   const match = query.get('resourceVersionMatch') ?? '';
   const sendInitial = query.get('sendInitialEvents');
   const timeoutSeconds = parseNumber(query, 'timeoutSeconds');

@@ -1,6 +1,7 @@
 import { type ApiObject, applyDefaults, conflict, type FieldError, invalid, type ObjectMeta } from '@wherry/api';
 import type { Entry } from '../cache/entry.ts';
 import type { ApiResponse } from '../http/exchange.ts';
+import { boundedFindings } from '../kinds/findings.ts';
 import { type Json, jsonEqual } from '../patch/json.ts';
 import { type StoredRequest, strategyContext } from './context.ts';
 import { createObject, type KnownManagers } from './create.ts';
@@ -154,7 +155,7 @@ async function decide(
   const ready = withGeneration(rules?.prepareForUpdate(admitted, old, context) ?? admitted, old, from);
   const errors: readonly FieldError[] = [
     ...metadataUpdateErrors(kind, ready.metadata ?? {}, old.metadata ?? {}),
-    ...(rules?.validateUpdate(ready, old, context) ?? []),
+    ...boundedFindings(() => rules?.validateUpdate(ready, old, context) ?? []),
   ];
   if (errors.length > 0) {
     throw invalid(stored, info.name, errors);

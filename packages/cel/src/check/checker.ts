@@ -2,7 +2,7 @@ import type { Overload } from '../functions/declaration.ts';
 import type { Call, Expression, Fold, ListLiteral, MapLiteral, ObjectLiteral, Select } from '../syntax/expression.ts';
 import { qualifiedName } from '../syntax/expression.ts';
 import type { Issue } from '../syntax/issue.ts';
-import { assign, type Bindings, mostGeneral, substitute } from '../types/assign.ts';
+import { assign, type Bindings, hasMoreParts, mostGeneral, substitute } from '../types/assign.ts';
 import {
   BOOL,
   DYN,
@@ -20,6 +20,8 @@ import {
   type Type,
 } from '../types/type.ts';
 import { typeOfLiteral } from './literals.ts';
+
+const TYPE_PARTS_MAX = 1_000;
 
 /** What an expression may name. Types are variables too: `type(x) == string`. */
 export interface Declarations {
@@ -60,7 +62,7 @@ class Checker {
   readonly #issues: Issue[] = [];
   /** Innermost last. */
   readonly #scopes: ReadonlyMap<string, Type>[] = [];
-  #bindings: Bindings = new Map();
+  readonly #bindings = new Map<string, Type>();
   #fresh = 0;
 
   constructor(declarations: Declarations) {
@@ -73,7 +75,10 @@ class Checker {
   }
 
   check(expression: Expression): Type {
-    const type = this.#typeOf(expression);
+    const found = this.#typeOf(expression);
+    const type = hasMoreParts(this.#bindings, found, TYPE_PARTS_MAX)
+      ? this.#issue(expression.offset, `the type of the expression has more than ${TYPE_PARTS_MAX} parts`)
+      : found;
     this.#types.set(expression, type);
     return type;
   }
@@ -178,15 +183,10 @@ class Checker {
     for (const overload of overloads) {
       if (overload.member !== (receiver !== undefined)) continue;
       const fresh = this.#freshParameters(overload);
-      const bindings = assign(
-        this.#bindings,
-        types,
-        overload.parameters.map((type) => substitute(fresh, type, false)),
-      );
-      if (bindings === undefined) continue;
-      this.#bindings = bindings;
+      const parameters = overload.parameters.map((type) => substitute(fresh, type, false));
+      if (!assign(this.#bindings, types, parameters)) continue;
       fitting.push(overload);
-      const type = substitute(bindings, substitute(fresh, overload.result, false), false);
+      const type = substitute(this.#bindings, substitute(fresh, overload.result, false), false);
       if (result === undefined) result = type;
       else if (!isDynamic(result) && !sameType(result, type)) result = DYN;
     }
@@ -224,9 +224,7 @@ class Checker {
   }
 
   #fits(to: Type, from: Type): boolean {
-    const bindings = assign(this.#bindings, [to], [from]);
-    if (bindings !== undefined) this.#bindings = bindings;
-    return bindings !== undefined;
+    return assign(this.#bindings, [to], [from]);
   }
 
   #list({ elements }: ListLiteral): Type {

@@ -1,5 +1,5 @@
 import { ownValue } from '@wherry/api';
-import { pattern } from '../functions/text.ts';
+import { patternProblem } from '../functions/patterns.ts';
 import { type Call, type ListLiteral, walk } from '../syntax/expression.ts';
 import type { Issue } from '../syntax/issue.ts';
 import {
@@ -17,7 +17,7 @@ import {
   UINT,
 } from '../types/type.ts';
 import { parseDuration, parseTimestamp } from '../values/time.ts';
-import { Failure, Uint, type Value } from '../values/value.ts';
+import { Uint, type Value } from '../values/value.ts';
 import type { Checked } from './checker.ts';
 import { checkFormat } from './formats.ts';
 
@@ -41,7 +41,7 @@ export function typeOfLiteral(value: Value): Type {
 const TEXTS: Readonly<Record<string, { readonly at: number; readonly isValid: (text: string) => boolean }>> = {
   duration: { at: 0, isValid: (text) => parseDuration(text) !== undefined },
   timestamp: { at: 0, isValid: (text) => parseTimestamp(text) !== undefined },
-  matches: { at: 1, isValid: (text) => !(pattern(text) instanceof Failure) },
+  matches: { at: 1, isValid: (text) => patternProblem(text) === undefined },
 };
 
 /** What is wrong with literals although their parts fit together. */

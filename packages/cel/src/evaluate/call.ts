@@ -1,4 +1,5 @@
 import { priceOf } from '../cost/actual.ts';
+import { surchargeOf } from '../cost/surcharge.ts';
 import type { Overload } from '../functions/declaration.ts';
 import type { Call } from '../syntax/expression.ts';
 import { isDynamic, parametersOf, type Type } from '../types/type.ts';
@@ -35,7 +36,13 @@ export function planCall(planner: Planner, call: Call): Step {
       return indexed(first, second, selectOptional);
     default: {
       const types = given.map((argument) => planner.checked.types.get(argument) as Type);
-      return invoke(resolved?.overloads[0]?.name ?? call.name, steps, dispatch(resolved?.overloads ?? [], types));
+      const isLiteral = given.map(({ kind }) => kind === 'literal');
+      return invoke(
+        resolved?.overloads[0]?.name ?? call.name,
+        steps,
+        isLiteral,
+        dispatch(resolved?.overloads ?? [], types),
+      );
     }
   }
 }
@@ -86,8 +93,9 @@ function placeOf(index: Value): number | undefined {
   return typeof number === 'number' && Number.isInteger(number) ? number : undefined;
 }
 
-function invoke(name: string, steps: readonly Step[], call: Overload['call']): Step {
+function invoke(name: string, steps: readonly Step[], isLiteral: readonly boolean[], call: Overload['call']): Step {
   const price = priceOf(name);
+  const surcharge = surchargeOf(name);
   return (frame) => {
     const given: Value[] = [];
     for (const step of steps) {
@@ -95,6 +103,7 @@ function invoke(name: string, steps: readonly Step[], call: Overload['call']): S
       if (value instanceof Failure) return value;
       given.push(value);
     }
+    if (surcharge !== undefined) frame.charge(surcharge(given, isLiteral));
     const result = call(...given);
     frame.charge(price === undefined ? 1 : price(given, result));
     return result;

@@ -1,5 +1,5 @@
 import type { Checked } from '../check/checker.ts';
-import { pattern } from '../functions/text.ts';
+import { patternProblem } from '../functions/patterns.ts';
 import { type Call, type Expression, walk } from '../syntax/expression.ts';
 import { Failure } from '../values/value.ts';
 import { Frame } from './frame.ts';
@@ -12,18 +12,18 @@ const SEARCHES = new Set(['find', 'findAll']);
 export function constantFailure(checked: Checked): string | undefined {
   for (const part of walk(checked.expression)) {
     const failure = part.kind === 'call' ? failureOf(part, checked) : undefined;
-    if (failure !== undefined) return failure.message;
+    if (failure !== undefined) return failure;
   }
   return undefined;
 }
 
-function failureOf(call: Call, checked: Checked): Failure | undefined {
+function failureOf(call: Call, checked: Checked): string | undefined {
   const [first] = call.arguments;
-  const made =
-    SEARCHES.has(call.name) && first?.kind === 'literal' && typeof first.value === 'string'
-      ? pattern(first.value)
-      : isConversion(call) && new Planner(checked).plan(call)(new Frame({}, Number.POSITIVE_INFINITY));
-  return made instanceof Failure ? made : undefined;
+  if (SEARCHES.has(call.name) && first?.kind === 'literal' && typeof first.value === 'string') {
+    return patternProblem(first.value);
+  }
+  const made = isConversion(call) && new Planner(checked).plan(call)(new Frame({}, Number.POSITIVE_INFINITY));
+  return made instanceof Failure ? made.message : undefined;
 }
 
 /** Of a constant, or of what was converted from one. */

@@ -1,31 +1,23 @@
-import { RE2JS } from 're2js';
+import { PATTERN_SIZE_MAX } from '@wherry/api';
+import { type RE2JS, RE2JSException } from 're2js';
 import { ArrayList, characters, Failure, type ListValue, type Value } from '../values/value.ts';
 import { declare, type Overload } from './declaration.ts';
+import { patternOf, patternProblem } from './patterns.ts';
 
-/** Expressions use few patterns again and again; more than this many are compiled anew. */
-const PATTERNS_MAX = 500;
-const patterns = new Map<string, RE2JS | Failure>();
-
-/** A pattern of RE2: no text makes it slow, which JavaScript's own patterns cannot promise. */
-export function pattern(source: string): RE2JS | Failure {
-  let compiled = patterns.get(source);
-  if (compiled === undefined) {
-    try {
-      compiled = RE2JS.compile(source);
-    } catch (error) {
-      compiled = new Failure(
-        `error parsing regexp: ${(error as Error).message.replace(/^error parsing regexp: /, '')}`,
-      );
-    }
-    if (patterns.size >= PATTERNS_MAX) patterns.clear();
-    patterns.set(source, compiled);
+function programOf(source: string, text: string): RE2JS | Failure {
+  const pattern = patternOf(source);
+  if (pattern.size > PATTERN_SIZE_MAX) return new Failure(patternProblem(source) ?? '');
+  try {
+    return pattern.programFor(text);
+  } catch (error) {
+    if (error instanceof RE2JSException) return new Failure(error.message);
+    throw error;
   }
-  return compiled;
 }
 
 const matches = (text: string, source: string): Value => {
-  const compiled = pattern(source);
-  return compiled instanceof Failure ? compiled : compiled.matcher(text).find();
+  const compiled = programOf(source, text);
+  return compiled instanceof Failure ? compiled : compiled.test(text);
 };
 
 const lower = (text: string): string => text.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
@@ -112,8 +104,8 @@ const QUOTED: Readonly<Record<string, string>> = {
 export const quote = (text: string): string => `"${text.replace(/[\p{Cc}\\"]/gu, (found) => QUOTED[found] ?? found)}"`;
 
 /** Go's idea of white space, which is not quite JavaScript's. */
-const BLANK = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]+';
-const ENDS = new RegExp(`^${BLANK}|${BLANK}$`, 'g');
+const BLANK = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]';
+const ENDS = new RegExp(`^${BLANK}+|(?<!${BLANK})${BLANK}+$`, 'g');
 
 export const textFunctions: readonly Overload[] = declare({
   'matches(string, string): bool': matches,
@@ -140,7 +132,7 @@ export const textFunctions: readonly Overload[] = declare({
   '(list(string)).join(string): string': join,
   'strings.quote(string): string': quote,
   '(string).find(string): string': (text: string, source: string) => {
-    const compiled = pattern(source);
+    const compiled = programOf(source, text);
     if (compiled instanceof Failure) return compiled;
     const matcher = compiled.matcher(text);
     return matcher.find() ? (matcher.group() ?? '') : '';
@@ -151,7 +143,7 @@ export const textFunctions: readonly Overload[] = declare({
 });
 
 function findAll(text: string, source: string, limit: bigint): Value {
-  const compiled = pattern(source);
+  const compiled = programOf(source, text);
   if (compiled instanceof Failure) return compiled;
   const found: string[] = [];
   const matcher = compiled.matcher(text);

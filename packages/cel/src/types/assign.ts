@@ -1,13 +1,38 @@
 import { DYN, formatType, isDynamic, parametersOf, sameType, type Type, withParameters } from './type.ts';
 
 /** What is known so far of the type parameters of one expression. */
-export type Bindings = ReadonlyMap<string, Type>;
+export interface Bindings {
+  get(name: string): Type | undefined;
+}
 
-/** The bindings under which values of `from` fit where `to` is expected, or undefined. */
-export function assign(bindings: Bindings, to: readonly Type[], from: readonly Type[]): Bindings | undefined {
-  if (to.length !== from.length) return undefined;
-  const attempt = new Map(bindings);
-  return to.every((type, at) => fits(attempt, type, from[at] as Type)) ? attempt : undefined;
+/** Whether values of `from` fit where `to` is expected; if so, `bindings` gets what that takes. */
+export function assign(bindings: Map<string, Type>, to: readonly Type[], from: readonly Type[]): boolean {
+  if (to.length !== from.length) return false;
+  const added = new Map<string, Type>();
+  const attempt: Attempt = {
+    get: (name) => added.get(name) ?? bindings.get(name),
+    set: (name, type) => void added.set(name, type),
+  };
+  if (!to.every((type, at) => fits(attempt, type, from[at] as Type))) return false;
+  for (const [name, type] of added) bindings.set(name, type);
+  return true;
+}
+
+/** Bindings with those of one assignment on top, which are dropped if it fails. */
+interface Attempt extends Bindings {
+  set(name: string, type: Type): void;
+}
+
+/** Whether a type has more parts than `countMax`: `{x: x}` doubles the type of `x`. */
+export function hasMoreParts(bindings: Bindings, type: Type, countMax: number): boolean {
+  const pending = [type];
+  for (let count = 0; count < countMax; count += 1) {
+    const part = pending.pop();
+    if (part === undefined) return false;
+    const bound = part.kind === 'parameter' ? bindings.get(part.name) : undefined;
+    pending.push(...(bound === undefined ? parametersOf(part) : [bound]));
+  }
+  return pending.length > 0;
 }
 
 /** A type with its bound parameters put in; unbound ones become dyn on request. */
@@ -29,7 +54,7 @@ export function substitute(bindings: Bindings, type: Type, unboundIsDyn: boolean
 /** The more general of two types that fit each other. */
 export const mostGeneral = (one: Type, other: Type): Type => (isAtMostAsSpecific(one, other) ? one : other);
 
-function fits(bindings: Map<string, Type>, to: Type, from: Type): boolean {
+function fits(bindings: Attempt, to: Type, from: Type): boolean {
   if (from.kind === 'parameter') {
     const known = bindParameter(bindings, from, to);
     if (known !== 'other') return known === 'fits';
@@ -46,7 +71,7 @@ function fits(bindings: Map<string, Type>, to: Type, from: Type): boolean {
 }
 
 function bindParameter(
-  bindings: Map<string, Type>,
+  bindings: Attempt,
   parameter: Type & { kind: 'parameter' },
   type: Type,
 ): 'fits' | 'refused' | 'other' {

@@ -1,6 +1,7 @@
 // Whether values are what their schema says. Texts, their order and what they are about are those of upstream's validator.
 import {
   type FieldError,
+  forbiddenField,
   invalidValue,
   isInt64,
   isJsonNumber,
@@ -10,10 +11,20 @@ import {
   tooMany,
   typeInvalid,
 } from '@wherry/api';
+import { patternOf, SEARCH_STEPS_MAX } from '@wherry/cel';
 import { type Json, type JsonObject, jsonEqual } from '../../patch/json.ts';
 import { oldField, oldItems } from './correlation.ts';
 import { formatOf } from './formats.ts';
 import type { Structure } from './structure.ts';
+
+/** With so many findings the rest of a value is not looked at. */
+const FINDINGS_MAX = 100;
+/** Values times the schemas that each is held against, for one object. Ten entries of an enum count as one. */
+const STEPS_MAX = 4_000_000;
+/** Of the steps of a pattern's search few are ever taken. */
+const SEARCH_STEPS_PER_STEP = 100;
+
+class TooCostly extends Error {}
 
 /** What one schema finds, and how much of it was right: of several that fail the best is told. */
 interface Verdict {
@@ -27,18 +38,24 @@ interface Verdict {
  */
 export function checkValue(findings: FieldError[], structure: Structure, value: Json, base = '', old?: Json): void {
   let verdict: Verdict = { findings: [], matches: 0 };
-  new ValueCheck(base).check(structure, value, verdict);
-  // Few objects have such parts, so only what is wrong is compared.
-  if (verdict.findings.length > 0 && old !== undefined) {
-    verdict = { findings: [], matches: 0 };
-    new ValueCheck(base).check(structure, value, verdict, old);
+  try {
+    new ValueCheck(base).check(structure, value, verdict);
+    // Few objects have such parts, so only what is wrong is compared.
+    if (verdict.findings.length > 0 && old !== undefined) {
+      verdict = { findings: [], matches: 0 };
+      new ValueCheck(base).check(structure, value, verdict, old);
+    }
+    findings.push(...verdict.findings);
+  } catch (error) {
+    if (!(error instanceof TooCostly)) throw error;
+    findings.push(forbiddenField(error.message, 'too costly to validate: too many or too long values for its schema'));
   }
-  findings.push(...verdict.findings);
 }
 
 class ValueCheck {
   readonly #base: string;
   readonly #steps: (string | number)[] = [];
+  #cost = 0;
 
   constructor(base: string) {
     this.#base = base;
@@ -47,6 +64,8 @@ class ValueCheck {
   check(structure: Structure, value: Json, verdict: Verdict, old?: Json): void {
     const { schema } = structure;
     const known = verdict.findings.length;
+    if (known >= FINDINGS_MAX) return;
+    this.#charge(1 + ((schema.enum?.length ?? 0) + (schema.required?.length ?? 0)) / 10);
     this.#checkType(structure, value, verdict);
     if (value !== null) {
       if (structure.alternatives !== undefined) this.#checkAlternatives(structure, value, verdict);
@@ -64,7 +83,22 @@ class ValueCheck {
     verdict.matches += 2;
   }
 
+  #charge(steps: number): void {
+    this.#cost += steps;
+    if (this.#cost > STEPS_MAX) throw new TooCostly(this.#path || '<nil>');
+  }
+
+  #fitsPattern(source: string, text: string): boolean {
+    const pattern = patternOf(source);
+    const steps = pattern.size * text.length;
+    this.#charge(steps > SEARCH_STEPS_MAX ? Number.POSITIVE_INFINITY : steps / SEARCH_STEPS_PER_STEP);
+    return pattern.programFor(text).test(text);
+  }
+
   #add({ findings }: Verdict, error: FieldError): void {
+    // A finding costs as much as many values without one, also where an alternative makes it moot.
+    this.#charge(10 + error.message.length / 100);
+    if (findings.length >= FINDINGS_MAX) return;
     const isKnown = findings.some(({ field, message }) => field === error.field && message === error.message);
     if (!isKnown) findings.push(error);
   }
@@ -116,14 +150,14 @@ class ValueCheck {
     } else this.#wrongType(verdict, types.join(','), type);
   }
 
-  #checkText({ schema, pattern }: Structure, value: string, verdict: Verdict): void {
-    const { maxLength, minLength, format } = schema;
+  #checkText({ schema }: Structure, value: string, verdict: Verdict): void {
+    const { maxLength, minLength, format, pattern } = schema;
     if (maxLength !== undefined && lengthExceeds(value, Number(maxLength))) {
       this.#add(verdict, tooLong(this.#path, Number(maxLength)));
     } else if (minLength !== undefined && minLength > 0 && !lengthExceeds(value, Number(minLength) - 1)) {
       this.#invalid(verdict, value, `should be at least ${minLength} chars long`);
-    } else if (pattern !== undefined && !pattern.test(value)) {
-      this.#invalid(verdict, value, `should match '${schema.pattern}'`);
+    } else if (pattern !== undefined && !this.#fitsPattern(pattern, value)) {
+      this.#invalid(verdict, value, `should match '${pattern}'`);
     }
     if (format === undefined || formatOf(format)?.(value) !== false) return;
     this.#wrongType(verdict, format, value);
@@ -234,6 +268,7 @@ class ValueCheck {
   }
 
   #verdictOf(structure: Structure, value: Json): Verdict {
+    this.#charge(3);
     const verdict: Verdict = { findings: [], matches: 0 };
     this.check(structure, value, verdict);
     return verdict;

@@ -4,6 +4,7 @@ import {
   type CustomResourceColumnDefinition,
   isJsonNumber,
   type JsonPath,
+  JsonPathLimitError,
   JsonPathSyntaxError,
   parseJsonPath,
   valuesAtPath,
@@ -38,7 +39,7 @@ function customColumn(definition: CustomResourceColumnDefinition): Column {
 }
 
 function cellOf(type: string, path: JsonPath, object: ApiObject, nowMs: number): CellValue {
-  const [value] = valuesAtPath(path, object);
+  const value = firstValue(path, object);
   if (value === undefined) return null;
   switch (type) {
     case 'integer':
@@ -52,6 +53,18 @@ function cellOf(type: string, path: JsonPath, object: ApiObject, nowMs: number):
       return typeof value === 'string' ? dateCell(value, nowMs) : null;
     default:
       return textOf(value);
+  }
+}
+
+/** A cell whose path visits more values stays empty: the table has one for every object. */
+const VISITS_MAX = 100_000;
+
+function firstValue(path: JsonPath, object: ApiObject): unknown {
+  try {
+    return valuesAtPath(path, object, VISITS_MAX)[0];
+  } catch (error) {
+    if (error instanceof JsonPathLimitError) return undefined;
+    throw error;
   }
 }
 

@@ -17,6 +17,9 @@ export const metadataNode = ((): ObjectNode => {
   return node;
 })();
 
+/** What defaults may add to one object: each item of a long list can get a long one. No more can be stored. */
+const DEFAULTS_BYTES_MAX = 3 * 1024 * 1024;
+
 /** `prune`: what is missing stays so. */
 export type SettlingMode = 'settle' | 'prune';
 
@@ -31,7 +34,8 @@ export class Settling {
   /** The object is another now. */
   changed = false;
   readonly #path: Step[] = [];
-  readonly #fills: boolean;
+  #fills: boolean;
+  #defaultsBytes = 0;
 
   constructor(mode: SettlingMode = 'settle') {
     this.#fills = mode === 'settle';
@@ -85,7 +89,7 @@ export class Settling {
       if (Object.hasOwn(kept, name)) continue;
       this.changed = true;
       const below = properties.get(name) as Structure;
-      setOwn(kept, name, this.value(below, privateCopy(preset)));
+      setOwn(kept, name, this.#defaulted(below, preset, name));
     }
     if (isWhole && this.#path.length > 0) this.#embedded(kept);
     return kept;
@@ -96,7 +100,16 @@ export class Settling {
     if (structure.isNullable) return null;
     if (structure.preset === undefined || !this.#fills) return undefined;
     this.changed = true;
-    return this.value(structure, privateCopy(structure.preset));
+    return this.#defaulted(structure, structure.preset, '');
+  }
+
+  #defaulted(structure: Structure, preset: Json, name: string): Json {
+    this.#defaultsBytes += name.length + JSON.stringify(preset).length + '"":,'.length;
+    if (this.#defaultsBytes > DEFAULTS_BYTES_MAX) {
+      this.error ??= `the defaults of its schema add more than ${DEFAULTS_BYTES_MAX} bytes`;
+      this.#fills = false;
+    }
+    return this.value(structure, privateCopy(preset));
   }
 
   #embedded(object: Bag): void {

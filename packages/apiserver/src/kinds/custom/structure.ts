@@ -1,6 +1,5 @@
 // A structural schema as objects are walked by it: read once per generation of its definition.
 import type { JSONSchemaProps } from '@wherry/api';
-import { RE2JS, RE2JSException } from 're2js';
 import type { Json } from '../../patch/json.ts';
 
 export interface Structure {
@@ -20,7 +19,6 @@ export interface Structure {
   readonly isEmbedded: boolean;
   /** JSON types of its values; empty: any. */
   readonly types: readonly string[];
-  readonly pattern: { test(text: string): boolean } | undefined;
   readonly alternatives: Alternatives | undefined;
   /** It or something below it is embedded, a set or a map: most schemas have none, and need no walk for them. */
   readonly isRuled: boolean;
@@ -58,7 +56,6 @@ export function structureOf(schema: JSONSchemaProps): Structure {
     isEmbedded,
     isRuled: isEmbedded || listType === 'set' || listType === 'map' || below.some((one) => one?.isRuled === true),
     types: typesOf(schema),
-    pattern: schema.pattern === undefined ? undefined : compilePattern(schema.pattern),
     alternatives: alternativesOf(schema),
   };
 }
@@ -76,16 +73,6 @@ function alternativesOf({ anyOf = [], oneOf = [], allOf = [], not }: JSONSchemaP
     allOf: allOf.map(structureOf),
     not: not === undefined ? undefined : structureOf(not),
   };
-}
-
-/** Upstream's dialect, which takes time in proportion to the text whatever the pattern. Undefined: it is none. */
-export function compilePattern(pattern: string): { test(text: string): boolean } | undefined {
-  try {
-    return RE2JS.compile(pattern);
-  } catch (error) {
-    if (error instanceof RE2JSException) return undefined;
-    throw error;
-  }
 }
 
 function isList(items: JSONSchemaProps | readonly JSONSchemaProps[]): items is readonly JSONSchemaProps[] {

@@ -1,9 +1,9 @@
 // Schemas of custom resources have to say the type of every field once, so that objects can be pruned and defaulted. What
 // only restricts values (allOf, anyOf, oneOf, not) leaves types to the rest of the schema, and says nothing of its own.
 import { type JSONSchemaProps, ownValue } from '@wherry/api';
+import { patternProblem } from '@wherry/cel';
 import { sameValue } from '../equality.ts';
 import { type Findings, forbidden, invalid, required } from '../findings.ts';
-import { patternProblem } from './patterns.ts';
 import { checkDefaults } from './schema-defaults.ts';
 import { checkExpressions } from './schema-rules.ts';
 import { checkWords } from './schema-words.ts';

@@ -10,7 +10,8 @@ import {
 } from '@wherry/api';
 import { checkRequired } from '../checks.ts';
 import { sameValue } from '../equality.ts';
-import { duplicate, type Findings, invalid, required } from '../findings.ts';
+import { duplicate, type Findings, forbidden, invalid, required } from '../findings.ts';
+import { schemaSizeProblem } from './schema-size.ts';
 import { checkSchema, isList } from './structural-schema.ts';
 
 type Version = CustomResourceDefinitionVersion;
@@ -25,7 +26,9 @@ export function checkVersions(findings: Findings, versions: readonly Version[]):
       findings.push(invalid(path, deprecationWarning, problem));
     }
   }
-  for (const { value, path, version } of placesOf(versions, 'schema', 'validation')) {
+  const tooLarge = schemaSizeProblem(versions.flatMap(({ schema }) => schema?.openAPIV3Schema ?? []));
+  if (tooLarge !== undefined) findings.push(forbidden('spec.versions', tooLarge));
+  for (const { value, path, version } of tooLarge === undefined ? placesOf(versions, 'schema', 'validation') : []) {
     const at = `${path}.openAPIV3Schema`;
     if (value?.openAPIV3Schema === undefined) {
       findings.push(required(at));

@@ -1,4 +1,4 @@
-import { objectKey, type Service } from '@wherry/api';
+import { objectKey, PATTERN_SIZE_MAX, patternSize, type Service } from '@wherry/api';
 import { RE2JS, RE2JSException } from 're2js';
 import type { Conditions, PathRoute, Wanted } from '../../routing/routing-table.ts';
 import { prefixOf } from '../../routing/routing-table.ts';
@@ -96,18 +96,24 @@ function wantedOf(matches: readonly ValueMatch[]): readonly (readonly [string, W
   return [...wanted];
 }
 
-/** Each is compiled once, not with every plan; beyond so many all are forgotten. */
-const PATTERNS_MAX = 20_000;
+/** Each is compiled once, not with every plan; beyond so many instructions all are forgotten. */
+const HELD_SIZE_MAX = 2_000_000;
+let heldSize = 0;
 const patterns = new Map<string, Exclude<Wanted, string>>();
 
 /** Patterns of RE2, that fit whole values: no request can make them slow, which JavaScript's own cannot promise. */
 function patternOf(source: string): Exclude<Wanted, string> {
   const known = patterns.get(source);
   if (known !== undefined) return known;
+  if (patternSize(source) > PATTERN_SIZE_MAX) throw new Unsupported(`regular expression "${source}" (too large)`);
   try {
     const compiled = RE2JS.compile(source);
     const pattern = { source, test: (text: string) => compiled.matches(text) };
-    if (patterns.size >= PATTERNS_MAX) patterns.clear();
+    if (heldSize > HELD_SIZE_MAX) {
+      patterns.clear();
+      heldSize = 0;
+    }
+    heldSize += 50 + compiled.programSize();
     patterns.set(source, pattern);
     return pattern;
   } catch (error) {

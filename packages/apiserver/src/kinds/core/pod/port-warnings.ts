@@ -1,4 +1,5 @@
 import type { ContainerPort, PodSpec } from '@wherry/api';
+import { earlierItems } from './earlier-items.ts';
 import { eachContainer } from './walk.ts';
 
 interface Place {
@@ -17,7 +18,7 @@ export function portWarnings(spec: PodSpec, path: string): readonly string[] {
   for (const [index, place] of places.entries()) {
     const { hostIP, hostPort } = place.port;
     if (hostIP && !hostPort) warnings.push(`${place.at}: hostIP set without hostPort: ${portText(place.port)}`);
-    for (const other of places.slice(0, index)) {
+    for (const other of earlierItems(places, index, warnings)) {
       const relation = relationOf(place.port, other.port);
       if (relation !== undefined) warnings.push(`${place.at}: ${relation} port definition with ${other.at}`);
     }

@@ -1,5 +1,6 @@
 import type { PersistentVolumeClaimSpec, Volume, VolumeProjection } from '@wherry/api';
 import { isWholeQuantity } from '../../quantities.ts';
+import { earlierItems } from './earlier-items.ts';
 
 /** Kinds of volumes that nobody serves any more, or soon will not. */
 const deadVolumeKinds = {
@@ -88,7 +89,7 @@ function projectedFiles(source: VolumeProjection): readonly File[] {
 
 function filesOf(items: readonly { readonly path: string }[] | undefined, source: string): readonly File[] {
   return (items ?? [])
-    .map(({ path }) => ({ path: path.replace(/\/+$/, ''), source }))
+    .map(({ path }) => ({ path: path.replace(/(?<!\/)\/+$/, ''), source }))
     .filter(({ path }) => path !== '');
 }
 
@@ -96,7 +97,7 @@ function overlapsOf(files: readonly File[]): readonly string[] {
   if (files.length < 2) return [];
   const overlaps: string[] = [];
   for (const [index, file] of files.entries()) {
-    for (const other of files.slice(0, index)) {
+    for (const other of earlierItems(files, index, overlaps)) {
       const isSame = file.path === other.path;
       if (!isSame && !file.path.startsWith(`${other.path}/`) && !other.path.startsWith(`${file.path}/`)) continue;
       overlaps.push(`${fileText(file)} with ${fileText(other)}`);

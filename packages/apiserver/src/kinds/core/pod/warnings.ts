@@ -147,15 +147,16 @@ function affinityWarnings(warnings: string[], affinity: PodAffinity | undefined,
 }
 
 function repetitionWarnings(warnings: string[], spec: PodSpec, path: string): void {
-  const ips = (spec.hostAliases ?? []).map(({ ip }) => ip);
-  for (const [index, ip] of ips.entries()) {
-    if (ips.indexOf(ip) < index) warnings.push(`${path}.hostAliases[${index}].ip: duplicate ip "${ip}"`);
+  const ips = new Set<string>();
+  for (const [index, { ip }] of (spec.hostAliases ?? []).entries()) {
+    if (ips.has(ip)) warnings.push(`${path}.hostAliases[${index}].ip: duplicate ip "${ip}"`);
+    ips.add(ip);
   }
   const secrets = (spec.imagePullSecrets ?? []).map(({ name }) => name ?? '');
+  const names = new Set<string>();
   for (const [index, name] of secrets.entries()) {
-    if (secrets.indexOf(name) < index) {
-      warnings.push(`${path}.imagePullSecrets[${index}].name: duplicate name "${name}"`);
-    }
+    if (names.has(name)) warnings.push(`${path}.imagePullSecrets[${index}].name: duplicate name "${name}"`);
+    names.add(name);
   }
   for (const [index, name] of secrets.entries()) {
     if (name === '') warnings.push(`${path}.imagePullSecrets[${index}].name: invalid empty name ""`);

@@ -1,0 +1,14 @@
+import type { Json } from './json.ts';
+
+/** Deepest nesting of a body or a patched object; Go's decoder stops at 10,000, JSON.stringify's stack earlier. */
+export const NESTING_MAX = 1_000;
+
+/** Recurses no deeper than `limit`, however deep the value is. */
+export function isNestedTooDeeply(value: Json, limit = NESTING_MAX): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  if (limit === 0) return true;
+  for (const child of Array.isArray(value) ? value : Object.values(value)) {
+    if (typeof child === 'object' && isNestedTooDeeply(child, limit - 1)) return true;
+  }
+  return false;
+}

@@ -1,0 +1,21 @@
+// The process that `capped-server.ts` starts: a test server that takes requests as messages.
+import { silentLogger, systemClock } from '@wherry/daemon';
+import { keepDefinitions } from '../registry/custom/upkeep.ts';
+import type { CappedAnswer, CappedRequest } from './capped-server.ts';
+import { startTestServer } from './test-server.ts';
+
+const SHOWN_LENGTH_MAX = 10_000;
+const starting = startTestServer().then((api) => {
+  void keepDefinitions(api.server, systemClock, silentLogger, new AbortController().signal);
+  return api;
+});
+
+process.on('message', ({ method, target, rawBody, contentType }: CappedRequest) => {
+  void starting.then(async (api) => {
+    const before = process.cpuUsage();
+    const { status, text } = await api.request(method, target, { rawBody, contentType });
+    const cpuMs = process.cpuUsage(before).user / 1000;
+    process.send?.({ status, text: text.slice(0, SHOWN_LENGTH_MAX), cpuMs } satisfies CappedAnswer);
+  });
+});
+process.on('disconnect', () => process.exit());

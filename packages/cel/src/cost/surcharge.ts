@@ -1,0 +1,81 @@
+// What is charged before a call whose work or result can be far larger than upstream's price says. An ordinary call
+// has no surcharge, so its cost is upstream's.
+import { patternOf, SEARCH_STEPS_MAX } from '../functions/patterns.ts';
+import { ListValue, MapValue, Optional, sizeOf, type Value } from '../values/value.ts';
+import { CHARACTER } from './actual.ts';
+
+/** @param isLiteral of each argument */
+type Surcharge = (given: readonly Value[], isLiteral: readonly boolean[]) => number;
+
+/** What one evaluation may cost. */
+const UNITS_MAX = 1_000_000;
+const VALUES_FREE = 1_000;
+const VALUES_PER_UNIT = 4;
+const INSTRUCTIONS_FREE = 1_000;
+const SEARCH_STEPS_FREE = 1_000_000;
+
+const ofCount = (count: number): number => (count > VALUES_FREE ? Math.floor(count / VALUES_PER_UNIT) : 0);
+
+/** For a walk through all of some values. A list that holds another twice, forty times over, is small and has no end. */
+export function walkSurcharge(values: readonly Value[]): number {
+  let count = 0;
+  const visit = (value: Value | undefined): boolean => {
+    count += typeof value === 'string' || value instanceof Uint8Array ? 1 + value.length * CHARACTER : 1;
+    if (count > UNITS_MAX * VALUES_PER_UNIT) return false;
+    if (value instanceof Optional) return visit(value.value);
+    if (value instanceof ListValue) {
+      for (let index = 0; index < value.size; index += 1) if (!visit(value.at(index))) return false;
+    } else if (value instanceof MapValue) {
+      for (const key of value.keys()) if (!visit(key) || !visit(value.get(key))) return false;
+    }
+    return true;
+  };
+  return values.every(visit) ? ofCount(count) : Number.MAX_SAFE_INTEGER;
+}
+
+const isComposite = (value: Value | undefined): boolean => typeof value === 'object' && value !== null;
+
+const comparing: Surcharge = ([one = null, other = null]) =>
+  isComposite(one) && isComposite(other) && sizeOf(one) === sizeOf(other) ? walkSurcharge([one]) : 0;
+
+const searching: Surcharge = ([text, source], [, isLiteral]) => {
+  if (typeof text !== 'string' || typeof source !== 'string') return 0;
+  const { size } = patternOf(source);
+  const steps = size * (1 + text.length);
+  const isOrdinary = size <= INSTRUCTIONS_FREE && steps <= SEARCH_STEPS_FREE;
+  const compiling = isLiteral === true && size <= INSTRUCTIONS_FREE ? 0 : Math.min(size, UNITS_MAX / 10);
+  return (
+    compiling + (isOrdinary ? 0 : Math.floor((Math.min(steps, 2 * SEARCH_STEPS_MAX) * UNITS_MAX) / SEARCH_STEPS_MAX))
+  );
+};
+
+const replacing: Surcharge = ([text, old, by, limit]) => {
+  if (typeof text !== 'string' || typeof old !== 'string' || typeof by !== 'string') return 0;
+  const most = typeof limit === 'bigint' && limit >= 0n ? Number(limit) : text.length + 1;
+  const added = (by.length - old.length) * CHARACTER;
+  return added * most <= VALUES_FREE ? 0 : ofCount(added * Math.min(most, text.split(old).length));
+};
+
+const joining: Surcharge = ([list = null, separator = '']) =>
+  walkSurcharge([list]) + ofCount(sizeOf(list) * sizeOf(separator) * CHARACTER);
+
+const SURCHARGES: ReadonlyMap<string, Surcharge> = new Map<string, Surcharge>([
+  ...['_==_', '_!=_'].map((name) => [name, comparing] as const),
+  ...['matches', 'find', 'findAll'].map((name) => [name, searching] as const),
+  ...['distinct', 'flatten', 'format', 'sets.contains', 'sets.intersects', 'sets.equivalent'].map(
+    (name) => [name, walkSurcharge] as const,
+  ),
+  ...['indexOf', 'lastIndexOf'].map(
+    (name) => [name, ([list = null]: readonly Value[]) => (isComposite(list) ? walkSurcharge([list]) : 0)] as const,
+  ),
+  ['@in', ([element, list = null]) => (isComposite(element) && list instanceof ListValue ? walkSurcharge([list]) : 0)],
+  [
+    '_+_',
+    ([one, other]) => (one instanceof ListValue && other instanceof ListValue ? ofCount(one.size + other.size) : 0),
+  ],
+  ['replace', replacing],
+  ['join', joining],
+]);
+
+/** Undefined for functions whose price covers their work. */
+export const surchargeOf = (name: string): Surcharge | undefined => SURCHARGES.get(name);
