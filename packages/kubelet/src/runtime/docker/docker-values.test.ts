@@ -167,6 +167,7 @@ describe('readContainer', () => {
       { Running: true, StartedAt: at.StartedAt },
       { phase: 'running', cgroup: { memoryBytes: 0 } },
     ],
+    [{ StartedAt: at.FinishedAt, FinishedAt: at.StartedAt }, { startedAtMs: Date.parse(at.StartedAt) }],
     [{ ...at }, { phase: 'exited', exitCode: 0, reason: 'Completed' }],
     [
       { ...at, ExitCode: 2 },

@@ -70,7 +70,8 @@ export function readContainer(info: ContainerInspectInfo): RuntimeContainer {
   return {
     ...base,
     phase: 'exited',
-    startedAtMs,
+    // The engine may note the start of a short run after its end.
+    startedAtMs: Math.min(startedAtMs, finishedAtMs ?? startedAtMs),
     finishedAtMs: finishedAtMs ?? startedAtMs,
     exitCode: state.ExitCode,
     reason,
