@@ -209,6 +209,24 @@ describe('the status of a Job', () => {
     expect(subresourceRefusals(jobStrategy, 'status', old, { ...old, status })).toEqual(refusals);
   });
 
+  it('gets a new start time when the Job is resumed, and only then', () => {
+    const suspended = { ...old, status: { startTime: now, conditions: conditions('Suspended') } };
+    const started = (status: string) => ({
+      ...old,
+      status: { startTime: '2026-01-02T00:00:00Z', conditions: [{ type: 'Suspended', status }] },
+    });
+    expect(subresourceRefusals(jobStrategy, 'status', suspended, started('False'))).toEqual([]);
+    expect(subresourceRefusals(jobStrategy, 'status', suspended, started('True'))).toEqual([
+      'status.startTime: Required value: startTime cannot be removed for unsuspended job',
+    ]);
+  });
+
+  it('needs no start time to complete a suspended Job of zero completions', () => {
+    const empty = created(jobStrategy, job({ suspend: true, completions: 0 }));
+    const status = { completionTime: now, conditions: good };
+    expect(subresourceRefusals(jobStrategy, 'status', empty, { ...empty, status })).toEqual([]);
+  });
+
   it('takes nothing back', () => {
     const done = { ...old, status: { ...end, conditions: good, succeeded: 2, failed: 1 } };
     const next = { ...old, status: { ...end, completionTime: '2026-01-01T00:00:01Z', conditions: [], succeeded: 1 } };

@@ -19,7 +19,7 @@ export function checkJobStatus(findings: Findings, next: Job, old: Job): void {
   checkCounters(findings, status);
   checkConditions(findings, is, changes);
   checkTimes(findings, status, is, changes);
-  if (is('Complete') || is('Failed')) checkFinished(findings, status, changes);
+  if (is('Complete') || is('Failed')) checkFinished(findings, next, changes);
   if (spec !== undefined) checkIndexes(findings, status, spec, changes);
   const isReadyChanged = changes.of('ready', 'active');
   if (isReadyChanged && (status.ready ?? 0) > (status.active ?? 0)) {
@@ -91,12 +91,13 @@ function checkTimes(findings: Findings, status: JobStatus, is: IsTrue, changes: 
   }
 }
 
-function checkFinished(findings: Findings, status: JobStatus, changes: Changes): void {
+function checkFinished(findings: Findings, { spec, status = {} }: Job, changes: Changes): void {
   const isNews = changes.to('Complete', 'Failed');
   if ((isNews || changes.of('active')) && (status.active ?? 0) > 0) {
     findings.push(invalid('status.active', status.active, 'active>0 is invalid for finished job'));
   }
-  if ((isNews || changes.of('startTime')) && status.startTime === undefined) {
+  const endsUnstarted = spec?.suspend === true && spec.completions === 0;
+  if ((isNews || changes.of('startTime')) && status.startTime === undefined && !endsUnstarted) {
     findings.push(required('status.startTime', 'startTime is required for finished job'));
   }
   const uncounted = status.uncountedTerminatedPods;
@@ -171,7 +172,10 @@ function checkNothingUndone(findings: Findings, next: Job, old: Job): void {
   if (isMoved && completionTime !== before.completionTime) {
     findings.push(invalid('status.completionTime', completionTime, 'completionTime cannot be mutated'));
   }
-  if (before.startTime !== undefined && startTime !== before.startTime && suspend !== true) {
+  const isResuming =
+    isConditionTrue(before.conditions, 'Suspended') &&
+    status.conditions?.some((condition) => condition.type === 'Suspended' && condition.status === 'False');
+  if (before.startTime !== undefined && startTime !== before.startTime && suspend !== true && !isResuming) {
     findings.push(required('status.startTime', 'startTime cannot be removed for unsuspended job'));
   }
   if (isUndone('SuccessCriteriaMet')) {
