@@ -1,4 +1,4 @@
-import { labelFilterOf, type Pod } from '@wherry/api';
+import { compileLabelSelector, labelFilterOf, type Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
@@ -83,6 +83,15 @@ describe('planPreemption', () => {
     expect(plan(placed, undefined, [budget('a', 0)])).toBe('m: b');
     expect(plan(placed, undefined, [budget('a', 1)])).toBe('n: a');
     expect(plan({ n: [sized('a', 1, '2')] }, undefined, [budget('a', 0)])).toBe('n: a');
+  });
+
+  it('ignores budgets with an empty selector, and those of pods without labels', () => {
+    const m = [sized('b', 10, '2', { metadata: { name: 'b', namespace: 'other' } })];
+    const all = { ...budget('a', 0), filter: compileLabelSelector({}) };
+    expect(plan({ n: [sized('a', 1, '2')], m }, undefined, [all])).toBe('n: a');
+    const bare = sized('a', 1, '2', { metadata: { name: 'a', namespace: 'default' } });
+    const filter = compileLabelSelector({ matchExpressions: [{ key: 'app', operator: 'DoesNotExist' }] });
+    expect(plan({ n: [bare], m }, undefined, [{ ...all, filter }])).toBe('n: a');
   });
 
   it('does not evict where that cannot help', () => {

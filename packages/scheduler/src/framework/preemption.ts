@@ -142,8 +142,10 @@ function splitByBudgets(
 ): { readonly breaking: readonly PodInfo[]; readonly harmless: readonly PodInfo[] } {
   const left = budgets.map(({ disruptionsAllowed }) => disruptionsAllowed);
   const breaking = new Set<PodInfo>();
-  for (const pod of pods) {
+  // As upstream: no budget covers a pod without labels, and one with an empty selector covers no pod.
+  for (const pod of pods.filter(({ labels }) => Object.keys(labels ?? {}).length > 0)) {
     budgets.forEach((budget, index) => {
+      if (budget.filter.requirements.length === 0) return;
       const covers = budget.namespace === pod.namespace && labelsMatch(budget.filter, pod.labels);
       if (!covers || budget.disrupted.has(pod.pod.metadata?.name ?? '')) return;
       left[index] = (left[index] ?? 0) - 1;

@@ -89,6 +89,25 @@ describe('filters, in upstream’s words', () => {
       "0/2 nodes are available: 2 node(s) didn't satisfy plugin(s) [NodeAffinity].",
     ],
     [
+      'a term that names two nodes',
+      pod('p', {
+        spec: {
+          affinity: {
+            nodeAffinity: {
+              requiredDuringSchedulingIgnoredDuringExecution: {
+                nodeSelectorTerms: [
+                  { matchFields: ['n', 'm'].map((name) => ({ key: 'metadata.name', operator: 'In', values: [name] })) },
+                ],
+              },
+            },
+          },
+        },
+      }),
+      [node('n'), node('m')],
+      {},
+      '0/2 nodes are available: pod affinity terms conflict.',
+    ],
+    [
       'host port',
       pod('p', { hostPort: 80 }),
       [node('n')],

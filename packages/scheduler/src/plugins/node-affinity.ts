@@ -45,6 +45,7 @@ export function nodeAffinity({ addedAffinity }: Arguments = {}): FilterPlugin {
         return isFree || nodeSuitsPod(pod.pod, node) ? undefined : REFUSAL;
       };
       const nodeNames = required === undefined ? undefined : namedNodes(required);
+      if (nodeNames?.size === 0) return { kind: 'refuse', message: 'pod affinity terms conflict' };
       return nodeNames === undefined ? { kind: 'check', check } : { kind: 'only', nodeNames, check };
     },
     mayHelp(event, pod) {
@@ -59,9 +60,9 @@ export function nodeAffinity({ addedAffinity }: Arguments = {}): FilterPlugin {
 function namedNodes(selector: NodeSelector): ReadonlySet<string> | undefined {
   const names = new Set<string>();
   for (const { matchFields = [] } of selector.nodeSelectorTerms) {
-    const name = matchFields.find(({ key, operator }) => key === 'metadata.name' && operator === 'In');
-    if (name === undefined) return undefined;
-    for (const value of name.values ?? []) names.add(value);
+    const [first, ...others] = matchFields.filter(({ key, operator }) => key === 'metadata.name' && operator === 'In');
+    if (first === undefined) return undefined;
+    for (const name of first.values ?? []) if (others.every(({ values }) => values?.includes(name))) names.add(name);
   }
   return names;
 }

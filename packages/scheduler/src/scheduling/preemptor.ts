@@ -123,6 +123,7 @@ export class Preemptor {
     const condition = {
       type: 'DisruptionTarget',
       status: 'True',
+      observedGeneration: victim.pod.metadata?.generation,
       reason: 'PreemptionByScheduler',
       message: `${pod.schedulerName}: preempting to accommodate a higher priority pod`,
       lastTransitionTime: rfc3339(clock.now()),
