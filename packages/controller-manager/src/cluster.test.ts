@@ -219,9 +219,10 @@ describe('nodes', () => {
     expect(pods()[0]?.metadata?.deletionTimestamp).toBeUndefined();
     await pass(30_000);
     expect(pods()[0]?.metadata?.deletionTimestamp).toBeDefined();
-    expect(pods()[0]?.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason).toBe(
-      'DeletionByTaintManager',
-    );
+    expect(pods()[0]?.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')).toMatchObject({
+      reason: 'DeletionByTaintManager',
+      observedGeneration: 1,
+    });
     await beat('a');
     await world.run(1_000);
     expect(node('a')?.spec?.taints).toEqual([]);

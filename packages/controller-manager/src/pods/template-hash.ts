@@ -46,3 +46,10 @@ function prune(value: unknown): unknown {
     .sort(([left], [right]) => (left < right ? -1 : 1));
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }
+
+const NAME_LENGTH_MAX = 253;
+
+/** `<owner>-<hash>`, with the owner's name cut to fit. A dash cannot follow a dot, so one at the cut is dropped. */
+export function hashedName(owner: string, hash: string): string {
+  return `${owner.slice(0, NAME_LENGTH_MAX - 1 - hash.length).replace(/\.$/, '')}-${hash}`;
+}

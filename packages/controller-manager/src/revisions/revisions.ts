@@ -1,7 +1,7 @@
 import { byNumericValue, type ControllerRevision, nextInt64, type PodTemplateSpec, withSortedKeys } from '@wherry/api';
 import { controllerReference, type Owner } from '../pods/ownership.ts';
 import { timeMs } from '../pods/readiness.ts';
-import { canonicalJson, safeHash } from '../pods/template-hash.ts';
+import { canonicalJson, hashedName, safeHash } from '../pods/template-hash.ts';
 
 /** Revisions kept besides those in use. */
 const HISTORY_LIMIT_DEFAULT = 10;
@@ -66,7 +66,7 @@ function buildRevision(input: RevisionInput, number: number | bigint): Controlle
     apiVersion: 'apps/v1',
     kind: 'ControllerRevision',
     metadata: {
-      name: `${owner.name}-${hash}`,
+      name: hashedName(owner.name, hash),
       namespace: owner.namespace,
       labels: { ...template.metadata?.labels, [hashLabel]: hash },
       ...(annotations !== undefined && { annotations }),

@@ -33,13 +33,15 @@ export class OwnerScales {
     this.#context = context;
   }
 
-  /** @throws UnknownScale when an owner is of a kind that cannot be scaled */
+  /** @throws UnknownScale when an owner is gone, or of a kind that cannot be scaled */
   async of(pods: readonly Pod[], signal: AbortSignal): Promise<(pod: Pod) => OwnerScale | undefined> {
-    const scales = new Map<string, OwnerScale | undefined>();
+    const scales = new Map<string, OwnerScale>();
     for (const { metadata } of pods) {
       const owner = controllerOf(metadata);
       if (owner === undefined || scales.has(owner.uid)) continue;
-      scales.set(owner.uid, await this.#scaleOf(metadata?.namespace ?? '', owner, signal));
+      const scale = await this.#scaleOf(metadata?.namespace ?? '', owner, signal);
+      if (scale === undefined) throw new UnknownScale(`found no controllers for pod "${metadata?.name}"`);
+      scales.set(owner.uid, scale);
     }
     return (pod) => scales.get(controllerOf(pod.metadata)?.uid ?? '');
   }

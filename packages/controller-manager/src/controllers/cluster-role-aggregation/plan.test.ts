@@ -21,6 +21,12 @@ it.each([
     [part('b', [get, list]), part('a', [get])],
     [get, list],
   ],
+  [
+    'takes the selectors in turn',
+    { ...whole(), aggregationRule: { clusterRoleSelectors: ['second', 'true'].map((view) => ({ matchLabels: { view } })) } },
+    [part('a', [get]), part('b', [list], 'second')],
+    [list, get],
+  ],
   ['drops what is no longer selected', whole([get]), [part('a', [get], 'false')], []],
   ['has nothing to do', whole([get]), [part('a', [get])], undefined],
   ['leaves ordinary roles alone', part('a', [get]), [part('b', [list])], undefined],

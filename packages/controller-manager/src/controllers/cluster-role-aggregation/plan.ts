@@ -5,13 +5,12 @@ import { canonicalJson } from '../../pods/template-hash.ts';
 export function aggregatedRules(role: ClusterRole, all: readonly ClusterRole[]): readonly PolicyRule[] | undefined {
   const selectors = role.aggregationRule?.clusterRoleSelectors;
   if (selectors === undefined) return undefined;
-  const sources = all
-    .filter(
-      (other) =>
-        other.metadata?.name !== role.metadata?.name &&
-        selectors.some((selector) => labelSelectorMatches(selector, other.metadata?.labels)),
-    )
+  const others = all
+    .filter((other) => other.metadata?.name !== role.metadata?.name)
     .sort((left, right) => ((left.metadata?.name ?? '') < (right.metadata?.name ?? '') ? -1 : 1));
+  const sources = selectors.flatMap((selector) =>
+    others.filter((other) => labelSelectorMatches(selector, other.metadata?.labels)),
+  );
   const rules = new Map<string, PolicyRule>();
   for (const source of sources) for (const rule of source.rules ?? []) rules.set(canonicalJson(rule), rule);
   const wanted = [...rules.values()];

@@ -25,15 +25,13 @@ const HOST_NETWORK_TOLERATED: Toleration = {
 export function daemonTolerations(template: PodTemplateSpec): readonly Toleration[] {
   const own = template.spec?.tolerations ?? [];
   const added = template.spec?.hostNetwork === true ? [...TOLERATED, HOST_NETWORK_TOLERATED] : TOLERATED;
-  const isNew = (toleration: Toleration) =>
-    !own.some(
-      (entry) =>
-        entry.key === toleration.key &&
-        entry.effect === toleration.effect &&
-        entry.operator === toleration.operator &&
-        (entry.value ?? '') === (toleration.value ?? ''),
-    );
-  return [...own, ...added.filter(isNew)];
+  const matches = (a: Toleration) => (b: Toleration) =>
+    a.key === b.key && a.effect === b.effect && a.operator === b.operator && (a.value ?? '') === (b.value ?? '');
+  // Ours replaces the template's: with its tolerationSeconds the daemon would be evicted again and again.
+  return [
+    ...own.map((entry) => added.find(matches(entry)) ?? entry),
+    ...added.filter((entry) => !own.some(matches(entry))),
+  ];
 }
 
 export interface Placement {

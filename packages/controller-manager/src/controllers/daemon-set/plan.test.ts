@@ -95,6 +95,13 @@ describe('planDaemonSet, placement', () => {
       [podOf('a', { created: '2' }), podOf('a', { created: '1' })],
       ['-on-a2'],
     ],
+    [
+      'replaces a deleted pod that has ended',
+      setOf(),
+      [nodeOf('a')],
+      [podOf('a', { deleting: true, phase: 'Failed' })],
+      ['+a'],
+    ],
     ['waits for an ending pod', setOf(), [nodeOf('a')], [podOf('a', { deleting: true })], []],
     [
       'drops pods meant for a node that is gone',
@@ -122,10 +129,20 @@ describe('planDaemonSet, update', () => {
     ['only when deleted by hand', setOf('v2', { updateStrategy: { type: 'OnDelete' } }), all, []],
     ['with surge: successors first', rolling(0, 1), all, ['+a']],
     ['with surge: waits for the successor', rolling(0, 1), [...all, fresh('a', false)], []],
+    [
+      'with surge: an old one that is not ready goes at once',
+      rolling(0, 1),
+      [podOf('a', { ready: false }), ...all.slice(1), fresh('a', false)],
+      ['-on-a'],
+    ],
     ['with surge: then the old one goes', rolling(0, 1), [...all, fresh('a')], ['-on-a']],
   ];
   it.each(cases)('%s', (_, set, pods, expected) => {
     expect(told(plan(set, three, pods, [v1, v2]))).toEqual(expected);
+  });
+  it.each([0, 1])('removes an old pod from a node that takes no new one, with a surge of %d', (surge) => {
+    const tainted = [nodeOf('a', [{ key: 'x', effect: 'NoSchedule' }])];
+    expect(told(plan(rolling(1 - surge, surge), tainted, [podOf('a')], [v1, v2]))).toEqual(['-on-a']);
   });
 });
 
@@ -147,4 +164,17 @@ it('counts', () => {
     numberUnavailable: 2,
     updatedNumberScheduled: 1,
   });
+});
+
+it('tolerates a node that is not ready for ever, whatever the template says', () => {
+  const toleration = { key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute' };
+  const { create } = plan(setOf('v1', {}, { tolerations: [{ ...toleration, tolerationSeconds: 5 }] }), three);
+  expect(create[0]?.spec?.tolerations?.filter(({ key }) => key === toleration.key)).toEqual([toleration]);
+});
+
+it('cuts a long name to fit the hash of a revision', () => {
+  const input = { set: setOf(), nodes: three, pods: [], revisions: [], nowMs: 0 };
+  const { revision, create } = planDaemonSet({ ...input, owner: { ...owner, name: 'a'.repeat(253) } });
+  expect(revision.of.metadata?.name).toHaveLength(253);
+  expect(create[0]?.metadata?.generateName).toBe(`${'a'.repeat(253)}-`);
 });

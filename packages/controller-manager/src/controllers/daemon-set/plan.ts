@@ -4,6 +4,7 @@ import {
   type DaemonSetStatus,
   isPodAvailable,
   isPodReady,
+  isPodTerminal,
   type Node,
   type Pod,
   scaledValue,
@@ -111,7 +112,9 @@ const NOTHING: Changes = { create: [], delete: [] };
 function look(input: DaemonSetInput, hash: string): View {
   const { set, nodes } = input;
   const template = set.spec?.template ?? {};
-  const byNode = Map.groupBy(input.pods, (pod) => targetNode(pod) ?? '');
+  // A deleted pod that has ended may stay for its finalizers: it no longer takes the node's place.
+  const present = input.pods.filter((pod) => pod.metadata?.deletionTimestamp === undefined || !isPodTerminal(pod));
+  const byNode = Map.groupBy(present, (pod) => targetNode(pod) ?? '');
   const places = nodes.map((node): Place => {
     const name = node.metadata?.name ?? '';
     return { ...place(template, node), node: name, pods: byNode.get(name) ?? [] };
@@ -137,7 +140,7 @@ function manage(view: View): Changes {
       remove.push(...alive.map((pod) => ({ pod, ended: false, event: undefined })));
       continue;
     }
-    const ended = alive.filter((pod) => pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded');
+    const ended = alive.filter(isPodTerminal);
     remove.push(...ended.map((pod) => ({ pod, ended: true, event: endedEvent(pod, node) })));
     remove.push(
       ...surplus(
@@ -179,8 +182,8 @@ function surplus(view: View, alive: readonly Pod[]): readonly DaemonDeletion[] {
     const fresh = sorted.find((pod) => hashOf(pod) === view.hash);
     const old = sorted.find((pod) => hashOf(pod) !== view.hash);
     if (fresh !== undefined) keep.add(fresh);
-    // The predecessor is needed until its successor serves.
-    if (old !== undefined && (fresh === undefined || !isAvailable(view, fresh))) keep.add(old);
+    // The predecessor is needed until its successor serves, as long as it is ready itself.
+    if (old !== undefined && (fresh === undefined || (isPodReady(old) && !isAvailable(view, fresh)))) keep.add(old);
   } else {
     const [oldest] = sorted;
     if (oldest !== undefined) keep.add(oldest);
@@ -205,7 +208,7 @@ function updateInPlace(view: View): Changes {
   const broken: Pod[] = [];
   const healthy: Pod[] = [];
   for (const { runs, pods } of view.places) {
-    if (!runs) continue;
+    if (!runs && pods.length === 0) continue;
     const { fresh, old } = versions(view, pods);
     if ((fresh === undefined) === (old === undefined)) unavailable++;
     else if (fresh !== undefined) unavailable += Number(!isAvailable(view, fresh));
@@ -229,10 +232,10 @@ function updateWithSurge(view: View): Changes {
   const candidates: string[] = [];
   const remove: DaemonDeletion[] = [];
   for (const { node, runs, pods } of view.places) {
-    if (!runs) continue;
     const { fresh, old } = versions(view, pods);
     if (old === undefined) continue;
-    if (fresh === undefined) (isAvailable(view, old) ? candidates : urgent).push(node);
+    if (fresh === undefined && !runs) remove.push({ pod: old, ended: false, event: undefined });
+    else if (fresh === undefined) (isAvailable(view, old) ? candidates : urgent).push(node);
     else if (isAvailable(view, fresh)) remove.push({ pod: old, ended: false, event: undefined });
     else surging++;
   }

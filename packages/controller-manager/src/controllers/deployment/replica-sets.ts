@@ -1,7 +1,7 @@
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '@wherry/api';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
 import { timeMs } from '../../pods/readiness.ts';
-import { canonicalJson, templateHash } from '../../pods/template-hash.ts';
+import { canonicalJson, hashedName, templateHash } from '../../pods/template-hash.ts';
 import { newestAnnotations, REVISION_HISTORY, revisionOf, sizeAnnotations } from './annotations.ts';
 import { desiredReplicas, maxSurge, newReplicaSetSize, specReplicas } from './arithmetic.ts';
 
@@ -54,7 +54,7 @@ export function buildReplicaSet(deployment: Deployment, owner: Owner, old: reado
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
     metadata: {
-      name: `${owner.name}-${hash}`,
+      name: hashedName(owner.name, hash),
       namespace: owner.namespace,
       labels,
       ownerReferences: [controllerReference(owner)],

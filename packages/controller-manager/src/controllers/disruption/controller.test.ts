@@ -40,3 +40,9 @@ it('allows nothing when the owner has none', async () => {
     conditions: [{ reason: 'SyncFailed', message: 'jobs.batch does not implement the scale subresource' }],
   });
 });
+
+it('allows nothing when the owner is gone', async () => {
+  world = new World('disruption-controller');
+  const status = await statusWith({ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'gone', uid: 'r' });
+  expect(status?.conditions).toMatchObject([{ reason: 'SyncFailed', message: 'found no controllers for pod "a"' }]);
+});

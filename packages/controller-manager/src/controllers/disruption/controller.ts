@@ -5,7 +5,11 @@ import { BY_NAMESPACE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
 import { OwnerScales, UnknownScale } from '../../spine/owner-scales.ts';
+import { sameStatus } from '../../status/zeros.ts';
 import { failSafe, needsScales, planDisruption, protectedPods } from './plan.ts';
+
+/** Owners of custom kinds are not watched. */
+const UNKNOWN_SCALE_RETRY_MS = 30_000;
 
 export function startDisruption(context: ControllerContext): void {
   new DisruptionController(context).start();
@@ -80,9 +84,11 @@ class DisruptionController {
       return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
     } catch (error) {
       if (!(error instanceof UnknownScale)) throw error;
-      this.#recorder.event(regarding, 'Warning', 'CalculateExpectedPodCountFailed', error.message);
-      await this.#write(key, budget, failSafe(budget, error.message, now), pods, signal);
-      return undefined;
+      const message = `Failed to calculate the number of expected pods: ${error.message}`;
+      this.#recorder.event(regarding, 'Warning', 'CalculateExpectedPodCountFailed', message);
+      const status = failSafe(budget, error.message, now);
+      if (!sameStatus(status, budget.status)) await this.#write(key, budget, status, pods, signal);
+      return { requeueAfterMs: UNKNOWN_SCALE_RETRY_MS };
     }
   }
 

@@ -22,6 +22,7 @@ describe('planDisruption', () => {
     ['a share must be available, rounded up', { minAvailable: '60%' }, [3, 3, 4, 0]],
     ['a number may be missing', { maxUnavailable: 2 }, [3, 2, 4, 1]],
     ['a share may be missing, rounded up', { maxUnavailable: '30%' }, [3, 2, 4, 1]],
+    ['neither bound allows nothing', {}, [3, 0, 0, 0]],
     ['never below zero', { minAvailable: 9 }, [3, 9, 4, 0]],
   ];
   it.each(cases)('%s', (_, spec, [currentHealthy, desiredHealthy, expectedPods, disruptionsAllowed]) => {
@@ -59,9 +60,9 @@ describe('planDisruption', () => {
   });
 });
 
-it('protects what it selects', () => {
+it('protects what it selects, also pods that have ended', () => {
   const ended: Pod = { ...podOf('e'), status: { phase: 'Failed' } };
   const select = (selector: object | undefined) =>
     protectedPods(budgetOf({ ...(selector && { selector }) }), [podOf('a'), ended]).length;
-  expect([select(undefined), select({}), select({ matchLabels: { app: 'b' } })]).toEqual([0, 1, 0]);
+  expect([select(undefined), select({}), select({ matchLabels: { app: 'b' } })]).toEqual([0, 2, 0]);
 });

@@ -1,7 +1,6 @@
 import {
   type Condition,
   isPodReady,
-  isPodTerminal,
   labelSelectorMatches,
   type Pod,
   type PodDisruptionBudget,
@@ -36,7 +35,7 @@ export interface DisruptionPlan {
 export function protectedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly Pod[] {
   const selector = budget.spec?.selector;
   if (selector === undefined) return [];
-  return pods.filter((pod) => labelSelectorMatches(selector, pod.metadata?.labels) && !isPodTerminal(pod));
+  return pods.filter((pod) => labelSelectorMatches(selector, pod.metadata?.labels));
 }
 
 export function planDisruption(input: DisruptionInput): DisruptionPlan {
@@ -69,13 +68,14 @@ export function failSafe(budget: PodDisruptionBudget, message: string, now: stri
     disruptionsAllowed: 0,
     expectedPods: 0,
   };
+  const current = conditions.find(({ type }) => type === 'DisruptionAllowed');
   const condition: Condition = {
     type: 'DisruptionAllowed',
     status: 'False',
     reason: 'SyncFailed',
     message,
-    lastTransitionTime: now,
-    observedGeneration: budget.metadata?.generation ?? 0,
+    lastTransitionTime: current?.status === 'False' ? current.lastTransitionTime : now,
+    ...(budget.status?.observedGeneration !== undefined && { observedGeneration: budget.status.observedGeneration }),
   };
   const others = conditions.filter(({ type }) => type !== 'DisruptionAllowed');
   return { ...status, disruptionsAllowed: 0, conditions: [...others, condition] };
@@ -122,7 +122,7 @@ function expectations(input: DisruptionInput): {
     const { expected, unmanaged } = expectedScale(input);
     return { expected, desired: scaledValue(minAvailable, expected, 'up') ?? expected, unmanaged };
   }
-  return { expected: input.pods.length, desired: minAvailable ?? 1, unmanaged: [] };
+  return { expected: minAvailable === undefined ? 0 : input.pods.length, desired: minAvailable ?? 0, unmanaged: [] };
 }
 
 /** What the pods' owners want, each owner counted once. */

@@ -38,3 +38,14 @@ it('holds 1000 addresses, ready ones first', () => {
   expect(endpoints?.subsets?.[0]?.notReadyAddresses?.length).toBe(100);
   expect(endpoints?.metadata?.annotations?.['endpoints.kubernetes.io/over-capacity']).toBe('truncated');
 });
+
+it('lists each port once, with all addresses that have it', () => {
+  const ports = [{ name: 'http', port: 80, targetPort: 'http' }, { name: 'dns', port: 53 }, { name: 'ssh', port: 22 }];
+  const containers = [{ name: 'c', ports: [{ name: 'http', containerPort: 8080 }] }];
+  const pods = [{ ...podOf('a', '10.0.0.1'), spec: { containers } }, podOf('b', '10.0.0.2')];
+  const subsets = planEndpoints({ service: { ...service, spec: { ports } }, pods, existing: undefined })?.subsets ?? [];
+  expect(subsets.map((subset) => `${subset.ports?.map(({ port }) => port)} ${subset.addresses?.map(({ ip }) => ip)}`)).toEqual([
+    '53,22 10.0.0.1,10.0.0.2',
+    '8080 10.0.0.1',
+  ]);
+});

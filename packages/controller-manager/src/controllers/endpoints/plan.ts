@@ -7,6 +7,7 @@ import {
   isPodTerminal,
   type Pod,
   type Service,
+  type ServicePort,
 } from '@wherry/api';
 import { readySinceMs, timeMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
@@ -66,36 +67,45 @@ function endpointsLabels(service: Service): Readonly<Record<string, string>> {
   return { ...own, ...(isHeadless(service) && { [HEADLESS_LABEL]: '' }), [MANAGED_BY_LABEL]: MANAGED_BY };
 }
 
-/** One address with the ports it offers. */
 interface Offer {
   readonly address: EndpointAddress;
   readonly ready: boolean;
-  readonly ports: EndpointPort[];
+  readonly pod: Pod;
 }
 
+/** As upstream packs them: each port with all addresses that have it, and ports with the same addresses together. */
 function subsetsOf(service: Service, pods: readonly Pod[]): readonly EndpointSubset[] {
   const publishAll = service.spec?.publishNotReadyAddresses === true;
   const [family] = addressTypes(service);
-  const portless = isHeadless(service) && (service.spec?.ports ?? []).length === 0;
-  const groups = new Map<string, Offer[]>();
-  for (const pod of pods) {
+  const offers = pods.flatMap((pod): Offer[] => {
     const ip = podAddresses(pod).find((address) => familyOf(address) === family);
     const ending = pod.metadata?.deletionTimestamp !== undefined && !publishAll;
-    if (ip === undefined || isPodTerminal(pod) || ending) continue;
-    const ports = portsOf(service, pod);
-    if (ports.length === 0 && !portless) continue;
-    const offer = { address: addressOf(service, pod, ip), ready: publishAll || isPodReady(pod), ports };
-    const key = canonicalJson(ports);
-    groups.set(key, [...(groups.get(key) ?? []), offer]);
+    if (ip === undefined || isPodTerminal(pod) || ending) return [];
+    return [{ address: addressOf(service, pod, ip), ready: publishAll || isPodReady(pod), pod }];
+  });
+  const servicePorts = service.spec?.ports ?? [];
+  if (servicePorts.length === 0) return isHeadless(service) && offers.length > 0 ? [subsetOf(offers, [])] : [];
+  const groups = new Map<string, { readonly offers: readonly Offer[]; readonly ports: EndpointPort[] }>();
+  for (const servicePort of servicePorts) {
+    for (const [port, serving] of Map.groupBy(offers, ({ pod }) => findPort(pod, servicePort))) {
+      if (port === undefined) continue;
+      const key = serving.map(({ address }) => address.targetRef?.name).join();
+      const group = groups.get(key) ?? { offers: serving, ports: [] };
+      group.ports.push(portOf(servicePort, port));
+      groups.set(key, group);
+    }
   }
-  return [...groups].sort(([left], [right]) => (left < right ? -1 : 1)).map(([, offers]) => subsetOf(offers));
+  return [...groups.values()]
+    .map((group) => subsetOf(group.offers, group.ports.sort(byJson)))
+    .sort((left, right) => byJson(left.ports, right.ports));
 }
 
-function subsetOf(offers: readonly Offer[]): EndpointSubset {
+const byJson = (left: unknown, right: unknown): number => (canonicalJson(left) < canonicalJson(right) ? -1 : 1);
+
+function subsetOf(offers: readonly Offer[], ports: readonly EndpointPort[]): EndpointSubset {
   const sorted = [...offers].sort((left, right) => compareAddresses(left.address, right.address));
   const ready = sorted.filter((offer) => offer.ready).map((offer) => offer.address);
   const notReady = sorted.filter((offer) => !offer.ready).map((offer) => offer.address);
-  const ports = offers[0]?.ports ?? [];
   return {
     ...(ready.length > 0 && { addresses: ready }),
     ...(notReady.length > 0 && { notReadyAddresses: notReady }),
@@ -120,20 +130,13 @@ function addressOf(service: Service, pod: Pod, ip: string): EndpointAddress {
   };
 }
 
-function portsOf(service: Service, pod: Pod): EndpointPort[] {
-  const ports: EndpointPort[] = [];
-  for (const servicePort of service.spec?.ports ?? []) {
-    const port = findPort(pod, servicePort);
-    if (port === undefined) continue;
-    const { name, protocol = 'TCP', appProtocol } = servicePort;
-    ports.push({
-      ...(name !== undefined && name !== '' && { name }),
-      port,
-      protocol,
-      ...(appProtocol !== undefined && { appProtocol }),
-    });
-  }
-  return ports.sort((left, right) => (canonicalJson(left) < canonicalJson(right) ? -1 : 1));
+function portOf({ name, protocol = 'TCP', appProtocol }: ServicePort, port: number): EndpointPort {
+  return {
+    ...(name !== undefined && name !== '' && { name }),
+    port,
+    protocol,
+    ...(appProtocol !== undefined && { appProtocol }),
+  };
 }
 
 /** Ready addresses stay before those that are not. */

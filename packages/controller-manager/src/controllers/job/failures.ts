@@ -38,9 +38,12 @@ export function backoffLeftMs(job: Job, pods: readonly Pod[], nowMs: number): nu
   return since.length === 0 ? 0 : leftMs(since.length, Math.max(...since), nowMs);
 }
 
-/** Pods deleted without being counted (surplus, suspension) are no failures: they have lost their finalizer. */
+/**
+ * Pods deleted without being counted (surplus, suspension) are no failures: they have lost their finalizer. A failure
+ * that the pod failure policy ignores is one, or pods that always fail would be created without pause.
+ */
 function isSetback(job: Job, pod: Pod): boolean {
-  if (!isPodFailed(job, pod) || judgeFailure(job, pod).action === 'Ignore') return false;
+  if (!isPodFailed(job, pod)) return false;
   return pod.metadata?.deletionTimestamp === undefined || pod.metadata.finalizers !== undefined;
 }
 

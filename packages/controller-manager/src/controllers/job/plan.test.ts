@@ -303,6 +303,13 @@ describe('pod failure policy', () => {
     expect([ignored.create.length, names(ignored.release), reasons(ignored)]).toEqual([1, ['a'], undefined]);
     expect(reasons(plan(job, [evicted]))).toEqual(['FailureTarget:BackoffLimitExceeded']);
   });
+  it('Ignore backs off like any failure', () => {
+    const failed = podOf('a', 'Failed', { exitCode: 42, finished: NOW });
+    expect(plan(jobOf({ podFailurePolicy: rules('Ignore') }), [failed])).toMatchObject({
+      create: [],
+      requeueAfterMs: 10_000,
+    });
+  });
   it('Ignore replaces without counting', () => {
     const result = plan(jobOf({ backoffLimit: 0, podFailurePolicy: rules('Ignore') }), [
       podOf('a', 'Failed', { exitCode: 42 }),
@@ -315,4 +322,9 @@ describe('pod failure policy', () => {
 it('index lists are written as upstream writes them', () => {
   expect(formatIndexes(new Set([7, 1, 3, 4, 5, 8]))).toBe('1,3-5,7,8');
   expect([...parseIndexes('1,3-5,7', 5)]).toEqual([1, 3, 4]);
+});
+
+it('a Job with more successes than completions is still reported as completed', () => {
+  const { events } = plan(jobOf({}, { startTime: EARLIER, succeeded: 2 }), []);
+  expect(events.map(({ reason }) => reason)).toEqual(['TooManySucceededPods', 'Completed']);
 });

@@ -225,7 +225,7 @@ function conclude(
       const type = isSuccess(finished) ? 'Complete' : 'Failed';
       conditions = withCondition(conditions, conditionOf(type, finished.reason ?? '', finished.message ?? '', now));
       if (type === 'Complete') completionTime = now;
-      events.push(finishedEvent(view, tracking, finished));
+      events.push(...finishedEvents(view, tracking, finished));
     }
   }
   const stored = parseIndexes(view.indexed ? job.status?.completedIndexes : '', job.spec?.completions ?? 0);
@@ -248,16 +248,17 @@ function conclude(
   return { status, events };
 }
 
-function finishedEvent(view: JobView, tracking: Tracking, finished: JobCondition): PlannedEvent {
+function finishedEvents(view: JobView, tracking: Tracking, finished: JobCondition): readonly PlannedEvent[] {
   if (!isSuccess(finished)) {
-    return { type: 'Warning', reason: finished.reason ?? '', message: finished.message ?? '' };
+    return [{ type: 'Warning', reason: finished.reason ?? '', message: finished.message ?? '' }];
   }
+  const completed: PlannedEvent = { type: 'Normal', reason: 'Completed', message: 'Job completed' };
   const { completions } = view.job.spec ?? {};
   if (completions !== undefined && !view.indexed && tracking.succeeded > completions) {
     const message = 'Too many succeeded pods running after completion count reached';
-    return { type: 'Warning', reason: 'TooManySucceededPods', message };
+    return [{ type: 'Warning', reason: 'TooManySucceededPods', message }, completed];
   }
-  return { type: 'Normal', reason: 'Completed', message: 'Job completed' };
+  return [completed];
 }
 
 function byIndex(left: Pod, right: Pod): number {

@@ -17,7 +17,7 @@ import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
 import { type Actor, PodActions } from '../../spine/pod-actions.ts';
 import { type Health, observe } from './health.ts';
-import { isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
+import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
 import { type Allowance, assessZones, takeToken, type Zones, zoneOf } from './zones.ts';
 
 const WORKERS = 8;
@@ -105,7 +105,7 @@ class NodeLifecycle {
     const done: PlanRecord['actions'][number][] = [];
     const version = await this.#writeConditions(node, plan, signal, done);
     if (plan.podsNotReady) await this.#markPods(name, node, signal, done);
-    await this.#writeTaints(node, version, this.#taintsOf(node, plan, monotonicMs), signal, done);
+    await this.#writeTaintsAndLabels(node, version, this.#taintsOf(node, plan, monotonicMs), signal, done);
     this.#keyed.acted(name, [node], plan.why, done);
     return undefined;
   }
@@ -144,17 +144,19 @@ class NodeLifecycle {
     return taken ? withEviction(taints, eviction) : taints;
   }
 
-  async #writeTaints(
+  async #writeTaintsAndLabels(
     node: Node,
     resourceVersion: string | undefined,
     taints: readonly Taint[],
     signal: AbortSignal,
     done: PlanRecord['actions'][number][],
   ): Promise<void> {
-    if (canonicalJson(taints) === canonicalJson(node.spec?.taints ?? [])) return;
+    const labels = betaLabels(node);
+    const isLabelled = Object.keys(labels).length === 0;
+    if (isLabelled && canonicalJson(taints) === canonicalJson(node.spec?.taints ?? [])) return;
     const { name = '' } = node.metadata ?? {};
     try {
-      const patch = { metadata: { resourceVersion }, spec: { taints } };
+      const patch = { metadata: { resourceVersion, ...(!isLabelled && { labels }) }, spec: { taints } };
       const written = await this.#context.client.patch(resources.nodes, name, patch, { signal });
       this.#keyed.own.wrote(name, this.#nodes, written.metadata?.resourceVersion);
       done.push({ verb: 'taint', key: `nodes/${name}`, resourceVersion: written.metadata?.resourceVersion });

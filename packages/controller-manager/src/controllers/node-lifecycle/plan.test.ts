@@ -1,7 +1,7 @@
 import type { Node, NodeCondition, Taint } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { type Health, observe } from './health.ts';
-import { type NodePlan, planNode, withEviction } from './plan.ts';
+import { betaLabels, type NodePlan, planNode, withEviction } from './plan.ts';
 import { assessZones, takeToken } from './zones.ts';
 
 const NOW = '2025-01-01T01:00:00Z';
@@ -153,4 +153,10 @@ describe('zones', () => {
     const third = takeToken(second.next, 0.1, 10_000);
     expect([first.taken, second.taken, third.taken]).toEqual([true, false, true]);
   });
+});
+
+it('keeps the beta labels of a node equal to their successors', () => {
+  const labels = { 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'arm64', 'beta.kubernetes.io/arch': 'arm64' };
+  expect(betaLabels({ metadata: { labels } })).toEqual({ 'beta.kubernetes.io/os': 'linux' });
+  expect(betaLabels({ metadata: { labels: { 'beta.kubernetes.io/os': 'linux' } } })).toEqual({});
 });

@@ -112,3 +112,13 @@ export function withEviction(taints: readonly Taint[], eviction: Taint): readonl
 export function isBeingEvicted(taints: readonly Taint[]): boolean {
   return taints.some(({ effect, key }) => effect === 'NoExecute' && (key === NOT_READY || key === UNREACHABLE));
 }
+
+/** The deprecated `beta.kubernetes.io` labels that are missing or differ from their successors. */
+export function betaLabels({ metadata }: Node): Readonly<Record<string, string>> {
+  const labels: Record<string, string> = {};
+  for (const key of ['kubernetes.io/os', 'kubernetes.io/arch']) {
+    const value = metadata?.labels?.[key];
+    if (value !== undefined && value !== metadata?.labels?.[`beta.${key}`]) labels[`beta.${key}`] = value;
+  }
+  return labels;
+}

@@ -60,17 +60,22 @@ async function findGoneNodes(
 
 async function remove(context: ControllerContext, action: PodGcAction, signal: AbortSignal): Promise<void> {
   const { client, clock, logger } = context;
-  const { name = '', namespace = '', uid = '' } = action.pod.metadata ?? {};
+  const { name = '', namespace = '', uid = '', generation: observedGeneration } = action.pod.metadata ?? {};
   const key = `pods/${objectKey(action.pod)}`;
   try {
     if (!isPodTerminal(action.pod)) {
       const condition = action.disruption && {
         type: 'DisruptionTarget',
         status: 'True',
+        observedGeneration,
         lastTransitionTime: rfc3339(clock.now()),
         ...action.disruption,
       };
-      const status = { phase: 'Failed', ...(condition !== undefined && { conditions: [condition] }) };
+      const status = {
+        phase: 'Failed',
+        observedGeneration,
+        ...(condition !== undefined && { conditions: [condition] }),
+      };
       const options = { namespace, subresource: 'status', type: 'strategic', signal } as const;
       await client.patch(resources.pods, name, { metadata: { uid }, status }, options);
     }

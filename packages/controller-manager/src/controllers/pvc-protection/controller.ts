@@ -4,7 +4,7 @@ import { BY_CLAIM } from '../../spine/caches.ts';
 import type { ControllerContext } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
 import { LivePods } from '../../spine/live-pods.ts';
-import { planClaim, usesClaim } from './plan.ts';
+import { isShutDown, planClaim, usesClaim } from './plan.ts';
 
 /** They mostly wait, and share what they wait for. */
 const WORKERS = 50;
@@ -16,17 +16,17 @@ export function startPvcProtection(context: ControllerContext): void {
   const keyed = new Keyed(context, 'persistentvolumeclaim-protection-controller');
   const live = new LivePods(client, context.scope.signal);
   keyed.followOwn(claims);
-  keyed.follow(caches.pods, ({ kind, object }) => (kind === 'deleted' ? keysOf(object) : []));
+  keyed.follow(caches.pods, ({ kind, object }) => (kind === 'deleted' || isShutDown(object) ? keysOf(object) : []));
   keyed.run(WORKERS, [anyCache(claims), anyCache(caches.pods)], async (key, signal) => {
     const claim = claims.get(key);
     if (claim === undefined) return undefined;
-    const { name = '', namespace = '', uid = '' } = claim.metadata ?? {};
+    const { namespace = '', uid = '' } = claim.metadata ?? {};
     const plan = planClaim(claim, caches.pods.byIndex(BY_CLAIM, key));
     if (plan === undefined) return undefined;
     if (plan.kind === 'remove') {
       // A pod that just got its node may not be in the cache, and there is no way back.
       const pods = await live.of(namespace);
-      if (pods.some((pod) => usesClaim(pod, name))) return { requeueAfterMs: 1_000 };
+      if (pods.some((pod) => usesClaim(pod, claim))) return { requeueAfterMs: 1_000 };
     }
     try {
       const written = await client.update(

@@ -6,10 +6,18 @@ const claim = (finalizers: readonly string[], deleted: boolean): PersistentVolum
   metadata: { name: 'data', finalizers, ...(deleted && { deletionTimestamp: '2026-01-01T00:00:00Z' }) },
 });
 const pod = (volume: object, nodeName?: string): Pod => ({
-  metadata: { name: 'p' },
+  metadata: { name: 'p', uid: 'u' },
   spec: { containers: [], volumes: [{ name: 'v', ...volume }], ...(nodeName !== undefined && { nodeName }) },
 });
 const used = pod({ persistentVolumeClaim: { claimName: 'data' } }, 'n1');
+const ephemeral = pod({ ephemeral: {} }, 'n1');
+const ephemeralClaim = (uid: string): PersistentVolumeClaim => ({
+  metadata: {
+    ...claim([CLAIM_FINALIZER], true).metadata,
+    name: 'p-v',
+    ownerReferences: [{ apiVersion: 'v1', kind: 'Pod', name: 'p', uid, controller: true }],
+  },
+});
 
 it.each<readonly [string, PersistentVolumeClaim, readonly Pod[], string | undefined, readonly string[]]>([
   ['is added to a claim without', claim(['x'], false), [], 'add', ['x', CLAIM_FINALIZER]],
@@ -23,11 +31,19 @@ it.each<readonly [string, PersistentVolumeClaim, readonly Pod[], string | undefi
     'remove',
     [],
   ],
+  ['stays for an ephemeral volume', ephemeralClaim('u'), [ephemeral], undefined, []],
   [
-    'stays for an ephemeral volume',
-    { metadata: { ...claim([CLAIM_FINALIZER], true).metadata, name: 'p-v' } },
-    [pod({ ephemeral: {} }, 'n1')],
-    undefined,
+    'goes from a claim that only has the name of an ephemeral volume',
+    ephemeralClaim('other'),
+    [ephemeral],
+    'remove',
+    [],
+  ],
+  [
+    'goes from an ephemeral volume whose pod is shut down',
+    ephemeralClaim('u'),
+    [{ ...ephemeral, metadata: { ...ephemeral.metadata, deletionTimestamp: 'x', deletionGracePeriodSeconds: 0 } }],
+    'remove',
     [],
   ],
   ['is not added to a dying claim', claim([], true), [], undefined, []],

@@ -1,11 +1,21 @@
-import type { PersistentVolumeClaim, Pod } from '@wherry/api';
-import { claimsOf } from '../../pods/claims.ts';
+import { claimNameOf, foreignClaimProblem, type PersistentVolumeClaim, type Pod } from '@wherry/api';
 
 export const CLAIM_FINALIZER = 'kubernetes.io/pvc-protection';
 
-/** A pod uses its claims from when it has a node until it is gone: its volumes may be mounted until then. */
-export function usesClaim(pod: Pod, claim: string): boolean {
-  return (pod.spec?.nodeName ?? '') !== '' && claimsOf(pod).includes(claim);
+/**
+ * A pod uses its claims from when it has a node until it is gone: its volumes may be mounted until then. The claim of
+ * an ephemeral volume is free once the kubelet has shut the pod down, since a deletion in the foreground waits for it.
+ */
+export function usesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
+  if ((pod.spec?.nodeName ?? '') === '') return false;
+  return (pod.spec?.volumes ?? []).some((volume) => {
+    if (claimNameOf(pod, volume) !== claim.metadata?.name) return false;
+    return volume.ephemeral === undefined || (!isShutDown(pod) && foreignClaimProblem(pod, claim) === undefined);
+  });
+}
+
+export function isShutDown({ metadata }: Pod): boolean {
+  return metadata?.deletionTimestamp !== undefined && metadata.deletionGracePeriodSeconds === 0;
 }
 
 export type ClaimPlan = {
@@ -16,14 +26,14 @@ export type ClaimPlan = {
 
 /** What becomes of a claim's finalizer. Claims get one when they are created; only older ones have to be given it. */
 export function planClaim(claim: PersistentVolumeClaim, pods: readonly Pod[]): ClaimPlan | undefined {
-  const { name = '', finalizers = [], deletionTimestamp } = claim.metadata ?? {};
+  const { finalizers = [], deletionTimestamp } = claim.metadata ?? {};
   const has = finalizers.includes(CLAIM_FINALIZER);
   if (deletionTimestamp === undefined) {
     return has
       ? undefined
       : { kind: 'add', finalizers: [...finalizers, CLAIM_FINALIZER], why: 'it has no protection yet' };
   }
-  if (!has || pods.some((pod) => usesClaim(pod, name))) return undefined;
+  if (!has || pods.some((pod) => usesClaim(pod, claim))) return undefined;
   return {
     kind: 'remove',
     finalizers: finalizers.filter((finalizer) => finalizer !== CLAIM_FINALIZER),

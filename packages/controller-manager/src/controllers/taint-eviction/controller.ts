@@ -71,6 +71,7 @@ function disruptionPatch(pod: Pod, now: string): object {
   const condition = {
     type: 'DisruptionTarget',
     status: 'True',
+    observedGeneration: pod.metadata?.generation,
     reason: 'DeletionByTaintManager',
     message: 'Taint manager: deleting due to NoExecute taint',
     lastTransitionTime: now,
