@@ -68,7 +68,7 @@ function skeleton(message: string): string {
     .slice(0, 260);
 }
 
-function compare(official: unknown, wherry: unknown, path: string): readonly string[] {
+export function compare(official: unknown, wherry: unknown, path: string): readonly string[] {
   if (JSON.stringify(official) === JSON.stringify(wherry)) return [];
   if (isRecord(official) && isRecord(wherry)) {
     const names = new Set([...Object.keys(official), ...Object.keys(wherry)]);

@@ -9,7 +9,9 @@ export interface DifferenceClass {
 const examplesMax = 3;
 
 /** Findings with the same difference belong together; the most frequent comes first. */
-export function classesOf(findings: readonly Finding[]): readonly DifferenceClass[] {
+export function classesOf(
+  findings: readonly Pick<Finding, 'case' | 'step' | 'differences'>[],
+): readonly DifferenceClass[] {
   const classes = new Map<string, { count: number; examples: string[] }>();
   for (const { case: name, step, differences } of findings) {
     for (const difference of differences) {

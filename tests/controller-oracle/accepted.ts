@@ -1,0 +1,68 @@
+/** Messages that Wherry words differently on purpose: [the official text, Wherry's]. */
+export const rewordings: readonly (readonly [RegExp, string])[] = [
+  // When a PreFilter plugin refuses a pod, the DRA plugin of 1.34 fails to read its state and the error ends the message.
+  [
+    /(0\/(\d+) nodes are available: (?:[^"\\]|\\")*\.) not found"/g,
+    '$1 no new claims to deallocate, preemption: 0/$2 nodes are available: $2 Preemption is not helpful for scheduling."',
+  ],
+  // A selector as Go prints its struct.
+  [/ \(selector: &LabelSelector\{[^)]*\)/g, ''],
+];
+
+interface AcceptedDifference {
+  /** Matches a difference as reports print it. */
+  readonly difference: RegExp;
+  /** Matches the names of the scenarios that have it. @default all */
+  readonly scenarios?: RegExp;
+  readonly reason: string;
+}
+
+const accepted: readonly AcceptedDifference[] = [
+  {
+    difference: /^(extra .*|DaemonSet )aaa…/,
+    scenarios: /^daemonset-corners$/,
+    reason:
+      'Upstream cannot name the revision of a DaemonSet with a very long name, and runs no pods; Wherry cuts the name',
+  },
+  {
+    difference: /^(missing|extra) Event Normal WaitForPodScheduled /,
+    reason: 'It is reported only if the binder looks at the claim between the creation and the scheduling of its pod',
+  },
+  {
+    difference: /^missing Event Normal SuccessfulUpdate of StatefulSet /,
+    scenarios: /^statefulset-claims$/,
+    reason: 'Upstream reports an update of the pod when only the owners of its claims changed',
+  },
+  {
+    difference: /^(missing|extra) Event Normal ScalingReplicaSet /,
+    scenarios: /^deployment-(scale-in-rollout|seeded)$/,
+    reason:
+      'The size of each step of a rollout depends on when pods become ready; the sizes it settles on are compared',
+  },
+  {
+    difference: /^(missing Event Normal MissingJob|extra Event Normal SawCompletedJob) of CronJob forgets /,
+    reason:
+      'Upstream deletes a Job beyond the history limit before its status write, and misses it when that conflicts',
+  },
+  {
+    difference: /^DaemonSet \w+ \.status\./,
+    scenarios: /^daemonset-tainted-update$/,
+    reason: 'Upstream does not count again when a node with a daemon gets a NoSchedule taint; Wherry does',
+  },
+  {
+    difference: /^missing Event Warning MultiplePodDisruptionBudgets /,
+    reason: 'Upstream updates one of the budgets of a pod and says which; Wherry updates all',
+  },
+  {
+    difference: /\.status\.currentMetrics: official \[\{"type":""\}\] \| wherry \[\]$/,
+    reason: 'Upstream stores an empty entry for a metric that it could not read',
+  },
+  {
+    difference: /\.Namespace(Content|Finalizers)Remaining\.\w+: official "(False|All content|Content)/,
+    reason: 'While it waits for pods, upstream reports that no content remains; Wherry names the pods',
+  },
+];
+
+export function isAccepted(scenario: string, text: string): boolean {
+  return accepted.some(({ difference, scenarios }) => difference.test(text) && scenarios?.test(scenario) !== false);
+}

@@ -1,0 +1,200 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { compare } from '../oracle/differences.ts';
+import { isAccepted, rewordings } from './accepted.ts';
+import { nextReport, STATE } from './kubelet.ts';
+import { type Snapshot, snapshotOf } from './normalise.ts';
+import { at, type Item, pathOf, rowOf } from './objects.ts';
+import type { Side } from './side.ts';
+
+export interface Scenario {
+  /** It brings its own nodes, and nothing runs beside it. Others share the node `shared`. */
+  readonly alone?: boolean;
+  readonly play: (play: Play) => Promise<void>;
+}
+
+export interface Patience {
+  /** Sides that agree have settled when nothing has changed for this long. */
+  readonly agreedMs: number;
+  /** Sides that differ have settled when nothing has changed for this long. */
+  readonly differingMs: number;
+  readonly events: boolean;
+}
+
+export interface Step {
+  readonly differences: readonly string[];
+  readonly official: Snapshot;
+  readonly wherry: Snapshot;
+}
+
+const STEP_MS_MAX = 120_000;
+const observing = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet']);
+
+/** One scenario on both clusters: every write goes to both. */
+export class Play {
+  readonly name: string;
+  /** A whole number below `count`, decided by the seed. */
+  readonly below: (count: number) => number;
+  readonly steps: Step[] = [];
+  readonly #sides: readonly [official: Side, wherry: Side];
+  readonly #patience: Patience;
+  readonly #reported = new Set<string>();
+  #comparesEvents = false;
+
+  constructor(name: string, sides: readonly [Side, Side], patience: Patience, below: (count: number) => number) {
+    this.name = name;
+    this.below = below;
+    this.#sides = sides;
+    this.#patience = patience;
+  }
+
+  pick<T>(...choices: readonly T[]): T {
+    return choices[this.below(choices.length)] as T;
+  }
+
+  /** In order, each with its `status` if it has one. A string `uid:Kind/name` becomes that object's uid. */
+  async create(...items: readonly Item[]): Promise<void> {
+    await this.#onBoth(async (side) => {
+      for (const item of items) {
+        const path = pathOf(item.kind, this.name);
+        await side.send('POST', path, await this.#withUids(side, { apiVersion: rowOf(item.kind)[0], ...item }));
+        if (item.status === undefined || item.kind === 'Node') continue;
+        await side.send('PATCH', `${path}/${item.metadata.name}/status`, { status: item.status });
+      }
+    });
+  }
+
+  /** @param target `Kind/name`, or `Kind/name/subresource` */
+  async patch(target: string, patch: object): Promise<void> {
+    await this.#onBoth(async (side) => side.send('PATCH', this.#path(target), await this.#withUids(side, patch)));
+  }
+
+  async delete(target: string, options: object = { propagationPolicy: 'Background' }): Promise<void> {
+    await this.#onBoth((side) => side.send('DELETE', this.#path(target), options));
+  }
+
+  /** Patches the first `count` running pods whose names match; without a patch, deletes them. */
+  async changePods(names: RegExp, count: number, patch?: object): Promise<void> {
+    await this.#onBoth(async (side) => {
+      const pods = this.#items(side)
+        .filter(({ kind, metadata }) => kind === 'Pod' && names.test(metadata.name) && !metadata.deletionTimestamp)
+        .filter((pod) => at(pod, 'status.phase') === 'Running')
+        .sort((a, b) => orderOf(a).localeCompare(orderOf(b)));
+      for (const { metadata } of pods.slice(0, count)) {
+        await side.send(patch === undefined ? 'DELETE' : 'PATCH', this.#path(`Pod/${metadata.name}`), patch, [404]);
+      }
+    });
+  }
+
+  /** Has the kubelet report another state. */
+  setPods(names: RegExp, count: number, state: string): Promise<void> {
+    return this.changePods(names, count, { metadata: { annotations: { [STATE]: state } } });
+  }
+
+  /**
+   * Waits until both sides have settled, and records the differences that no earlier step had.
+   * @param until `Kind name:path=value`, or `Kind name` for an object that must be gone: what both must reach first
+   */
+  async settle(...until: readonly string[]): Promise<void> {
+    const startMs = Date.now();
+    let [changes, changedMs] = [-1, startMs];
+    for (;;) {
+      await sleep(150);
+      const count = this.#sides.reduce((sum, side) => sum + side.contents(this.name).changes, 0);
+      if (count !== changes) [changes, changedMs] = [count, Date.now()];
+      const quietMs = Date.now() - changedMs;
+      const isLate = Date.now() - startMs > STEP_MS_MAX;
+      if (quietMs < this.#patience.agreedMs && !isLate) continue;
+      const step = this.#step(until);
+      const isBusy = this.#sides.some((side) => this.#items(side).some(isAwaited));
+      const isShort = step.differences.some((text) => text.startsWith('never'));
+      const mayChange = (step.differences.length > 0 || isBusy) && quietMs < this.#patience.differingMs;
+      if ((isShort || mayChange) && !isLate) {
+        await sleep(350);
+        continue;
+      }
+      for (const difference of step.differences) this.#reported.add(difference);
+      this.steps.push(step);
+      return;
+    }
+  }
+
+  /** The last step. Each official controller writes its events one by one, so they lag far behind its objects. */
+  async settleEvents(): Promise<void> {
+    this.#comparesEvents = this.#patience.events;
+    await this.settle();
+  }
+
+  /** Removes what could affect the scenarios that follow: nodes, pods and DaemonSets. */
+  async clear(): Promise<void> {
+    await this.#onBoth(async (side) => {
+      for (const kind of ['DaemonSet', 'ReplicaSet', 'Pod', 'Node']) {
+        for (const { metadata } of this.#items(side).filter((item) => item.kind === kind)) {
+          await side.send('DELETE', this.#path(`${kind}/${metadata.name}`), { gracePeriodSeconds: 0 }, [404]);
+        }
+      }
+    });
+  }
+
+  #step(until: readonly string[]): Step {
+    const [theirs, wherry] = this.#sides.map((side) => snapshotOf(side.contents(this.name))) as [Snapshot, Snapshot];
+    const text = rewordings.reduce((json, [theirs, ours]) => json.replace(theirs, ours), JSON.stringify(theirs));
+    const official = JSON.parse(text) as Snapshot;
+    const keys = [...new Set([...Object.keys(official), ...Object.keys(wherry)])];
+    const differences = keys
+      .filter((key) => this.#comparesEvents || !key.startsWith('Event '))
+      .flatMap((key) => {
+        if (key in official && key in wherry) return compare(official[key], wherry[key], `${key} `);
+        return [`${key in official ? 'missing' : 'extra'} ${key}`];
+      });
+    const unreached = Object.entries({ official, wherry }).flatMap(([side, snapshot]) =>
+      until.filter((goal) => !isReached(snapshot, goal)).map((goal) => `never on ${side}: ${goal}`),
+    );
+    const isNew = (difference: string) => !this.#reported.has(difference) && !isAccepted(this.name, difference);
+    return { differences: [...differences, ...unreached].filter(isNew), official, wherry };
+  }
+
+  async #withUids(side: Side, value: object): Promise<object> {
+    let text = JSON.stringify(value);
+    for (const [whole, target = ''] of text.matchAll(/"uid:([^"]+)"/g)) {
+      text = text.replace(whole, JSON.stringify((await side.send('GET', this.#path(target))).metadata.uid));
+    }
+    return JSON.parse(text);
+  }
+
+  #items(side: Side): readonly Item[] {
+    return [...side.contents(this.name).present.values()];
+  }
+
+  #path(target: string): string {
+    const [kind = '', ...rest] = target.split('/');
+    return [pathOf(kind, this.name), ...rest].join('/');
+  }
+
+  async #onBoth(action: (side: Side) => Promise<unknown>): Promise<void> {
+    await Promise.all(this.#sides.map(action));
+  }
+}
+
+/** The same on both sides, whatever names were generated. */
+function orderOf(pod: Item): string {
+  const { name, annotations } = pod.metadata;
+  const index = annotations?.['batch.kubernetes.io/job-completion-index'];
+  return [index, at(pod, 'status.message'), at(pod, 'spec.containers.0.image'), at(pod, 'spec.nodeName'), name].join();
+}
+
+/** Whether a controller, the scheduler or the kubelet has yet to react to it. */
+function isAwaited(item: Item): boolean {
+  if (item.metadata.deletionTimestamp === undefined && observing.has(item.kind)) {
+    return at(item, 'status.observedGeneration') !== item.metadata.generation;
+  }
+  if (item.kind === 'Job')
+    return at(item, 'spec.managedBy') === undefined && Object.keys(item.status ?? {}).length === 0;
+  if (item.kind !== 'Pod') return false;
+  const isUnseen = at(item, 'spec.nodeName') === undefined && at(item, 'status.conditions') === undefined;
+  return (isUnseen && at(item, 'spec.schedulerName') === 'default-scheduler') || nextReport(item) !== undefined;
+}
+
+function isReached(snapshot: Snapshot, goal: string): boolean {
+  const [, key = goal, path, value] = /^(.*):([\w.]+)=(.*)$/.exec(goal) ?? [];
+  return path === undefined ? !(key in snapshot) : `${at(snapshot[key], path)}` === value;
+}

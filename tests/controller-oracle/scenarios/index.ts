@@ -1,0 +1,18 @@
+import type { Scenario } from '../play.ts';
+import { deployments } from './deployments.ts';
+import { jobs } from './jobs.ts';
+import { policies } from './policies.ts';
+import { scheduling } from './scheduling.ts';
+import { services } from './services.ts';
+import { sets } from './sets.ts';
+import { volumes } from './volumes.ts';
+
+export const scenarios: Readonly<Record<string, Scenario>> = {
+  ...deployments,
+  ...sets,
+  ...jobs,
+  ...services,
+  ...policies,
+  ...volumes,
+  ...scheduling,
+};
