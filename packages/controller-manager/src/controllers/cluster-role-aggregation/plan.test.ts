@@ -23,7 +23,10 @@ it.each([
   ],
   [
     'takes the selectors in turn',
-    { ...whole(), aggregationRule: { clusterRoleSelectors: ['second', 'true'].map((view) => ({ matchLabels: { view } })) } },
+    {
+      ...whole(),
+      aggregationRule: { clusterRoleSelectors: ['second', 'true'].map((view) => ({ matchLabels: { view } })) },
+    },
     [part('a', [get]), part('b', [list], 'second')],
     [list, get],
   ],

@@ -40,12 +40,15 @@ it('holds 1000 addresses, ready ones first', () => {
 });
 
 it('lists each port once, with all addresses that have it', () => {
-  const ports = [{ name: 'http', port: 80, targetPort: 'http' }, { name: 'dns', port: 53 }, { name: 'ssh', port: 22 }];
+  const ports = [
+    { name: 'http', port: 80, targetPort: 'http' },
+    { name: 'dns', port: 53 },
+    { name: 'ssh', port: 22 },
+  ];
   const containers = [{ name: 'c', ports: [{ name: 'http', containerPort: 8080 }] }];
   const pods = [{ ...podOf('a', '10.0.0.1'), spec: { containers } }, podOf('b', '10.0.0.2')];
   const subsets = planEndpoints({ service: { ...service, spec: { ports } }, pods, existing: undefined })?.subsets ?? [];
-  expect(subsets.map((subset) => `${subset.ports?.map(({ port }) => port)} ${subset.addresses?.map(({ ip }) => ip)}`)).toEqual([
-    '53,22 10.0.0.1,10.0.0.2',
-    '8080 10.0.0.1',
-  ]);
+  expect(
+    subsets.map((subset) => `${subset.ports?.map(({ port }) => port)} ${subset.addresses?.map(({ ip }) => ip)}`),
+  ).toEqual(['53,22 10.0.0.1,10.0.0.2', '8080 10.0.0.1']);
 });
