@@ -1,15 +1,10 @@
 // `fieldRef`: what a pod may learn about itself.
-import { type Pod, quote } from '@wherry/api';
+import { ownValue, type Pod, quote } from '@wherry/api';
 
 export interface FieldContext {
   /** One of each family, the primary first; none before the pod has any. */
   readonly podIps: readonly string[];
   readonly hostIps: readonly string[];
-}
-
-/** The value of a key that a user chose: `constructor` and its kin must not be found on the prototype. */
-export function ownValue(map: Readonly<Record<string, string>> | undefined, key: string): string | undefined {
-  return map !== undefined && Object.hasOwn(map, key) ? map[key] : undefined;
 }
 
 /** Labels or annotations as the downward API writes them into a file: sorted `key="escaped value"` lines. */

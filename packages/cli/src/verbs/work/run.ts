@@ -1,4 +1,4 @@
-import { type ApiObject, type Pod, parseJson, resources } from '@wherry/api';
+import { type ApiObject, ownValue, type Pod, parseJson, resources, setOwn } from '@wherry/api';
 import { objectPath, pollUntil } from '@wherry/client';
 import type { Context } from '../../context.ts';
 import { dryRunOf } from '../../kube/dry-run.ts';
@@ -95,7 +95,7 @@ function merged(base: unknown, patch: unknown): unknown {
   };
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) delete result[key];
-    else result[key] = merged(result[key], value);
+    else setOwn(result, key, merged(ownValue(result, key), value));
   }
   return result;
 }
