@@ -168,6 +168,17 @@ const patches: Case[] = [
 ];
 
 const objects: Case[] = [
+  [
+    'a search for duplicates in a long list',
+    201,
+    '',
+    () =>
+      api.request('POST', '/apis/node.k8s.io/v1/runtimeclasses?dryRun=All', {
+        metadata: { name: 'x' },
+        handler: 'h',
+        scheduling: { tolerations: times(60_000, (index) => ({ key: `k${index}` })) },
+      }),
+  ],
   ['a million empty containers', 413, 'list items', () => createPod({ containers: times(1_000_000, () => ({})) })],
   ['many wrong items', 422, 'containers[0].name', () => createPod({ containers: times(30_000, () => ({})) })],
   [

@@ -4,7 +4,6 @@ import { checkImmutable, checkLabels, checkName } from '../checks.ts';
 import { nodeLabelWarning } from '../core/node-labels.ts';
 import { checkOverhead } from '../core/pod/resources.ts';
 import { checkTolerations } from '../core/pod/scheduling.ts';
-import { sameValue } from '../equality.ts';
 import { duplicate } from '../findings.ts';
 import { asPrefix, dns1123Label, dns1123Subdomain } from '../names.ts';
 import { strategyOf } from '../plain.ts';
@@ -18,9 +17,12 @@ export const runtimeClassStrategy = strategyOf<RuntimeClass>({
     checkOverhead(findings, runtimeClass.overhead?.podFixed, 'overhead');
     checkLabels(findings, runtimeClass.scheduling?.nodeSelector, 'scheduling.nodeSelector');
     const { tolerations = [] } = runtimeClass.scheduling ?? {};
+    const seen = new Set<string>();
     for (const [index, toleration] of tolerations.entries()) {
-      if (tolerations.findIndex((other) => sameValue(other, toleration)) === index) continue;
-      findings.push(duplicate(`scheduling.tolerations[${index}]`, toleration));
+      const { key = '', operator = '', value = '', effect = '', tolerationSeconds } = toleration;
+      const identity = JSON.stringify([key, operator, value, effect, tolerationSeconds]);
+      if (seen.has(identity)) findings.push(duplicate(`scheduling.tolerations[${index}]`, toleration));
+      seen.add(identity);
     }
     checkTolerations(findings, tolerations, 'scheduling.tolerations.tolerations');
   },
