@@ -112,9 +112,14 @@ function escaped(character: string): string {
   return `\\u00${character.charCodeAt(0).toString(16)}`;
 }
 
-/** A string as Go's `%q` prints it; only control characters look otherwise than in JSON. */
+const shortEscapes = new Map([...'\x07\b\f\n\r\t\v"\\'].map((character, at) => [character, 'abfnrtv"\\'[at]]));
+
+/** A string as Go's `%q` prints it. */
 export function quote(text: string): string {
-  return JSON.stringify(text).replace(/(\\\\)|\\u00([01]\w)/g, (_all, backslash?: string, code = '') =>
-    backslash === undefined ? `\\x${code}` : backslash,
-  );
+  const inner = text.replace(/["\\]|[^ \p{L}\p{M}\p{N}\p{P}\p{S}]/gu, (character) => {
+    const code = character.codePointAt(0) ?? 0;
+    const [letter, digits] = code < 0x80 ? ['x', 2] : code < 0x10000 ? ['u', 4] : ['U', 8];
+    return `\\${shortEscapes.get(character) ?? letter + code.toString(16).padStart(digits, '0')}`;
+  });
+  return `"${inner}"`;
 }

@@ -4,7 +4,7 @@ import type { Pod } from '@wherry/api';
 import { type Clock, formatDuration } from '@wherry/daemon';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../plan/backoff.ts';
 import type { StartFailure } from '../plan/container-status.ts';
-import { type ImageReference, parseImageReference, pullPolicy } from '../plan/image-reference.ts';
+import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from '../plan/image-reference.ts';
 import { credentialsIn, lookUp, serverAddress } from '../plan/keyring.ts';
 import type { EventType, PodEvents } from '../pods/pod-events.ts';
 import type { References } from '../pods/references.ts';
@@ -64,7 +64,7 @@ export class ImagePuller {
     const { image: name } = wish;
     const reference = parseImageReference(name);
     if (reference === undefined) {
-      const message = `Failed to apply default image tag "${name}": couldn't parse image name "${name}": invalid reference format`;
+      const message = `Failed to apply default image tag "${name}": couldn't parse image name "${name}": ${imageNameProblem(name)}`;
       this.#tell(pod, wish, 'Warning', 'InspectFailed', message);
       return { kind: 'failed', failure: { reason: 'InvalidImageName', message }, retryAfterMs: neverPullRetryMs };
     }

@@ -63,8 +63,7 @@ export function cgroupNumbers(pod: Pod, container: Container, memoryCapacityByte
   const limits = { ...pod.spec?.resources?.limits, ...container.resources?.limits };
   const cpuLimit = millisOf(limits['cpu']);
   // Without a request the limit is what was asked for.
-  const cpuRequest =
-    millisOf(container.resources?.requests?.['cpu']) ?? millisOf(container.resources?.limits?.['cpu']) ?? 0;
+  const cpuRequest = millisOf(container.resources?.requests?.['cpu']) ?? cpuLimit ?? 0;
   const memory = limits['memory'];
   return {
     cpuShares: cpuShares(cpuRequest),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseImageReference, pullPolicy } from './image-reference.ts';
+import { imageNameProblem, parseImageReference, pullPolicy } from './image-reference.ts';
 
 const digest = `sha256:${'a'.repeat(64)}`;
 
@@ -21,6 +21,15 @@ describe('parseImageReference', () => {
   it.each(['', 'UPPER', 'a b', 'x:', 'x@sha256:1', 'a//b', '-a'])('refuses "%s"', (name) => {
     expect(parseImageReference(name)).toBeUndefined();
   });
+});
+
+it.each([
+  ['a/Upper', 'invalid reference format: repository name (a/Upper) must be lowercase'],
+  ['Not/Valid:', 'invalid reference format: repository name (Valid) must be lowercase'],
+  ['Upper:1', 'invalid reference format: repository name (library/Upper) must be lowercase'],
+  ['a b:Tag', 'invalid reference format'],
+])('imageNameProblem of %s', (name, problem) => {
+  expect(imageNameProblem(name)).toBe(problem);
 });
 
 describe('pullPolicy', () => {

@@ -37,6 +37,15 @@ export function parseImageReference(name: string): ImageReference | undefined {
   return { registry, repository: library + components.join('/'), tag: effective, digest, text };
 }
 
+/** Why `parseImageReference` refuses a name, in the words of the reference library of Docker and Kubernetes. */
+export function imageNameProblem(name: string): string {
+  // A first step with capitals counts as a registry there.
+  const path = name.includes('/') ? name.replace(/^(localhost|[^/]*[.:A-Z][^/]*)\//, '') : `library/${name}`;
+  const [repository = ''] = path.split(':');
+  const hint = repository === repository.toLowerCase() ? '' : `: repository name (${repository}) must be lowercase`;
+  return `invalid reference format${hint}`;
+}
+
 export type PullPolicy = 'Always' | 'IfNotPresent' | 'Never';
 
 /** The policy of a container; the API defaults it, so the rule by tag is for specs that came another way. */

@@ -1,7 +1,7 @@
 import type { Container, Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { StartFailure } from './container-status.ts';
-import { type PodStatusInputs, podStatus, statusPatch } from './pod-status.ts';
+import { type PodStatusInputs, podStatus, refusedStatus, statusPatch } from './pod-status.ts';
 import { noVerdicts } from './probe-verdicts.ts';
 import type { RuntimeContainer, RuntimePod } from './runtime-state.ts';
 import { sameJson } from './same-json.ts';
@@ -354,5 +354,18 @@ describe('sameJson', () => {
     expect(sameJson({ a: 1, b: [{ c: 2 }] }, { b: [{ c: 2 }], a: 1, d: undefined })).toBe(true);
     expect(sameJson({ a: [1, 2] }, { a: [2, 1] })).toBe(false);
     expect(sameJson([], {})).toBe(false);
+  });
+});
+
+describe('a refused pod', () => {
+  const refusal = { reason: 'SysctlForbidden', message: 'forbidden sysctl' };
+
+  it('gets no conditions', () => {
+    expect(refusedStatus(pod(), refusal, nowMs).conditions).toEqual([]);
+  });
+
+  it('is not ready any more if it was', () => {
+    const ready = pod({}, { conditions: [{ type: 'Ready', status: 'True' }] });
+    expect(refusedStatus(ready, refusal, nowMs).conditions).toMatchObject([{ type: 'Ready', status: 'False' }]);
   });
 });

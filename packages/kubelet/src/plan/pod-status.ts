@@ -133,10 +133,9 @@ export function refusedStatus(pod: Pod, refusal: Refusal, nowMs: number): PodSta
     message: `Pod was rejected: ${refusal.message}`,
     startTime: pod.status?.startTime ?? apiTime(nowMs),
     qosClass: pod.status?.qosClass ?? qosClass(pod),
-    conditions: [
-      { type: 'Ready', ...unready },
-      { type: 'ContainersReady', ...unready },
-    ],
+    conditions: ['Ready', 'ContainersReady']
+      .filter((type) => pod.status?.conditions?.some((condition) => condition.type === type))
+      .map((type) => ({ type, ...unready })),
     ...observed,
   };
 }

@@ -1,5 +1,5 @@
 // Quality-of-service class and the kernel's out-of-memory score that follows from it.
-import { type Container, isSidecar, type Pod, quantityToNumber } from '@wherry/api';
+import { type Container, isSidecar, type Pod, podRequests, quantityToNumber } from '@wherry/api';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 
@@ -37,6 +37,15 @@ function memoryRequestBytes({ resources }: Container): number {
   return quantityToNumber(resources?.requests?.['memory'] ?? '0');
 }
 
+/** Each container's part of the memory that the pod as a whole requests beyond its containers. */
+function spareBytes({ spec }: Pod): number {
+  const whole = spec?.resources?.requests?.['memory'];
+  if (spec === undefined || whole === undefined) return 0;
+  const { containers, initContainers = [] } = spec;
+  const requested = podRequests({ spec: { containers, initContainers } })['memory'] ?? 0;
+  return (quantityToNumber(whole) - requested) / (containers.length + initContainers.length);
+}
+
 /** `oom_score_adj` of a container: the more memory it asked for, the later it is killed. */
 export function oomScoreAdjust(pod: Pod, container: Container, memoryCapacityBytes: number): number {
   if (pod.spec?.priorityClassName === 'system-node-critical') return -997;
@@ -50,7 +59,7 @@ export function oomScoreAdjust(pod: Pod, container: Container, memoryCapacityByt
       // A sidecar is not killed before the containers that it helps.
       const others = (pod.spec?.containers ?? []).map(memoryRequestBytes);
       const requestBytes = isSidecar(container) ? Math.max(ownBytes, Math.min(...others)) : ownBytes;
-      const score = 1000 - Math.floor((1000 * requestBytes) / memoryCapacityBytes);
+      const score = 1000 - Math.floor((1000 * (requestBytes + spareBytes(pod))) / memoryCapacityBytes);
       return Math.min(999, Math.max(3, score));
     }
   }

@@ -91,3 +91,12 @@ describe('security', () => {
     expect(nonRootViolation(effectiveSecurity(pod(one), one), imageUser)).toBe(expected);
   });
 });
+
+it("a container shares what its pod as a whole requests, and weighs as the pod's CPU limit", () => {
+  const [bare, own] = [container(), container({ cpu: '10m', memory: '1Gi' })];
+  const whole: Pod = {
+    spec: { containers: [bare, own], resources: { requests: { memory: '3Gi' }, limits: { cpu: '200m' } } },
+  };
+  expect(cgroupNumbers(whole, bare, memoryBytes)).toMatchObject({ cpuShares: 204, oomScoreAdj: 750 });
+  expect(cgroupNumbers(whole, own, memoryBytes)).toMatchObject({ cpuShares: 10, oomScoreAdj: 500 });
+});

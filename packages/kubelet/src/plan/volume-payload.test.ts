@@ -26,17 +26,29 @@ describe('payloads', () => {
 
   it('refuse a missing key unless it is optional, and a path that leads out', () => {
     const missing = { ...source, items: [{ key: 'z', path: 'z' }] };
-    expect(() => configMapPayload(config, missing)).toThrow(new VolumeError('references non-existent config key: z'));
+    expect(() => configMapPayload(config, missing)).toThrow(
+      new VolumeError('configmap references non-existent config key: z'),
+    );
     expect(configMapPayload(config, { ...missing, optional: true }).size).toBe(0);
     expect(() => configMapPayload(config, { ...source, items: [{ key: 'a', path: '../x' }] })).toThrow(VolumeError);
   });
 
+  it.each([
+    ['./a', 'a'],
+    ['x//./y/', 'x/y'],
+  ])('hold the path %s as %s', (path, clean) => {
+    expect([...configMapPayload(config, { ...source, items: [{ key: 'a', path }] }).keys()]).toEqual([clean]);
+  });
+
   it('hold the pod’s own metadata', () => {
-    const pod: Pod = { metadata: { name: 'p', labels: { b: '2', a: 'say "x"' } }, spec: { containers: [] } };
+    const pod: Pod = {
+      metadata: { name: 'p', labels: { b: '2', a: 'say "x"é\x01\x7f\u00a0' } },
+      spec: { containers: [] },
+    };
     const node = { cpuMillis: 1, memoryBytes: 1, ephemeralStorageBytes: 1 };
     const items = [{ path: 'labels', fieldRef: { fieldPath: 'metadata.labels' } }];
     const files = downwardPayload(pod, items, 0o444, { podIps: [], hostIps: [] }, node);
-    expect(files.get('labels')).toEqual({ content: 'a="say \\"x\\""\nb="2"', mode: 0o444 });
+    expect(files.get('labels')).toEqual({ content: 'a="say \\"x\\"é\\x01\\x7f\\u00a0"\nb="2"', mode: 0o444 });
   });
 
   it('merge with the later file winning, and compare by content and mode', () => {

@@ -31,7 +31,7 @@ function decode(base64: string): Uint8Array {
 }
 
 export interface KeyedSource {
-  /** Words for messages: `configmap` or `secret`. */
+  /** Words for messages: `config` or `secret`. */
   readonly what: string;
   readonly items: readonly KeyToPath[] | undefined;
   readonly optional: boolean;
@@ -49,18 +49,25 @@ function keyedPayload(data: ReadonlyMap<string, string | Uint8Array>, source: Ke
     const content = data.get(item.key);
     if (content === undefined) {
       if (source.optional) continue;
-      throw new VolumeError(`references non-existent ${source.what} key: ${item.key}`);
+      const subject = source.what === 'config' ? 'configmap ' : '';
+      throw new VolumeError(`${subject}references non-existent ${source.what} key: ${item.key}`);
     }
-    assertInside(item.path);
-    files.set(item.path, { content, mode: item.mode ?? source.mode });
+    files.set(cleanPath(item.path), { content, mode: item.mode ?? source.mode });
   }
   return files;
 }
 
-/** The API refuses such paths already; a volume must not write outside itself whatever comes through. */
-function assertInside(path: string): void {
+/**
+ * The path without `.` and empty steps: its first step is the link that containers see.
+ * @throws VolumeError if it leads out of the volume, which the API refuses too
+ */
+export function cleanPath(path: string): string {
   if (path.startsWith('/') || path.split('/').includes('..'))
     throw new VolumeError(`path must be relative without "..": ${path}`);
+  return path
+    .split('/')
+    .filter((step) => step !== '' && step !== '.')
+    .join('/');
 }
 
 export function configMapPayload(map: ConfigMap | undefined, source: KeyedSource): Payload {
@@ -83,7 +90,6 @@ export function downwardPayload(
 ): Payload {
   const files = new Map<string, PayloadFile>();
   for (const item of items) {
-    assertInside(item.path);
     const content =
       item.fieldRef !== undefined
         ? podField(pod, item.fieldRef.fieldPath, context)
@@ -95,7 +101,7 @@ export function downwardPayload(
         `cannot resolve ${item.fieldRef?.fieldPath ?? item.resourceFieldRef?.resource ?? 'an item without source'}`,
       );
     }
-    files.set(item.path, { content, mode: item.mode ?? mode });
+    files.set(cleanPath(item.path), { content, mode: item.mode ?? mode });
   }
   return files;
 }

@@ -1,5 +1,5 @@
 // From the names in a URL to the container of the runtime they mean.
-import type { Container, Pod } from '@wherry/api';
+import { type Container, isPodTerminal, type Pod } from '@wherry/api';
 import { containerNamed, everyStatus } from '../plan/pod-containers.ts';
 import type { RuntimeContainer, RuntimePod } from '../plan/runtime-state.ts';
 import { HttpError } from './http-error.ts';
@@ -62,13 +62,16 @@ export function loggedContainer(found: FoundContainer, previous: boolean): Runti
   const name = found.spec.name;
   const podName = found.pod.metadata?.name ?? '';
   const begun = found.runtime.containers.filter((one) => one.name === name && one.phase !== 'created');
-  const statuses = everyStatus(found.pod);
-  const waits = statuses.find((status) => status.name === name)?.state?.waiting !== undefined;
+  const state = everyStatus(found.pod).find((status) => status.name === name)?.state;
+  const waits = state?.waiting !== undefined;
   // While a container waits to be restarted, the run that ended last is its previous one and all it has to show.
   const answer = begun[previous && !waits ? 1 : 0];
   if (answer !== undefined) return answer;
   if (previous) throw new HttpError(400, `previous terminated container "${name}" in pod "${podName}" not found`);
-  const reason = statuses.find((status) => status.name === name)?.state?.waiting?.reason ?? 'ContainerCreating';
+  const subject = `container "${name}" in pod "${podName}"`;
+  if (state?.terminated !== undefined) throw new HttpError(400, `${subject} is terminated`);
+  if (state === undefined && isPodTerminal(found.pod)) throw new HttpError(400, `${subject} is not available`);
+  const reason = state?.waiting?.reason ?? 'ContainerCreating';
   const trouble = pullTroubles.get(reason) ?? reason;
-  throw new HttpError(400, `container "${name}" in pod "${podName}" is waiting to start: ${trouble}`);
+  throw new HttpError(400, `${subject} is waiting to start: ${trouble}`);
 }

@@ -3,6 +3,7 @@ import type { Pod, Volume, VolumeProjection } from '@wherry/api';
 import type { NodeAllocatable } from '../plan/resource-ref.ts';
 import { commonUser } from '../plan/security.ts';
 import {
+  cleanPath,
   configMapPayload,
   defaultFileMode,
   downwardPayload,
@@ -62,7 +63,7 @@ async function fromProjection(context: Context, projection: VolumeProjection, mo
     // Where the pod's group or its only user can read it, nobody else needs to (upstream).
     const user = commonUser(context.pod);
     const isOwned = user !== undefined || context.pod.spec?.securityContext?.fsGroup !== undefined;
-    return new Map([[path, { content, mode: isOwned ? 0o600 : mode, user }]]);
+    return new Map([[cleanPath(path), { content, mode: isOwned ? 0o600 : mode, user }]]);
   }
   throw new VolumeError(`projection "${Object.keys(projection)[0] ?? ''}" is not supported`);
 }
@@ -89,6 +90,12 @@ export async function volumePayload(
     return fromDownward(context, downwardAPI.items ?? [], downwardAPI.defaultMode ?? defaultFileMode);
   if (projected === undefined) return undefined;
   const mode = projected.defaultMode ?? defaultFileMode;
-  const parts = await Promise.all((projected.sources ?? []).map((source) => fromProjection(context, source, mode)));
-  return mergePayloads(parts);
+  const parts = await Promise.allSettled(
+    (projected.sources ?? []).map((source) => fromProjection(context, source, mode)),
+  );
+  const errors: readonly Error[] = parts.flatMap((part) => (part.status === 'rejected' ? [part.reason] : []));
+  const messages = new Set(errors.map(({ message }) => message));
+  if (messages.size > 1) throw new VolumeError(`[${[...messages].join(', ')}]`, { cause: errors[0] });
+  if (errors.length > 0) throw errors[0];
+  return mergePayloads(parts.flatMap((part) => (part.status === 'fulfilled' ? [part.value] : [])));
 }

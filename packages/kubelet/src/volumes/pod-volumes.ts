@@ -167,11 +167,11 @@ export class DiskVolumes implements PodVolumes {
     const payload = group === undefined ? plain : readableByGroup(plain);
     const { path, inMemory } = await this.#payloadPlace(pod.metadata?.uid ?? '', volume);
     if (samePayload(await readPayload(path), payload)) return path;
-    const at = new Date(this.#options.clock.now()).toISOString().replace(/[-:.TZ]/g, '_');
+    const at = new Date(this.#options.clock.now()).toISOString().replace(/[-:T]/g, '_').slice(0, -1);
     // The volume's own folder is open to all, as upstream's: the one above keeps the node's other users out.
     await mkdir(dirname(path), { recursive: true });
     await chmod(dirname(path), 0o750);
-    await writeAtomically(path, payload, { version: `..${at}.${this.#versions++}`, group, sticky: inMemory });
+    await writeAtomically(path, payload, { version: `..${at}${this.#versions++}`, group, sticky: inMemory });
     return path;
   }
 
