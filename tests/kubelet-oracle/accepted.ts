@@ -1,0 +1,127 @@
+/** What v1.35, which Wherry follows, words differently than the official kubelet at hand: [its text, the newer one]. */
+export const newerWords: readonly (readonly [RegExp, string])[] = [
+  [/^Created container: .*/, 'Container created'],
+  [/^Started container .*/, 'Container started'],
+  [/already present on machine$/, '$& and can be accessed by the pod'],
+];
+
+interface AcceptedDifference {
+  /** Matches a difference as the report prints it. */
+  readonly difference: RegExp;
+  /** Matches the names of the cases that have it. @default all */
+  readonly cases?: RegExp;
+  readonly reason: string;
+}
+
+const accepted: readonly AcceptedDifference[] = [
+  {
+    difference: /\.image: official "docker\.io\/(.*)" \| wherry "\1"$/,
+    reason: 'The runtime names the image: containerd in full, Docker without the default registry',
+  },
+  {
+    difference: /\.user: official nothing \| wherry \{"linux"/,
+    reason: 'containerd 1.6 does not report the user; `id` in the container is compared',
+  },
+  {
+    difference: /OCI runtime (create|exec) failed/,
+    reason: 'Each runtime puts its own words before those of runc',
+  },
+  {
+    difference: /terminated\.startedAt: official "1970-/,
+    reason: 'For a container that could not start upstream shows the time 0; Wherry shows when it was tried',
+  },
+  {
+    difference: /lastState\.terminated: official nothing/,
+    cases: /^(restart-|init-|delete-restarted)/,
+    reason: 'Upstream removes the earlier run of a container that has ended again, and forgets how that ended',
+  },
+  {
+    difference: /^event only \w+: Warning BackOff .*restarting failed container/,
+    reason: 'A busy kubelet may look at the pod only when the back-off is over',
+  },
+  {
+    difference: /^status\.(Containers)?Ready\.(reason|message): official "(ContainersNotReady|containers with unready)/,
+    cases: /^delete-(without|in-init)/,
+    reason: 'Upstream fails a deleted Pending pod without updating its conditions; Wherry says PodFailed',
+  },
+  {
+    difference: /observedGeneration: official 1 \| wherry 2/,
+    cases: /^delete-ended$/,
+    reason: 'Upstream does not report the generation that the deletion of an ended pod makes',
+  },
+  {
+    difference: /./,
+    cases: /^(env-secret-with-nul|command-(empty|workdir-relative|workdir-file))$/,
+    reason: 'Refused before the container is made, so the pod waits; containerd makes it and fails to start it',
+  },
+  {
+    difference: /./,
+    cases: /^pod-context-groups-strict$/,
+    reason: 'containerd 1.6 lacks supplementalGroupsPolicy: Strict, so the official node refuses the pod',
+  },
+  {
+    difference: /^output main only \w+: "\[.?k v.?\]/,
+    cases: /^env-file$/,
+    reason: 'v1.34 keeps the quotes of a value in an environment file; Wherry reads the format of v1.35',
+  },
+  {
+    difference:
+      /not found in file|cannot load seccomp|[Nn]o command specified|no such file or directory|[Ff]ailed to pull|Back-off pulling/,
+    cases: /^(env-file-absent-key|context-seccomp-absent|command-none|unmountable-host-parent|image-absent)$/,
+    reason: 'The same failure, with the paths and words of each runtime and system library',
+  },
+  {
+    difference: /CreateContainer(Config)?Error/,
+    cases: /^context-seccomp-absent$/,
+    reason: 'The kubelet reads the profile for Docker, so a missing one is an error of configuration',
+  },
+  {
+    difference: /unknown state: (strconv\.Atoi|port)/,
+    cases: /^probe-unknown-port$/,
+    reason: 'Wherry names the missing port; upstream passes on the error of a number parser',
+  },
+  {
+    difference: /^output main only \w+: "(uid=1234|Groups:)/,
+    cases: /^user-grouped-/,
+    reason: 'containerd drops the group of `USER uid:gid` and runs with group 0; Wherry keeps it',
+  },
+  {
+    difference: /^output main only \w+: "Cap\w+:\\t00000(1ff|03f)feff/,
+    cases: /^context-(privileged|add-all)/,
+    reason: 'Docker 20.10 does not grant PERFMON, BPF and CHECKPOINT_RESTORE as part of ALL',
+  },
+  {
+    difference: /^output main only \w+: "Cap/,
+    cases: /^context-(add-prefixed|drop)$/,
+    reason: 'containerd ignores a capability written with CAP_; Docker and Wherry honour it',
+  },
+  {
+    difference: /ip_unprivileged_port_start|ping_group_range/,
+    cases: /^sysctl-/,
+    reason: 'Wherry opens low ports and ping to all users, as Docker does; containerd 1.6 does not',
+  },
+  {
+    difference: /only wherry: "\.dockerenv/,
+    reason: 'Docker puts this file into every container',
+  },
+  {
+    difference: /only official: Warning FailedToRetrieveImagePullSecret/,
+    cases: /^image-absent-secret$/,
+    reason: 'Wherry reads pull secrets only when it needs them',
+  },
+  {
+    difference: /^event only \w+: Normal ResizeCompleted/,
+    cases: /^resize-/,
+    reason:
+      'The JSON in the message has another order and the generation; v1.34 also reports the sizes before the resize',
+  },
+  {
+    difference: /^output main only official: "kubernetes\.io\/config\.(seen|source)/,
+    reason: 'Upstream adds two annotations of its own to its copy of a pod, and the downward API shows them',
+  },
+];
+
+export const unaccepted = (name: string, differences: readonly string[]): readonly string[] =>
+  differences.filter(
+    (text) => !accepted.some(({ difference, cases }) => difference.test(text) && cases?.test(name) !== false),
+  );

@@ -1,0 +1,23 @@
+import type { Cases } from '../pod-case.ts';
+import { deletion, exits, hooks, restarts } from './life.ts';
+import { admission, image, network, resources } from './placement.ts';
+import { probes, streams } from './probes.ts';
+import { command, env, security } from './process.ts';
+import { volumes } from './volumes.ts';
+
+export const groups: Readonly<Record<string, Cases>> = {
+  exits,
+  restarts,
+  hooks,
+  deletion,
+  probes,
+  streams,
+  env,
+  command,
+  security,
+  volumes,
+  network,
+  resources,
+  admission,
+  image,
+};

@@ -1,0 +1,78 @@
+import { compare } from '../oracle/differences.ts';
+import { newerWords } from './accepted.ts';
+import { type Observation, sortedJson } from './observe.ts';
+
+/** What must differ between two nodes: names, addresses, ids and times. */
+const variable: readonly (readonly [RegExp, string])[] = [
+  [/(node|pods)-[12]\b/g, '$1-N'],
+  [/(?<![\da-f])[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g, 'UID'],
+  [/\b(docker|containerd):\/\/[\da-f]{64}/g, 'CONTAINER'],
+  [/\b[\da-f]{64}\b/g, 'ID'],
+  [/\d{4}-\d\d-\d\dT[\d:]{8}\.\d{9}(Z|[+-][\d:]{5})/g, 'NANOTIME'],
+  [/(?!1970)\d{4}-\d\d-\d\dT[\d:]{8}Z/g, 'TIME'],
+  [/\.\.\d{4}(_\d\d){5}\.\d+/g, '..TIME'],
+  [/10\.2[45]\d\.\d+\.\d+/g, 'POD-IP'],
+  [/\b172\.\d+\.\d+\.\d+/g, 'NODE-IP'],
+  [/\b10\.(9[6-9]|1[01]\d)\.(?!0\.10?\b)\d+\.\d+/g, 'SERVICE-IP'],
+  [/(-IP):[3-6]\d{4}\b/g, '$1:PORT'],
+  [/kube-api-access-\w{5}/g, 'kube-api-access'],
+  [/, used: \d+/g, ', used: BY-OTHER-PODS'],
+  [/kube-(probe|lifecycle)\/1\.\d+/g, 'kube-$1/VERSION'],
+];
+
+const plain = (text: string): string => variable.reduce((old, [pattern, word]) => old.replace(pattern, word), text);
+
+/** What differs, in words that are the same for equal causes. */
+export function differencesOf(official: Observation, wherry: Observation): readonly string[] {
+  const outputs = [...new Set([...Object.keys(official.output), ...Object.keys(wherry.output)])];
+  return [
+    ...(official.unmet === undefined ? [] : [`official waited in vain for ${JSON.stringify(official.unmet)}`]),
+    ...(wherry.unmet === undefined ? [] : [`wherry waited in vain for ${JSON.stringify(wherry.unmet)}`]),
+    ...compare(statusOf(official), statusOf(wherry), 'status'),
+    ...unshared('event', eventsOf(newlyWorded(official)), eventsOf(wherry)),
+    ...outputs.flatMap((name) =>
+      compareOutput(name, plain(official.output[name] ?? ''), plain(withoutReturns(wherry.output[name] ?? ''))),
+    ),
+  ];
+}
+
+/** Conditions by their type, so that a difference names it. */
+function statusOf({ status }: Observation): unknown {
+  const { conditions = [], ...rest } = JSON.parse(sortedJson(status), (_, value) =>
+    typeof value === 'string' ? plain(value) : value,
+  );
+  const types = (conditions as { type: string }[]).map(({ type }) => type);
+  return { ...rest, ...Object.fromEntries(types.map((type, at) => [type, conditions[at]])), conditions: types.join() };
+}
+
+/** How often an event was repeated depends on timing. */
+const eventsOf = ({ events }: Observation): readonly string[] =>
+  events.map(({ type, reason, involvedObject, message, source }) =>
+    plain(
+      `${type} ${reason} ${involvedObject.fieldPath ?? 'pod'} by ${source['component']}@${source['host']}: ${JSON.stringify(message)}`,
+    ),
+  );
+
+function compareOutput(name: string, official: string, wherry: string): readonly string[] {
+  if (official === wherry) return [];
+  const lines = (text: string) =>
+    text
+      .split(/(?<=\n)/)
+      .map((line) => JSON.stringify(line).replace(/(.)\1{40,}/g, (run, one) => `${one}×${run.length}`));
+  const found = unshared(`output ${name.slice(0, 30)}`, lines(official), lines(wherry));
+  return found.length > 0 ? found : [`output ${name}: the same lines in another order or number`];
+}
+
+function unshared(what: string, official: readonly string[], wherry: readonly string[]): readonly string[] {
+  const only = (side: string, these: readonly string[], those: readonly string[]) =>
+    [...new Set(these).difference(new Set(those))].map((line) => `${what} only ${side}: ${line}`);
+  return [...only('official', official, wherry), ...only('wherry', wherry, official)];
+}
+
+function newlyWorded(observation: Observation): Observation {
+  const renewed = (text: string) => newerWords.reduce((old, [words, newer]) => old.replace(words, newer), text);
+  return { ...observation, events: observation.events.map((event) => ({ ...event, message: renewed(event.message) })) };
+}
+
+/** containerd drops a carriage return at the end of a line of the log. Ours keeps every byte. */
+const withoutReturns = (log: string): string => log.replaceAll('\r\n', '\n');

@@ -1,0 +1,74 @@
+// npm run oracle:kubelet -- [group or case…] [--differing] [--resume] [--report] [--fresh]
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { classesOf, reportText } from '../oracle/report.ts';
+import { unaccepted } from './accepted.ts';
+import { groups } from './cases/index.ts';
+import { differencesOf } from './differences.ts';
+import { withNodes } from './nodes.ts';
+import { folder, keep, kept, type NamedCase, type SideName } from './observations.ts';
+import { observe, type Side } from './observe.ts';
+
+const podsAtOnce = 14;
+
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
+  options: {
+    differing: { type: 'boolean' },
+    report: { type: 'boolean' },
+    fresh: { type: 'boolean' },
+    resume: { type: 'boolean' },
+  },
+});
+
+const all = Object.entries(groups).flatMap(([group, cases]) =>
+  Object.entries(cases).map(([name, podCase]) => ({ group, name, podCase })),
+);
+const unknown = positionals.filter((word) => !all.some(({ group, name }) => word === group || word === name));
+if (unknown.length > 0)
+  throw new Error(`No group or case ${unknown.join(', ')}; groups: ${Object.keys(groups).join(', ')}`);
+const chosen = all.filter(
+  ({ group, name }) => positionals.length === 0 || positionals.includes(group) || positionals.includes(name),
+);
+
+function differences(named: NamedCase): readonly string[] {
+  const [official, wherry] = [kept('official', named), kept('wherry', named)];
+  if (official === undefined || wherry === undefined) return ['not observed on both nodes'];
+  return unaccepted(named.name, differencesOf(official, wherry));
+}
+
+async function observeAll(sideName: SideName, side: Side, cases: readonly NamedCase[]): Promise<void> {
+  const waiting = cases.values();
+  const work = async (): Promise<void> => {
+    for (const named of waiting) {
+      const observation = await observe(side, named.name, named.podCase).catch((error: Error) => {
+        process.stderr.write(`${named.name} on ${side.node}: ${error.message}\n`);
+        return undefined;
+      });
+      keep(sideName, named, observation);
+    }
+  };
+  await Promise.all(Array.from({ length: podsAtOnce }, work));
+}
+
+if (!values.report) {
+  const due = chosen.filter((named) => !values.differing || differences(named).length > 0);
+  const ours = due.filter((named) => !values.resume || kept('wherry', named) === undefined);
+  const theirs = due.filter((named) => values.fresh || kept('official', named) === undefined);
+  process.stdout.write(`Running ${ours.length} pods on Wherry's kubelet and ${theirs.length} on the official one\n`);
+  await withNodes(theirs.length > 0, async ({ wherry, official }) => {
+    await Promise.all([observeAll('wherry', wherry, ours), observeAll('official', official, theirs)]);
+  });
+}
+
+const findings = chosen
+  .map((named) => ({ case: named.name, step: 0, differences: differences(named) }))
+  .filter((finding) => finding.differences.length > 0);
+const classes = classesOf(findings);
+const report = join(folder, 'report.txt');
+writeFileSync(report, reportText(classes));
+process.stdout.write(
+  `${chosen.length} pods compared, ${findings.length} differ in ${classes.length} ways: ${report}\n`,
+);
+process.exitCode = findings.length > 0 ? 1 : 0;

@@ -1,0 +1,172 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Cluster } from '../harness/cluster.ts';
+import type { ApiClient, ApiRequest } from '../oracle/api-client.ts';
+import type { Fields, PodCase, Step } from './pod-case.ts';
+
+/** A node, and the namespace of its pods. */
+export interface Side {
+  readonly cluster: Cluster;
+  readonly api: ApiClient;
+  readonly node: string;
+  readonly namespace: string;
+}
+
+export interface PodEvent {
+  readonly type: string;
+  readonly reason: string;
+  readonly message: string;
+  readonly involvedObject: { readonly fieldPath?: string };
+  readonly source: Fields;
+}
+
+/** What a user saw of one pod. Output has one character for each byte. */
+export interface Observation {
+  readonly status: Fields;
+  readonly events: readonly PodEvent[];
+  readonly output: Readonly<Record<string, string>>;
+  /** The step whose condition did not come true. */
+  readonly unmet?: Step;
+}
+
+interface Pod {
+  readonly metadata: { readonly resourceVersion: string; readonly deletionGracePeriodSeconds?: number };
+  readonly spec: Readonly<Record<string, readonly { readonly name: string }[] | undefined>>;
+  readonly status: Fields;
+}
+
+const patienceMs = 100_000;
+const pollMs = 1000;
+const quietMs = 2000;
+
+export async function send({ api }: Side, request: ApiRequest): Promise<unknown> {
+  const { status, body } = await api.send(request);
+  if (status < 200 || status > 299) throw new Error(`${request.method} ${request.path}: ${status} ${body}`);
+  return JSON.parse(body.toString());
+}
+
+export function create(side: Side, object: Fields): Promise<unknown> {
+  const path = `/api/v1/namespaces/${side.namespace}/${String(object['kind']).toLowerCase()}s?fieldValidation=Strict`;
+  const body = JSON.stringify({ apiVersion: 'v1', ...object }).replaceAll('NAMESPACE', side.namespace);
+  return send(side, { method: 'POST', path, body });
+}
+
+/** Makes the pod, takes its steps, and deletes it. */
+export async function observe(side: Side, name: string, { metadata, spec, steps }: PodCase): Promise<Observation> {
+  const run = new PodRun(side, name);
+  const held = { ...metadata, name, finalizers: ['wherry.test/observed'] };
+  await create(side, { kind: 'Pod', metadata: held, spec: { ...spec, nodeName: side.node } });
+  try {
+    for (const step of steps) {
+      if (!(await run.take(step))) return { ...(await run.observation()), unmet: step };
+    }
+    return await run.observation();
+  } finally {
+    await run.remove();
+  }
+}
+
+class PodRun {
+  readonly #side: Side;
+  readonly #name: string;
+  readonly #path: string;
+  readonly #output: Record<string, string> = {};
+  #isDeleted = false;
+
+  constructor(side: Side, name: string) {
+    this.#side = side;
+    this.#name = name;
+    this.#path = `/api/v1/namespaces/${side.namespace}/pods/${name}`;
+  }
+
+  /** @returns false if the step waited in vain */
+  async take(step: Step): Promise<boolean> {
+    if ('status' in step) return matches(step.status, async () => sortedJson((await this.#pod()).status));
+    if ('log' in step) return matches(step.log, () => this.#log('container=main'));
+    if ('event' in step) {
+      const lines = async () => (await this.#events()).map(({ reason, message }) => `${reason} ${message}`).join('\n');
+      return matches(step.event, lines);
+    }
+    if ('delete' in step) {
+      this.#isDeleted = true;
+      await send(this.#side, { method: 'DELETE', path: this.#path, body: step.delete });
+      const progress = ({ metadata, status }: Pod) => `${metadata.deletionGracePeriodSeconds} ${status['phase']}`;
+      return matches('^0 (Succeeded|Failed)', async () => progress(await this.#pod()));
+    }
+    if ('patch' in step) await this.#patch(step.patch, step.subresource);
+    else if ('create' in step) await create(this.#side, step.create);
+    else if ('query' in step) this.#output[`log?${step.query}`] = await this.#log(step.query);
+    else await this.#kubectl(step.kubectl, step.input ?? '');
+    return true;
+  }
+
+  /** Once the pod has not changed for a while. */
+  async observation(): Promise<Observation> {
+    // The sandbox of a pod that has ended is stopped a little later.
+    await matches('^false$', async () => String(isSandboxLeft(await this.#pod())));
+    let pod = await this.#pod();
+    for (let round = 0, before = ''; round < 5 && before !== pod.metadata.resourceVersion; round += 1) {
+      before = pod.metadata.resourceVersion;
+      await sleep(quietMs);
+      pod = await this.#pod();
+    }
+    // A deleted pod's containers may be removed at any moment.
+    const lists = this.#isDeleted ? [] : ['initContainers', 'containers', 'ephemeralContainers'];
+    for (const { name } of lists.flatMap((list) => pod.spec[list] ?? [])) {
+      this.#output[name] = await this.#log(`container=${name}`);
+    }
+    return { status: pod.status, events: await this.#events(), output: this.#output };
+  }
+
+  async remove(): Promise<void> {
+    await send(this.#side, { method: 'DELETE', path: this.#path, body: { gracePeriodSeconds: 1 } });
+    await this.#patch({ metadata: { finalizers: null } });
+  }
+
+  async #kubectl(args: readonly string[], input: string): Promise<void> {
+    const named = args.map((arg) => (arg === 'POD' ? this.#name : arg));
+    const { code, stdout, stderr } = await this.#side.cluster.kubectl(['-n', this.#side.namespace, ...named], {
+      input,
+    });
+    this.#output[args.join(' ')] = `exit ${code}\n${stdout}\nstderr:\n${stderr}`;
+  }
+
+  #patch(body: Fields, subresource?: string): Promise<unknown> {
+    const path = subresource === undefined ? this.#path : `${this.#path}/${subresource}`;
+    const headers = { 'content-type': 'application/strategic-merge-patch+json' };
+    return send(this.#side, { method: 'PATCH', path, headers, body });
+  }
+
+  #pod(): Promise<Pod> {
+    return send(this.#side, { method: 'GET', path: this.#path }) as Promise<Pod>;
+  }
+
+  async #events(): Promise<readonly PodEvent[]> {
+    const path = `/api/v1/namespaces/${this.#side.namespace}/events?fieldSelector=involvedObject.name=${this.#name}`;
+    return ((await send(this.#side, { method: 'GET', path })) as { items: PodEvent[] }).items;
+  }
+
+  async #log(query: string): Promise<string> {
+    const { status, body } = await this.#side.api.send({ method: 'GET', path: `${this.#path}/log?${query}` });
+    return status === 200 ? body.toString('latin1') : `${status} ${JSON.parse(body.toString()).message}`;
+  }
+}
+
+function isSandboxLeft({ status }: Pod): boolean {
+  const text = sortedJson(status);
+  return /"phase":"(Succeeded|Failed)"/.test(text) && text.includes('"True","type":"PodReadyToStartContainers"');
+}
+
+async function matches(expression: string, read: () => Promise<string>): Promise<boolean> {
+  for (const endMs = Date.now() + patienceMs; Date.now() < endMs; await sleep(pollMs)) {
+    if (new RegExp(expression, 'm').test(await read())) return true;
+  }
+  return false;
+}
+
+/** With the keys of each object in alphabetical order. */
+export const sortedJson = (value: unknown): string =>
+  JSON.stringify(value, (_, inner) =>
+    typeof inner === 'object' && inner !== null && !Array.isArray(inner)
+      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : inner,
+  );

@@ -1,0 +1,82 @@
+import { imageOf } from './images.ts';
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+export type Step =
+  /** Waits until the pod's status as JSON, or its events or its log, match an expression. */
+  | { readonly status: string }
+  | { readonly event: string }
+  | { readonly log: string }
+  /** Deletes the pod, and waits until its kubelet has confirmed that. A finalizer keeps its last status. */
+  | { readonly delete: Fields }
+  /** A strategic merge patch of the pod. */
+  | { readonly patch: Fields; readonly subresource?: string }
+  | { readonly create: Fields }
+  /** Records the log that a query gives. */
+  | { readonly query: string }
+  /** Records what kubectl prints. POD stands for the pod's name. */
+  | { readonly kubectl: readonly string[]; readonly input?: string };
+
+/** After the last step the status, the events and the logs of all containers are recorded. */
+export interface PodCase {
+  readonly metadata?: Fields;
+  /** NAMESPACE stands for the pod's namespace. */
+  readonly spec: Fields;
+  readonly steps: readonly Step[];
+}
+
+export type Cases = Readonly<Record<string, PodCase>>;
+
+export const ended: Step = { status: '"phase":"(Succeeded|Failed)"' };
+export const running: Step = { status: '"phase":"Running"' };
+export const ready: Step = { status: '"status":"True","type":"Ready"' };
+export const deleted: Step = { delete: {} };
+export const waiting = (reason: string): Step => ({ status: `"reason":"${reason}"` });
+/** For a pod that may also be refused its container. */
+export const endedOrStuck: Step = {
+  status: '"phase":"(Succeeded|Failed)"|"reason":"(CreateContainer\\w*Error|InvalidImageName|ErrImageNeverPull)"',
+};
+
+/** Runs until SIGTERM, and says when it is prepared for that. */
+export const serve = 'trap "exit 0" TERM; echo up; sleep 3600 & wait';
+export const up: Step = { log: '^up$' };
+
+export const sh = (script: string): readonly string[] => ['sh', '-c', script];
+
+export const container = (name: string, script: string, fields: Fields = {}): Fields => ({
+  name,
+  image: imageOf('plain'),
+  command: sh(script),
+  ...fields,
+});
+
+/** A pod with the one container `main`, which is not restarted. */
+export const pod = (script: string, fields: Fields = {}, spec: Fields = {}, steps = [endedOrStuck]): PodCase => ({
+  spec: {
+    restartPolicy: 'Never',
+    automountServiceAccountToken: false,
+    containers: [container('main', script, fields)],
+    ...spec,
+  },
+  steps,
+});
+
+/** A case for each row, named `<prefix>-<row>`. */
+export const table = <Row>(prefix: string, rows: Readonly<Record<string, Row>>, make: (row: Row) => PodCase): Cases =>
+  Object.fromEntries(Object.entries(rows).map(([name, row]) => [`${prefix}-${name}`, make(row)]));
+
+const base64 = (text: string): string => Buffer.from(text, 'latin1').toString('base64');
+
+/** Objects that are in the namespace before any pod. */
+export const fixtures: readonly Fields[] = [
+  {
+    kind: 'ConfigMap',
+    metadata: { name: 'settings' },
+    data: { a: 'one', 'b.c': 'two\nlines\n', '1st': '$(a)', empty: '' },
+    binaryData: { bytes: base64('\x00\xff') },
+  },
+  { kind: 'ConfigMap', metadata: { name: 'nothing' } },
+  { kind: 'Secret', metadata: { name: 'secret' }, data: { a: base64('hidden'), 'd-e': base64(' spaced ') } },
+  { kind: 'Secret', metadata: { name: 'binary' }, data: { nul: base64('a\x00b') } },
+  { kind: 'Service', metadata: { name: 'my-db' }, spec: { ports: [{ name: 'a-b', port: 53, protocol: 'UDP' }] } },
+];
