@@ -38,7 +38,7 @@ export const deployments: Record<string, Scenario> = {
   'deployment-paused': {
     async play(p) {
       await p.create(deployment({ replicas: 2, paused: true }));
-      await p.settle();
+      await p.settle('Deployment web:status.observedGeneration=true');
       const pause = (paused: boolean) => ({ spec: { paused } });
       for (const patch of [pause(false), pause(true), newImage('unready:2'), replicas(3), pause(false), pause(true)]) {
         await p.patch('Deployment/web', patch);

@@ -89,6 +89,7 @@ export function startAttachDetach(context: ControllerContext): void {
       uses: pods.byIndex(BY_NODE, key).flatMap(usesOf),
       attachments: attachments.list(),
       volume: (name) => volumes.get(name),
+      usersOf: ({ spec }) => pods.byIndex(BY_CLAIM, `${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`),
       nameOf: attachmentName,
       nowMs: clock.now(),
     });

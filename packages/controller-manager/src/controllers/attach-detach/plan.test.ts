@@ -13,7 +13,7 @@ const attachment = (on: string, attached: boolean, error?: string): VolumeAttach
   status: { attached, ...(error !== undefined && { attachError: { message: error } }) },
 });
 const foreign: VolumeAttachment = { ...attachment('n', true), metadata: { name: 'somebody else’s' } };
-const told = { volumesAttached: [{ name, devicePath: 'pv on n' }] };
+const told = { volumesAttached: [{ name, devicePath: '' }] };
 const outOfService = { key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' } as const;
 const silentSince = (time: string) => [{ type: 'Ready', status: 'Unknown', lastTransitionTime: time }];
 
@@ -23,6 +23,7 @@ function plan(given: Partial<AttachInput>): string {
     uses: [],
     attachments: [],
     volume: () => disk,
+    usersOf: () => [],
     nameOf: (one, on) => `${one.metadata?.name} on ${on}`,
     nowMs: Date.parse('2026-01-01T01:00:00Z'),
     ...given,
@@ -55,6 +56,15 @@ it.each<readonly [string, Partial<AttachInput>, string]>([
     'does not attach to two nodes at once',
     { uses: used, attachments: [attachment('other', true)] },
     'Multi-Attach error for volume "pv" Volume is already exclusively attached to one node and can\'t be attached to another',
+  ],
+  [
+    'names the pods that have it on another node',
+    {
+      uses: used,
+      attachments: [attachment('other', true)],
+      usersOf: () => [pod(), { metadata: { name: 'first' }, spec: { containers: [], nodeName: 'other' } }],
+    },
+    'Multi-Attach error for volume "pv" Volume is already used by pod(s) first',
   ],
   ['detaches what nobody needs', { attachments: [attachment('n', true)], node: node(told) }, 'detach pv on n, tell 0'],
   [

@@ -14,6 +14,8 @@ export interface AttachInput {
   /** All that exist, of other nodes too. */
   readonly attachments: readonly VolumeAttachment[];
   readonly volume: (name: string) => PersistentVolume | undefined;
+  /** Pods of all nodes that use the volume's claim. */
+  readonly usersOf: (volume: PersistentVolume) => readonly Pod[];
   /** Upstream's name for the attachment of a volume to a node: everybody who looks for it computes it. */
   readonly nameOf: (volume: PersistentVolume, node: string) => string;
   readonly nowMs: number;
@@ -66,8 +68,7 @@ export function planAttachments(input: AttachInput): AttachPlan {
   const events: AttachEvent[] = [];
   for (const [name, { pod, volume }] of needed) {
     const present = here.get(name);
-    const problem =
-      present === undefined ? elsewhere(volume, attachments, nodeName) : present.status?.attachError?.message;
+    const problem = present === undefined ? elsewhere(input, volume) : present.status?.attachError?.message;
     const label = `"${volume.metadata?.name ?? ''}"`;
     if (problem !== undefined) {
       const words = present === undefined ? 'Multi-Attach error' : 'AttachVolume.Attach failed';
@@ -90,17 +91,17 @@ export function planAttachments(input: AttachInput): AttachPlan {
 }
 
 /** Why a volume for one node at a time cannot come to this one; undefined if it can. */
-function elsewhere(
-  { metadata, spec }: PersistentVolume,
-  attachments: readonly VolumeAttachment[],
-  nodeName: string,
-): string | undefined {
-  const isShared = (spec?.accessModes ?? []).some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany');
-  const isAway = attachments.some(
-    (attachment) => volumeNameOf(attachment) === metadata?.name && attachment.spec.nodeName !== nodeName,
-  );
-  if (isShared || !isAway) return undefined;
-  return "Volume is already exclusively attached to one node and can't be attached to another";
+function elsewhere({ node, attachments, usersOf }: AttachInput, volume: PersistentVolume): string | undefined {
+  const isShared = (volume.spec?.accessModes ?? []).some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany');
+  const others = attachments
+    .filter((attachment) => volumeNameOf(attachment) === volume.metadata?.name)
+    .map(({ spec }) => spec.nodeName)
+    .filter((name) => name !== node.metadata?.name);
+  if (isShared || others.length === 0) return undefined;
+  const users = usersOf(volume).filter((pod) => others.includes(pod.spec?.nodeName ?? '') && !isPodTerminal(pod));
+  return users.length > 0
+    ? `Volume is already used by pod(s) ${users.map(({ metadata }) => metadata?.name).join(', ')}`
+    : "Volume is already exclusively attached to one node and can't be attached to another";
 }
 
 function newAttachment(name: string, { metadata, spec }: PersistentVolume, nodeName: string): VolumeAttachment {
@@ -136,9 +137,9 @@ function attachedVolumes(
 ): readonly AttachedVolume[] {
   return [...here]
     .filter(([, attachment]) => attachment.status?.attached === true && !leaving.includes(attachment))
-    .flatMap(([devicePath, attachment]) => {
+    .flatMap(([, attachment]) => {
       const volume = find(volumeNameOf(attachment));
-      return volume === undefined ? [] : [{ name: uniqueName(volume), devicePath }];
+      return volume === undefined ? [] : [{ name: uniqueName(volume), devicePath: '' }];
     })
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
