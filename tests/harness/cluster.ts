@@ -45,7 +45,6 @@ export class Cluster extends KubectlUser {
   async up(): Promise<string> {
     mkdirSync(this.home, { recursive: true });
     await this.down();
-    this.#started = true;
     const { nodes, port } = this.#options;
     const flags = await this.#flags();
     if (nodes > 0 && !flags.includes('hollow')) await ensureBusybox();
@@ -73,6 +72,7 @@ export class Cluster extends KubectlUser {
 
   wherry(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
     const [verb = '', ...rest] = args;
+    if (verb === 'up') this.#started = true;
     const named = ['up', 'down', 'status', 'daemon', 'node'].includes(verb) ? withName(verb, rest, this.name) : args;
     const environment = { WHERRY_HOME: this.home, KUBECONFIG: this.kubeconfig, ...options.environment };
     return run('sh', [join(repository, 'wherry'), ...named], { ...options, environment });

@@ -1,0 +1,39 @@
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { condaPrograms } from '../harness/conda-programs.ts';
+import { unaccepted } from './accepted.ts';
+import { groups } from './cases/index.ts';
+import { differencesOf } from './differences.ts';
+import { withNodes } from './nodes.ts';
+import { observe } from './observe.ts';
+import { officialVersion } from './official-node.ts';
+
+/** Pods that run once and end, so that their outcome does not depend on timing. `npm run oracle:kubelet` runs all. */
+const share = [
+  'user-numeric-group',
+  'context-add-and-drop',
+  'fsgroup-secret',
+  'mount-nested',
+  'env-references',
+  'log-bytes',
+];
+const cases = Object.assign({}, ...Object.values(groups));
+
+const hasCgroupV1 = existsSync('/sys/fs/cgroup/cpuset/cpuset.cpus');
+const canRun = hasCgroupV1 && (await condaPrograms([`kubernetes-node=${officialVersion}`])) !== undefined;
+
+test.skipIf(!canRun)(
+  'pods have the status and logs that the official kubelet gives them (cgroup v1 only)',
+  async () => {
+    await withNodes(true, async ({ official, wherry }) => {
+      // On a busy machine the official kubelet adds events about its own retries.
+      const seen = async (side, name) => ({ ...(await observe(side, name, cases[name])), events: [] });
+      const compared = share.map(async (name) => {
+        const [theirs, ours] = await Promise.all([seen(official, name), seen(wherry, name)]);
+        expect(theirs.status.phase, name).toBe('Succeeded');
+        return unaccepted(name, differencesOf(theirs, ours)).map((difference) => `${name}: ${difference}`);
+      });
+      expect((await Promise.all(compared)).flat()).toEqual([]);
+    });
+  },
+);
