@@ -74,10 +74,14 @@ export class ControlPlane extends KubectlUser {
   }
 
   async #ready(): Promise<void> {
-    await eventually('the API server is ready', async () => {
-      if (this.#running[0]?.exitCode !== null) throw new Error(`it ended:\n${this.#output}`);
-      await this.kubectlOk(['get', '--raw', '/readyz']);
-    });
+    await eventually(
+      'the API server is ready',
+      async () => {
+        if (this.#running[0]?.exitCode !== null) throw new Error(`it ended:\n${this.#output}`);
+        await this.kubectlOk(['get', '--raw', '/readyz']);
+      },
+      { timeoutMs: 240_000 },
+    );
   }
 
   #serverFlags(port: number): readonly string[] {
