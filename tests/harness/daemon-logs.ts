@@ -13,7 +13,7 @@ const ERROR = 50;
 /** A warning that one daemon repeats more often counts as endless. Outages in tests cause far fewer. */
 const REPEATS_MAX = 1_000;
 
-/** The records of one daemon that have the same level and message. */
+/** The records of one daemon that have the same level and message, about the same resource or node. */
 interface LoggedMessage {
   readonly daemon: string;
   readonly level: number;
@@ -54,7 +54,8 @@ function loggedMessages(folder: string): readonly LoggedMessage[] {
       const level = Number(/^\{"level":(\d+)/.exec(line)?.[1] ?? 0);
       if (level < WARNING) continue;
       const message = /"msg":"((?:[^"\\]|\\.)*)"\}$/.exec(line)?.[1] ?? '';
-      const key = `${daemon} ${level} ${message}`;
+      const subject = /"(?:resource|node)":"([^"]*)"/.exec(line)?.[1];
+      const key = `${daemon} ${level} ${message} ${subject}`;
       const found = messages.get(key) ?? { daemon, level, message, count: 0, example: line };
       found.count++;
       messages.set(key, found);

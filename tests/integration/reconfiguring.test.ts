@@ -7,7 +7,7 @@ import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 import { run } from '../harness/run.ts';
 
-const cluster = new Cluster({ name: 'reconfigured', nodes: 0, port: 17_511 });
+const cluster = new Cluster({ name: 'reconfigured', nodes: 0, port: 17_511, expectedErrors: ['start failed'] });
 const read = (file: string) => readFileSync(join(cluster.home, cluster.name, file), 'utf8');
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
