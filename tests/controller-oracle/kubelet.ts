@@ -12,7 +12,7 @@ const now = (): string => new Date().toISOString().replace(/\.\d+/, '');
 
 /**
  * Acts as the kubelet of every node: reports pods' status, finishes their deletion and renews the nodes' leases. Also
- * acts as the CSI attacher.
+ * acts as the CSI attacher. A node named `*.silent` gets no lease.
  */
 export function startKubelet(side: Side): () => void {
   const nodes = new Set<string>();
@@ -21,7 +21,7 @@ export function startKubelet(side: Side): () => void {
   const failed = (error: Error): void => side.fail(error);
   side.onChange = (item) => {
     const { name, uid = '', namespace } = item.metadata;
-    if (item.kind === 'Node') nodes.add(name);
+    if (item.kind === 'Node' && !name.endsWith('.silent')) nodes.add(name);
     if (item.kind === 'VolumeAttachment' && at(item, 'status.attached') !== true) {
       side.send('PATCH', `${pathOf(item.kind)}/${name}/status`, { status: { attached: true } }, [404]).catch(failed);
     }

@@ -16,6 +16,10 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/\b10\.2\.\d+\.\d+/g, '<pod IP>'],
   [/"10\.(0|9[6-9]|1[01]\d)\.\d+\.\d+"/g, '"<cluster IP>"'],
   [/-----BEGIN CERTIFICATE[^"]*/g, '<certificate>'],
+  [/"LS0tLS1CRUdJTi[^"]*/g, '"<PEM in base64>'],
+  [/"ZXlK[^"]*/g, '"<token in base64>'],
+  [/X509SHA256=\w+/g, '<credential>'],
+  [/10\.244\.\d+\.0\//g, '<pod CIDR>/'],
   [/(pods \\"[\w.<>:-]+-)[b-z2-9]{5}(\\" is forbidden)/g, '$1*$2'],
 ];
 /** Events that report a lost race, which either side may or may not have. */

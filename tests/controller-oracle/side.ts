@@ -53,6 +53,11 @@ export class Side {
     const common = [`--kubeconfig=${plane.kubeconfig}`, '--leader-elect=false', '--secure-port=0'];
     const managerFlags = [
       `--root-ca-file=${join(plane.home, 'pki/ca.crt')}`,
+      `--service-account-private-key-file=${join(plane.home, 'pki/sa.key')}`,
+      `--cluster-signing-cert-file=${join(plane.home, 'pki/ca.crt')}`,
+      `--cluster-signing-key-file=${join(plane.home, 'pki/ca.key')}`,
+      '--allocate-node-cidrs=true',
+      '--cluster-cidr=10.244.0.0/16',
       '--node-monitor-period=1s',
       '--horizontal-pod-autoscaler-sync-period=3s',
     ];

@@ -1,4 +1,5 @@
 import type { Scenario } from '../play.ts';
+import { administration } from './administration.ts';
 import { deployments } from './deployments.ts';
 import { jobs } from './jobs.ts';
 import { policies } from './policies.ts';
@@ -15,4 +16,5 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...policies,
   ...volumes,
   ...scheduling,
+  ...administration,
 };

@@ -13,6 +13,17 @@ const using = (name: string, claimName: string, spec = {}) =>
   pod(name, 'a', { volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }], ...spec });
 
 export const volumes: Record<string, Scenario> = {
+  'volume-expansion': {
+    async play(p) {
+      await p.create({ ...storageClass(p.name, 'example.com', 'Immediate'), allowVolumeExpansion: true });
+      await p.create(volume(p, 'data', '1Gi'));
+      await p.settle(`PersistentVolume ${p.name}.data:status.phase=Available`);
+      await p.create(claim('data', '1Gi', { storageClassName: p.name }));
+      await p.settle('PersistentVolumeClaim data:status.phase=Bound');
+      await p.patch('PersistentVolumeClaim/data', { spec: { resources: { requests: { storage: '2Gi' } } } });
+      await p.settle();
+    },
+  },
   'volume-binding': {
     async play(p) {
       const own = { storageClassName: p.name };

@@ -46,6 +46,19 @@ describe('the Secret of a service account', () => {
     expect(stored()).toBeUndefined();
   });
 
+  it('is taken off the list of its account when it is deleted', async () => {
+    world = new World('serviceaccount-token-controller');
+    await world.client.create(resources.serviceaccounts, {
+      ...account,
+      secrets: [{ name: 'robot' }, { name: 'other' }],
+    });
+    await world.client.create(resources.secrets, tokenSecret);
+    await world.run(1_000);
+    await world.client.delete(resources.secrets, 'robot', { namespace: 'ns' });
+    await world.run(1_000);
+    expect(world.api.list(resources.serviceaccounts)[0]?.secrets).toEqual([{ name: 'other' }]);
+  });
+
   it('is not kept without an account', async () => {
     world = new World('serviceaccount-token-controller');
     await world.client.create(resources.secrets, tokenSecret);

@@ -20,7 +20,13 @@ export function startServiceAccountTokens(context: ControllerContext): void {
   const secrets = caches.of(resources.secrets);
   const accounts = caches.of(resources.serviceaccounts);
   const keyed = new Keyed(context, name);
-  keyed.follow(secrets, (change) => (change.object.type === TOKEN_TYPE ? [change.key] : []));
+  /** Token Secrets that are gone, until their accounts no longer list them. */
+  const deleted = new Map<string, Secret>();
+  keyed.follow(secrets, (change) => {
+    if (change.object.type !== TOKEN_TYPE) return [];
+    if (change.kind === 'deleted') deleted.set(change.key, change.object);
+    return [change.key];
+  });
   keyed.follow(accounts, (change) =>
     change.kind === 'deleted'
       ? secrets.list().flatMap((secret) => (isTokenOf(secret, change.key) ? [keyOf(secret)] : []))
@@ -28,6 +34,9 @@ export function startServiceAccountTokens(context: ControllerContext): void {
   );
   keyed.run(WORKERS, [anyCache(secrets), anyCache(accounts)], async (at, signal) => {
     const secret = secrets.get(at);
+    const gone = deleted.get(at);
+    if (gone !== undefined && secret === undefined) await unlist(at, gone, signal);
+    if (deleted.get(at) === gone) deleted.delete(at);
     if (secret?.type !== TOKEN_TYPE || secret.metadata?.deletionTimestamp !== undefined) return undefined;
     const account = accounts.get(accountOf(secret)) ?? (await findAccount(accountOf(secret), signal));
     try {
@@ -60,6 +69,18 @@ export function startServiceAccountTokens(context: ControllerContext): void {
     keyed.own.wrote(at, secrets, resourceVersion);
     const actions = [{ verb: 'update', key: `secrets/${at}`, resourceVersion }];
     keyed.acted(at, [secret, account], 'the Secret lacks what a token needs', actions);
+  }
+
+  /** A conflict is thrown, so that it is tried again. */
+  async function unlist(at: string, secret: Secret, signal: AbortSignal): Promise<void> {
+    const account = await findAccount(accountOf(secret), signal);
+    if (account?.secrets === undefined || isOfAnother(secret, account)) return;
+    const others = account.secrets.filter((listed) => listed.name !== secret.metadata?.name);
+    if (others.length === account.secrets.length) return;
+    const written = await client.update(resources.serviceaccounts, { ...account, secrets: others }, { signal });
+    const { resourceVersion } = written.metadata ?? {};
+    const actions = [{ verb: 'update', key: `serviceaccounts/${accountOf(secret)}`, resourceVersion }];
+    keyed.acted(at, [account], 'its token Secret is gone', actions);
   }
 
   async function remove(at: string, secret: Secret, signal: AbortSignal): Promise<void> {

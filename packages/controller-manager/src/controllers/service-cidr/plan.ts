@@ -18,8 +18,7 @@ const READY = { status: 'True', reason: '', message: 'Kubernetes Service CIDR is
 const TERMINATING = {
   status: 'False',
   reason: 'Terminating',
-  message:
-    'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR with the same range',
+  message: 'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR',
 } as const;
 
 /** One step towards a range that is protected and ready, or gone once nothing depends on it. */
