@@ -62,7 +62,9 @@ it('an important pod takes the place of a lesser one, and can tell why', async (
   expect((await cluster.get<Node>(['node', 'node-1'])).status?.allocatable?.[seat]).toBe('1');
 
   await cluster.apply(sitting('second', 'host'));
-  await cluster.kubectlOk(['wait', 'pod/first', '-n', namespace, '--for=condition=DisruptionTarget', '--timeout=60s']);
+  // Not --for=condition: deletion raises the pod's generation above the condition's observedGeneration, as upstream.
+  const disrupted = '--for=jsonpath={.status.conditions[?(@.type=="DisruptionTarget")].status}=True';
+  await cluster.kubectlOk(['wait', 'pod/first', '-n', namespace, disrupted, '--timeout=60s']);
   await cluster.kubectlOk(['wait', 'pod/first', '-n', namespace, '--for=jsonpath={.status.phase}=Succeeded']);
   await cluster.kubectlOk(['wait', 'pod/second', '-n', namespace, '--for=condition=Ready', '--timeout=60s']);
   expect((await cluster.get<Pod>(['pod', 'second', '-n', namespace])).spec?.nodeName).toBe('node-1');
