@@ -9,7 +9,12 @@ import { eventually } from '../harness/eventually.ts';
 import { pathWith } from '../harness/nft-versions.ts';
 import { succeed } from '../harness/run.ts';
 
-const cluster = new Cluster({ name: 'net-firewalls', nodes: 1, port: 17_611 });
+const cluster = new Cluster({
+  name: 'net-firewalls',
+  nodes: 1,
+  port: 17_611,
+  expectedErrors: ['cannot bring network policies into force', 'cannot bring service rules into force'],
+});
 const programs = join(cluster.home, 'programs');
 let nodeIp = '';
 
