@@ -1,17 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { codeOnly, matches, readSources, root, type Source } from './sources.ts';
+import { boundaries, codeOnly, matches, readSources, root, type Source } from './sources.ts';
 
-interface Boundaries {
-  /** Package → what it may import of the others: `name`, or `name/door`. */
-  readonly packages: Readonly<Record<string, readonly string[]>>;
-  readonly pureFolders: readonly string[];
-  /** Where the host's clock, randomness, environment and console may be touched. */
-  readonly hostAccess: readonly string[];
-}
-
-const boundaries = JSON.parse(readFileSync(join(root, 'boundaries.json'), 'utf8')) as Boundaries;
 const sources = readSources('packages').filter(({ path }) => path.includes('/src/'));
 const production = sources.filter(({ path }) => !path.endsWith('.test.ts'));
 const packageOf = (path: string): string => path.split('/')[1] ?? '';
@@ -27,7 +18,7 @@ describe('boundaries', () => {
     expect(new Set(production.map(({ path }) => packageOf(path)))).toEqual(new Set(Object.keys(boundaries.packages)));
   });
 
-  it('lets each package import only what boundaries.json allows, and only by its door', () => {
+  it('lets each package import only what boundaries.json allows, and only by its entry point', () => {
     const found = offences(sources, ({ path, imports }) => {
       const allowed = boundaries.packages[packageOf(path)] ?? [];
       return imports
@@ -66,7 +57,7 @@ describe('boundaries', () => {
     expect(offences(guarded, ({ text }) => codeOnly(text).match(banned) ?? [])).toEqual([]);
   });
 
-  it('lets only the API server open the door into the store', () => {
+  it('lets only the API server import the store', () => {
     const users = sources.filter(({ imports }) =>
       imports.some(({ specifier }) => specifier.startsWith('@wherry/store')),
     );

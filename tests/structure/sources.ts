@@ -4,6 +4,20 @@ import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 
+interface Boundaries {
+  /** Package → what it may import of the others: `name`, or `name/subpath`. */
+  readonly packages: Readonly<Record<string, readonly string[]>>;
+  /** Package → its layers, lowest first. A layer lists folders of src/, separated by spaces. */
+  readonly layers: Readonly<Record<string, readonly string[]>>;
+  readonly pureFolders: readonly string[];
+  /** Where the host's clock, randomness, environment and console may be touched. */
+  readonly hostAccess: readonly string[];
+}
+
+export const boundaries = JSON.parse(readFileSync(join(root, 'boundaries.json'), 'utf8')) as Boundaries;
+
+export const isTestSupport = (path: string): boolean => /\/testing(\/|\.ts$)|test-(support|cluster)\.ts$/.test(path);
+
 export interface Source {
   /** Relative to the repository. */
   readonly path: string;
@@ -14,12 +28,12 @@ export interface Source {
 
 const IMPORT = /(?:^|\n)\s*(import|export)\s+(type\s+)?(?:[^'";]*?\sfrom\s+)?'([^']+)'|\bimport\(\s*'([^']+)'\s*\)/g;
 
-/** Every TypeScript source below a folder of the repository, generated ones aside. */
-export function readSources(folder: string): Source[] {
+/** Every TypeScript source below a folder of the repository; generated ones only on request. */
+export function readSources(folder: string, { generated = false } = {}): Source[] {
   const paths = readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith('.ts'))
     .map((entry) => relative(root, join(entry.parentPath, entry.name)))
-    .filter((path) => !path.includes('node_modules') && !path.includes('/generated/'));
+    .filter((path) => !path.includes('node_modules') && (generated || !path.includes('/generated/')));
   return paths.map((path) => {
     const text = readFileSync(join(root, path), 'utf8');
     const imports = [...withoutComments(text).matchAll(IMPORT)].map((match) => ({

@@ -1,8 +1,9 @@
 // The words that all of Wherry's processes speak. No I/O.
+
 export { ScheduleError } from './cron/fields.ts';
 export * from './cron/schedule.ts';
 export { applyDefaults } from './defaults/apply-defaults.ts';
-
+export * from './deprecated.ts';
 export * from './facts/decode.ts';
 export { emptyValue, jsonKind } from './facts/go-values.ts';
 export type * from './facts/schema.ts';
@@ -11,9 +12,6 @@ export { facts } from './facts/table.ts';
 export { canonicalTime, TimeFormatError } from './facts/time.ts';
 export { resources, resourceTable } from './generated/resources.ts';
 export type * from './generated/types.ts';
-export { byBytes, goEscaped, goJson, withSortedKeys } from './go-json/go-json.ts';
-export * from './go-json/int64.ts';
-export * from './go-json/own-keys.ts';
 export * from './json-path/json-path.ts';
 export * from './meta/conditions.ts';
 export * from './meta/int-or-string.ts';

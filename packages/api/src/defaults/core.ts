@@ -1,5 +1,6 @@
 // Defaults of the core group's other kinds.
 
+import { setOwn } from '@wherry/formats';
 import type {
   Endpoints,
   LimitRange,
@@ -14,7 +15,6 @@ import type {
   Service,
   ServiceSpec,
 } from '../generated/types.ts';
-import { setOwn } from '../go-json/own-keys.ts';
 import type { Draft } from './draft.ts';
 import { defaultTemplate } from './pod.ts';
 import { fillResources, roundResources } from './resource-list.ts';

@@ -1,5 +1,5 @@
 // Amounts finer than a thousandth are rounded up, wherever a list of resources stands.
-import { ownValue, setOwn } from '../go-json/own-keys.ts';
+import { ownValue, setOwn } from '@wherry/formats';
 import { milliValue, quantityOfMilli } from '../quantity/quantity.ts';
 
 type ResourceList = Record<string, string>;

@@ -1,5 +1,5 @@
 // Turns parsed JSON into an object of a kind, as Go's decoder and a trip through Go's encoder would.
-import { isInt64, isJsonNumber, parseJson } from '../go-json/int64.ts';
+import { isInt64, isJsonNumber, parseJson } from '@wherry/formats';
 import { canonicalQuantity, QuantityFormatError } from '../quantity/quantity.ts';
 import { emptyValue, goType, jsonKind } from './go-values.ts';
 import type { Field, ObjectNode, SchemaNode } from './schema.ts';

@@ -1,6 +1,5 @@
 // Paths into JSON values as kubectl and definitions of custom resources write them: `.spec.ports[0].name`, `.a[?(@.b=="c")].d`.
-import { byBytes } from '../go-json/go-json.ts';
-import { byNumericValue, isJsonNumber, jsonInteger } from '../go-json/int64.ts';
+import { byBytes, byNumericValue, isJsonNumber, jsonInteger } from '@wherry/formats';
 
 /** A path that cannot be read, with the text where it ends. */
 export class JsonPathSyntaxError extends Error {

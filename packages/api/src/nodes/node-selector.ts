@@ -1,7 +1,7 @@
 // Whether a node satisfies what a pod or volume asks of it.
 
+import { ownValue } from '@wherry/formats';
 import type { Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from '../generated/types.ts';
-import { ownValue } from '../go-json/own-keys.ts';
 import { type LabelOperator, type Labels, requirementMatches } from '../selectors/label-selector.ts';
 
 const operators: Readonly<Record<string, LabelOperator>> = {

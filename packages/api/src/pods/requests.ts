@@ -1,7 +1,7 @@
 // What a pod asks of its node.
 
+import { ownValue, setOwn } from '@wherry/formats';
 import type { Container, Pod, PodSpec } from '../generated/types.ts';
-import { ownValue, setOwn } from '../go-json/own-keys.ts';
 import { formatQuantity, milliValue, parseQuantity, type Quantity, quantityValue } from '../quantity/quantity.ts';
 
 /** Amount by resource name: `cpu` in millicores, everything else in whole units (bytes for memory). */

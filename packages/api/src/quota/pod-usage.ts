@@ -1,7 +1,7 @@
 // What a pod takes of a quota.
 
+import { ownValue } from '@wherry/formats';
 import type { Pod, ResourceRequirements } from '../generated/types.ts';
-import { ownValue } from '../go-json/own-keys.ts';
 import { podLimits, podRequests, type ResourceAmounts } from '../pods/requests.ts';
 import { parseQuantity, type Quantity, type QuantityFormat } from '../quantity/quantity.ts';
 import { oneItem } from './amounts.ts';

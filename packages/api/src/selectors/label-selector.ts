@@ -1,7 +1,7 @@
 // Label selectors: compiled requirements, and the LabelSelector objects that specs hold.
 
+import { ownValue } from '@wherry/formats';
 import type { LabelSelector } from '../generated/types.ts';
-import { ownValue } from '../go-json/own-keys.ts';
 import { labelValueProblems, qualifiedNameProblems } from '../names/names.ts';
 import { aggregateText, type FieldError, forbiddenField, invalidValue, required } from '../status/field-error.ts';
 

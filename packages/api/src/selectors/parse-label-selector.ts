@@ -1,5 +1,5 @@
 // The text form of label selectors: `app=web,tier in (a, b),!canary,version>3`. Grammar and messages are upstream's.
-import { ownValue } from '../go-json/own-keys.ts';
+import { ownValue } from '@wherry/formats';
 import { qualifiedNameProblems } from '../names/names.ts';
 import { invalidValue } from '../status/field-error.ts';
 import {

@@ -1,6 +1,6 @@
 import { type CertificateSigningRequest, type ClusterTrustBundle, forbidden, type StatusError } from '@wherry/api';
+import { sameValue } from '@wherry/kinds';
 import { type Authorizer, resourceQuestion } from '../auth/attributes.ts';
-import { sameValue } from '../kinds/equality.ts';
 import { requestedSubject } from './certificate-request.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './chain.ts';
 import { changesOnlyCollection } from './collection-fields.ts';

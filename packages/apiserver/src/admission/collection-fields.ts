@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { sameValue } from '../kinds/equality.ts';
+import { sameValue } from '@wherry/kinds';
 
 /** Whether an update writes only what the garbage collector must be able to write, whatever else its object means. */
 export function changesOnlyCollection(next: ApiObject | undefined, old: ApiObject | undefined): boolean {

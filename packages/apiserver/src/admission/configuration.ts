@@ -1,4 +1,4 @@
-import { isObject } from '../patch/json.ts';
+import { isObject } from '@wherry/formats';
 import { type CredentialBook, readCredentials } from '../webhooks/credentials.ts';
 import type { PodSecurityOptions } from './pod-security/plugin.ts';
 import { defaultPolicy, isLevel, type LevelVersion, type Policy, parseVersion } from './pod-security/policy.ts';

@@ -1,6 +1,6 @@
 import { invalid, type ResourceClaim, type ResourceClaimTemplate, resources } from '@wherry/api';
+import { forbidden } from '@wherry/kinds';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { forbidden } from '../kinds/findings.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './chain.ts';
 
 const LABEL = 'resource.kubernetes.io/admin-access';

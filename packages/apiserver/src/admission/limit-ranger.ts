@@ -5,7 +5,6 @@ import {
   forbidden,
   type LimitRange,
   type LimitRangeItem,
-  ownValue,
   type PersistentVolumeClaim,
   type Pod,
   type PodSpec,
@@ -17,6 +16,7 @@ import {
   type ResourceRequirements,
   resources,
 } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './chain.ts';
 

@@ -10,10 +10,10 @@ import {
   resources,
   type StatusError,
 } from '@wherry/api';
+import { sameValue } from '@wherry/kinds';
 import type { Authorizer } from '../auth/attributes.ts';
 import { nodeOf } from '../auth/identity.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { sameValue } from '../kinds/equality.ts';
 import { requestedSubject } from './certificate-request.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './chain.ts';
 import { checkMirrorPod } from './mirror-pod.ts';

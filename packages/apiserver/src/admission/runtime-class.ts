@@ -1,15 +1,7 @@
-import {
-  forbidden,
-  ownValue,
-  type Pod,
-  type RuntimeClass,
-  resources,
-  type StatusError,
-  type Toleration,
-} from '@wherry/api';
+import { forbidden, type Pod, type RuntimeClass, resources, type StatusError, type Toleration } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
+import { sameQuantity, sameValue } from '@wherry/kinds';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { sameValue } from '../kinds/equality.ts';
-import { sameQuantity } from '../kinds/quantities.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, calledName } from './chain.ts';
 
 /** A pod's runtime class says what it costs to run and on which nodes it can. */

@@ -3,11 +3,11 @@ import {
   compareQuantities,
   forbidden,
   type Ingress,
-  ownValue,
   type PersistentVolumeClaim,
   resources,
   type StorageClass,
 } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { AdmissionPlugin } from './chain.ts';
 

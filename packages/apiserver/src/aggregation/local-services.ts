@@ -1,5 +1,6 @@
 // The APIServices of what this server serves itself: clients read the order of groups from them, and see that all is there.
-import { type APIService, ownValue } from '@wherry/api';
+import type { APIService } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 
 export const AUTOMANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 

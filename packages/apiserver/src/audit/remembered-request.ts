@@ -1,4 +1,4 @@
-import { parseJson } from '@wherry/api';
+import { parseJson } from '@wherry/formats';
 import { bodyType } from '../http/body.ts';
 import type { ApiRequest, Peer } from '../http/exchange.ts';
 import { decodeProtobuf } from '../http/protobuf/decode.ts';

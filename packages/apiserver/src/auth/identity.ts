@@ -1,4 +1,4 @@
-import { dns1123Label, dns1123Subdomain } from '../kinds/names.ts';
+import { dns1123Label, dns1123Subdomain } from '@wherry/kinds';
 
 /** Who makes a request. */
 export interface UserInfo {

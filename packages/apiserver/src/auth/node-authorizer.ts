@@ -1,6 +1,6 @@
 import { exactFieldValue, type GroupResource, type Pod, resources } from '@wherry/api';
+import { bootstrapPolicy } from '@wherry/kinds';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { bootstrapPolicy } from '../kinds/rbac-bootstrap.ts';
 import type { AuthorizationAttributes, Authorizer, Decision, EffectiveRules } from './attributes.ts';
 import { nodeOf, type UserInfo } from './identity.ts';
 import { ruleAllows } from './rbac-rules.ts';

@@ -7,10 +7,9 @@ import {
   type Service,
   type ServiceCIDR,
 } from '@wherry/api';
+import { type Json, jsonEqual } from '@wherry/formats';
+import { bootstrapPolicy, systemPriorityClasses } from '@wherry/kinds';
 import { flowControlSteps } from '../flowcontrol/upkeep.ts';
-import { bootstrapPolicy } from '../kinds/rbac-bootstrap.ts';
-import { systemPriorityClasses } from '../kinds/scheduling/priority-class.ts';
-import { type Json, jsonEqual } from '../patch/json.ts';
 import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Apiserver } from './assemble.ts';
 import {

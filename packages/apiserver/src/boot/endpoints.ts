@@ -1,7 +1,7 @@
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
 import { type Clock, pause } from '@wherry/daemon';
-import { isIpv6 as isIpv6Address } from '../kinds/addresses.ts';
-import { type Json, jsonEqual } from '../patch/json.ts';
+import { type Json, jsonEqual } from '@wherry/formats';
+import { isIpv6 as isIpv6Address } from '@wherry/kinds';
 import type { Apiserver } from './assemble.ts';
 import { createIfMissing, createOrChange } from './own-writes.ts';
 

@@ -1,4 +1,5 @@
-import { type ApiObject, isAlreadyExists, parseJson } from '@wherry/api';
+import { type ApiObject, isAlreadyExists } from '@wherry/api';
+import { parseJson } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/identity.ts';
 import type { Registry } from '../registry/context.ts';
 import { createObject } from '../registry/create.ts';

@@ -1,7 +1,7 @@
 // What a start makes of the roles and bindings that it finds: upstream's rules (component-helpers' reconciliation).
 import type { ClusterRole, LabelSelector, ObjectMeta, Role, RoleBinding, Subject } from '@wherry/api';
+import { sameValue } from '@wherry/kinds';
 import { uncovered } from '../auth/rbac-rules.ts';
-import { sameValue } from '../kinds/equality.ts';
 
 const AUTO_UPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
 

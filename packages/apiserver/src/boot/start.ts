@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { readYaml } from '@wherry/client';
 import { formatHostPort, Health, type Host, pause } from '@wherry/daemon';
+import { isIpv6, parseIp } from '@wherry/kinds';
 import {
   type AdmissionConfiguration,
   defaultConfiguration,
@@ -12,7 +13,6 @@ import type { Auditor } from '../audit/trail.ts';
 import type { UserInfo } from '../auth/identity.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import { HttpServer } from '../http/server.ts';
-import { isIpv6, parseIp } from '../kinds/addresses.ts';
 import { KubeletClient } from '../proxying/kubelet-client.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Storage } from '../storage/port.ts';

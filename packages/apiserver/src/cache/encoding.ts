@@ -1,4 +1,5 @@
-import { type ApiObject, goEscaped, parseJson } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
+import { goEscaped, parseJson } from '@wherry/formats';
 import { entriesText } from '../managedfields/entries-text.ts';
 
 /**

@@ -1,4 +1,5 @@
-import { type ApiObject, parseJson } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
+import { parseJson } from '@wherry/formats';
 import type { Kept } from './protobuf-messages.ts';
 
 /** What selectors look at, taken from an object once, when its revision arrives. */

@@ -1,4 +1,5 @@
-import { type ApiObject, goEscaped, parseJson } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
+import { goEscaped, parseJson } from '@wherry/formats';
 import { decodeProtobuf } from '../http/protobuf/decode.ts';
 import { MAGIC } from '../http/protobuf/encode.ts';
 

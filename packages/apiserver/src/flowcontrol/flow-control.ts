@@ -1,11 +1,11 @@
 import { type FlowSchema, type PriorityLevelConfiguration, resources } from '@wherry/api';
 import { type Clock, type Metrics, pause } from '@wherry/daemon';
+import { mandatoryLevels, mandatorySchemas } from '@wherry/kinds';
 import type { UserInfo } from '../auth/identity.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { type Passage, type RequestLimits, unlimited } from '../http/inflight.ts';
 import type { RequestInfo } from '../http/request-info.ts';
 import { flowDump } from './dumps.ts';
-import { mandatoryLevels, mandatorySchemas } from './fairness/bootstrap-objects.ts';
 import { distinguisherOf, schemaFor } from './fairness/flow-schemas.ts';
 import { arrange, type Level, type Levels, lend, noLevels } from './fairness/levels.ts';
 import { listSeats } from './fairness/list-seats.ts';

@@ -1,15 +1,9 @@
 import { type ApiObject, type FlowSchema, isNotFound, type PriorityLevelConfiguration, resources } from '@wherry/api';
 import { type Clock, type Logger, pause, rfc3339 } from '@wherry/daemon';
+import { type Json, jsonEqual } from '@wherry/formats';
+import { AUTO_UPDATE, mandatoryLevels, mandatorySchemas, suggestedLevels, suggestedSchemas } from '@wherry/kinds';
 import type { Apiserver } from '../boot/assemble.ts';
 import { changeExisting, createOrChange } from '../boot/own-writes.ts';
-import { type Json, jsonEqual } from '../patch/json.ts';
-import {
-  AUTO_UPDATE,
-  mandatoryLevels,
-  mandatorySchemas,
-  suggestedLevels,
-  suggestedSchemas,
-} from './fairness/bootstrap-objects.ts';
 
 /** As upstream's configuration producer. */
 const EVERY_MS = 60_000;

@@ -3,15 +3,13 @@ import {
   groupVersion,
   jsonKind,
   parseGroupVersion,
-  parseJson,
   type StatusError,
   strictJsonProblems,
   unsupportedMediaType,
 } from '@wherry/api';
 import { readYaml, yamlProblem } from '@wherry/client';
-import { isObject, type Json } from '../patch/json.ts';
+import { isObject, type Json, jsonSyntaxProblem, parseJson } from '@wherry/formats';
 import { isNestedTooDeeply, NESTING_MAX } from '../patch/nesting.ts';
-import { jsonSyntaxProblem } from './json-syntax.ts';
 import { decodeProtobuf } from './protobuf/decode.ts';
 import { ProtobufError } from './protobuf/errors.ts';
 

@@ -1,5 +1,5 @@
 // How upstream's request metrics call a request: rules and dashboards ask for these words.
-import { ownValue } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import type { ApiRequest } from './exchange.ts';
 import type { RequestInfo } from './request-info.ts';
 

@@ -1,4 +1,5 @@
-import { notAcceptable, parseJson, type Status, type StatusError } from '@wherry/api';
+import { notAcceptable, type Status, type StatusError } from '@wherry/api';
+import { parseJson } from '@wherry/formats';
 import { DUMP_SCHEMA, dump, intYaml11Tag } from 'js-yaml';
 import type { BytesResponse, Headers } from './exchange.ts';
 import { mediaTypes, type Representation } from './negotiate.ts';

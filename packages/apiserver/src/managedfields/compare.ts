@@ -1,5 +1,5 @@
 // What changed between two versions of an object.
-import { ownValue } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { wholeOf } from './extract.ts';
 import { type FieldSet, isEmpty, leaf, nodeOf } from './field-set.ts';
 import { itemsByElement, sameKeys } from './list-items.ts';

@@ -1,5 +1,5 @@
 // The set of an object that is new, written at once: the commonest way in which one comes to be.
-import { ownValue } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { sortedItems } from './list-items.ts';
 import { compareText, fieldElement } from './path-element.ts';
 import { entrySteps, fieldsIn, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';

@@ -1,5 +1,5 @@
 // The annotation in which client-side apply keeps what was applied last.
-import { parseJson } from '@wherry/api';
+import { parseJson } from '@wherry/formats';
 import { compareObjects } from './compare.ts';
 import { fieldSetOf } from './extract.ts';
 import { difference, type FieldSet } from './field-set.ts';

@@ -1,4 +1,4 @@
-import { ownValue } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { compareElements, keyElement, valueElement } from './path-element.ts';
 import type { ListKey, ListShape, SetShape } from './shape.ts';
 import type { Step } from './steps.ts';

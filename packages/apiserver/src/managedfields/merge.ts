@@ -1,5 +1,5 @@
 // Lays an applied configuration over the object that is there.
-import { ownValue, setOwn } from '@wherry/api';
+import { ownValue, setOwn } from '@wherry/formats';
 import { itemStep } from './list-items.ts';
 import type { AnyShape, ListShape, SetShape, Shape, StructShape } from './shape.ts';
 import { type Bag, isBag, isEmptyBag, isEmptyList } from './values.ts';

@@ -1,6 +1,6 @@
 // One step of a path: a field (`f:name`), an element of a list by its keys (`k:{"name":"a"}`), by its value
 // (`v:"a"`) or by its position (`i:0`). Sets keep steps in the form in which fieldsV1 has them.
-import { byNumericValue, isJsonNumber, parseJson } from '@wherry/api';
+import { byNumericValue, isJsonNumber, parseJson } from '@wherry/formats';
 
 /** Stands for the node itself among its children. */
 export const self = '.';

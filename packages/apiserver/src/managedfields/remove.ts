@@ -1,5 +1,5 @@
 // Takes fields out of a value.
-import { setOwn } from '@wherry/api';
+import { setOwn } from '@wherry/formats';
 import { below, type FieldSet, has, hasChildren, isEmpty, leaf, union, withSelf } from './field-set.ts';
 import { itemStep } from './list-items.ts';
 import { fieldElement, self } from './path-element.ts';

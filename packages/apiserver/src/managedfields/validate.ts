@@ -1,5 +1,5 @@
 // Checks an applied configuration against its schema; it may lack anything, but nothing may be unknown.
-import { isJsonNumber } from '@wherry/api';
+import { isJsonNumber } from '@wherry/formats';
 import { itemStep } from './list-items.ts';
 import { elementText, fieldElement } from './path-element.ts';
 import {

@@ -1,4 +1,4 @@
-import { ownValue } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 
 /** A JSON object, for reading. */
 export type Bag = Readonly<Record<string, unknown>>;

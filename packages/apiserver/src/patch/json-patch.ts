@@ -1,7 +1,6 @@
-import { setOwn } from '@wherry/api';
-import { isList, isObject, type Json, jsonEqual, PatchError } from './json.ts';
+import { isList, isObject, type Json, jsonEqual, privateCopy, setOwn } from '@wherry/formats';
 import { isNestedTooDeeply, NESTING_MAX } from './nesting.ts';
-import { privateCopy } from './private-copy.ts';
+import { PatchError } from './patch-error.ts';
 
 /** Upstream refuses longer patches with 413. */
 export const JSON_PATCH_OPERATIONS_MAX = 10_000;

@@ -1,5 +1,4 @@
-import { ownValue, setOwn } from '@wherry/api';
-import { isObject, type Json, type JsonObject } from './json.ts';
+import { isObject, type Json, type JsonObject, ownValue, setOwn } from '@wherry/formats';
 
 /** JSON merge patch (RFC 7386): null removes, objects merge, everything else replaces. */
 export function applyMergePatch(target: Json | undefined, patch: Json): Json {

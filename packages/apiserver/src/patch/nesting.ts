@@ -1,4 +1,4 @@
-import type { Json } from './json.ts';
+import type { Json } from '@wherry/formats';
 
 /** Deepest nesting of a body or a patched object; Go's decoder stops at 10,000, JSON.stringify's stack earlier. */
 export const NESTING_MAX = 1_000;

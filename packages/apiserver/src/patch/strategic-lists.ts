@@ -1,4 +1,5 @@
-import { isObject, type Json, type JsonObject, PatchError } from './json.ts';
+import { isObject, type Json, type JsonObject } from '@wherry/formats';
+import { PatchError } from './patch-error.ts';
 
 /**
  * Order rules of strategic merge (Kubernetes design document "preserve order in strategic merge patch"):

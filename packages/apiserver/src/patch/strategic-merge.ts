@@ -1,5 +1,5 @@
-import { setOwn } from '@wherry/api';
-import { isList, isObject, type Json, type JsonObject, PatchError } from './json.ts';
+import { isList, isObject, type Json, type JsonObject, setOwn } from '@wherry/formats';
+import { PatchError } from './patch-error.ts';
 import { keyOf, orderList, Positions, takeSpecialElements, unionOfScalars } from './strategic-lists.ts';
 
 /** What strategic merge must know about an object's fields; `undefined` means merge as plain JSON. */

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { setOwn } from '@wherry/api';
+import { setOwn } from '@wherry/formats';
 import type { ApiRequest, ChunksResponse, Headers } from '../http/exchange.ts';
 
 const hopHeaders = new Set([

@@ -1,11 +1,11 @@
 // Reads the body of a server-side apply.
 import { type ApiObject, badRequest, groupVersion, jsonKind, parseGroupVersion, StatusError } from '@wherry/api';
 import { readYaml, yamlProblem } from '@wherry/client';
+import { isObject, type Json } from '@wherry/formats';
 import { BODY_BYTES_MAX, checkNesting } from '../http/body.ts';
 import type { TrackedKind } from '../managedfields/tracked-kind.ts';
 import { problemsOf } from '../managedfields/validate.ts';
 import type { Bag } from '../managedfields/values.ts';
-import { isObject, type Json } from '../patch/json.ts';
 import type { ResourceRequest } from './context.ts';
 import { type Expected, warningsOf } from './decode.ts';
 import type { WriteOptions } from './options.ts';

@@ -1,4 +1,6 @@
 import { type ApiObject, applyConflict, badRequest, conflict, forbidden } from '@wherry/api';
+import type { Json } from '@wherry/formats';
+import { privateCopy } from '@wherry/formats';
 import { attributesOf, forbiddenText } from '../auth/attributes.ts';
 import type { Entry } from '../cache/entry.ts';
 import { mediaType } from '../http/body.ts';
@@ -6,8 +8,6 @@ import type { ApiResponse } from '../http/exchange.ts';
 import { type Application, type Applied, applyConfiguration } from '../managedfields/apply.ts';
 import { ApplyConflicts } from '../managedfields/conflicts.ts';
 import type { Bag } from '../managedfields/values.ts';
-import type { Json } from '../patch/json.ts';
-import { privateCopy } from '../patch/private-copy.ts';
 import { readConfig } from './applied-config.ts';
 import type { StoredRequest } from './context.ts';
 import { decodeValue, type Expected, expectedOf } from './decode.ts';

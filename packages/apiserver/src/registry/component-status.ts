@@ -1,7 +1,7 @@
 import { type ComponentStatus, notFound } from '@wherry/api';
+import { strategyFor } from '@wherry/kinds';
 import type { ApiResponse } from '../http/exchange.ts';
 import { valueResponse } from '../http/respond.ts';
-import { strategyFor } from '../kinds/index.ts';
 import type { ResourceRequest } from './context.ts';
 import { metaApiVersion, partialOf } from './partial.ts';
 import { includeObject } from './render.ts';

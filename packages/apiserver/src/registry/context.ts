@@ -1,6 +1,7 @@
 import type { ApiObject } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/daemon';
+import type { StrategyContext } from '@wherry/kinds';
 import type { AdmissionChain } from '../admission/chain.ts';
 import type { AuditTrail } from '../audit/trail.ts';
 import type { Authorizer } from '../auth/attributes.ts';
@@ -11,7 +12,6 @@ import type { Delays } from '../http/delays.ts';
 import type { ApiRequest } from '../http/exchange.ts';
 import type { Representation } from '../http/negotiate.ts';
 import type { RequestInfo } from '../http/request-info.ts';
-import type { StrategyContext } from '../kinds/strategy.ts';
 import type { Storage } from '../storage/port.ts';
 import type { ServiceAllocation } from './allocation/service-allocation.ts';
 import type { ObjectStore } from './object-store.ts';

@@ -1,5 +1,5 @@
 import { badRequest, expired, type StatusError } from '@wherry/api';
-import { jsonSyntaxProblem } from '../http/json-syntax.ts';
+import { jsonSyntaxProblem } from '@wherry/formats';
 
 /** Where a limited list goes on: after which key, in which revision. Valid on any server, also after a restart. */
 export interface ContinueToken {

@@ -1,5 +1,5 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import { converterOf } from '../kinds/convert.ts';
+import { converterOf } from '@wherry/kinds';
 
 /** Between a served version and the stored one, both ways and without loss. */
 export interface Conversion {

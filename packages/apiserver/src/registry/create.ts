@@ -10,10 +10,10 @@ import {
   type ObjectNode,
 } from '@wherry/api';
 import { randomSuffix, rfc3339 } from '@wherry/daemon';
+import { boundedFindings } from '@wherry/kinds';
 import type { UserInfo } from '../auth/identity.ts';
 import type { Entry } from '../cache/entry.ts';
 import type { ApiResponse } from '../http/exchange.ts';
-import { boundedFindings } from '../kinds/findings.ts';
 import type { Entries } from '../managedfields/track-update.ts';
 import { type Registry, type ResourceRequest, type StoredRequest, strategyContext } from './context.ts';
 import { expectedOf, readObject } from './decode.ts';

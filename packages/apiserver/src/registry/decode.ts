@@ -15,12 +15,12 @@ import {
   strictDecodingText,
 } from '@wherry/api';
 import { YAML_STRICT_ERRORS } from '@wherry/client';
+import { isList, isObject, type Json, type JsonObject } from '@wherry/formats';
+import type { CustomForm } from '@wherry/kinds';
 import { BODY_BYTES_MAX, bodyType, parseBody, unrecognized } from '../http/body.ts';
 import type { ApiRequest } from '../http/exchange.ts';
 import { messageOfKind } from '../http/protobuf/messages.ts';
-import type { CustomForm } from '../kinds/custom/form.ts';
 import { forgetsManagers } from '../managedfields/reset-fields.ts';
-import { isList, isObject, type Json, type JsonObject } from '../patch/json.ts';
 import type { ServedKind } from './served-kind.ts';
 
 /** What a body must be. */

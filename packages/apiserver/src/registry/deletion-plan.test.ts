@@ -1,8 +1,8 @@
 import type { ApiObject } from '@wherry/api';
 import { rfc3339 } from '@wherry/daemon';
+import type { Strategy } from '@wherry/kinds';
+import { strategyFor } from '@wherry/kinds';
 import { describe, expect, it } from 'vitest';
-import { strategyFor } from '../kinds/index.ts';
-import type { Strategy } from '../kinds/strategy.ts';
 import { type DeletionRequest, planDeletion } from './deletion-plan.ts';
 
 const now = Date.UTC(2026, 0, 1);

@@ -1,5 +1,6 @@
-import { type ApiObject, nextInt64, type ObjectMeta } from '@wherry/api';
-import type { Strategy } from '../kinds/strategy.ts';
+import type { ApiObject, ObjectMeta } from '@wherry/api';
+import { nextInt64 } from '@wherry/formats';
+import type { Strategy } from '@wherry/kinds';
 
 export type Propagation = 'Orphan' | 'Background' | 'Foreground';
 

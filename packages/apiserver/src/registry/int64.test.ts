@@ -1,6 +1,7 @@
 // Integers beyond 2^53 through the whole server.
-import { type JSONSchemaProps, parseJson } from '@wherry/api';
+import type { JSONSchemaProps } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
+import { parseJson } from '@wherry/formats';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { decodeProtobuf } from '../http/protobuf/decode.ts';
 import { encodeObject } from '../http/protobuf/encode.ts';

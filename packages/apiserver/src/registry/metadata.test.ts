@@ -1,6 +1,6 @@
 import { fieldErrorText, type ObjectMeta } from '@wherry/api';
+import { plainStrategy } from '@wherry/kinds';
 import { describe, expect, test } from 'vitest';
-import { plainStrategy } from '../kinds/plain.ts';
 import { metadataErrors, metadataUpdateErrors } from './metadata.ts';
 
 const kind = { namespaced: true, strategy: plainStrategy };

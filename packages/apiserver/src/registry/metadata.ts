@@ -10,7 +10,7 @@ import {
   quote,
   required,
 } from '@wherry/api';
-import { isOwned } from '../kinds/finalizers.ts';
+import { isOwned } from '@wherry/kinds';
 import type { StoredKind } from './served-kind.ts';
 
 /** All annotations of an object together. */

@@ -8,11 +8,11 @@ import {
   serviceUnavailable,
   timeout,
 } from '@wherry/api';
+import { type Json, jsonEqual } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import { UNSTORED } from '../cache/resource-cache.ts';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import { sameEntries } from '../managedfields/managers.ts';
-import { type Json, jsonEqual } from '../patch/json.ts';
 import { isStorageError, type Storage, StorageError, type StoredValue, type WriteOutcome } from '../storage/port.ts';
 import { asDamaged } from './damaged-field.ts';
 import { plainFailure } from './plain-failure.ts';

@@ -5,14 +5,13 @@ import {
   type FieldValidation,
   forbiddenField,
   invalid,
-  isInt64,
-  jsonInteger,
   type LabelFilter,
   notSupported,
   parseFieldSelector,
   parseLabelSelector,
   required,
 } from '@wherry/api';
+import { isInt64, jsonInteger } from '@wherry/formats';
 import { isTrue } from '../http/request-info.ts';
 import { managerNameErrors } from '../managedfields/manager-name.ts';
 

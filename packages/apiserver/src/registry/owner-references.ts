@@ -1,5 +1,5 @@
 import type { ApiObject, OwnerReference } from '@wherry/api';
-import { type Json, jsonEqual } from '../patch/json.ts';
+import { type Json, jsonEqual } from '@wherry/formats';
 
 /**
  * An object whose owners are each named once; the client is told about the others, as upstream does.

@@ -5,21 +5,19 @@ import {
   invalid,
   invalidValue,
   jsonKind,
-  parseJson,
   requestEntityTooLarge,
   StatusError,
   strictJsonProblems,
   unsupportedMediaType,
 } from '@wherry/api';
+import { goText, isObject, type Json, type JsonObject, jsonSyntaxProblem, parseJson } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import { BODY_BYTES_MAX, checkNesting, mediaType } from '../http/body.ts';
 import type { ApiResponse } from '../http/exchange.ts';
-import { jsonSyntaxProblem } from '../http/json-syntax.ts';
 import { unknownBodyType } from '../http/route-refusals.ts';
-import { goText } from '../patch/go-text.ts';
-import { isObject, type Json, type JsonObject, PatchError } from '../patch/json.ts';
 import { applyJsonPatch, unknownOperationFields } from '../patch/json-patch.ts';
 import { applyMergePatch } from '../patch/merge-patch.ts';
+import { PatchError } from '../patch/patch-error.ts';
 import { applyStrategicMerge } from '../patch/strategic-merge.ts';
 import { apply, applyType, isApply } from './apply.ts';
 import type { StoredRequest } from './context.ts';

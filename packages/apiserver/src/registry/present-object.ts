@@ -1,7 +1,7 @@
-import { type ApiObject, parseJson } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
+import type { Json } from '@wherry/formats';
+import { parseJson, privateCopy } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
-import type { Json } from '../patch/json.ts';
-import { privateCopy } from '../patch/private-copy.ts';
 import { servedBytes, servedObject } from './render.ts';
 import type { ServedKind } from './served-kind.ts';
 

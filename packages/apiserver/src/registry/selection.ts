@@ -5,8 +5,8 @@ import {
   fieldsMatch,
   type LabelFilter,
   labelsMatch,
-  ownValue,
 } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import type { Selection } from '../cache/watcher.ts';
 import type { ServedKind, StoredKind } from './served-kind.ts';

@@ -9,16 +9,13 @@ import {
   resourceTable,
   type ServedResource,
 } from '@wherry/api';
+import type { CustomForm, ScaleFields, Strategy } from '@wherry/kinds';
+import { compareVersions, strategyFor } from '@wherry/kinds';
 import { encodingOf } from '../cache/encoding.ts';
 import type { Attributes } from '../cache/entry.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { ResourceCache } from '../cache/resource-cache.ts';
 import { REGISTRY_PREFIX, type WatchCache } from '../cache/watch-cache.ts';
-import type { CustomForm } from '../kinds/custom/form.ts';
-import type { ScaleFields } from '../kinds/custom/scale.ts';
-import { compareVersions } from '../kinds/custom/version-order.ts';
-import { strategyFor } from '../kinds/index.ts';
-import type { Strategy } from '../kinds/strategy.ts';
 import { storagePath } from '../storage/resource-paths.ts';
 import { type Conversion, conversionBetween } from './conversion.ts';
 import type { Recoding } from './recoding.ts';

@@ -1,6 +1,6 @@
 import type { ApiObject, TableColumnDefinition, TableRow } from '@wherry/api';
+import type { Column, Strategy } from '@wherry/kinds';
 import type { Representation } from '../http/negotiate.ts';
-import type { Column, Strategy } from '../kinds/strategy.ts';
 import { partialOf } from './partial.ts';
 
 export type IncludeObject = 'None' | 'Metadata' | 'Object';

@@ -1,8 +1,8 @@
 import { type ApiObject, applyDefaults, conflict, type FieldError, invalid, type ObjectMeta } from '@wherry/api';
+import { type Json, jsonEqual } from '@wherry/formats';
+import { boundedFindings } from '@wherry/kinds';
 import type { Entry } from '../cache/entry.ts';
 import type { ApiResponse } from '../http/exchange.ts';
-import { boundedFindings } from '../kinds/findings.ts';
-import { type Json, jsonEqual } from '../patch/json.ts';
 import { type StoredRequest, strategyContext } from './context.ts';
 import { createObject, type KnownManagers } from './create.ts';
 import { expectedOf, readObject } from './decode.ts';

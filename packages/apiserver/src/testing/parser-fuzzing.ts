@@ -14,13 +14,13 @@ import {
   valuesAtPath,
 } from '@wherry/api';
 import { DYN, kubernetesEnvironment, patternOf, patternProblem } from '@wherry/cel';
+import { type Json, type JsonObject, jsonSyntaxProblem } from '@wherry/formats';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { jsonSyntaxProblem } from '../http/json-syntax.ts';
 import { decodeProtobuf } from '../http/protobuf/decode.ts';
 import { ProtobufError } from '../http/protobuf/errors.ts';
-import { type Json, type JsonObject, PatchError } from '../patch/json.ts';
 import { applyJsonPatch } from '../patch/json-patch.ts';
+import { PatchError } from '../patch/patch-error.ts';
 import { applyStrategicMerge, type MergeFacts } from '../patch/strategic-merge.ts';
 
 /** @param tokens separated by blanks; a blank is one too */

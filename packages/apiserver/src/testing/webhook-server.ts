@@ -4,10 +4,11 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { type ApiObject, parseJson } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
 import { systemClock } from '@wherry/daemon';
+import type { Json } from '@wherry/formats';
+import { parseJson } from '@wherry/formats';
 import { controlPlaneWishes, ensureTree } from '@wherry/pki';
-import type { Json } from '../patch/json.ts';
 
 export interface SeenReview {
   readonly kind: string;

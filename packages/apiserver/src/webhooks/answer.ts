@@ -1,7 +1,7 @@
 // Reads what a webhook's server answers, and tells refusals of the server as upstream's client does.
 import type { IncomingMessage } from 'node:http';
-import { parseJson, type Status } from '@wherry/api';
-import { jsonSyntaxProblem } from '../http/json-syntax.ts';
+import type { Status } from '@wherry/api';
+import { jsonSyntaxProblem, parseJson } from '@wherry/formats';
 import { noObjectText } from './review-type.ts';
 
 /** What a server said instead of an answer. */

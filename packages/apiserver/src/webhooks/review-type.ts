@@ -1,6 +1,6 @@
 // Whether an answer is the review that was asked for; texts are those of upstream's decoder.
 import { jsonKind, parseGroupVersion } from '@wherry/api';
-import { isObject, type Json, type JsonObject } from '../patch/json.ts';
+import { isObject, type Json, type JsonObject } from '@wherry/formats';
 
 export interface ReviewType {
   readonly group: string;

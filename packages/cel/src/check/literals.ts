@@ -1,4 +1,4 @@
-import { ownValue } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { patternProblem } from '../functions/patterns.ts';
 import { type Call, type ListLiteral, walk } from '../syntax/expression.ts';
 import type { Issue } from '../syntax/issue.ts';

@@ -1,4 +1,4 @@
-import { ownValue } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { clockIn, formatDuration, formatTimestamp, parseDuration, parseTimestamp, timestamp } from '../values/time.ts';
 import {
   type Duration,

@@ -1,4 +1,5 @@
-import { ownValue, parseQuantity } from '@wherry/api';
+import { parseQuantity } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { estimateCost, type SizeMax } from '../cost/estimate.ts';
 import type { Environment, Program } from '../environment.ts';
 import { ANY, BOOL, mapOf, objectType, opaque, STRING, type Type, typeName } from '../types/type.ts';

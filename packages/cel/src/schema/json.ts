@@ -1,4 +1,4 @@
-import { isInt64, isJsonNumber } from '@wherry/api';
+import { isInt64, isJsonNumber } from '@wherry/formats';
 import { equal } from '../values/equality.ts';
 import { parseDuration, parseTimestamp } from '../values/time.ts';
 import { ArrayList, Failure, ListValue, MapValue, type Value } from '../values/value.ts';

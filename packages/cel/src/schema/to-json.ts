@@ -1,4 +1,4 @@
-import { jsonInteger } from '@wherry/api';
+import { jsonInteger } from '@wherry/formats';
 import { ObjectValue } from '../evaluate/object.ts';
 import { formatDuration, formatTimestamp } from '../values/time.ts';
 import {

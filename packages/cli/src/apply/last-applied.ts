@@ -1,4 +1,5 @@
-import { type ApiObject, goJson, parseJson } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
+import { goJson, parseJson } from '@wherry/formats';
 import { VerbError } from '../kube/verb-error.ts';
 
 /** kubectl's own, in kubectl's encoding: the two can take turns on one object. */

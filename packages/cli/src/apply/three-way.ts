@@ -1,6 +1,7 @@
 // The patch that client-side apply sends: what the manifest adds and changes against the live object, and what it has
 // dropped since it was last applied. Everything else in the live object belongs to others and stays.
-import { ownValue, type SchemaNode, setOwn } from '@wherry/api';
+import type { SchemaNode } from '@wherry/api';
+import { ownValue, setOwn } from '@wherry/formats';
 
 type Json = unknown;
 type JsonObject = Readonly<Record<string, Json>>;

@@ -1,11 +1,5 @@
-import {
-  byBytes,
-  type ClusterRole,
-  type ClusterRoleBinding,
-  type PolicyRule,
-  type Role,
-  type RoleBinding,
-} from '@wherry/api';
+import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding } from '@wherry/api';
+import { byBytes } from '@wherry/formats';
 import { type Describer, describeWords } from './describer.ts';
 
 export const describeRole: Describer<Role | ClusterRole> = (role, outline) => {

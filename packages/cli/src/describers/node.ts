@@ -1,4 +1,5 @@
-import { isNotFound, type Lease, type Node, ownValue, type Pod, resources } from '@wherry/api';
+import { isNotFound, type Lease, type Node, type Pod, resources } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { ageText } from '../printers/age.ts';
 import { type Amounts, amountText, podAmounts, shareText, sumOf } from './amounts.ts';
 import { type Describer, describeWords } from './describer.ts';

@@ -1,4 +1,4 @@
-import { byBytes } from '@wherry/api';
+import { byBytes } from '@wherry/formats';
 
 /** A value as Go's fmt prints it: `map[a:1 b:2]`, `[x y]`. kubectl's custom columns show values so. */
 export function goText(value: unknown): string {

@@ -1,5 +1,6 @@
 // JSONPath templates as kubectl's -o jsonpath and custom-columns read them: text with {expressions}, {range}…{end}.
-import { goJson, type JsonPath, JsonPathSyntaxError, parseJsonPath, unquoted, valuesAtPath } from '@wherry/api';
+import { type JsonPath, JsonPathSyntaxError, parseJsonPath, unquoted, valuesAtPath } from '@wherry/api';
+import { goJson } from '@wherry/formats';
 import { VerbError } from '../kube/verb-error.ts';
 
 /** A mistake in a template, with the text that could not be read. */

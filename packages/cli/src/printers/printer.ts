@@ -1,4 +1,5 @@
-import { type ApiObject, goJson } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
+import { goJson } from '@wherry/formats';
 import type { DiscoveredResource } from '../kube/discovery.ts';
 import { escapeControls } from '../terminal/escape.ts';
 import { alignColumns } from './columns.ts';

@@ -1,4 +1,5 @@
-import { type ApiObject, byBytes, byNumericValue, isJsonNumber, objectKey, parseQuantity } from '@wherry/api';
+import { type ApiObject, objectKey, parseQuantity } from '@wherry/api';
+import { byBytes, byNumericValue, isJsonNumber } from '@wherry/formats';
 import { valuesAt, valueText } from './json-path.ts';
 
 /** Sorts by what a JSONPath finds in each item's object; numbers and quantities by their size. */

@@ -1,4 +1,5 @@
-import { type ApiObject, byBytes, ownValue, type Table } from '@wherry/api';
+import type { ApiObject, Table } from '@wherry/api';
+import { byBytes, ownValue } from '@wherry/formats';
 
 export interface TableOptions {
   /** Also columns of a priority above 0. */

@@ -1,4 +1,5 @@
-import { type ApiList, type ApiObject, parseJson, type Resource, type Status, StatusError } from '@wherry/api';
+import { type ApiList, type ApiObject, type Resource, type Status, StatusError } from '@wherry/api';
+import { parseJson } from '@wherry/formats';
 import { type ApiRequest, type ApiResponse, readBody, type Transport } from '../transport/transport.ts';
 import { type WatchEvent, watchEvents } from '../watch/watch-stream.ts';
 import {

@@ -1,4 +1,5 @@
-import { type ApiObject, parseJson, type Status, StatusError } from '@wherry/api';
+import { type ApiObject, type Status, StatusError } from '@wherry/api';
+import { parseJson } from '@wherry/formats';
 
 export interface WatchEvent<T> {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK';

@@ -1,5 +1,5 @@
 // Splits a file into documents, as kubectl's `YAMLOrJSONDecoder` (k8s.io/apimachinery/pkg/util/yaml) does.
-import { parseJson } from '@wherry/api';
+import { parseJson } from '@wherry/formats';
 import { decodeText, type Source } from './encoding.ts';
 import { lineBreaksBefore, readYaml, type YamlDocument, YamlError } from './yaml.ts';
 

@@ -1,5 +1,5 @@
 // Makes JSON values from the parser's events, as `decoder` of go-yaml v2 does.
-import { jsonInteger } from '@wherry/api';
+import { jsonInteger } from '@wherry/formats';
 import { EVENT_ID, type Event, getScalarValue, SCALAR_STYLE, type ScalarEvent } from 'js-yaml';
 import { keyText, plainScalar, type Scalar, taggedScalar } from './scalars.ts';
 

@@ -1,4 +1,5 @@
-import { byNumericValue, type ControllerRevision, nextInt64, type PodTemplateSpec, withSortedKeys } from '@wherry/api';
+import type { ControllerRevision, PodTemplateSpec } from '@wherry/api';
+import { byNumericValue, nextInt64, withSortedKeys } from '@wherry/formats';
 import { controllerReference, type Owner } from '../pods/ownership.ts';
 import { timeMs } from '../pods/readiness.ts';
 import { canonicalJson, hashedName, safeHash } from '../pods/template-hash.ts';

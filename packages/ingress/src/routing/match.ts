@@ -1,4 +1,4 @@
-import { ownValue } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { ofHost } from './hosts.ts';
 import type { Conditions, PathRoute, RoutingTable, Wanted } from './routing-table.ts';
 import type { Target } from './target.ts';

@@ -1,16 +1,7 @@
 // The environment of a container, in upstream's order: services, envFrom, env; later names replace earlier ones, and
 // an expansion sees only what stands before it.
-import {
-  type ConfigMap,
-  type Container,
-  type EnvVar,
-  type EnvVarSource,
-  type FileKeySelector,
-  ownValue,
-  type Pod,
-  type Secret,
-  type Service,
-} from '@wherry/api';
+import type { ConfigMap, Container, EnvVar, EnvVarSource, FileKeySelector, Pod, Secret, Service } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { ContainerConfigError } from './container-config-error.ts';
 import { checkExpandedSize, expand } from './expand.ts';
 import { podField } from './field-ref.ts';

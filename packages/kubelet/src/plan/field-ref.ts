@@ -1,5 +1,6 @@
 // `fieldRef`: what a pod may learn about itself.
-import { ownValue, type Pod, quote } from '@wherry/api';
+import { type Pod, quote } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 
 export interface FieldContext {
   /** One of each family, the primary first; none before the pod has any. */

@@ -1,4 +1,5 @@
-import { type Binding, type Node, ownValue, type Pod } from '@wherry/api';
+import type { Binding, Node, Pod } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
 import type { Refusal } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';

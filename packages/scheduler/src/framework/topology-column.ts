@@ -1,4 +1,5 @@
-import { type Labels, ownValue } from '@wherry/api';
+import type { Labels } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 
 /** One label of all nodes as numbers: nodes with the same value have the same id, those without the label have -1. */
 export class TopologyColumn {

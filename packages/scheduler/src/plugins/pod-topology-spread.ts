@@ -4,10 +4,10 @@ import {
   labelFilterOf,
   labelsMatch,
   nodeSuitsPod,
-  ownValue,
   type TopologySpreadConstraint,
   untoleratedTaint,
 } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { DomainSums } from '../framework/domain-sums.ts';
 import {
   type ClusterEvent,

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { type Json, jsonEqual } from '../../patch/json.ts';
+import { type Json, jsonEqual } from '@wherry/formats';
 import type { Look, RequestAttributes } from '../chain.ts';
 
 /** Which webhooks or policies have to look at an object again: those that ask for it, once somebody has changed it after them. */

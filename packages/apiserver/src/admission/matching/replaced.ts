@@ -1,5 +1,5 @@
 import { type ApiObject, applyDefaults, type FieldValidation, facts, internalError } from '@wherry/api';
-import type { Json } from '../../patch/json.ts';
+import type { Json } from '@wherry/formats';
 import { decodeValue, type Expected, expectedOf } from '../../registry/decode.ts';
 import { type Asked, isOwnShape, type Telling, takenBack } from './asked.ts';
 

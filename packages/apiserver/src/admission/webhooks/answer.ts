@@ -1,6 +1,6 @@
 // The shape of a webhook's answer; what is said in it is for the verdict to judge.
 import { jsonKind, type Status } from '@wherry/api';
-import { isObject, type Json, type JsonObject } from '../../patch/json.ts';
+import { isObject, type Json, type JsonObject } from '@wherry/formats';
 import { reviewOf } from '../../webhooks/review-type.ts';
 import type { ReviewVersion } from './review.ts';
 

@@ -1,6 +1,5 @@
-import { type ApiObject, internalError, jsonKind, parseJson } from '@wherry/api';
-import { jsonSyntaxProblem } from '../../http/json-syntax.ts';
-import { isList, type Json } from '../../patch/json.ts';
+import { type ApiObject, internalError, jsonKind } from '@wherry/api';
+import { isList, type Json, jsonSyntaxProblem, parseJson } from '@wherry/formats';
 import type { Look } from '../chain.ts';
 import type { Asked } from '../matching/asked.ts';
 import type { Reinvocation } from '../matching/reinvocation.ts';

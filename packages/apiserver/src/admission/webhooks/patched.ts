@@ -1,7 +1,8 @@
 // An object with what a webhook has changed.
-import { type ApiObject, internalError, parseJson } from '@wherry/api';
-import { type Json, jsonEqual, PatchError } from '../../patch/json.ts';
+import { type ApiObject, internalError } from '@wherry/api';
+import { type Json, jsonEqual, parseJson } from '@wherry/formats';
 import { applyJsonPatch } from '../../patch/json-patch.ts';
+import { PatchError } from '../../patch/patch-error.ts';
 import type { Asked, Telling } from '../matching/asked.ts';
 import { replaced } from '../matching/replaced.ts';
 

@@ -1,5 +1,5 @@
+import { mandatoryLevels, suggestedLevels } from '@wherry/kinds';
 import { describe, expect, it } from 'vitest';
-import { mandatoryLevels, suggestedLevels } from './bootstrap-objects.ts';
 import { type Demand, lendSeats, seatsOf } from './concurrency.ts';
 
 describe('seatsOf', () => {

@@ -1,4 +1,4 @@
-import type { Json } from '../../patch/json.ts';
+import type { Json } from '@wherry/formats';
 import { MAGIC } from './encode.ts';
 import { ProtobufError } from './errors.ts';
 import { type Message, messageAt, messageOf } from './messages.ts';

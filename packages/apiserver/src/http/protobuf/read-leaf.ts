@@ -1,5 +1,5 @@
-import { parseJson } from '@wherry/api';
-import type { Json } from '../../patch/json.ts';
+import type { Json } from '@wherry/formats';
+import { parseJson } from '@wherry/formats';
 import { ProtobufError } from './errors.ts';
 import type { SpecialCode, UnionCode } from './messages.ts';
 import type { Reader } from './reader.ts';

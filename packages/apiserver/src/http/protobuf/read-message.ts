@@ -1,5 +1,5 @@
-import { setOwn } from '@wherry/api';
-import type { Json } from '../../patch/json.ts';
+import type { Json } from '@wherry/formats';
+import { setOwn } from '@wherry/formats';
 import { ProtobufError } from './errors.ts';
 import { type FieldType, type Message, type MessageField, messageAt, type ScalarCode } from './messages.ts';
 import { readLeaf, wrongWire } from './read-leaf.ts';

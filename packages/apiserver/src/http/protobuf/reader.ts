@@ -1,4 +1,4 @@
-import { jsonInteger } from '@wherry/api';
+import { jsonInteger } from '@wherry/formats';
 import { ProtobufError } from './errors.ts';
 
 /** Nested groups that are stepped over; nothing upstream writes has any. */

@@ -1,4 +1,4 @@
-import { goEscaped } from '@wherry/api';
+import { goEscaped } from '@wherry/formats';
 import type { Field } from './encode-plan.ts';
 import { EncodeError } from './errors.ts';
 import type { SpecialCode, UnionCode } from './messages.ts';

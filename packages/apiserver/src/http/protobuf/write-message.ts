@@ -1,4 +1,4 @@
-import { isInt64, isJsonNumber } from '@wherry/api';
+import { isInt64, isJsonNumber } from '@wherry/formats';
 import { emptySlots, type Field, type Plan, planOf } from './encode-plan.ts';
 import type { SpecialCode } from './messages.ts';
 import { writeLeaf, wrong } from './write-leaf.ts';

@@ -1,5 +1,4 @@
-import { ipText } from '../../kinds/address-texts.ts';
-import { familyOf, type IpBytes, type IpFamily, parseCidr, parseIp, plainOf } from '../../kinds/addresses.ts';
+import { familyOf, type IpBytes, type IpFamily, ipText, parseCidr, parseIp, plainOf } from '@wherry/kinds';
 
 /** Addresses for Services, in CIDR notation and as numbers. */
 export interface IpRange {

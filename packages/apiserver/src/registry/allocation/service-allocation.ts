@@ -11,11 +11,9 @@ import {
   type Service,
 } from '@wherry/api';
 import { type Clock, type Logger, type Random, rfc3339 } from '@wherry/daemon';
+import type { ClusterIpNeed, PortNeed } from '@wherry/kinds';
+import { canonicalIp, grantService, type IpFamily, isIpv6, serviceNeeds } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { canonicalIp } from '../../kinds/address-texts.ts';
-import { type IpFamily, isIpv6 } from '../../kinds/addresses.ts';
-import { grantService, serviceNeeds } from '../../kinds/service-allocation.ts';
-import type { ClusterIpNeed, PortNeed } from '../../kinds/strategy.ts';
 import type { ObjectStore } from '../object-store.ts';
 import type { StoredKind } from '../served-kind.ts';
 import { addressAt, freeOffset, type IpRange, isUsable } from './ip-range.ts';

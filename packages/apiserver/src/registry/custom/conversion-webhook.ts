@@ -3,13 +3,12 @@ import {
   type ApiObject,
   aggregateText,
   type CustomResourceDefinition,
-  isJsonNumber,
   jsonKind,
   type ObjectMeta,
   type WebhookConversion,
 } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
-import { isObject, type Json, type JsonObject } from '../../patch/json.ts';
+import { isJsonNumber, isObject, type Json, type JsonObject } from '@wherry/formats';
 import { reviewOf } from '../../webhooks/review-type.ts';
 import type { WebhookClient } from '../../webhooks/webhook-client.ts';
 import { annotationErrors, labelErrors } from '../metadata.ts';

@@ -2,10 +2,10 @@
 // wait here, and what is true of them is looked up when their turn comes.
 import { type CustomResourceDefinition, type GroupResource, resources } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { isServed, isTrue } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ResourceCache } from '../../cache/resource-cache.ts';
 import type { WatchCache } from '../../cache/watch-cache.ts';
-import { isServed, isTrue } from '../../kinds/extension/conditions.ts';
 import { StorageError } from '../../storage/port.ts';
 import type { KindTable, ServedKind } from '../served-kind.ts';
 import { type ConversionOptions, conversionOf } from './conversion-webhook.ts';

@@ -1,10 +1,9 @@
 // Between the versions of a custom kind whose objects differ in their apiVersion alone (conversion strategy None).
 import { type ApiObject, type CustomResourceDefinitionVersion, parseGroupVersion } from '@wherry/api';
+import { type Json, jsonEqual, privateCopy } from '@wherry/formats';
+import type { Structure } from '@wherry/kinds';
+import { Settling, type SettlingMode } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
-import { Settling, type SettlingMode } from '../../kinds/custom/settle.ts';
-import type { Structure } from '../../kinds/custom/structure.ts';
-import { type Json, jsonEqual } from '../../patch/json.ts';
-import { privateCopy } from '../../patch/private-copy.ts';
 import type { Recoding } from '../recoding.ts';
 
 interface VersionParts {

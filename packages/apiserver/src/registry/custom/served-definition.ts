@@ -6,18 +6,21 @@ import {
   groupVersion,
   type ServedResource,
 } from '@wherry/api';
+import type { JsonObject } from '@wherry/formats';
+import {
+  compareVersions,
+  customForm,
+  customStrategy,
+  isTrue,
+  kindNode,
+  Settling,
+  scaleFieldsOf,
+  selectableFields,
+  structureOf,
+} from '@wherry/kinds';
 import { encodingOf } from '../../cache/encoding.ts';
 import type { CachedResource, ResourceCache } from '../../cache/resource-cache.ts';
 import { REGISTRY_PREFIX } from '../../cache/watch-cache.ts';
-import { kindNode } from '../../kinds/custom/fields.ts';
-import { customForm } from '../../kinds/custom/form.ts';
-import { scaleFieldsOf } from '../../kinds/custom/scale.ts';
-import { Settling } from '../../kinds/custom/settle.ts';
-import { customStrategy, selectableFields } from '../../kinds/custom/strategy.ts';
-import { structureOf } from '../../kinds/custom/structure.ts';
-import { compareVersions } from '../../kinds/custom/version-order.ts';
-import { isTrue } from '../../kinds/extension/conditions.ts';
-import type { JsonObject } from '../../patch/json.ts';
 import { attributesWith, type ServedKind, type StoredKind } from '../served-kind.ts';
 import type { Convert } from './conversion-webhook.ts';
 import { recodingOf } from './recoding.ts';

@@ -1,16 +1,10 @@
 // Keeps the conditions of CustomResourceDefinitions true, and clears away the objects of those that are being deleted.
 import { type CustomResourceDefinition, isNotFound, resources, StatusError } from '@wherry/api';
 import { type Clock, type Logger, rfc3339 } from '@wherry/daemon';
+import { CLEANUP_FINALIZER, type Condition, isTrue, nextStatus, withCondition } from '@wherry/kinds';
 import { Wakes } from '../../aggregation/upkeep.ts';
 import type { Apiserver } from '../../boot/assemble.ts';
 import { changeExisting } from '../../boot/own-writes.ts';
-import {
-  CLEANUP_FINALIZER,
-  type Condition,
-  isTrue,
-  nextStatus,
-  withCondition,
-} from '../../kinds/extension/conditions.ts';
 import { removeObject } from '../delete.ts';
 import type { ServedKind, StoredKind } from '../served-kind.ts';
 import { isFinished } from '../update.ts';

@@ -1,10 +1,10 @@
 // Between the versions of a custom kind whose objects a webhook converts. What it made of an entry is kept with the entry.
 import type { ApiObject } from '@wherry/api';
+import type { JsonObject } from '@wherry/formats';
+import type { Structure } from '@wherry/kinds';
+import { Settling, type SettlingMode } from '@wherry/kinds';
 import type { Encoding } from '../../cache/encoding.ts';
 import type { Entry } from '../../cache/entry.ts';
-import { Settling, type SettlingMode } from '../../kinds/custom/settle.ts';
-import type { Structure } from '../../kinds/custom/structure.ts';
-import type { JsonObject } from '../../patch/json.ts';
 import type { Recoding } from '../recoding.ts';
 import type { Convert } from './conversion-webhook.ts';
 

@@ -7,8 +7,8 @@ import {
   type LabelSelector,
   labelFilterOf,
 } from '@wherry/api';
-import { readField, type ScaleFields, withField } from '../../kinds/custom/scale.ts';
-import type { Json } from '../../patch/json.ts';
+import type { Json } from '@wherry/formats';
+import { readField, type ScaleFields, withField } from '@wherry/kinds';
 import type { ServedKind } from '../served-kind.ts';
 
 export interface ScaleView {

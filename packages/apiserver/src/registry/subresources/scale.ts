@@ -9,18 +9,18 @@ import {
   type Scale,
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/daemon';
+import type { Json } from '@wherry/formats';
+import type { Strategy } from '@wherry/kinds';
+import { scaleStrategy } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
 import type { ApiResponse, BytesResponse } from '../../http/exchange.ts';
 import { valueResponse } from '../../http/respond.ts';
-import { scaleStrategy } from '../../kinds/autoscaling/scale.ts';
-import type { Strategy } from '../../kinds/strategy.ts';
 import { writeFilter } from '../../managedfields/reset-fields.ts';
 import { parentEntries, scaleApiVersion, scaleEntries } from '../../managedfields/scale.ts';
 import { shapeOfKind } from '../../managedfields/shape.ts';
 import { type Entries, trackUpdate, type Writer } from '../../managedfields/track-update.ts';
 import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
 import type { Bag } from '../../managedfields/values.ts';
-import type { Json } from '../../patch/json.ts';
 import { readConfig } from '../applied-config.ts';
 import { applied409, decodedObject, isApply } from '../apply.ts';
 import type { Excerpt, StoredRequest } from '../context.ts';

@@ -1,5 +1,5 @@
-import { byBytes } from '@wherry/api';
 import { readBody } from '@wherry/client';
+import { byBytes } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import type { DiscoveredResource } from '../../kube/discovery.ts';
 import type { TargetFlags } from '../../kube/options.ts';

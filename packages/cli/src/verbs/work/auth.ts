@@ -1,11 +1,11 @@
-import {
-  type ApiObject,
-  goJson,
-  type Resource,
-  type SelfSubjectAccessReview,
-  type SelfSubjectReview,
-  type SelfSubjectRulesReview,
+import type {
+  ApiObject,
+  Resource,
+  SelfSubjectAccessReview,
+  SelfSubjectReview,
+  SelfSubjectRulesReview,
 } from '@wherry/api';
+import { goJson } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import { ruleRows } from '../../describers/access.ts';
 import type { DiscoveredResource } from '../../kube/discovery.ts';

@@ -1,4 +1,4 @@
-import { byBytes, goJson } from '@wherry/api';
+import { byBytes, goJson } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import {
   type ContextEntry,

@@ -1,4 +1,4 @@
-import { ownValue } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import type { DiscoveredResource } from '../../kube/discovery.ts';
 import { OpenApi, type OpenApiSchema } from '../../kube/open-api.ts';

@@ -1,5 +1,6 @@
-import { type ApiObject, parseJson, type Status, StatusError, type Table } from '@wherry/api';
+import { type ApiObject, type Status, StatusError, type Table } from '@wherry/api';
 import { lines } from '@wherry/client';
+import { parseJson } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import type { Selection } from '../../kube/selection.ts';
 import type { Session } from '../../kube/session.ts';

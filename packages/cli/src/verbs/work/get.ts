@@ -1,5 +1,6 @@
-import { type ApiList, type ApiObject, parseJson, StatusError, type Table } from '@wherry/api';
+import { type ApiList, type ApiObject, StatusError, type Table } from '@wherry/api';
 import { readBody } from '@wherry/client';
+import { parseJson } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import { place, readManifests } from '../../kube/edit-objects.ts';
 import { Problems } from '../../kube/problems.ts';

@@ -1,4 +1,5 @@
-import { type ApiObject, ownValue } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import { dryRunOf } from '../../kube/dry-run.ts';
 import { scopeOf } from '../../kube/edit-objects.ts';

@@ -3,10 +3,10 @@ import {
   type ControllerRevision,
   controllerOf,
   type Deployment,
-  goJson,
   type PodTemplateSpec,
   resources,
 } from '@wherry/api';
+import { goJson } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import { Outline } from '../../describers/outline.ts';
 import { describeTemplate } from '../../describers/pod-template.ts';

@@ -1,5 +1,6 @@
-import { type ApiObject, ownValue, type Pod, parseJson, resources, setOwn } from '@wherry/api';
+import { type ApiObject, type Pod, resources } from '@wherry/api';
 import { objectPath, pollUntil } from '@wherry/client';
+import { ownValue, parseJson, setOwn } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import { dryRunOf } from '../../kube/dry-run.ts';
 import { durationMs } from '../../kube/durations.ts';

@@ -1,5 +1,6 @@
-import { goJson, resources, type Service } from '@wherry/api';
+import { resources, type Service } from '@wherry/api';
 import { readBody } from '@wherry/client';
+import { goJson } from '@wherry/formats';
 import { describeCommit, releaseVersion } from '../../bundles/release-version.ts';
 import type { Context } from '../../context.ts';
 import type { TargetFlags } from '../../kube/options.ts';

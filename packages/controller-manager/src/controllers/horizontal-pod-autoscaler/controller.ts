@@ -5,7 +5,6 @@ import {
   type MetricSpec,
   milliValue,
   objectKey,
-  ownValue,
   type Pod,
   parseLabelSelector,
   type Resource,
@@ -14,6 +13,7 @@ import {
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/daemon';
+import { ownValue } from '@wherry/formats';
 import { BY_NAMESPACE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { discover, resourceOfKind } from '../../spine/discovery.ts';

@@ -1,5 +1,6 @@
 // Which pods an autoscaler may judge by their figures, and which have to be guessed.
-import { allContainers, isSidecar, milliValue, ownValue, type Pod } from '@wherry/api';
+import { allContainers, isSidecar, milliValue, type Pod } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { timeMs } from '../../pods/readiness.ts';
 import { MetricFailure, type PodMetrics } from './readings.ts';
 

@@ -1,4 +1,5 @@
-import { objectKey, ownValue } from '@wherry/api';
+import { objectKey } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { coversHost } from '../../routing/hosts.ts';
 import { no, type Wish, yes } from './conditions.ts';
 import { mayRefer } from './references.ts';

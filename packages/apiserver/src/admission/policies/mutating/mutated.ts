@@ -1,13 +1,14 @@
 // What the expression of a mutation has made, laid over the object.
-import { type ApiObject, parseJson } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
 import { Misnamed, NotJson, OutOfBudget, run, toJson, type Value, type Variables } from '@wherry/cel';
+import { type Json, jsonEqual, parseJson } from '@wherry/formats';
 import { atomicParts } from '../../../managedfields/atomic-parts.ts';
 import { mergeObjects } from '../../../managedfields/merge.ts';
 import { shapeOfKind } from '../../../managedfields/shape.ts';
 import { problemsOf } from '../../../managedfields/validate.ts';
 import type { Bag } from '../../../managedfields/values.ts';
-import { type Json, jsonEqual, PatchError } from '../../../patch/json.ts';
 import { applyJsonPatch, FailedTest } from '../../../patch/json-patch.ts';
+import { PatchError } from '../../../patch/patch-error.ts';
 import type { Asked, Telling } from '../../matching/asked.ts';
 import { expectedIn, replaced } from '../../matching/replaced.ts';
 import { withBudget } from '../evaluation.ts';

@@ -1,4 +1,5 @@
-import { forbidden, ownValue, type StatusCause, StatusError } from '@wherry/api';
+import { forbidden, type StatusCause, StatusError } from '@wherry/api';
+import { ownValue } from '@wherry/formats';
 import { calledName } from '../../chain.ts';
 import type { Asked } from '../../matching/asked.ts';
 import type { Binding } from '../catalog.ts';

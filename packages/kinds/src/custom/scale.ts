@@ -1,0 +1,85 @@
+// Where a custom kind keeps what a Scale shows.
+import { type ApiObject, type CustomResourceDefinitionVersion, type FieldError, invalidValue } from '@wherry/api';
+import { goText, isInt64, isJsonNumber, isObject, type Json, ownValue } from '@wherry/formats';
+
+/** A field in an object, by the names that lead to it. */
+export interface ScaleField {
+  /** As the definition writes it: `.spec.replicas`. */
+  readonly path: string;
+  readonly names: readonly string[];
+}
+
+export interface ScaleFields {
+  readonly specReplicas: ScaleField;
+  readonly statusReplicas: ScaleField;
+  readonly selector: ScaleField | undefined;
+}
+
+export function scaleFieldsOf({ subresources }: CustomResourceDefinitionVersion): ScaleFields | undefined {
+  const scale = subresources?.scale;
+  if (scale === undefined) return undefined;
+  const { specReplicasPath, statusReplicasPath, labelSelectorPath = '' } = scale;
+  return {
+    specReplicas: fieldAt(specReplicasPath),
+    statusReplicas: fieldAt(statusReplicasPath),
+    selector: labelSelectorPath === '' ? undefined : fieldAt(labelSelectorPath),
+  };
+}
+
+function fieldAt(path: string): ScaleField {
+  return { path, names: path.split('.').filter((name) => name !== '') };
+}
+
+export function readField({ names }: ScaleField, object: ApiObject): Json | undefined {
+  let value = object as unknown as Json | undefined;
+  for (const name of names) value = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+  return value;
+}
+
+/** The object with another value there. */
+export function withField({ names }: ScaleField, object: ApiObject, value: Json): ApiObject {
+  const set = (part: Json | undefined, [name, ...rest]: readonly string[]): Json =>
+    name === undefined
+      ? value
+      : { ...(isObject(part) ? part : {}), [name]: set(isObject(part) ? ownValue(part, name) : undefined, rest) };
+  return set(object as unknown as Json, names) as unknown as ApiObject;
+}
+
+const INT32_MAX = 2 ** 31 - 1;
+
+export function checkReplicas(findings: FieldError[], field: ScaleField, object: ApiObject): void {
+  const wall = wallBefore(field, object);
+  if (wall !== undefined) {
+    const detail = `${field.path} accessor error: ${goText(wall)} is of the type ${goTypeOf(wall)}, expected map[string]interface{}`;
+    findings.push(invalidValue(field.path, 0, detail));
+    return;
+  }
+  const replicas = readField(field, object);
+  if (replicas === undefined) return;
+  if (!isInt64(replicas)) {
+    const detail = `${field.path} accessor error: ${goText(replicas)} is of the type ${goTypeOf(replicas)}, expected int64`;
+    findings.push(invalidValue(field.path, 0, detail));
+  } else if (replicas < 0) findings.push(invalidValue(field.path, replicas, 'should be a non-negative integer'));
+  else if (replicas > INT32_MAX) {
+    findings.push(invalidValue(field.path, replicas, `should be less than or equal to ${INT32_MAX}`));
+  }
+}
+
+/** What stands where there should be an object that has the field. */
+function wallBefore({ names }: ScaleField, object: ApiObject): Json | undefined {
+  let value = object as unknown as Json | undefined;
+  for (const name of names) {
+    if (value === undefined) return undefined;
+    if (!isObject(value)) return value;
+    value = Object.hasOwn(value, name) ? value[name] : undefined;
+  }
+  return undefined;
+}
+
+function goTypeOf(value: Json): string {
+  if (isJsonNumber(value)) return isInt64(value) ? 'int64' : 'float64';
+  if (typeof value === 'boolean') return 'bool';
+  if (typeof value === 'string') return 'string';
+  if (value === null) return '<nil>';
+  return Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';
+}

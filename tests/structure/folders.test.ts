@@ -1,0 +1,63 @@
+import { dirname, join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { cyclesOf } from './cycles.ts';
+import { boundaries, isTestSupport, readSources } from './sources.ts';
+
+const FILES_MAX = 25;
+
+/** The folder directly below `parent` that holds `path`; `.` for a file of `parent` itself. */
+function childOf(parent, path) {
+  const parts = path.slice(parent.length + 1).split('/');
+  return parts.length > 1 ? parts[0] : '.';
+}
+
+describe.each(Object.keys(boundaries.packages))('folders of %s', (name) => {
+  const top = `packages/${name}/src`;
+  const all = readSources(top, { generated: true }).filter(({ path }) => !path.endsWith('.test.ts'));
+  const sources = all.filter(({ path }) => !isTestSupport(path));
+  const imports = sources.flatMap(({ path, imports }) =>
+    imports
+      .filter(({ specifier }) => specifier.startsWith('.'))
+      .map(({ specifier }) => ({ from: path, to: join(path, '..', specifier) })),
+  );
+  const folders = [...new Set([top, ...sources.map(({ path }) => dirname(path))])];
+
+  it('have no import cycle, types included', () => {
+    const between = (nodeOf, among) =>
+      cyclesOf(among.map(({ from, to }) => ({ from: nodeOf(from), to: nodeOf(to), why: `${from} imports ${to}` })));
+    const found = folders.flatMap((parent) =>
+      between(
+        (path) => childOf(parent, path),
+        imports.filter(({ from, to }) => from.startsWith(`${parent}/`) && to.startsWith(`${parent}/`)),
+      ),
+    );
+    expect(found).toEqual([]);
+  });
+
+  it('import only from lower layers of boundaries.json', () => {
+    const layers = boundaries.layers[name].map((layer) => layer.split(' '));
+    const present = new Set(sources.map(({ path }) => childOf(top, path)).filter((folder) => folder !== '.'));
+    expect(layers.flat().toSorted()).toEqual([...present].toSorted());
+    // The files of src/ itself are the entry points, above all folders.
+    const rank = (folder) => (folder === '.' ? layers.length : layers.findIndex((layer) => layer.includes(folder)));
+    const upwards = imports.filter(({ from, to }) => {
+      const [importer, imported] = [childOf(top, from), childOf(top, to)];
+      return importer !== imported && rank(imported) >= rank(importer);
+    });
+    expect(upwards.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
+  });
+
+  it(`hold at most ${FILES_MAX} source files each`, () => {
+    const sizeOf = (folder) => sources.filter(({ path }) => dirname(path) === folder).length;
+    const written = folders.filter((folder) => !folder.includes('/generated'));
+    expect(written.filter((folder) => sizeOf(folder) > FILES_MAX)).toEqual([]);
+  });
+
+  it('keep test support in src/testing, which only tests import', () => {
+    const imported = new Set(imports.map(({ to }) => to));
+    const misplaced = all.filter(({ path }) => isTestSupport(path) && childOf(top, path) !== 'testing');
+    const onlyForTests = sources.filter(({ path }) => !imported.has(path) && !/\/(main|index|launch)\.ts$/.test(path));
+    expect([...misplaced, ...onlyForTests].map(({ path }) => path)).toEqual([]);
+    expect([...imported].filter(isTestSupport)).toEqual([]);
+  });
+});
