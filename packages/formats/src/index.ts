@@ -1,7 +1,13 @@
 export { goText } from './go/go-text.ts';
+export * from './hash/fnv.ts';
 export { privateCopy } from './json/deep-copy.ts';
 export { byBytes, goEscaped, goJson, withSortedKeys } from './json/go-json.ts';
 export * from './json/int64.ts';
 export * from './json/own-keys.ts';
 export { jsonSyntaxProblem } from './json/syntax.ts';
 export { isList, isObject, type Json, type JsonObject, jsonEqual } from './json/values.ts';
+export * from './net/ip.ts';
+export * from './net/ip-numbers.ts';
+export * from './time/backoff.ts';
+export * from './time/duration.ts';
+export * from './time/rfc3339.ts';

@@ -1,13 +1,10 @@
-import { isList, isObject, type Json } from '../json/values.ts';
+import { byBytes } from '../json/go-json.ts';
 
-/** A value as Go prints it (`%+v`): `map[data:map[a:1]]`. Upstream quotes strategic merge patches so. */
-export function goText(value: Json): string {
-  if (isList(value)) {
-    return `[${value.map(goText).join(' ')}]`;
-  }
-  if (isObject(value)) {
-    const fields = Object.keys(value).sort();
-    return `map[${fields.map((name) => `${name}:${goText(value[name] ?? null)}`).join(' ')}]`;
-  }
-  return value === null ? '<nil>' : String(value);
+/** A decoded JSON value as Go's `%v` prints it: `map[a:1 b:[x y]]`. */
+export function goText(value: unknown): string {
+  if (value === null || value === undefined) return '<nil>';
+  if (Array.isArray(value)) return `[${value.map(goText).join(' ')}]`;
+  if (typeof value !== 'object') return String(value);
+  const entries = Object.entries(value).sort(([a], [b]) => byBytes(a, b));
+  return `map[${entries.map(([key, entry]) => `${key}:${goText(entry)}`).join(' ')}]`;
 }

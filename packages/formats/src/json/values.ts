@@ -1,10 +1,14 @@
-/** JSON values as a patch sees them; objects are never mutated, results share what did not change. */
+import { ownValue } from './own-keys.ts';
+
+/** A JSON value. An integer beyond 2^53 is a bigint (int64.ts). */
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject;
 export interface JsonObject {
   readonly [key: string]: Json;
 }
 
-export function isObject(value: Json | undefined): value is JsonObject {
+export function isObject(value: Json | undefined): value is JsonObject;
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>>;
+export function isObject(value: unknown): boolean {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
@@ -12,19 +16,21 @@ export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-export function jsonEqual(left: Json | undefined, right: Json | undefined): boolean {
-  if (left === right) {
+/** Deep equality of JSON values. The order of keys does not matter, and a key whose value is undefined counts as absent. */
+export function jsonEqual(left: unknown, right: unknown): boolean {
+  if (left === right) return true;
+  if (Array.isArray(left)) {
+    if (!Array.isArray(right) || left.length !== right.length) return false;
+    for (let index = 0; index < left.length; index++) if (!jsonEqual(left[index], right[index])) return false;
     return true;
   }
-  if (isList(left) && isList(right)) {
-    return left.length === right.length && left.every((item, index) => jsonEqual(item, right[index]));
+  if (!isObject(left) || !isObject(right)) return false;
+  let count = 0;
+  for (const key in left) {
+    if (left[key] === undefined) continue;
+    count++;
+    if (!jsonEqual(left[key], ownValue(right, key))) return false;
   }
-  if (!isObject(left) || !isObject(right)) {
-    return false;
-  }
-  const keys = Object.keys(left);
-  if (keys.length !== Object.keys(right).length) {
-    return false;
-  }
-  return keys.every((key) => Object.hasOwn(right, key) && jsonEqual(left[key], right[key]));
+  for (const key in right) if (right[key] !== undefined) count--;
+  return count === 0;
 }
