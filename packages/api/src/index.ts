@@ -1,7 +1,5 @@
 // The words that all of Wherry's processes speak. No I/O.
 
-export { ScheduleError } from './cron/fields.ts';
-export * from './cron/schedule.ts';
 export { applyDefaults } from './defaults/apply-defaults.ts';
 export * from './deprecated.ts';
 export * from './facts/decode.ts';

@@ -1,4 +1,4 @@
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import type { Context } from './context.ts';
 import { Failure } from './failure.ts';
 

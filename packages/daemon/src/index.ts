@@ -1,9 +1,9 @@
-export { type Clock, pause, rfc3339, rfc3339Micro, sleepOn, type Timer } from './clock/clock.ts';
+export { type Clock, pause, sleepOn, type Timer } from './clock/clock.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
+export * from './deprecated.ts';
 export { type ActiveFault, type Fault, type FaultKind, parseFault } from './faults/fault.ts';
 export { FaultBook } from './faults/fault-book.ts';
 export { faultBook, faultyConnection } from './faults/fault-points.ts';
-export { formatDuration, parseDuration } from './flags/duration.ts';
 export {
   type BooleanFlag,
   type DurationFlag,
@@ -17,7 +17,6 @@ export {
   parseFlags,
   type StringFlag,
 } from './flags/flags.ts';
-export { formatHostPort, type HostPort, parseHostPort } from './flags/host-port.ts';
 export { createLogger } from './host/pino-logger.ts';
 export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';
 export { systemClock } from './host/system-clock.ts';

@@ -8,11 +8,11 @@ import {
   Health,
   type Host,
   type Logger,
-  parseHostPort,
   pause,
   runDaemon,
   startOpsServer,
 } from '@wherry/daemon';
+import { parseHostPort } from '@wherry/formats';
 import { InformerView, serviceCache, sliceCache } from './cluster/informer-view.ts';
 import { ownSlices, publishedAddresses } from './cluster/own-endpoints.ts';
 import { type DnsConfig, readDnsConfig, serversFor } from './forward/dns-config.ts';

@@ -1,4 +1,7 @@
+export { ScheduleError } from './cron/fields.ts';
+export * from './cron/schedule.ts';
 export { goText } from './go/go-text.ts';
+export { urlProblem } from './go/go-url.ts';
 export * from './hash/fnv.ts';
 export { privateCopy } from './json/deep-copy.ts';
 export { byBytes, goEscaped, goJson, withSortedKeys } from './json/go-json.ts';
@@ -6,8 +9,10 @@ export * from './json/int64.ts';
 export * from './json/own-keys.ts';
 export { jsonSyntaxProblem } from './json/syntax.ts';
 export { isList, isObject, type Json, type JsonObject, jsonEqual } from './json/values.ts';
+export * from './net/host-port.ts';
 export * from './net/ip.ts';
 export * from './net/ip-numbers.ts';
+export * from './time/age.ts';
 export * from './time/backoff.ts';
 export * from './time/duration.ts';
 export * from './time/rfc3339.ts';

@@ -2,15 +2,8 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type Ingress, resources } from '@wherry/api';
 import { createClient, InformerFactory, loadKubeconfig } from '@wherry/client';
-import {
-  type FlagSpec,
-  type FlagValues,
-  Health,
-  type Host,
-  parseHostPort,
-  runDaemon,
-  startOpsServer,
-} from '@wherry/daemon';
+import { type FlagSpec, type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
+import { parseHostPort } from '@wherry/formats';
 import { BY_SERVICE, ClusterView, serviceKeyOf } from './cluster/cluster-view.ts';
 import { openConnections } from './forward/connections.ts';
 import { followGatewayApi } from './gateway/gateway-api.ts';

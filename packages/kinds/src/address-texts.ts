@@ -1,29 +1,12 @@
 // IP addresses as texts: the canonical form, and what to say of others that are still accepted.
-import { type Cidr, type IpBytes, isMapped, parseCidr, parseIp, plainOf } from './addresses.ts';
-
-/** IPv6 in RFC 5952's form. */
-export function ipText(bytes: IpBytes): string {
-  if (bytes.length === 4) return bytes.join('.');
-  const groups: number[] = [];
-  for (let i = 0; i < bytes.length; i += 2) groups.push((bytes[i] ?? 0) * 256 + (bytes[i + 1] ?? 0));
-  const texts = groups.map((group) => group.toString(16));
-  const gap = longestZeros(groups);
-  if (gap === undefined) return texts.join(':');
-  return `${texts.slice(0, gap.start).join(':')}::${texts.slice(gap.end).join(':')}`;
-}
-
-/** How everybody else would write the same address; a text that is none comes back as it is. */
-export function canonicalIp(text: string): string {
-  const bytes = parseIp(text);
-  return bytes === undefined ? text : ipText(plainOf(bytes));
-}
+import { type Cidr, formatIp, isMapped, networkAddress, parseCidr, parseIp, unmapIp } from '@wherry/formats';
 
 /** `path` is the field's. Nothing for a text that is no address: validation speaks of those. */
 export function ipWarnings(value: string, path: string): readonly string[] {
   const bytes = parseIp(value);
   if (bytes === undefined) return [];
-  const plain = plainOf(bytes);
-  const canonical = ipText(plain);
+  const plain = unmapIp(bytes);
+  const canonical = formatIp(plain);
   if (canonical === value) return [];
   if (plain.length === 4) {
     return [
@@ -39,7 +22,7 @@ export function cidrWarnings(value: string, path: string): readonly string[] {
   const { network, canonical, single } = cidrForms(block);
   const warnings: string[] = [];
   if (network !== single) {
-    const meant = `"${canonical}" or "${single}/${plainOf(block.address).length * 8}"`;
+    const meant = `"${canonical}" or "${single}/${unmapIp(block.address).length * 8}"`;
     warnings.push(`${path}: CIDR value "${value}" is ambiguous in this context (should be ${meant}?)`);
   }
   if (hasLeadingZeros(value) || isMapped(block.address)) {
@@ -57,7 +40,7 @@ export function formProblem(value: string): string | undefined {
   if (bytes === undefined) return undefined;
   if (hasLeadingZeros(value)) return 'must not have leading 0s';
   if (isMapped(bytes)) return 'must not be an IPv4-mapped IPv6 address';
-  const canonical = ipText(bytes);
+  const canonical = formatIp(bytes);
   return canonical === value ? undefined : `must be in canonical form ("${canonical}")`;
 }
 
@@ -72,29 +55,14 @@ export function cidrFormProblem(value: string): string | undefined {
   return canonical === value ? undefined : `must be in canonical form ("${canonical}")`;
 }
 
-function cidrForms({ address, prefixLength }: Cidr) {
-  const network = address.map((byte, index) => {
-    const bits = Math.min(8, Math.max(0, prefixLength - index * 8));
-    return byte & (0xff << (8 - bits)) & 0xff;
-  });
-  const text = ipText(plainOf(network));
+function cidrForms(cidr: Cidr) {
+  const { address, prefixLength } = cidr;
+  const text = formatIp(unmapIp(networkAddress(cidr)));
   const length = prefixLength - (isMapped(address) ? 96 : 0);
-  return { network: text, canonical: `${text}/${length}`, single: ipText(plainOf(address)) };
+  return { network: text, canonical: `${text}/${length}`, single: formatIp(unmapIp(address)) };
 }
 
 /** Of decimal numbers: those of IPv4 and of a prefix. */
 function hasLeadingZeros(text: string): boolean {
   return /\/0\d/.test(text) || (!text.includes(':') && /(?:^|\.)0\d/.test(text));
-}
-
-/** The first of the longest runs of at least two zero groups. */
-function longestZeros(groups: readonly number[]): { readonly start: number; readonly end: number } | undefined {
-  let best: { start: number; end: number } | undefined;
-  for (let start = 0; start < groups.length; start++) {
-    let end = start;
-    while (groups[end] === 0) end++;
-    if (end - start > Math.max(1, best === undefined ? 0 : best.end - best.start)) best = { start, end };
-    start = end;
-  }
-  return best;
 }

@@ -1,36 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkNonSpecialIp, contains, isIpv6, isStrictSubset, parseCidr, parseIp } from './addresses.ts';
+import { checkNonSpecialIp } from './addresses.ts';
 import type { Findings } from './findings.ts';
-
-test.each([
-  ['10.0.0.1', 4],
-  ['010.0.0.1', 4],
-  ['256.0.0.1', 0],
-  ['1.2.3', 0],
-  ['::', 16],
-  ['::1', 16],
-  ['2001:db8::ffff', 16],
-  ['1:2:3:4:5:6:7:8', 16],
-  ['1:2:3:4:5:6:7', 0],
-  ['1::2::3', 0],
-  ['::ffff:1.2.3.4', 16],
-  ['fe80::g', 0],
-  ['', 0],
-])('%s has %d bytes', (text, length) => {
-  expect(parseIp(text)?.length ?? 0).toBe(length);
-});
-
-test('ranges', () => {
-  const block = parseCidr('10.96.0.0/12');
-  const address = parseIp('10.100.1.1');
-  if (block === undefined || address === undefined) throw new Error('The addresses of this test are good');
-  expect(contains(block, address)).toBe(true);
-  expect(contains(block, parseIp('10.112.0.0') ?? [])).toBe(false);
-  expect(isStrictSubset(block, parseCidr('10.96.1.0/24') ?? block)).toBe(true);
-  expect(isStrictSubset(block, block)).toBe(false);
-  expect(parseCidr('10.0.0.0/33')).toBeUndefined();
-  expect(isIpv6('::1')).toBe(true);
-});
 
 test.each([
   ['0.0.0.0', 'may not be unspecified (0.0.0.0)'],

@@ -8,8 +8,8 @@ import {
   labelFilterOf,
   SelectorError,
 } from '@wherry/api';
+import { since } from '@wherry/formats';
 import type { StringMap } from './checks.ts';
-import { since } from './human-duration.ts';
 import type { CellValue, Column } from './strategy.ts';
 
 export const none = '<none>';

@@ -1,4 +1,4 @@
-import { ownValue } from '@wherry/formats';
+import { isObject, ownValue } from '@wherry/formats';
 import { sameQuantity } from './quantities.ts';
 
 /**
@@ -14,7 +14,7 @@ export function sameValue(left: unknown, right: unknown, field = ''): boolean {
     return quantityFields.has(field) && sameQuantity(left, right);
   }
   if (Array.isArray(left)) return Array.isArray(right) && sameList(left, right, field);
-  if (isRecord(left) && isRecord(right)) return sameRecord(left, right, field);
+  if (isObject(left) && isObject(right)) return sameRecord(left, right, field);
   return false;
 }
 
@@ -75,10 +75,6 @@ function isAbsent(value: unknown, field: string): boolean {
   return typeof value === 'object' && zeroIsAbsent.has(field) && Object.keys(value).length === 0;
 }
 
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 function sameList(left: readonly unknown[], right: readonly unknown[], field: string): boolean {
   if (left.length !== right.length) return false;
   for (let i = 0; i < left.length; i++) {
@@ -110,7 +106,7 @@ function sameRecord(
 
 function collectDifference(left: unknown, right: unknown, field: string, path: string, lines: string[]): void {
   if (sameValue(left, right, field)) return;
-  if (isRecord(left) && isRecord(right)) {
+  if (isObject(left) && isObject(right)) {
     const keys = new Set([...Object.keys(left), ...Object.keys(right)]);
     for (const key of keys)
       collectDifference(ownValue(left, key), ownValue(right, key), key, path === '' ? key : `${path}.${key}`, lines);

@@ -1,5 +1,3 @@
-export { canonicalIp, ipText } from './address-texts.ts';
-export { familyOf, type IpBytes, type IpFamily, isIpv6, parseCidr, parseIp, plainOf } from './addresses.ts';
 export { scaleStrategy } from './autoscaling/scale.ts';
 export { strategyFor } from './built-in.ts';
 export { converterOf } from './convert.ts';

@@ -8,7 +8,7 @@ import type {
   Service,
   TableRowCondition,
 } from '@wherry/api';
-import type { IpFamily } from './addresses.ts';
+import type { IpFamily } from '@wherry/formats';
 
 /**
  * What is special about a kind. The registry does everything that is the same for all kinds; a strategy is

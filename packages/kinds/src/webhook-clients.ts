@@ -1,7 +1,8 @@
 // How the server is told to reach a webhook: by URL, or by a Service of the cluster.
+
+import { urlProblem } from '@wherry/formats';
 import { checkRequired } from './checks.ts';
 import { type Findings, invalid, required } from './findings.ts';
-import { urlProblem } from './go-url.ts';
 import { dns1035Label, dns1123Subdomain, portNumber } from './names.ts';
 
 export interface WebhookService {

@@ -10,13 +10,13 @@ import {
   Health,
   type Host,
   removeNftTables,
-  rfc3339Micro,
   runDaemon,
   startOpsServer,
 } from '@wherry/daemon';
+import { bitsOf, familyOf, IP_FAMILIES, rfc3339Micro } from '@wherry/formats';
 import { chooseDataplane, removeRules } from './dataplane/choose.ts';
 import type { ProxyMode } from './dataplane/dataplane.ts';
-import { addressesOf, bitsOf, cidrOf, FAMILIES, familiesOf, familyOf } from './plan/addresses.ts';
+import { addressesOf, cidrOf, familiesOf } from './plan/addresses.ts';
 import { startEnforcement } from './policy/enforcement.ts';
 import { POLICY_TABLES } from './policy/plan/policy-table.ts';
 import { type ProxyHealth, startHealthServer } from './server/health-server.ts';
@@ -189,7 +189,7 @@ async function nodePortCidrs(
       const known = (object.status?.addresses ?? []).flatMap(({ type, address }) =>
         type === 'InternalIP' ? [address] : [],
       );
-      const own = FAMILIES.flatMap((family) =>
+      const own = IP_FAMILIES.flatMap((family) =>
         addressesOf(family, known)
           .slice(0, 1)
           .map((address) => `${address}/${bitsOf(family)}`),

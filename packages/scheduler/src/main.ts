@@ -17,11 +17,11 @@ import {
   Health,
   type Host,
   type OpsServerOptions,
-  parseDuration,
   runDaemon,
   type Scope,
   startOpsServer,
 } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import { defaultProfile } from './configuration/profiles.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
 import { connectExtender } from './extenders/connect.ts';

@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isPodActive, objectKey, type Pod } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
-import { type Clock, type Logger, pause, rfc3339 } from '@wherry/daemon';
+import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { autoscalers as resource, type VerticalPodAutoscaler } from './api/types.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { ContainerHistory, type HistorySettings } from './history/container-history.ts';

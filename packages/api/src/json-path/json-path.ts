@@ -1,5 +1,5 @@
 // Paths into JSON values as kubectl and definitions of custom resources write them: `.spec.ports[0].name`, `.a[?(@.b=="c")].d`.
-import { byBytes, byNumericValue, isJsonNumber, jsonInteger } from '@wherry/formats';
+import { byBytes, byNumericValue, isJsonNumber, isObject, jsonInteger } from '@wherry/formats';
 
 /** A path that cannot be read, with the text where it ends. */
 export class JsonPathSyntaxError extends Error {
@@ -149,7 +149,7 @@ function withDescendants(value: unknown, found: unknown[]): readonly unknown[] {
 function take(step: Step, value: unknown, meter: Meter): readonly unknown[] {
   switch (step.kind) {
     case 'fields':
-      return isRecord(value) ? step.names.filter((name) => Object.hasOwn(value, name)).map((name) => value[name]) : [];
+      return isObject(value) ? step.names.filter((name) => Object.hasOwn(value, name)).map((name) => value[name]) : [];
     case 'wildcard':
       return childrenOf(value);
     case 'descend':
@@ -187,9 +187,5 @@ function compare(left: unknown, operator: string, right: unknown): boolean {
 
 function childrenOf(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
-  return isRecord(value) ? Object.values(value) : [];
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  return isObject(value) ? Object.values(value) : [];
 }

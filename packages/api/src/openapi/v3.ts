@@ -1,4 +1,5 @@
 // OpenAPI v3: an index, and one document per group and version.
+import { fnv1a64 } from '@wherry/formats';
 import { facts } from '../facts/table.ts';
 import { everyGroupVersion, factsText } from '../generated/facts.ts';
 import { resourceTable } from '../generated/resources.ts';
@@ -123,15 +124,5 @@ function contentOf(types: readonly string[], definition: string): Json {
  * does.
  */
 export function hashText(source: string): string {
-  const text = `${printedFormat} ${source}`;
-  let low = 0x811c9dc5;
-  let high = 0xcbf29ce4;
-  for (let index = 0; index < text.length; index += 1) {
-    low = Math.imul(low ^ text.charCodeAt(index), 0x01000193);
-    high = Math.imul(high ^ text.charCodeAt(index), 0x01000197);
-  }
-  return [high, low]
-    .map((half) => (half >>> 0).toString(16).padStart(8, '0'))
-    .join('')
-    .toUpperCase();
+  return fnv1a64(`${printedFormat} ${source}`).toUpperCase();
 }

@@ -1,7 +1,7 @@
 // Asks another server what it serves: that it answers is what makes its APIService available.
 
 import type { IncomingMessage } from 'node:http';
-import { formatHostPort } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/identity.ts';
 import { failedCheck, missingParts, passed, serverAddresses, type Verdict } from './availability.ts';
 import type { ToldResource } from './composed-discovery.ts';

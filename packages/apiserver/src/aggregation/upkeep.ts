@@ -1,6 +1,7 @@
 // Keeps APIServices true: those of our own APIs exist, and each says whether its server can be reached.
 import { type APIService, type ApiObject, isNotFound, resources } from '@wherry/api';
-import { type Clock, type Logger, rfc3339 } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { Apiserver } from '../boot/assemble.ts';
 import { changeExisting, createIfMissing } from '../boot/own-writes.ts';
 import { localVerdict, type Verdict } from './availability.ts';

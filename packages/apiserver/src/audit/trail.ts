@@ -1,6 +1,6 @@
 import { dns1123SubdomainProblems } from '@wherry/api';
-import { type Clock, rfc3339Micro } from '@wherry/daemon';
-import { parseJson } from '@wherry/formats';
+import type { Clock } from '@wherry/daemon';
+import { parseJson, rfc3339Micro } from '@wherry/formats';
 import type { UserInfo } from '../auth/identity.ts';
 import type { ApiRequest, ApiResponse } from '../http/exchange.ts';
 import type { RequestInfo } from '../http/request-info.ts';

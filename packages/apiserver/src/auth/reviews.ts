@@ -13,7 +13,7 @@ import {
   type SubjectRulesReviewStatus,
   type TokenReview,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { ApiResponse } from '../http/exchange.ts';
 import { valueResponse } from '../http/respond.ts';
 import type { ResourceRequest } from '../registry/context.ts';

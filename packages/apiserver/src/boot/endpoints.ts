@@ -1,7 +1,6 @@
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
 import { type Clock, pause } from '@wherry/daemon';
-import { type Json, jsonEqual } from '@wherry/formats';
-import { isIpv6 as isIpv6Address } from '@wherry/kinds';
+import { isIpv6 as isIpv6Address, type Json, jsonEqual } from '@wherry/formats';
 import type { Apiserver } from './assemble.ts';
 import { createIfMissing, createOrChange } from './own-writes.ts';
 

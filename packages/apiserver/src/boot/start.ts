@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { readYaml } from '@wherry/client';
-import { formatHostPort, Health, type Host, pause } from '@wherry/daemon';
-import { isIpv6, parseIp } from '@wherry/kinds';
+import { Health, type Host, pause } from '@wherry/daemon';
+import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
   defaultConfiguration,

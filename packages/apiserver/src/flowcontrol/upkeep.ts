@@ -1,6 +1,6 @@
 import { type ApiObject, type FlowSchema, isNotFound, type PriorityLevelConfiguration, resources } from '@wherry/api';
-import { type Clock, type Logger, pause, rfc3339 } from '@wherry/daemon';
-import { type Json, jsonEqual } from '@wherry/formats';
+import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Json, jsonEqual, rfc3339 } from '@wherry/formats';
 import { AUTO_UPDATE, mandatoryLevels, mandatorySchemas, suggestedLevels, suggestedSchemas } from '@wherry/kinds';
 import type { Apiserver } from '../boot/assemble.ts';
 import { changeExisting, createOrChange } from '../boot/own-writes.ts';

@@ -1,5 +1,6 @@
 import { badRequest, timeout } from '@wherry/api';
-import { type Clock, parseDuration } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import { isMutating } from './inflight.ts';
 
 /** Upstream's --request-timeout. */

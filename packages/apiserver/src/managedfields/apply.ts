@@ -1,4 +1,6 @@
 // Server-side apply: a configuration is laid over an object, and what its manager stated before and states no more goes.
+
+import { jsonEqual } from '@wherry/formats';
 import { ApplyConflicts, type Conflict, conflictsOf } from './conflicts.ts';
 import { fieldSetOf } from './extract.ts';
 import { difference, type FieldSet, has, intersection, isEmpty, setOf } from './field-set.ts';
@@ -10,7 +12,7 @@ import { fieldElement } from './path-element.ts';
 import { removeFields, unionOf, withNamedFields } from './remove.ts';
 import { type Entries, identityOf, trackCreate, type Writer } from './track-update.ts';
 import { type TrackedKind, withBlanks } from './tracked-kind.ts';
-import { type Bag, sameValue } from './values.ts';
+import type { Bag } from './values.ts';
 
 export interface Application {
   readonly kind: TrackedKind;
@@ -79,7 +81,7 @@ function applyOnce({ kind, live, managers, config, writer, force }: Prepared): A
   const taken = takenFields(others, change);
   if (!force && taken.length > 0) throw new ApplyConflicts(conflictsOf(taken));
   // Nothing of the object changes: then nothing is said about when.
-  const unchanged = sameValue(before, after);
+  const unchanged = jsonEqual(before, after);
   const left = afterChange(others, change);
   const owner: Manager = unchanged ? mine : { ...mine, time: writer.now };
   return {

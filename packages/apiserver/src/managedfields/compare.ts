@@ -1,11 +1,11 @@
 // What changed between two versions of an object.
-import { ownValue } from '@wherry/formats';
+import { jsonEqual, ownValue } from '@wherry/formats';
 import { wholeOf } from './extract.ts';
 import { type FieldSet, isEmpty, leaf, nodeOf } from './field-set.ts';
 import { itemsByElement, sameKeys } from './list-items.ts';
 import { fieldElement } from './path-element.ts';
 import { fieldOf, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
-import { type Bag, isBag, isEmptyBag, isEmptyList, sameValue } from './values.ts';
+import { type Bag, isBag, isEmptyBag, isEmptyList } from './values.ts';
 
 export interface Comparison {
   readonly added: FieldSet;
@@ -101,7 +101,7 @@ function compareValues(shape: Shape, before: unknown, after: unknown): Change | 
 }
 
 function compareWhole(before: unknown, after: unknown): Change | undefined {
-  return sameValue(before, after) ? undefined : modified;
+  return jsonEqual(before, after) ? undefined : modified;
 }
 
 const empty: Bag = {};
@@ -164,7 +164,7 @@ function compareEntries(values: Shape, before: Bag, after: Bag): Change | undefi
 function compareItems(shape: ListShape | SetShape, before: unknown, after: unknown): Change | undefined {
   const old = Array.isArray(before) ? before : [];
   const next = Array.isArray(after) ? after : [];
-  if (shape.kind === 'set' ? sameValue(old, next) : sameOrder(shape, old, next) && allSame(shape, old, next)) {
+  if (shape.kind === 'set' ? jsonEqual(old, next) : sameOrder(shape, old, next) && allSame(shape, old, next)) {
     return undefined;
   }
   return compareIndexed(shape, itemsByElement(shape, old), itemsByElement(shape, next));

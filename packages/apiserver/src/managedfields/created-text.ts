@@ -1,10 +1,10 @@
 // The set of an object that is new, written at once: the commonest way in which one comes to be.
-import { ownValue } from '@wherry/formats';
+import { jsonEqual, ownValue } from '@wherry/formats';
 import { sortedItems } from './list-items.ts';
 import { compareText, fieldElement } from './path-element.ts';
 import { entrySteps, fieldsIn, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
 import type { Step } from './steps.ts';
-import { type Bag, isBag, isEmptyBag, isEmptyList, sameValue } from './values.ts';
+import { type Bag, isBag, isEmptyBag, isEmptyList } from './values.ts';
 
 const anyValues: Shape = { kind: 'any' };
 const selfText = '".":{}';
@@ -48,7 +48,7 @@ function addedTo(shape: Shape, before: unknown, value: unknown): string | undefi
   if ((shape.kind === 'list' || shape.kind === 'set') && isEmptyList(before) && !isEmptyList(value)) {
     return items(shape, value);
   }
-  return sameValue(before, value) ? undefined : '';
+  return jsonEqual(before, value) ? undefined : '';
 }
 
 function withBelow({ leafText, openText }: Step, below: string): string {

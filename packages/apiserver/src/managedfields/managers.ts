@@ -1,9 +1,9 @@
 // The managers of an object's fields, as metadata.managedFields lists them.
 import type { ManagedFieldsEntry } from '@wherry/api';
+import { jsonEqual } from '@wherry/formats';
 import { type FieldSet, readFieldSet, union } from './field-set.ts';
 import { OwnedFields, quotedElement } from './owned-fields.ts';
 import { compareText } from './path-element.ts';
-import { sameValue } from './values.ts';
 
 export type Operation = 'Apply' | 'Update';
 
@@ -220,5 +220,5 @@ function sameEntry(
 
 function sameFields(left: unknown, right: unknown): boolean {
   if (left instanceof OwnedFields && right instanceof OwnedFields) return left.text === right.text;
-  return sameValue(left instanceof OwnedFields ? left.set : left, right instanceof OwnedFields ? right.set : right);
+  return jsonEqual(left instanceof OwnedFields ? left.set : left, right instanceof OwnedFields ? right.set : right);
 }

@@ -1,3 +1,4 @@
+import { jsonEqual } from '@wherry/formats';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareObjects } from './compare.ts';
@@ -20,7 +21,7 @@ import { textOfSet } from './owned-fields.ts';
 import { removeFields } from './remove.ts';
 import { trackedOf, World } from './testing.ts';
 import { problemsOf } from './validate.ts';
-import { type Bag, sameValue } from './values.ts';
+import type { Bag } from './values.ts';
 
 const name = fc.constantFrom('a', 'b', 'c', 'constructor', '<x>');
 const text = fc.constantFrom('1', '2', '3');
@@ -169,7 +170,7 @@ describe('apply', () => {
         const { object, managed, owners } = once;
         once.apply('one', config);
         expect(once.owners).toEqual(owners);
-        expect(sameValue(once.object, object)).toBe(true);
+        expect(jsonEqual(once.object, object)).toBe(true);
         expect(once.managed).toEqual(managed);
       }),
     );

@@ -1,6 +1,7 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { type Clock, formatHostPort } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import type { ApiRequest } from '../http/exchange.ts';
 import type { Dialer } from './dialer.ts';
 import type { ProxyTarget } from './proxy-target.ts';

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { badRequest, internalError, type KubeletAddress, notFound, type Pod, resources } from '@wherry/api';
-import { type Clock, formatHostPort, type Logger } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import type { ApiResponse } from '../http/exchange.ts';
 import { notAllowed } from '../http/route-refusals.ts';
 import type { ResourceRequest } from '../registry/context.ts';

@@ -3,7 +3,7 @@
 
 import { Duplex } from 'node:stream';
 import { type Endpoint, type Pod, resources, serviceUnavailable } from '@wherry/api';
-import { formatHostPort } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import { WebSocket } from 'ws';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { KubeletClient } from './kubelet-client.ts';

@@ -1,7 +1,8 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { type Agent, request as httpsRequest } from 'node:https';
 import { serviceUnavailable } from '@wherry/api';
-import { type Clock, formatHostPort } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 
 /** Until the head of the answer. */
 const ANSWER_MS_MAX = 30_000;

@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { StrategyContext } from '@wherry/kinds';
 import type { AdmissionChain } from '../admission/chain.ts';
 import type { AuditTrail } from '../audit/trail.ts';

@@ -9,7 +9,8 @@ import {
   type ObjectMeta,
   type ObjectNode,
 } from '@wherry/api';
-import { randomSuffix, rfc3339 } from '@wherry/daemon';
+import { randomSuffix } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { boundedFindings } from '@wherry/kinds';
 import type { UserInfo } from '../auth/identity.ts';
 import type { Entry } from '../cache/entry.ts';

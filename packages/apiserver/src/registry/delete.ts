@@ -10,8 +10,7 @@ import {
   notSupported,
   type Status,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
-import { nextInt64, ownValue } from '@wherry/formats';
+import { nextInt64, ownValue, rfc3339 } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import { BODY_BYTES_MAX, bodyType, parseBody } from '../http/body.ts';
 import type { ApiResponse } from '../http/exchange.ts';

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { Strategy } from '@wherry/kinds';
 import { strategyFor } from '@wherry/kinds';
 import { describe, expect, it } from 'vitest';

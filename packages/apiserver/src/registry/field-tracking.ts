@@ -1,5 +1,5 @@
 import { type ApiObject, decodeObject } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { managerName } from '../managedfields/manager-name.ts';
 import { readManagers } from '../managedfields/managers.ts';
 import { writeFilter } from '../managedfields/reset-fields.ts';

@@ -1,5 +1,5 @@
 // What Go says of a request that got no answer. Users know these texts, and look for them.
-import { formatHostPort } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 
 const unknownAuthority = 'x509: certificate signed by unknown authority';
 const expired = 'x509: certificate has expired or is not yet valid';

@@ -1,4 +1,5 @@
-import { type FlagSpec, type FlagValues, formatDuration, type HostPort, parseHostPort } from '@wherry/daemon';
+import type { FlagSpec, FlagValues } from '@wherry/daemon';
+import { formatDuration, type HostPort, parseHostPort } from '@wherry/formats';
 import type { Thresholds } from '../health/backend-health.ts';
 
 export const BACKENDS_MAX = 64;

@@ -1,4 +1,5 @@
-import { createMetrics, formatHostPort, seededRandom, silentLogger } from '@wherry/daemon';
+import { createMetrics, seededRandom, silentLogger } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import { expect, test } from 'vitest';
 import type { Verdict } from '../health/backend-health.ts';
 import { createBalancerMetrics } from './balancer-metrics.ts';

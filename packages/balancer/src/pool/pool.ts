@@ -1,4 +1,5 @@
-import type { HostPort, Logger, Random } from '@wherry/daemon';
+import type { Logger, Random } from '@wherry/daemon';
+import type { HostPort } from '@wherry/formats';
 import { choose } from '../choice/choose.ts';
 import {
   type BackendHealth,

@@ -1,6 +1,6 @@
 import { Agent, request } from 'node:https';
 import type { Socket } from 'node:net';
-import type { HostPort } from '@wherry/daemon';
+import type { HostPort } from '@wherry/formats';
 
 /** Of an answer's text, for the reason in logs. */
 const BODY_CHARS_MAX = 2048;

@@ -1,5 +1,6 @@
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { type Clock, formatHostPort, type HostPort, type Logger } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
+import { formatHostPort, type HostPort } from '@wherry/formats';
 import type { BalancerMetrics } from '../pool/balancer-metrics.ts';
 import type { Backend, Pool } from '../pool/pool.ts';
 import { BUFFER_BYTES_MAX } from '../stream/relay.ts';

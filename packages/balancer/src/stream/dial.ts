@@ -1,5 +1,6 @@
 import { connect, type Socket } from 'node:net';
-import type { Clock, HostPort } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
+import type { HostPort } from '@wherry/formats';
 import { setDeadline } from '../timing/deadline.ts';
 import { BUFFER_BYTES_MAX } from './relay.ts';
 

@@ -1,17 +1,7 @@
+import { parseGoDuration } from '@wherry/formats';
 import { Duration, Failure, Timestamp } from './value.ts';
 
 const SECOND = 1_000_000_000n;
-const UNITS: Readonly<Record<string, bigint>> = {
-  ns: 1n,
-  us: 1000n,
-  µs: 1000n,
-  μs: 1000n,
-  ms: 1_000_000n,
-  s: SECOND,
-  m: 60n * SECOND,
-  h: 3600n * SECOND,
-};
-
 /** Moments of the years 1 to 9999, and spans that fit an int64 of nanoseconds. */
 const FIRST = -62_135_596_800n * SECOND;
 const LAST = 253_402_300_800n * SECOND - 1n;
@@ -25,18 +15,8 @@ export const duration = (nanos: bigint): Duration | Failure =>
 
 /** A span as Go writes it: "1h30m", "-1.5s", "0". */
 export function parseDuration(text: string): Duration | undefined {
-  const match = /^([+-]?)((?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+|0)$/.exec(text);
-  if (match === null) return undefined;
-  let nanos = 0n;
-  for (const [, whole = '', fraction = '', unit = ''] of (match[2] as string).matchAll(
-    /(\d*)\.?(\d*)(ns|us|µs|μs|ms|s|m|h)/g,
-  )) {
-    const size = UNITS[unit] as bigint;
-    nanos += BigInt(whole || '0') * size;
-    if (fraction !== '') nanos += (BigInt(fraction) * size) / 10n ** BigInt(fraction.length);
-  }
-  const read = duration(match[1] === '-' ? -nanos : nanos);
-  return read instanceof Duration ? read : undefined;
+  const parsed = parseGoDuration(text);
+  return 'nanos' in parsed ? new Duration(parsed.nanos) : undefined;
 }
 
 /** Upstream's canonical form: seconds and their fraction. */

@@ -1,7 +1,8 @@
 // The patch that client-side apply sends: what the manifest adds and changes against the live object, and what it has
 // dropped since it was last applied. Everything else in the live object belongs to others and stays.
+
 import type { SchemaNode } from '@wherry/api';
-import { ownValue, setOwn } from '@wherry/formats';
+import { isObject, jsonEqual, ownValue, setOwn } from '@wherry/formats';
 
 type Json = unknown;
 type JsonObject = Readonly<Record<string, Json>>;
@@ -54,7 +55,7 @@ function diffValue(last: Json, wanted: Json, live: Json, child: Child | undefine
   if (Array.isArray(wanted) && Array.isArray(live) && child?.merges === true && child.mergeKey !== undefined) {
     return diffKeyed(Array.isArray(last) ? last : [], wanted, live, child.schema, child.mergeKey);
   }
-  return equal(wanted, live) ? undefined : wanted;
+  return jsonEqual(wanted, live) ? undefined : wanted;
 }
 
 /** Lists of objects with a merge key: items are patched by key, dropped ones deleted. */
@@ -112,17 +113,4 @@ function childOf(schema: SchemaNode | undefined, key: string): Child | undefined
     mergeKey: field.patchMergeKey,
     retainKeys: patchStrategy.includes('retainKeys'),
   };
-}
-
-function isObject(value: Json): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function equal(a: Json, b: Json): boolean {
-  if (a === b) return true;
-  if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((item, index) => equal(item, b[index]));
-  if (!isObject(a) || !isObject(b)) return false;
-  const keys = Object.keys(a);
-  return keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && equal(a[key], b[key]));
 }

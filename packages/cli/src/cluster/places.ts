@@ -25,10 +25,6 @@ export function apiAddresses(config: ClusterConfig): readonly string[] {
 export const publicAddress = (config: ClusterConfig, host: HostPlace): string =>
   config.bindAddress ?? host.address ?? LOOPBACK;
 
-/** As URLs write it. */
-export const hostAndPort = (address: string, port: number): string =>
-  address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
-
 /** Where nodes reach the API: through their own network's gateway, which is this host. */
 export function nodeServer(config: ClusterConfig): string {
   return `https://${nodeNetwork(config)?.gateway ?? LOOPBACK}:${config.ports.apiserver}`;

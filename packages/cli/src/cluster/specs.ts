@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { formatHostPort } from '@wherry/formats';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import {
   type ClusterConfig,
@@ -14,7 +15,7 @@ import { hollowSpecs } from './hollow-nodes.ts';
 import type { HostPlace } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
 import { nodeSpecs } from './node-specs.ts';
-import { hostAndPort, kubeconfigFile, LOOPBACK, publicAddress } from './places.ts';
+import { kubeconfigFile, LOOPBACK, publicAddress } from './places.ts';
 import { publisherSpecs } from './published-ports.ts';
 import { serverSpecs } from './server-specs.ts';
 import { loadBalancerCidrs } from './subnet.ts';
@@ -131,7 +132,7 @@ function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[
       ...(index === 0 ? [] : [`--publish-name=kube-dns-wherry-${index + 1}`]),
     ],
     files: [kubeconfig],
-    addresses: addresses.map((address) => hostAndPort(address, port)),
+    addresses: addresses.map((address) => formatHostPort(address, port)),
     probe: { scheme: 'http', host: LOOPBACK, port: health },
   }));
 }
@@ -212,7 +213,7 @@ function ingress(config: ClusterConfig, layout: ClusterLayout): readonly DaemonS
         `--healthz-bind-address=${LOOPBACK}:${ports.health}`,
       ],
       files: [kubeconfig],
-      addresses: addresses.flatMap((address) => [ports.http, ports.https].map((port) => hostAndPort(address, port))),
+      addresses: addresses.flatMap((address) => [ports.http, ports.https].map((port) => formatHostPort(address, port))),
       probe: { scheme: 'http', host: LOOPBACK, port: ports.health },
     },
   ];

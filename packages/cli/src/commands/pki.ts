@@ -1,4 +1,4 @@
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { CommandDefinition } from '../context.ts';

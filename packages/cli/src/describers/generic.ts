@@ -1,4 +1,5 @@
 import type { ApiObject } from '@wherry/api';
+import { isObject } from '@wherry/formats';
 import { type Describer, describeName, describeWords } from './describer.ts';
 import type { Outline } from './outline.ts';
 
@@ -45,8 +46,4 @@ export function labelOf(field: string): string {
       acronyms.has(part.toUpperCase()) ? part.toUpperCase() : part.charAt(0).toUpperCase() + part.slice(1),
     )
     .join(' ');
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,6 +1,5 @@
 import { isNotFound, type Lease, type Node, type Pod, resources } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
-import { ageText } from '../printers/age.ts';
+import { humanDuration, ownValue } from '@wherry/formats';
 import { type Amounts, amountText, podAmounts, shareText, sumOf } from './amounts.ts';
 import { type Describer, describeWords } from './describer.ts';
 import type { Outline } from './outline.ts';
@@ -109,7 +108,7 @@ function describePods(outline: Outline, pods: readonly Pod[], { status }: Node, 
   for (const pod of pods) {
     const share = (amounts: Amounts, resource: string) => shareText(amounts[resource], allocatable[resource]);
     const [requests, limits] = [podAmounts(pod, 'requests'), podAmounts(pod, 'limits')];
-    const age = ageText(nowMs - Date.parse(pod.metadata?.creationTimestamp ?? ''));
+    const age = humanDuration(nowMs - Date.parse(pod.metadata?.creationTimestamp ?? ''));
     const { namespace = '', name = '' } = pod.metadata ?? {};
     inner.row(
       namespace,

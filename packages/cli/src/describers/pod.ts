@@ -1,5 +1,5 @@
 import { controllerOf, type Pod } from '@wherry/api';
-import { ageText } from '../printers/age.ts';
+import { humanDuration } from '@wherry/formats';
 import { describeContainers } from './container.ts';
 import { type Describer, describeName, describeWords } from './describer.ts';
 import type { Outline } from './outline.ts';
@@ -67,7 +67,7 @@ function describePhase(outline: Outline, { metadata, status }: Pod, nowMs: numbe
     return;
   }
   outline
-    .field('Status', `Terminating (lasts ${ageText(nowMs - Date.parse(metadata.deletionTimestamp))})`)
+    .field('Status', `Terminating (lasts ${humanDuration(nowMs - Date.parse(metadata.deletionTimestamp))})`)
     .field('Termination Grace Period', `${metadata.deletionGracePeriodSeconds ?? 0}s`);
 }
 

@@ -10,8 +10,8 @@ import {
   type StatefulSet,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { humanDuration } from '@wherry/formats';
 import { selectorText } from '../kube/selector-text.ts';
-import { ageText } from '../printers/age.ts';
 import { type Describer, describeConditions, describeName, describeWords } from './describer.ts';
 import { describeTemplate } from './pod-template.ts';
 import { timeText } from './times.ts';
@@ -129,7 +129,7 @@ export const describeJob: Describer<Job> = (job, outline) => {
     .field('Start Time', timeText(status?.startTime))
     .field('Completed At', timeText(status?.completionTime));
   if (status?.startTime !== undefined && status.completionTime !== undefined) {
-    outline.field('Duration', ageText(Date.parse(status.completionTime) - Date.parse(status.startTime)));
+    outline.field('Duration', humanDuration(Date.parse(status.completionTime) - Date.parse(status.startTime)));
   }
   if (spec?.activeDeadlineSeconds !== undefined)
     outline.field('Active Deadline Seconds', `${spec.activeDeadlineSeconds}s`);

@@ -1,5 +1,6 @@
 import type { Secret } from '@wherry/api';
-import { type Random, rfc3339 } from '@wherry/daemon';
+import type { Random } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { VerbError } from '../kube/verb-error.ts';
 
 export const TOKEN_NAMESPACE = 'kube-system';

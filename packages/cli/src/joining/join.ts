@@ -3,6 +3,7 @@ import { hostname } from 'node:os';
 import { join as joinPath, resolve } from 'node:path';
 import { isNotFound, isUnauthorized, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient } from '@wherry/client';
+import { formatHostPort } from '@wherry/formats';
 import { shippedPath } from '../bundles/invocation.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
@@ -161,7 +162,7 @@ async function checkEngine(context: Context, flags: JoinFlags): Promise<string> 
 
 function findCluster(context: Context, { endpoint, token, flags, progress }: Attempt): Promise<ClusterInfo> {
   const { host, port } = endpoint;
-  const address = host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+  const address = formatHostPort(host, port);
   return progress.step(
     'reading what the cluster publishes',
     async () => {

@@ -1,4 +1,4 @@
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { alignTabs } from '../printers/tabs.ts';
 import { type BootstrapToken, tokenText } from './bootstrap-token.ts';
 

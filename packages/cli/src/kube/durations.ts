@@ -1,4 +1,4 @@
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import { VerbError } from './verb-error.ts';
 
 /** A duration flag such as `90s` or `1h30m`; a bare number is seconds. @returns milliseconds */

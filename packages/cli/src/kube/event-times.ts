@@ -1,5 +1,5 @@
 import type { Event } from '@wherry/api';
-import { ageText } from '../printers/age.ts';
+import { humanDuration } from '@wherry/formats';
 
 /** When an event was last seen, in milliseconds. */
 export function lastMs(event: Event): number {
@@ -15,6 +15,6 @@ function firstMs(event: Event): number {
 /** `3m`, or `3m (x5 over 1h)` for what happened several times. */
 export function seenText(event: Event, nowMs: number): string {
   const count = event.series?.count ?? event.count ?? 1;
-  const last = ageText(nowMs - lastMs(event));
-  return count > 1 ? `${last} (x${count} over ${ageText(nowMs - firstMs(event))})` : last;
+  const last = humanDuration(nowMs - lastMs(event));
+  return count > 1 ? `${last} (x${count} over ${humanDuration(nowMs - firstMs(event))})` : last;
 }

@@ -1,4 +1,4 @@
-import { formatDuration, parseDuration } from '@wherry/daemon';
+import { formatDuration, parseDuration } from '@wherry/formats';
 import { checkRequest, describeFault, type FaultRequest, faultNames, isFaultName } from '@wherry/lab';
 import { clusterLayout } from '../cluster/layout.ts';
 import type { AddFlags, SiteFlags } from '../commands/fault.ts';

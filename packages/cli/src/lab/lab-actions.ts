@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { formatDuration } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { describeStep, experimentSchema } from '@wherry/lab';
 import type { Context } from '../context.ts';
 import { Failure } from '../failure.ts';

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { formatDuration, seededRandom } from '@wherry/daemon';
+import { seededRandom } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import {
   type Experiment,
   type Faults,

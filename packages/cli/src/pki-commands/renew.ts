@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { formatDuration } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { type Listed, listTree, type Pair, readPair, renew, writeWhole } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import { table } from '../terminal/table.ts';

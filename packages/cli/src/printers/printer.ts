@@ -1,9 +1,8 @@
 import type { ApiObject } from '@wherry/api';
-import { goJson } from '@wherry/formats';
+import { goJson, goText } from '@wherry/formats';
 import type { DiscoveredResource } from '../kube/discovery.ts';
 import { escapeControls } from '../terminal/escape.ts';
 import { alignColumns } from './columns.ts';
-import { goText } from './go-text.ts';
 import { fillTemplate, valuesAt } from './json-path.ts';
 import type { OutputFormat } from './output-format.ts';
 import { toYaml } from './yaml.ts';

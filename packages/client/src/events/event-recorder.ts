@@ -1,5 +1,6 @@
 import { type Event, isNotFound, resources } from '@wherry/api';
-import { type Clock, type Logger, rfc3339, type Scope } from '@wherry/daemon';
+import type { Clock, Logger, Scope } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import { EventCorrelator } from './event-correlator.ts';
 import { EventNames } from './event-names.ts';

@@ -1,5 +1,6 @@
 import { type Event, isNotFound, resources } from '@wherry/api';
-import { pause, rfc3339Micro } from '@wherry/daemon';
+import { pause } from '@wherry/daemon';
+import { rfc3339Micro } from '@wherry/formats';
 import { EventNames } from './event-names.ts';
 import { EventQueue } from './event-queue.ts';
 import type { EventRecorderOptions } from './event-recorder.ts';

@@ -1,5 +1,6 @@
 import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
-import { type Clock, jitter, type Logger, pause, type Random, rfc3339Micro, type Scope } from '@wherry/daemon';
+import { type Clock, jitter, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
+import { rfc3339Micro } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 
 export interface LeaderElectionOptions {

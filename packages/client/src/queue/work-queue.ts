@@ -1,4 +1,5 @@
 import type { Clock, Timer } from '@wherry/daemon';
+import { exponentialBackoffMs } from '@wherry/formats';
 
 export interface BackoffLimits {
   /** Wait after the first failure of a key; doubled with each further one. @default 5 */
@@ -73,7 +74,7 @@ export class WorkQueue {
   addRateLimited(key: string): number {
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);
-    const waitMs = Math.min(this.#baseMs * 2 ** Math.min(failures, 40), this.#maxMs);
+    const waitMs = exponentialBackoffMs(this.#baseMs, this.#maxMs, failures);
     this.addAfter(key, waitMs);
     return waitMs;
   }

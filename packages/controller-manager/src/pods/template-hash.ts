@@ -1,4 +1,5 @@
 import type { PodTemplateSpec } from '@wherry/api';
+import { fnv1a32 } from '@wherry/formats';
 
 /** Upstream's alphabet for hashes in names: no vowels and no look-alikes. */
 const SAFE_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
@@ -14,13 +15,7 @@ export function templateHash(template: PodTemplateSpec, collisionCount: number |
 
 /** Any text as a short hash that may stand in a name. */
 export function safeHash(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < text.length; index++) {
-    const code = text.charCodeAt(index);
-    hash = Math.imul(hash ^ (code & 0xff), 0x01000193);
-    if (code > 0xff) hash = Math.imul(hash ^ (code >>> 8), 0x01000193);
-  }
-  return safeEncode(String(hash >>> 0));
+  return safeEncode(String(fnv1a32(text)));
 }
 
 function safeEncode(text: string): string {

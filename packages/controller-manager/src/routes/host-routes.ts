@@ -1,5 +1,5 @@
 import type { NodeStatus } from '@wherry/api';
-import { familyOf, type IpFamily } from './ip-numbers.ts';
+import { familyOf, type IpFamily } from '@wherry/formats';
 
 /** Where this host sends packets for an address (`192.0.2.1`) or a network (`10.244.1.0/24`). */
 export interface HostRoute {

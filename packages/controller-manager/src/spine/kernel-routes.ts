@@ -1,5 +1,5 @@
+import type { IpFamily } from '@wherry/formats';
 import { type HostRoute, parseRoutes, ROUTE_PROTOCOL } from '../routes/host-routes.ts';
-import type { IpFamily } from '../routes/ip-numbers.ts';
 import type { RunHostCommand } from './host-commands.ts';
 
 /** Routes with our mark in this host's kernel. */

@@ -1,6 +1,6 @@
 import { compileLabelSelector, formatLabelFilter, type LabelSelector, milliValue, StatusError } from '@wherry/api';
 import { type ApiClient, readBody } from '@wherry/client';
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 
 /** Of metrics.k8s.io: what a pod's containers use. */
 export interface ContainerUsages {

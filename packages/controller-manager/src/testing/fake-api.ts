@@ -10,7 +10,8 @@ import {
   StatusError,
 } from '@wherry/api';
 import { ApiClient, type ApiRequest, type ApiResponse, type Transport } from '@wherry/client';
-import { type Clock, type Random, randomSuffix, rfc3339 } from '@wherry/daemon';
+import { type Clock, type Random, randomSuffix } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { mergePatch, strategicPatch } from './patches.ts';
 
 interface Watcher {

@@ -1,7 +1,8 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type Node, type Pod, resources } from '@wherry/api';
 import { ApiClient, type Transport } from '@wherry/client';
-import { createMetrics, rfc3339, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
+import { createMetrics, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
 import { startControllers } from '../manager.ts';
 import type { Options } from '../spine/options.ts';

@@ -48,13 +48,3 @@ export async function pause(clock: Clock, ms: number, signal: AbortSignal): Prom
     throw error;
   }
 }
-
-/** RFC 3339 with whole seconds, as the API's Time is written. */
-export function rfc3339(ms: number): string {
-  return `${new Date(ms).toISOString().slice(0, 19)}Z`;
-}
-
-/** RFC 3339 with microseconds, as the API's MicroTime is written. */
-export function rfc3339Micro(ms: number): string {
-  return `${new Date(ms).toISOString().slice(0, 23)}000Z`;
-}

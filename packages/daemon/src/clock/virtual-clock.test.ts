@@ -1,5 +1,6 @@
+import { rfc3339, rfc3339Micro } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
-import { pause, rfc3339, rfc3339Micro } from './clock.ts';
+import { pause } from './clock.ts';
 import { VirtualClock } from './virtual-clock.ts';
 
 describe('VirtualClock', () => {

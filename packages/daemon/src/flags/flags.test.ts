@@ -1,5 +1,5 @@
+import { formatDuration, parseDuration } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
-import { formatDuration, parseDuration } from './duration.ts';
 import { describeFlags, FlagError, parseFlags } from './flags.ts';
 
 const spec = {

@@ -1,4 +1,4 @@
-import { parseDuration } from './duration.ts';
+import { parseDuration } from '@wherry/formats';
 
 interface Common<T> {
   /** One line for --help. */

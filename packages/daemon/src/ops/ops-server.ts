@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { formatHostPort } from '../flags/host-port.ts';
+import { formatHostPort } from '@wherry/formats';
 import type { Health } from './health.ts';
 import { listenHost } from './listen-host.ts';
 import type { Metrics } from './metrics.ts';

@@ -1,5 +1,5 @@
 import type { ConfigMap } from '@wherry/api';
-import { parseHostPort } from '@wherry/daemon';
+import { parseHostPort } from '@wherry/formats';
 import { parseAddress } from '../zone/names.ts';
 import type { Upstream } from './upstreams.ts';
 

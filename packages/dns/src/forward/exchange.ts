@@ -1,6 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { connect, isIPv6 } from 'node:net';
-import { type Clock, formatHostPort } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import type { Upstream } from './upstreams.ts';
 
 export interface ExchangeOptions {

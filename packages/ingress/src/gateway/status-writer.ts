@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type ApiObject, isConflict, isNotFound, type Resource } from '@wherry/api';
 import { type ApiClient, type Informer, logPlan, runWorkers, WorkQueue } from '@wherry/client';
-import { type Clock, type Logger, rfc3339, type Scope } from '@wherry/daemon';
+import type { Clock, Logger, Scope } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { StatusWish } from './plan/plan-gateways.ts';
 
 export interface StatusWriterOptions<T extends ApiObject> {

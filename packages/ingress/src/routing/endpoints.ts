@@ -1,5 +1,5 @@
 import { type EndpointSlice, primarySlices, type Service } from '@wherry/api';
-import { formatHostPort } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import type { Backend } from './target.ts';
 
 export type Destination =

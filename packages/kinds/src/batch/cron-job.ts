@@ -1,9 +1,9 @@
-import { type CronJob, type CronJobSpec, parseSchedule, ScheduleError, zoneOffset } from '@wherry/api';
+import type { CronJob, CronJobSpec } from '@wherry/api';
+import { parseSchedule, ScheduleError, since, zoneOffset } from '@wherry/formats';
 import { ageColumn, count, nameColumn, none, podColumns, selectorText, text, trueFalse } from '../cells.ts';
 import { checkNonNegative, checkOneOf, checkRequired } from '../checks.ts';
 import { workloadWarnings } from '../core/pod/warnings.ts';
 import { type Findings, invalid, notSupported, required } from '../findings.ts';
-import { since } from '../human-duration.ts';
 import { asPrefix, dns1123Subdomain } from '../names.ts';
 import { strategyOf } from '../plain.ts';
 import { checkJobSpec } from './job-spec.ts';

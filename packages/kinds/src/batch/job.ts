@@ -1,10 +1,10 @@
 import { isConditionTrue, type Job, type JobSpec, labelsMatch } from '@wherry/api';
+import { humanDuration } from '@wherry/formats';
 import { checkTemplateLabels, readSelector } from '../apps/workload.ts';
 import { ageColumn, nameColumn, podColumns, selectorText, text } from '../cells.ts';
 import { checkLabelSelector } from '../checks.ts';
 import { workloadWarnings } from '../core/pod/warnings.ts';
 import { type Findings, invalid, required } from '../findings.ts';
-import { humanDuration } from '../human-duration.ts';
 import { asPrefix, dns1123Label, dns1123Subdomain } from '../names.ts';
 import { strategyOf } from '../plain.ts';
 import { checkJobSpec } from './job-spec.ts';

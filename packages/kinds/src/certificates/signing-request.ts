@@ -3,10 +3,10 @@ import type {
   CertificateSigningRequestCondition,
   CertificateSigningRequestSpec,
 } from '@wherry/api';
+import { humanDuration } from '@wherry/formats';
 import { age, nameColumn, none, text } from '../cells.ts';
 import { checkRequired, checkSupported } from '../checks.ts';
 import { duplicate, type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
-import { humanDuration } from '../human-duration.ts';
 import { asPrefix, pathSegment } from '../names.ts';
 import { strategyOf } from '../plain.ts';
 import { checkSignerName } from '../signer-names.ts';

@@ -1,6 +1,7 @@
 import type { EndpointAddress, Endpoints } from '@wherry/api';
+import { formatHostPort } from '@wherry/formats';
 import { ipWarnings } from '../address-texts.ts';
-import { checkIp, checkNonSpecialIp, isIpv6 } from '../addresses.ts';
+import { checkIp, checkNonSpecialIp } from '../addresses.ts';
 import { ageColumn, nameColumn, none, shortList, text } from '../cells.ts';
 import { checkDnsLabel, checkDnsSubdomain, checkOneOf, checkPortNumber, checkQualifiedName } from '../checks.ts';
 import { type Findings, required } from '../findings.ts';
@@ -60,7 +61,7 @@ function endpointsText(endpoints: Endpoints): string {
   if (subsets.length === 0) return none;
   const shown = subsets.flatMap(({ addresses = [], ports = [] }) => {
     if (ports.length === 0) return addresses.map(({ ip }) => ip);
-    return ports.flatMap(({ port }) => addresses.map(({ ip }) => (isIpv6(ip) ? `[${ip}]:${port}` : `${ip}:${port}`)));
+    return ports.flatMap(({ port }) => addresses.map(({ ip }) => formatHostPort(ip, port)));
   });
   return shortList(shown, shownMax, shown.length);
 }

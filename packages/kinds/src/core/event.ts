@@ -1,6 +1,6 @@
 import type { Event } from '@wherry/api';
+import { since } from '@wherry/formats';
 import { text, wide } from '../cells.ts';
-import { since } from '../human-duration.ts';
 import { asPrefix, pathSegment } from '../names.ts';
 import { type Rules, strategyOf } from '../plain.ts';
 import { checkEvent, checkStrictCreate, checkStrictUpdate } from './event-validation.ts';

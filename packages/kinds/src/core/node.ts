@@ -1,6 +1,7 @@
 import type { Node } from '@wherry/api';
+import { isIpv6, parseCidr } from '@wherry/formats';
 import { cidrWarnings } from '../address-texts.ts';
-import { checkCidr, isIpv6, parseCidr } from '../addresses.ts';
+import { checkCidr } from '../addresses.ts';
 import { ageColumn, nameColumn, none, text, wide } from '../cells.ts';
 import { sameValue } from '../equality.ts';
 import { duplicate, type Findings, forbidden, internal, invalid } from '../findings.ts';

@@ -8,9 +8,8 @@ import {
   parseJsonPath,
   valuesAtPath,
 } from '@wherry/api';
-import { isJsonNumber } from '@wherry/formats';
+import { isJsonNumber, since } from '@wherry/formats';
 import { nameColumn } from '../cells.ts';
-import { since } from '../human-duration.ts';
 import type { CellValue, Column } from '../strategy.ts';
 
 const age: CustomResourceColumnDefinition = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' };

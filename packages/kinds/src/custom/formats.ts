@@ -1,6 +1,5 @@
 // The formats that schemas of custom resources may ask of texts. Others mean nothing to the server.
-import { ownValue } from '@wherry/formats';
-import { parseCidr, parseIp } from '../addresses.ts';
+import { ownValue, parseCidr, parseIp } from '@wherry/formats';
 
 type Format = (text: string) => boolean;
 

@@ -6,7 +6,7 @@ import type {
   NetworkDeviceData,
   ResourceClaim,
 } from '@wherry/api';
-import { parseCidr } from '../addresses.ts';
+import { parseCidr } from '@wherry/formats';
 import { checkDnsLabel, checkImmutable, checkOneOf, checkRequired } from '../checks.ts';
 import { checkConditions } from '../conditions.ts';
 import { checkNodeSelector } from '../core/pod/affinity.ts';

@@ -1,11 +1,11 @@
 // resource.k8s.io: device classes, claims and slices, always in the form of v1.
 import type { DeviceClass, DeviceTaintRule, ResourceClaim, ResourceClaimTemplate, ResourceSlice } from '@wherry/api';
+import { since } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../cells.ts';
 import { checkImmutable, checkQualifiedName } from '../checks.ts';
 import { checkTemplateMetadata } from '../core/claim-spec.ts';
 import { sameValue } from '../equality.ts';
 import { invalid } from '../findings.ts';
-import { since } from '../human-duration.ts';
 import { asPrefix, dns1123Subdomain } from '../names.ts';
 import { strategyOf } from '../plain.ts';
 import type { StrategyContext } from '../strategy.ts';

@@ -1,6 +1,7 @@
 import type { EndpointSlice } from '@wherry/api';
+import { isIpv6 } from '@wherry/formats';
 import { formProblem, ipWarnings } from '../address-texts.ts';
-import { checkIp, checkNonSpecialIp, isIpv6 } from '../addresses.ts';
+import { checkIp, checkNonSpecialIp } from '../addresses.ts';
 import { ageColumn, nameColumn, text, unset } from '../cells.ts';
 import {
   checkDnsLabel,

@@ -1,6 +1,7 @@
 import type { IPAddress, ServiceCIDR } from '@wherry/api';
+import { isIpv6, parseCidr, parseIp } from '@wherry/formats';
 import { cidrFormProblem, formProblem } from '../address-texts.ts';
-import { checkCidr, isIpv6, parseCidr, parseIp } from '../addresses.ts';
+import { checkCidr } from '../addresses.ts';
 import { ageColumn, nameColumn, none, text } from '../cells.ts';
 import { checkName, checkRequired, fieldIsImmutable } from '../checks.ts';
 import { sameValue } from '../equality.ts';

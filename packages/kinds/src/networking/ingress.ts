@@ -1,5 +1,5 @@
 import type { HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressRule, IngressSpec } from '@wherry/api';
-import { parseIp } from '../addresses.ts';
+import { parseIp } from '@wherry/formats';
 import { ageColumn, nameColumn, none, text } from '../cells.ts';
 import {
   checkDnsSubdomain,

@@ -1,6 +1,7 @@
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '@wherry/api';
+import { parseCidr } from '@wherry/formats';
 import { cidrWarnings } from '../address-texts.ts';
-import { isStrictSubset, parseCidr } from '../addresses.ts';
+import { isStrictSubset } from '../addresses.ts';
 import { ageColumn, nameColumn, selectorText, text } from '../cells.ts';
 import { checkLabelSelector, checkName, checkPortNumber, checkSupported } from '../checks.ts';
 import { type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';

@@ -1,5 +1,6 @@
 import type { ApiClient } from '@wherry/client';
-import { type Clock, jitter, type Logger, pause, type Random, rfc3339 } from '@wherry/daemon';
+import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { type CertificateTemplate, renewAtMs } from '../plan/certificate-rotation.ts';
 import type { CertificateStore } from './certificate-store.ts';
 import { type KnownPair, readPair } from './pair.ts';

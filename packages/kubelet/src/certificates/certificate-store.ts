@@ -2,7 +2,8 @@
 // each renewal, named by its time, and a link to the one in use.
 import { mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Clock, rfc3339 } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { type KnownPair, type Pair, readPair, splitPair } from './pair.ts';
 
 export class CertificateStore {

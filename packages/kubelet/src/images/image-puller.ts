@@ -1,7 +1,8 @@
 // Brings a container's image to the node, as its pull policy says. Failures come back as the reasons that upstream
 // shows; each pod and image has a back-off of its own.
 import type { Pod } from '@wherry/api';
-import { type Clock, formatDuration } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../plan/backoff.ts';
 import type { StartFailure } from '../plan/container-status.ts';
 import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from '../plan/image-reference.ts';

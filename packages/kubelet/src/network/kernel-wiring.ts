@@ -3,7 +3,7 @@
 import { writeFile } from 'node:fs/promises';
 import { commandRunner, silentLogger } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
-import { type IpFamily, ipv4, ipv6 } from '../plan/ip-family.ts';
+import { ipv4, ipv6, type KernelFamily } from '../plan/ip-family.ts';
 import type { PodRange } from '../plan/ipam.ts';
 import { type NodeRoute, ownRange, parseRoutes, routeChanges } from '../plan/node-routes.ts';
 import type { NodeRules } from '../plan/node-ruleset.ts';
@@ -47,7 +47,7 @@ export class KernelWiring implements Wiring {
   #mtu = usualMtu;
   #forwardsIpv6 = false;
   /** Where each family's tunnel leads; none before the first look: a former kubelet may have left one. */
-  readonly #overlays = new Map<IpFamily, string>();
+  readonly #overlays = new Map<KernelFamily, string>();
 
   constructor(run: RunCommand, firewall = new NodeFirewall(commandRunner(), silentLogger)) {
     this.#run = run;
@@ -59,7 +59,7 @@ export class KernelWiring implements Wiring {
     await writeFile('/proc/sys/net/ipv4/ip_forward', '1');
     // For host ports on 127.0.0.1; the node's rules keep other machines from such addresses.
     if (this.noHostPorts() === undefined) await writeFile('/proc/sys/net/ipv4/conf/all/route_localnet', '1');
-    const showDefault = async ({ flag }: IpFamily) =>
+    const showDefault = async ({ flag }: KernelFamily) =>
       defaultLink(await this.#run('ip', ['-json', flag, 'route', 'show', 'default']));
     const link = (await showDefault(ipv4)) ?? (await showDefault(ipv6));
     if (link !== undefined) this.#mtu = linkMtu(await this.#run('ip', ['-json', 'link', 'show', 'dev', link]));

@@ -11,7 +11,7 @@ import {
   removeIptablesChains,
   removeNftTables,
 } from '@wherry/daemon';
-import { familyOf, type IpFamily, ipv4, ipv6 } from '../plan/ip-family.ts';
+import { ipv4, ipv6, type KernelFamily, kernelFamilyOf } from '../plan/ip-family.ts';
 import { nodeChainPrefix, nodeChains, sampleNodeChains } from '../plan/node-chains.ts';
 import {
   changedUdpPorts,
@@ -29,7 +29,7 @@ type Backend =
   | { readonly kind: 'iptables'; readonly variant: IptablesVariant; readonly noHostPorts?: undefined }
   | { readonly kind: 'none'; readonly noHostPorts: string };
 
-const tableOf = ({ nft }: IpFamily): string => `${nft} ${nodeTable}`;
+const tableOf = ({ nft }: KernelFamily): string => `${nft} ${nodeTable}`;
 
 export class NodeFirewall {
   readonly #run: RunCommand;
@@ -39,7 +39,7 @@ export class NodeFirewall {
   #hasChosen = false;
   /** Undefined: unknown. */
   #inForce: readonly NodeRules[] | undefined;
-  readonly #chains = new Map<IpFamily, IptablesChains>();
+  readonly #chains = new Map<KernelFamily, IptablesChains>();
 
   constructor(run: RunCommand, logger: Logger) {
     this.#run = run;
@@ -81,7 +81,7 @@ export class NodeFirewall {
   async #deleteFlows(port: HostPort): Promise<void> {
     const selector = [
       '-f',
-      familyOf(port.podIp).name.toLowerCase(),
+      kernelFamilyOf(port.podIp).name.toLowerCase(),
       '-p',
       'udp',
       '--orig-port-dst',
@@ -114,11 +114,11 @@ export class NodeFirewall {
   async #isIntact(backend: Backend, rules: NodeRules): Promise<boolean> {
     if (backend.kind === 'none') return true;
     if (backend.kind === 'iptables') return this.#chainsOf(backend.variant, rules).isIntact();
-    return isNftTableIntact(this.#run, tableOf(familyOf(rules.podCidr)), nodeExpectation(rules));
+    return isNftTableIntact(this.#run, tableOf(kernelFamilyOf(rules.podCidr)), nodeExpectation(rules));
   }
 
   #chainsOf(variant: IptablesVariant, { podCidr }: NodeRules): IptablesChains {
-    const family = familyOf(podCidr);
+    const family = kernelFamilyOf(podCidr);
     const chains = this.#chains.get(family) ?? new IptablesChains(this.#run, variant, family.name, nodeChainPrefix);
     this.#chains.set(family, chains);
     return chains;

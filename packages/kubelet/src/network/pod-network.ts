@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import type { Node, Pod } from '@wherry/api';
-import { familyOf } from '../plan/ip-family.ts';
+import { kernelFamilyOf } from '../plan/ip-family.ts';
 import { nextAddresses, type PodRange, podRange } from '../plan/ipam.ts';
 import { routesToNodes } from '../plan/node-routes.ts';
 import type { HostPort, NodeRules } from '../plan/node-ruleset.ts';
@@ -246,9 +246,9 @@ export class PodNetwork {
       podCidr: cidr,
       cluster: [
         ...routesToNodes(nodes, nodeName, family).map((route) => route.cidr),
-        ...[...addresses.filter(isAddress), ...clusterCidrs].filter((text) => familyOf(text) === family),
+        ...[...addresses.filter(isAddress), ...clusterCidrs].filter((text) => kernelFamilyOf(text) === family),
       ],
-      hostPorts: [...this.#hostPorts.values()].flat().filter(({ podIp }) => familyOf(podIp) === family),
+      hostPorts: [...this.#hostPorts.values()].flat().filter(({ podIp }) => kernelFamilyOf(podIp) === family),
     };
   }
 }
@@ -268,7 +268,7 @@ function hostPortsOf(pod: Pod, podIps: readonly string[]): readonly HostPort[] {
       if (hostPort === undefined || hostPort === 0) return [];
       if (protocol !== 'tcp' && protocol !== 'udp' && protocol !== 'sctp') return [];
       return podIps
-        .filter((podIp) => hostIp === '' || familyOf(hostIp) === familyOf(podIp))
+        .filter((podIp) => hostIp === '' || kernelFamilyOf(hostIp) === kernelFamilyOf(podIp))
         .map((podIp) => ({ protocol, hostIp, hostPort, podIp, containerPort }));
     }),
   );

@@ -11,11 +11,11 @@ import {
 } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { jsonEqual } from '@wherry/formats';
 import type { DeviceAmounts } from '../devices/device-manager.ts';
 import { withForeignResources } from '../plan/foreign-resources.ts';
 import { conditionEvents, type NodeFacts, nodeConditions, sameConditions } from '../plan/node-conditions.ts';
 import { type NodeDescription, newNode, nodeLabels, nodeStatusBase, withDevices } from '../plan/node-object.ts';
-import { sameJson } from '../plan/same-json.ts';
 import type { EventSink } from '../pods/pod-events.ts';
 import type { Gate } from '../runtime/gate.ts';
 import type { ImageFacts, Runtime } from '../runtime/port.ts';
@@ -198,10 +198,10 @@ export class NodeAgent {
         known?.status?.conditions?.filter(({ type }) => conditions.some((one) => one.type === type)),
         conditions,
       ) &&
-      sameJson(known?.status?.images ?? [], next.images) &&
-      sameJson(known?.status?.volumesInUse ?? [], next.volumesInUse ?? []) &&
+      jsonEqual(known?.status?.images ?? [], next.images) &&
+      jsonEqual(known?.status?.volumesInUse ?? [], next.volumesInUse ?? []) &&
       (['capacity', 'allocatable', 'addresses', 'nodeInfo', 'features'] as const).every((key) =>
-        sameJson(known?.status?.[key], next[key]),
+        jsonEqual(known?.status?.[key], next[key]),
       );
     if (unchanged && !due) return;
     // A strategic merge joins them by type, and there may be two of one.

@@ -1,7 +1,8 @@
 // The node's heartbeat: a Lease in kube-node-lease that is renewed four times in its duration (KEP-589).
 import { isConflict, isNotFound, type Lease, type Node, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { type Clock, type Logger, pause, rfc3339Micro } from '@wherry/daemon';
+import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { rfc3339Micro } from '@wherry/formats';
 
 const namespace = 'kube-node-lease';
 const renewalsPerDuration = 4;

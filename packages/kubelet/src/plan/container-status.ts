@@ -1,6 +1,6 @@
 // The API's container statuses, made from what the runtime says, what the API last knew, and why the last start failed.
 import type { Container, ContainerState, ContainerStatus, Pod } from '@wherry/api';
-import { apiTime } from './api-time.ts';
+import { rfc3339 } from '@wherry/formats';
 import { ephemeralContainers } from './pod-containers.ts';
 import type { ProbeVerdicts } from './probe-verdicts.ts';
 import { containerResize } from './resize.ts';
@@ -39,15 +39,15 @@ function stateOf(container: RuntimeContainer, runtimeName: string): ContainerSta
     case 'unknown':
       return { terminated: { ...notLocated, containerID } };
     case 'running':
-      return { running: { startedAt: apiTime(container.startedAtMs ?? container.createdAtMs) } };
+      return { running: { startedAt: rfc3339(container.startedAtMs ?? container.createdAtMs) } };
     case 'exited':
       return {
         terminated: {
           exitCode: container.exitCode ?? 0,
           reason: container.reason ?? (container.exitCode === 0 ? 'Completed' : 'Error'),
           ...(container.message !== undefined && container.message !== '' && { message: container.message }),
-          startedAt: apiTime(container.startedAtMs ?? container.createdAtMs),
-          finishedAt: apiTime(container.finishedAtMs ?? container.createdAtMs),
+          startedAt: rfc3339(container.startedAtMs ?? container.createdAtMs),
+          finishedAt: rfc3339(container.finishedAtMs ?? container.createdAtMs),
           containerID,
         },
       };

@@ -11,7 +11,7 @@ import {
   quantityToNumber,
   quantityValue,
 } from '@wherry/api';
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import type { MemoryUsage } from './resource-usage.ts';
 
 export type Signal = 'memory.available' | 'nodefs.available' | 'nodefs.inodesFree' | 'pid.available';

@@ -1,7 +1,7 @@
 // How simulated containers behave, as annotations of their pod say: `hollow.wherry.io/<what>` for all of its regular
 // containers, `hollow.wherry.io/<what>.<container>` for one, init containers included.
 import { type Pod, quantityToNumber } from '@wherry/api';
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import { everyContainer } from './pod-containers.ts';
 import type { ProbeResult } from './probe-state.ts';
 import type { ProbeKind } from './probe-verdicts.ts';

@@ -1,7 +1,8 @@
 // A hollow node's memory is the API: what its pods show is what runs. So a process that was killed goes on where it
 // stopped, and restarts nothing.
+
 import type { Container, ContainerStateTerminated, ContainerStatus, Pod } from '@wherry/api';
-import { fromApiTime } from './api-time.ts';
+import { exponentialBackoffMs, parseApiTime } from '@wherry/formats';
 import { defaultBackoff } from './backoff.ts';
 import { containerHash } from './container-hash.ts';
 import { everyContainer, everyStatus } from './pod-containers.ts';
@@ -15,18 +16,18 @@ function bareId(containerId: string): string {
 /** The back-off that was in force when this attempt began. */
 function backoffBefore(attempt: number): number {
   if (attempt === 0) return 0;
-  return Math.min(defaultBackoff.initialMs * 2 ** Math.min(attempt - 1, 30), defaultBackoff.maxMs);
+  return exponentialBackoffMs(defaultBackoff.initialMs, defaultBackoff.maxMs, attempt - 1);
 }
 
 function ended(base: RuntimeContainer, terminated: ContainerStateTerminated): RuntimeContainer {
-  const startedAtMs = fromApiTime(terminated.startedAt ?? '') ?? base.createdAtMs;
+  const startedAtMs = parseApiTime(terminated.startedAt ?? '') ?? base.createdAtMs;
   return {
     ...base,
     id: bareId(terminated.containerID ?? ''),
     phase: 'exited',
     createdAtMs: startedAtMs,
     startedAtMs,
-    finishedAtMs: fromApiTime(terminated.finishedAt ?? '') ?? startedAtMs,
+    finishedAtMs: parseApiTime(terminated.finishedAt ?? '') ?? startedAtMs,
     exitCode: terminated.exitCode,
     ...(terminated.reason !== undefined && { reason: terminated.reason }),
     ...(terminated.message !== undefined && { message: terminated.message }),
@@ -43,7 +44,7 @@ function containersOf(pod: Pod, spec: Container, status: ContainerStatus, sandbo
     attempt: restartCount,
     specHash: containerHash(spec),
     phase: 'created',
-    createdAtMs: fromApiTime(pod.status?.startTime ?? '') ?? 0,
+    createdAtMs: parseApiTime(pod.status?.startTime ?? '') ?? 0,
     image: status.image,
     imageId: status.imageID,
     sandboxId,
@@ -53,7 +54,7 @@ function containersOf(pod: Pod, spec: Container, status: ContainerStatus, sandbo
   const before = lastState?.terminated;
   const previous = { ...base, attempt: restartCount - 1, backoffMs: backoffBefore(restartCount - 1) };
   if (state?.running !== undefined) {
-    const startedAtMs = fromApiTime(state.running.startedAt ?? '') ?? base.createdAtMs;
+    const startedAtMs = parseApiTime(state.running.startedAt ?? '') ?? base.createdAtMs;
     const now: RuntimeContainer = { ...base, phase: 'running', createdAtMs: startedAtMs, startedAtMs };
     return before?.containerID === undefined || restartCount === 0 ? [now] : [now, ended(previous, before)];
   }
@@ -80,7 +81,7 @@ export function recoveredPod(pod: Pod): RuntimePod | undefined {
     podUid: uid,
     attempt: 0,
     ready: true,
-    createdAtMs: fromApiTime(pod.status?.startTime ?? '') ?? 0,
+    createdAtMs: parseApiTime(pod.status?.startTime ?? '') ?? 0,
     hostNetwork,
     pid: 1,
     ...(!hostNetwork && podIPs.length > 0 && { ips: podIPs.map(({ ip }) => ip) }),

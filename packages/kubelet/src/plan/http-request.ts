@@ -1,6 +1,6 @@
 // The request of an HTTP probe or hook, as upstream's Go client writes it. Applications route by its exact path and headers.
 import { type Container, type HTTPGetAction, quote } from '@wherry/api';
-import { hostAndPort } from './ip-family.ts';
+import { formatHostPort } from '@wherry/formats';
 
 type Header = readonly [name: string, value: string];
 
@@ -103,13 +103,13 @@ export function httpRequest(
 }
 
 export function requestUrl({ scheme, host, port, target }: HttpRequest): string {
-  return `${scheme}://${hostAndPort(host, port)}${target}`;
+  return `${scheme}://${formatHostPort(host, port)}${target}`;
 }
 
 /** What is written to the connection. @throws Error for a header that would break the request */
 export function requestText({ host, port, target, headers }: HttpRequest): string {
   const all: readonly Header[] =
-    headerValue(headers, 'Host') === undefined ? [['Host', hostAndPort(host, port)], ...headers] : headers;
+    headerValue(headers, 'Host') === undefined ? [['Host', formatHostPort(host, port)], ...headers] : headers;
   const lines = all.map(([name, value]) => {
     if (!/^[\w!#$%&'*+.^`|~-]+$/.test(name)) throw new Error(`net/http: invalid header field name ${quote(name)}`);
     if (/[^\t -~\x80-\uffff]/.test(value)) throw new Error(`net/http: invalid header field value for ${quote(name)}`);

@@ -1,6 +1,6 @@
 // The two families of addresses, and what the kernel's tools call what belongs to them.
 
-export interface IpFamily {
+export interface KernelFamily {
   readonly name: 'IPv4' | 'IPv6';
   /** `ip`'s flag. */
   readonly flag: '-4' | '-6';
@@ -15,7 +15,7 @@ export interface IpFamily {
   readonly overlayBytes: number;
 }
 
-export const ipv4: IpFamily = {
+export const ipv4: KernelFamily = {
   name: 'IPv4',
   flag: '-4',
   nft: 'ip',
@@ -25,7 +25,7 @@ export const ipv4: IpFamily = {
   overlayBytes: 50,
 };
 
-export const ipv6: IpFamily = {
+export const ipv6: KernelFamily = {
   name: 'IPv6',
   flag: '-6',
   nft: 'ip6',
@@ -36,12 +36,10 @@ export const ipv6: IpFamily = {
 };
 
 /** @param text an address or a network */
-export const familyOf = (text: string): IpFamily => (text.includes(':') ? ipv6 : ipv4);
+export const kernelFamilyOf = (text: string): KernelFamily => (text.includes(':') ? ipv6 : ipv4);
 
 /** The same addresses or networks, those of the family of `primary` first. */
 export const primaryFirst = (texts: readonly string[], primary: string): readonly string[] =>
-  [true, false].flatMap((isPrimary) => texts.filter((text) => (familyOf(text) === familyOf(primary)) === isPrimary));
-
-/** As a URL and Go's messages write an address with a port. */
-export const hostAndPort = (address: string, port: number): string =>
-  address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
+  [true, false].flatMap((isPrimary) =>
+    texts.filter((text) => (kernelFamilyOf(text) === kernelFamilyOf(primary)) === isPrimary),
+  );

@@ -1,10 +1,10 @@
 // Addresses of a node's pod CIDRs. Which are taken is read back from the running sandboxes, so nothing is stored but
 // the last one given out: an address is used again as late as possible, so that nobody talks to its former owner.
 import ipaddr from 'ipaddr.js';
-import { familyOf, type IpFamily, ipv4 } from './ip-family.ts';
+import { ipv4, type KernelFamily, kernelFamilyOf } from './ip-family.ts';
 
 export interface PodRange {
-  readonly family: IpFamily;
+  readonly family: KernelFamily;
   readonly cidr: string;
   /** The network's own address, byte by byte. */
   readonly network: readonly number[];
@@ -24,7 +24,7 @@ const notForPods = 3;
 /** The range of a CIDR; undefined if it is no network with room for a gateway and a pod. */
 export function podRange(cidr: string): PodRange | undefined {
   if (!ipaddr.isValidCIDR(cidr)) return undefined;
-  const family = familyOf(cidr);
+  const family = kernelFamilyOf(cidr);
   const length = ipaddr.parseCIDR(cidr)[1];
   if (length > family.bits - 2) return undefined;
   const network = (family === ipv4 ? ipaddr.IPv4 : ipaddr.IPv6).networkAddressFromCIDR(cidr).toByteArray();

@@ -1,4 +1,5 @@
 // Which credentials of pull secrets match an image: the rules of upstream's keyring (pkg/credentialprovider).
+import { isObject } from '@wherry/formats';
 import type { ImageReference } from './image-reference.ts';
 
 export interface PullCredential {
@@ -7,9 +8,6 @@ export interface PullCredential {
   readonly username: string;
   readonly password: string;
 }
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const decoded = (base64: string): string =>
   new TextDecoder().decode(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)));

@@ -1,6 +1,7 @@
 // The node's own rules for iptables: the same as node-ruleset.ts has for nftables.
 import type { IptablesRules } from '@wherry/daemon';
-import { familyOf, hostAndPort, ipv4 } from './ip-family.ts';
+import { formatHostPort } from '@wherry/formats';
+import { ipv4, kernelFamilyOf } from './ip-family.ts';
 import { type HostPort, isOnAllAddresses, type NodeRules } from './node-ruleset.ts';
 
 export const nodeChainPrefix = 'WHERRY-NODE-';
@@ -19,7 +20,7 @@ export const sampleNodeChains = {
 } as const;
 
 export function nodeChains({ podCidr, cluster, hostPorts }: NodeRules): IptablesRules {
-  const isIpv4 = familyOf(podCidr) === ipv4;
+  const isIpv4 = kernelFamilyOf(podCidr) === ipv4;
   const loopback = isIpv4 ? '127.0.0.0/8' : '::1';
   const postrouting = [
     ...[...new Set(hostPorts.map(({ podIp }) => podIp))].flatMap((podIp) =>
@@ -47,5 +48,5 @@ export function nodeChains({ podCidr, cluster, hostPorts }: NodeRules): Iptables
 function hostPortRule(port: HostPort): string {
   const { protocol, hostIp, hostPort, podIp, containerPort } = port;
   const address = isOnAllAddresses(port) ? '-m addrtype --dst-type LOCAL' : `-d ${hostIp}`;
-  return `${address} -p ${protocol} --dport ${hostPort} -j DNAT --to-destination ${hostAndPort(podIp, containerPort)}`;
+  return `${address} -p ${protocol} --dport ${hostPort} -j DNAT --to-destination ${formatHostPort(podIp, containerPort)}`;
 }

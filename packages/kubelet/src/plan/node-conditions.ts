@@ -1,6 +1,6 @@
 // A node's own conditions, with upstream's reasons and messages.
 import type { NodeCondition } from '@wherry/api';
-import { apiTime } from './api-time.ts';
+import { rfc3339 } from '@wherry/formats';
 
 export interface NodeFacts {
   /** `MemoryPressure`, `DiskPressure`, `PIDPressure`, as far as they hold. */
@@ -51,7 +51,7 @@ export function nodeConditions(
   facts: NodeFacts,
   nowMs: number,
 ): readonly NodeCondition[] {
-  const now = apiTime(nowMs);
+  const now = rfc3339(nowMs);
   return verdicts(facts).map((verdict) => {
     const old = previous?.find((condition) => condition.type === verdict.type);
     const transition = old?.status === verdict.status ? (old.lastTransitionTime ?? now) : now;

@@ -1,7 +1,7 @@
 // Labels, taints and addresses as flags give them.
 import type { Taint } from '@wherry/api';
 import ipaddr from 'ipaddr.js';
-import { familyOf } from './ip-family.ts';
+import { kernelFamilyOf } from './ip-family.ts';
 
 const effects: readonly string[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
@@ -26,7 +26,7 @@ export function parseNodeIps(flag: string): readonly string[] {
   const ips = listOf(flag);
   const wrong = ips.find((ip) => !ipaddr.isValid(ip));
   if (wrong !== undefined) throw new Error(`bad --node-ip "${flag}": could not parse "${wrong}"`);
-  const families = new Set(ips.map(familyOf));
+  const families = new Set(ips.map(kernelFamilyOf));
   if (ips.length === 0 || families.size !== ips.length)
     throw new Error(`bad --node-ip "${flag}": must contain either a single IP or a dual-stack pair of IPs`);
   return ips.map((ip) => ipaddr.parse(ip).toString());

@@ -1,6 +1,6 @@
 // Routes to the pods of other nodes, as text for `ip -batch`.
 import type { Node } from '@wherry/api';
-import { familyOf, type IpFamily, ipv4 } from './ip-family.ts';
+import { ipv4, type KernelFamily, kernelFamilyOf } from './ip-family.ts';
 import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
 import { tunnelAddress } from './overlay.ts';
@@ -14,15 +14,16 @@ export interface NodeRoute {
 
 /** What the kernel is told: the far end of the overlay is a gateway of its own. */
 function hop({ cidr, via, far }: NodeRoute): string {
-  return far === true ? `${tunnelAddress(cidr)} dev ${familyOf(cidr).overlayDevice} onlink` : via;
+  return far === true ? `${tunnelAddress(cidr)} dev ${kernelFamilyOf(cidr).overlayDevice} onlink` : via;
 }
 
 /** Hollow nodes have loopback addresses: nothing leads there from elsewhere, and no pod of theirs would answer. */
 const loopback = '127.';
 
-function internalIp(node: Node, family: IpFamily): string | undefined {
-  return node.status?.addresses?.find(({ type, address }) => type === 'InternalIP' && familyOf(address) === family)
-    ?.address;
+function internalIp(node: Node, family: KernelFamily): string | undefined {
+  return node.status?.addresses?.find(
+    ({ type, address }) => type === 'InternalIP' && kernelFamilyOf(address) === family,
+  )?.address;
 }
 
 /** Whether a node is no place on the network. */
@@ -37,12 +38,12 @@ export function podCidrsOf({ spec }: Node): readonly string[] {
 }
 
 /** Routes to the pods of all other nodes in one family. A node without CIDR or address has no pods to reach. */
-export function routesToNodes(nodes: readonly Node[], ownName: string, family: IpFamily): readonly NodeRoute[] {
+export function routesToNodes(nodes: readonly Node[], ownName: string, family: KernelFamily): readonly NodeRoute[] {
   const routes: NodeRoute[] = [];
   for (const node of nodes) {
     const via = internalIp(node, family);
     if (node.metadata?.name === ownName || isNowhere(node) || via === undefined) continue;
-    for (const cidr of podCidrsOf(node)) if (familyOf(cidr) === family) routes.push({ cidr, via });
+    for (const cidr of podCidrsOf(node)) if (kernelFamilyOf(cidr) === family) routes.push({ cidr, via });
   }
   return routes.sort((left, right) => (left.cidr < right.cidr ? -1 : 1));
 }

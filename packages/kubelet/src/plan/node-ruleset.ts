@@ -1,6 +1,7 @@
 // The node's own nftables rules: masquerading and host ports.
 import type { NftExpectation } from '@wherry/daemon';
-import { familyOf, hostAndPort, ipv4 } from './ip-family.ts';
+import { formatHostPort } from '@wherry/formats';
+import { ipv4, kernelFamilyOf } from './ip-family.ts';
 
 export interface HostPort {
   readonly protocol: 'tcp' | 'udp' | 'sctp';
@@ -25,7 +26,7 @@ export interface NodeRules {
  * the node itself or from the pod behind it needs its answer to come back through the node.
  */
 export function nodeRuleset(rules: NodeRules): string {
-  const family = familyOf(rules.podCidr);
+  const family = kernelFamilyOf(rules.podCidr);
   const { nft } = family;
   const loopback = family === ipv4 ? '127.0.0.0/8' : '::1';
   const cluster = [...new Set([rules.podCidr, ...rules.cluster])].sort();
@@ -68,7 +69,7 @@ export function nodeRuleset(rules: NodeRules): string {
 /** What the kernel holds of that table, unless it was flushed. */
 export function nodeExpectation({ podCidr, hostPorts }: NodeRules): NftExpectation {
   // Two jumps and the masquerading; IPv4 also protects its loopback addresses.
-  const fixed = familyOf(podCidr) === ipv4 ? 4 : 3;
+  const fixed = kernelFamilyOf(podCidr) === ipv4 ? 4 : 3;
   return { rules: fixed + 2 * hostPorts.length, filledSets: ['cluster'] };
 }
 
@@ -103,7 +104,7 @@ const strangersToLoopback: readonly string[] = [
 
 function hostPortRule(port: HostPort): string {
   const { protocol, hostIp, hostPort, podIp, containerPort } = port;
-  const { nft } = familyOf(podIp);
+  const { nft } = kernelFamilyOf(podIp);
   const address = isOnAllAddresses(port) ? 'fib daddr type local' : `${nft} daddr ${hostIp}`;
-  return `    ${address} ${protocol} dport ${hostPort} dnat to ${hostAndPort(podIp, containerPort)}`;
+  return `    ${address} ${protocol} dport ${hostPort} dnat to ${formatHostPort(podIp, containerPort)}`;
 }

@@ -1,7 +1,8 @@
 // Nodes that share no link: their pods' packets travel inside UDP (VXLAN). All a node must know of another is its pod
 // CIDR and address: link and hardware addresses at the tunnel's ends are made from the CIDR, so nothing is published.
+import { isInCidr } from '@wherry/formats';
 import ipaddr from 'ipaddr.js';
-import type { IpFamily } from './ip-family.ts';
+import type { KernelFamily } from './ip-family.ts';
 import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
 import type { NodeRoute } from './node-routes.ts';
@@ -38,7 +39,7 @@ export function overlayLink(own: PodRange, mtu: number): string {
 /** Where the tunnel leads: input of `ip -batch` and of `bridge -batch`. */
 export function overlayPeers(
   far: readonly NodeRoute[],
-  { overlayDevice: device }: IpFamily,
+  { overlayDevice: device }: KernelFamily,
 ): { readonly neighbours: string; readonly forwarding: string } {
   const ends = far.map(({ cidr, via }) => ({ address: tunnelAddress(cidr), via }));
   return {
@@ -65,7 +66,5 @@ function hardwareAddress(address: string): string {
 }
 
 function contains(cidr: string, address: string): boolean {
-  if (!ipaddr.isValidCIDR(cidr)) return cidr === address;
-  const [network, length] = ipaddr.parseCIDR(cidr);
-  return network.kind() === ipaddr.parse(address).kind() && ipaddr.parse(address).match(network, length);
+  return cidr === address || isInCidr(address, cidr);
 }

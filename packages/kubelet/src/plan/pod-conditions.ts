@@ -1,6 +1,6 @@
 // The conditions that the kubelet owns, with upstream's reasons and messages.
 import type { ContainerStatus, Pod, PodCondition } from '@wherry/api';
-import { apiTime } from './api-time.ts';
+import { rfc3339 } from '@wherry/formats';
 import type { PodPhase } from './pod-phase.ts';
 import { isRestartableInit } from './restart.ts';
 
@@ -108,7 +108,7 @@ export function podConditions(pod: Pod, inputs: ConditionInputs): readonly PodCo
     const unchanged = old?.status === verdict.status && old.lastTransitionTime !== undefined;
     return {
       ...verdict,
-      lastTransitionTime: unchanged ? (old.lastTransitionTime ?? '') : apiTime(inputs.nowMs),
+      lastTransitionTime: unchanged ? (old.lastTransitionTime ?? '') : rfc3339(inputs.nowMs),
       ...(generation !== undefined && { observedGeneration: generation }),
     };
   });

@@ -1,6 +1,6 @@
 // A pod's link to its node, as text for `ip -batch`: a point-to-point veth as CNI's ptp plugin makes it. Every packet
 // passes the node's IP layer, so no bridge, no br_netfilter and no hairpin mode is needed.
-import { familyOf, type IpFamily, ipv6 } from './ip-family.ts';
+import { ipv6, type KernelFamily, kernelFamilyOf } from './ip-family.ts';
 import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
 
@@ -15,7 +15,7 @@ export function vethName(sandboxId: string): string {
 /** The pod's addresses with the ranges they are of; one whose range the node has lost cannot be wired. */
 function withRanges(podIps: readonly string[], ranges: readonly PodRange[]) {
   return podIps.flatMap((ip) =>
-    ranges.filter(({ family }) => family === familyOf(ip)).map((range) => ({ ip, ...range })),
+    ranges.filter(({ family }) => family === kernelFamilyOf(ip)).map((range) => ({ ip, ...range })),
   );
 }
 
@@ -72,10 +72,10 @@ export function attachInPod(podIps: readonly string[], ranges: readonly PodRange
   ].join('\n');
 }
 
-const ownAddress = (address: string, { bits }: IpFamily): string => `${address}/${bits}`;
+const ownAddress = (address: string, { bits }: KernelFamily): string => `${address}/${bits}`;
 
 /** Nobody else has it: it may be used at once, instead of after a second of asking. */
-const unasked = (family: IpFamily): string => (family === ipv6 ? ' nodad' : '');
+const unasked = (family: KernelFamily): string => (family === ipv6 ? ' nodad' : '');
 
 /** The link of the default route, from `ip -json route show default`; undefined if there is none. */
 export function defaultLink(json: string): string | undefined {

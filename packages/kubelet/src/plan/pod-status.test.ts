@@ -1,10 +1,10 @@
 import type { Container, Pod } from '@wherry/api';
+import { jsonEqual } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
 import type { StartFailure } from './container-status.ts';
 import { type PodStatusInputs, podStatus, refusedStatus, statusPatch } from './pod-status.ts';
 import { noVerdicts } from './probe-verdicts.ts';
 import type { RuntimeContainer, RuntimePod } from './runtime-state.ts';
-import { sameJson } from './same-json.ts';
 
 const nowMs = Date.UTC(2025, 0, 1, 12);
 const container = (name: string, more: Partial<Container> = {}): Container => ({ name, image: 'x:1', ...more });
@@ -349,11 +349,11 @@ describe('statusPatch', () => {
   });
 });
 
-describe('sameJson', () => {
+describe('jsonEqual', () => {
   it('ignores the order of keys and absent values', () => {
-    expect(sameJson({ a: 1, b: [{ c: 2 }] }, { b: [{ c: 2 }], a: 1, d: undefined })).toBe(true);
-    expect(sameJson({ a: [1, 2] }, { a: [2, 1] })).toBe(false);
-    expect(sameJson([], {})).toBe(false);
+    expect(jsonEqual({ a: 1, b: [{ c: 2 }] }, { b: [{ c: 2 }], a: 1, d: undefined })).toBe(true);
+    expect(jsonEqual({ a: [1, 2] }, { a: [2, 1] })).toBe(false);
+    expect(jsonEqual([], {})).toBe(false);
   });
 });
 

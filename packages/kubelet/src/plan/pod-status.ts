@@ -1,7 +1,7 @@
 // The whole status of a pod, and the patch that brings the API's copy to it.
 import type { Container, ContainerStatus, Pod, PodStatus } from '@wherry/api';
+import { jsonEqual, rfc3339 } from '@wherry/formats';
 import type { Refusal } from './admission.ts';
-import { apiTime } from './api-time.ts';
 import { type ContainerStatuses, containerStatuses, notLocated, type StartFailure } from './container-status.ts';
 import { podConditions, type Verdict } from './pod-conditions.ts';
 import { everyContainer } from './pod-containers.ts';
@@ -11,7 +11,6 @@ import { qosClass } from './qos.ts';
 import { containerResize, type PendingResize } from './resize.ts';
 import { isRestartableInit } from './restart.ts';
 import { latestContainer, type RuntimePod, readySandbox } from './runtime-state.ts';
-import { sameJson } from './same-json.ts';
 
 export interface PodStatusInputs {
   /** Scheme of container ids: `docker`, `hollow`. */
@@ -112,7 +111,7 @@ export function podStatus(pod: Pod, inputs: PodStatusInputs): PodStatus {
     hostIP,
     hostIPs: inputs.hostIps.map((ip) => ({ ip })),
     ...(podIPs[0] !== undefined && { podIP: podIPs[0].ip, podIPs }),
-    startTime: pod.status?.startTime ?? apiTime(nowMs),
+    startTime: pod.status?.startTime ?? rfc3339(nowMs),
     qosClass: pod.status?.qosClass ?? qosClass(pod),
     ...(statuses.init.length > 0 && { initContainerStatuses: statuses.init }),
     containerStatuses: statuses.regular,
@@ -126,12 +125,12 @@ export function podStatus(pod: Pod, inputs: PodStatusInputs): PodStatus {
 export function refusedStatus(pod: Pod, refusal: Refusal, nowMs: number): PodStatus {
   const { generation } = pod.metadata ?? {};
   const observed = generation === undefined ? {} : { observedGeneration: generation };
-  const unready = { status: 'False', reason: 'PodFailed', lastTransitionTime: apiTime(nowMs), ...observed };
+  const unready = { status: 'False', reason: 'PodFailed', lastTransitionTime: rfc3339(nowMs), ...observed };
   return {
     phase: 'Failed',
     reason: refusal.reason,
     message: `Pod was rejected: ${refusal.message}`,
-    startTime: pod.status?.startTime ?? apiTime(nowMs),
+    startTime: pod.status?.startTime ?? rfc3339(nowMs),
     qosClass: pod.status?.qosClass ?? qosClass(pod),
     conditions: ['Ready', 'ContainersReady']
       .filter((type) => pod.status?.conditions?.some((condition) => condition.type === type))
@@ -161,12 +160,12 @@ export function statusPatch(current: PodStatus | undefined, next: PodStatus): Pa
   const known = new Map<string, unknown>(Object.entries(current ?? {}));
   for (const [key, value] of Object.entries(next)) {
     if (key === 'conditions') continue;
-    if (sameJson(known.get(key), value)) continue;
+    if (jsonEqual(known.get(key), value)) continue;
     changed[key] = key === 'podIPs' || key === 'hostIPs' ? replaceAddresses(current?.[key], next[key]) : value;
   }
   const conditions = (next.conditions ?? []).filter((condition) => {
     const old = current?.conditions?.find((one) => one.type === condition.type);
-    return !sameJson(dropNulls(old), dropNulls(condition));
+    return !jsonEqual(dropNulls(old), dropNulls(condition));
   });
   const gone = (current?.conditions ?? []).filter(
     ({ type }) => passingConditions.includes(type) && next.conditions?.some((one) => one.type === type) !== true,

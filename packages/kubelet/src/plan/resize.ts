@@ -1,12 +1,12 @@
 // In-place resize (KEP-1287): a pod asks for other resources than it has, the node grants them when it has room, and its
 // containers get them while they run. What a pod has been granted is its allocation.
 import { amounts, type Container, type Node, type Pod, podRequests, type ResourceRequirements } from '@wherry/api';
+import { jsonEqual } from '@wherry/formats';
 import { type Claim, claimOf, shortageMessage, shortageOf } from './admission.ts';
 import { type CgroupNumbers, cgroupNumbers, isSameQuota } from './cgroup.ts';
 import { everyStatus } from './pod-containers.ts';
 import { isRestartableInit } from './restart.ts';
 import type { RuntimeContainer } from './runtime-state.ts';
-import { sameJson } from './same-json.ts';
 
 /** Resources by container name. */
 export type Allocation = ReadonlyMap<string, ResourceRequirements>;
@@ -48,7 +48,7 @@ export function knownAllocation(pod: Pod): Allocation {
 /** The pod with what it has been granted in place of what it asks for. */
 export function allocatedPod(pod: Pod, allocation: Allocation): Pod {
   const isGranted = resizable(pod).every(({ name, resources }) =>
-    sameJson(allocation.get(name) ?? {}, resources ?? {}),
+    jsonEqual(allocation.get(name) ?? {}, resources ?? {}),
   );
   if (isGranted || pod.spec === undefined) return pod;
   const granted = (container: Container): Container => {

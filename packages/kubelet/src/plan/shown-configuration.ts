@@ -1,6 +1,6 @@
 // What /configz answers: upstream's KubeletConfiguration, as far as this kubelet has its settings.
 import { quantityOf } from '@wherry/api';
-import { formatDuration } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import type { KubeletConfig } from '../kubelet-config.ts';
 import type { Threshold } from './eviction.ts';
 

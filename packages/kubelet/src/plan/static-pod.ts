@@ -1,7 +1,6 @@
 // Pods from files of the node (static pods), and what the API shows of them (mirror pods).
 import { applyDefaults, type Node, type Pod } from '@wherry/api';
-import { apiTime } from './api-time.ts';
-import { fnv1a64 } from './container-hash.ts';
+import { fnv1a64, rfc3339 } from '@wherry/formats';
 import {
   configHashAnnotation,
   configMirrorAnnotation,
@@ -37,7 +36,7 @@ export function staticPod(manifest: unknown, { file, nodeName, nowMs }: Manifest
       annotations: {
         ...annotations,
         [configHashAnnotation]: uid,
-        [configSeenAnnotation]: apiTime(nowMs),
+        [configSeenAnnotation]: rfc3339(nowMs),
         [configSourceAnnotation]: 'file',
       },
     },

@@ -1,6 +1,6 @@
 // Starts one container of a pod: back-off, image, creation, start, postStart. Each way to fail has upstream's reason.
 import type { Container, Pod } from '@wherry/api';
-import { formatDuration } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import type { ImageOutcome } from '../images/image-puller.ts';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../plan/backoff.ts';
 import { containerHash } from '../plan/container-hash.ts';

@@ -1,8 +1,8 @@
 // postStart and preStop: a command in the container, an HTTP request to it, or a pause.
 import { type Container, type HTTPGetAction, type LifecycleHandler, type Pod, quote } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import { httpRequest, withoutHeader } from '../plan/http-request.ts';
-import { hostAndPort } from '../plan/ip-family.ts';
 import { type HttpGet, plainAnswerToTls } from '../probes/http-probe.ts';
 import type { Runtime } from '../runtime/port.ts';
 import { withDeadline } from './deadline.ts';
@@ -35,7 +35,7 @@ async function sendRequest(
   } catch (error) {
     if (!(error instanceof Error && error.message.endsWith(plainAnswerToTls))) throw error;
     await httpGet({ ...withoutHeader(request, 'Authorization'), scheme: 'http' }, signal);
-    const address = hostAndPort(request.host, request.port);
+    const address = formatHostPort(request.host, request.port);
     const message = `request to HTTPS lifecycle hook ${address} got HTTP response, retry with HTTP succeeded`;
     events.pod(pod, 'Warning', 'LifecycleHTTPFallback', message);
   }

@@ -1,11 +1,11 @@
 // How the room of a node is shared out: who may come, who gets more, and who has to go for a pod of the system.
 import type { Pod } from '@wherry/api';
+import { jsonEqual } from '@wherry/formats';
 import { type Claim, claimOf } from '../plan/admission.ts';
 import { isCriticalPod } from '../plan/pod-kind.ts';
 import { refusedStatus } from '../plan/pod-status.ts';
 import { podsToPreempt } from '../plan/preemption.ts';
 import { allocatedPod, decideResize, knownAllocation } from '../plan/resize.ts';
-import { sameJson } from '../plan/same-json.ts';
 import { isOver, type PodEnvironment, type PodState, type PodVerdict } from './pod-environment.ts';
 
 export interface RoomHooks {
@@ -61,12 +61,12 @@ export class NodeRoom {
     state.pendingResize = outcome?.pending;
     if (outcome === undefined) return pod;
     for (const [name, resources] of outcome.allocation) {
-      if (!sameJson(resources, state.allocation.get(name))) state.resized.add(name);
+      if (!jsonEqual(resources, state.allocation.get(name))) state.resized.add(name);
     }
     state.allocation = outcome.allocation;
     state.claim = outcome.claim;
     const { pending } = outcome;
-    if (pending !== undefined && !sameJson(pending, before)) {
+    if (pending !== undefined && !jsonEqual(pending, before)) {
       events.pod(pod, 'Warning', `Resize${pending.reason}`, pending.message);
     }
     // What it gives back may be what others wait for.

@@ -1,6 +1,8 @@
 // One mailbox for each pod: a wake is a note that it has to be looked at. A pod that is being looked at is looked at
 // again afterwards, never twice at once. Nothing is kept of a pod at rest: a process may have many thousands.
+
 import type { Clock, Logger, Scope, Timer } from '@wherry/daemon';
+import { exponentialBackoffMs } from '@wherry/formats';
 
 export interface PodMailboxesOptions {
   readonly clock: Clock;
@@ -76,7 +78,7 @@ export class PodMailboxes {
       afterMs = await this.#options.look(uid, signal);
       box.failures = 0;
     } catch (error) {
-      afterMs = Math.min(backoffMsMin * 2 ** box.failures, backoffMsMax);
+      afterMs = exponentialBackoffMs(backoffMsMin, backoffMsMax, box.failures);
       box.failures++;
       if (!signal.aborted)
         this.#options.logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'looking at a pod failed, will retry');

@@ -1,7 +1,8 @@
 // One look at a pod that is meant to run: read, report, plan, act. Called again whenever anything may have changed.
+
 import { type Pod, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
-import { apiTime, fromApiTime } from '../plan/api-time.ts';
+import { exponentialBackoffMs, parseApiTime, rfc3339 } from '@wherry/formats';
 import { computePodActions, type PodActions } from '../plan/pod-actions.ts';
 import { containerNamed } from '../plan/pod-containers.ts';
 import { podStatus, withReported } from '../plan/pod-status.ts';
@@ -120,7 +121,7 @@ function untilDeadline(pod: Pod, environment: PodEnvironment): number | undefine
   const seconds = pod.spec?.activeDeadlineSeconds;
   if (seconds === undefined) return undefined;
   const known = environment.status.get(pod.metadata?.uid ?? '')?.startTime ?? pod.status?.startTime;
-  const startMs = fromApiTime(known ?? apiTime(environment.clock.now())) ?? environment.clock.now();
+  const startMs = parseApiTime(known ?? rfc3339(environment.clock.now())) ?? environment.clock.now();
   return startMs + seconds * 1000 - environment.clock.now();
 }
 
@@ -369,7 +370,7 @@ async function setUpVolumes(state: PodState, pod: Pod, environment: PodEnvironme
 
 function volumeRetryMs(state: PodState): number {
   const most = state.volumesPending ? volumePendingMsMax : volumeRetryMsMax;
-  return Math.min(volumeRetryMsMin * 2 ** Math.min(state.volumeFailures - 1, 10), most);
+  return exponentialBackoffMs(volumeRetryMsMin, most, state.volumeFailures - 1);
 }
 
 /** Ended containers and sandboxes that nobody asks for any more. */

@@ -1,6 +1,7 @@
 // The end of a pod: its containers stop in their order within the grace period, then the sandbox, address and files go.
 import { type Container, isPodTerminal, labelSelectorMatches, type Pod } from '@wherry/api';
-import { type Clock, formatDuration, pause } from '@wherry/daemon';
+import { type Clock, pause } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { containerNamed } from '../plan/pod-containers.ts';
 import { podStatus, withReported } from '../plan/pod-status.ts';
 import type { RuntimePod } from '../plan/runtime-state.ts';

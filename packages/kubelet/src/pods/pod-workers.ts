@@ -2,9 +2,9 @@
 // API, the runtime, probes and timers; all they say is "look again".
 import type { Pod } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
+import { jsonEqual } from '@wherry/formats';
 import { isStaticPod } from '../plan/pod-kind.ts';
 import type { RuntimePod } from '../plan/runtime-state.ts';
-import { sameJson } from '../plan/same-json.ts';
 import type { PodIdentity } from '../runtime/port.ts';
 import { removeLeftVolumes } from './left-volumes.ts';
 import { NodeRoom } from './node-room.ts';
@@ -295,8 +295,8 @@ function mustLook(before: Pod, after: Pod): boolean {
     before.metadata?.generation !== after.metadata.generation ||
     before.metadata?.deletionTimestamp !== after.metadata?.deletionTimestamp ||
     before.metadata?.deletionGracePeriodSeconds !== after.metadata?.deletionGracePeriodSeconds ||
-    !sameJson(before.metadata?.labels, after.metadata?.labels) ||
-    !sameJson(before.metadata?.annotations, after.metadata?.annotations) ||
+    !jsonEqual(before.metadata?.labels, after.metadata?.labels) ||
+    !jsonEqual(before.metadata?.annotations, after.metadata?.annotations) ||
     isOver(before) !== isOver(after) ||
     conditionsOf(before) !== conditionsOf(after)
   );

@@ -1,7 +1,7 @@
 // gRPC probes: one call of grpc.health.v1.Health/Check over HTTP/2 without TLS. Its two messages have one field each, so
 // they are written and read here instead of by a library.
 import { connect, constants } from 'node:http2';
-import { hostAndPort } from '../plan/ip-family.ts';
+import { formatHostPort } from '@wherry/formats';
 
 export interface HealthAnswer {
   /** Status of the call by gRPC's numbers; 0 is success. */
@@ -49,7 +49,7 @@ function wordsOf(message: string): string {
 
 /** @throws Error when there is no connection, or the signal aborts */
 export function checkHealth(host: string, port: number, service: string, signal: AbortSignal): Promise<HealthAnswer> {
-  const session = connect(`http://${hostAndPort(host, port)}`);
+  const session = connect(`http://${formatHostPort(host, port)}`);
   return new Promise<HealthAnswer>((resolve, reject) => {
     const stop = () => reject(signal.reason);
     signal.addEventListener('abort', stop, { once: true });

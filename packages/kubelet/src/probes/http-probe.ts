@@ -4,8 +4,8 @@ import { connect, isIP, type Socket } from 'node:net';
 import { addAbortSignal } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { quote } from '@wherry/api';
+import { formatHostPort } from '@wherry/formats';
 import { type HttpRequest, redirected, requestText, requestUrl } from '../plan/http-request.ts';
-import { hostAndPort } from '../plan/ip-family.ts';
 import { MalformedResponse, type ResponseHead, ResponseReader } from './http-response.ts';
 
 export interface HttpAnswer {
@@ -40,7 +40,7 @@ function headErrorMessage(error: unknown, { host, port }: HttpRequest, socket: S
   if (error instanceof MalformedResponse) return `net/http: HTTP/1.x transport connection broken: ${error.message}`;
   const message = connectionMessage(error);
   if (socket === undefined || !(error instanceof Error && 'syscall' in error)) return message;
-  return `${error.syscall === 'read' ? 'read' : 'dial'} tcp ${hostAndPort(host, port)}: ${message}`;
+  return `${error.syscall === 'read' ? 'read' : 'dial'} tcp ${formatHostPort(host, port)}: ${message}`;
 }
 
 function open({ scheme, host, port }: HttpRequest): Socket {

@@ -2,9 +2,9 @@
 import { connect } from 'node:net';
 import type { Container, Probe } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import { expandAll } from '../plan/expand.ts';
 import { httpRequest, portNumber } from '../plan/http-request.ts';
-import { hostAndPort } from '../plan/ip-family.ts';
 import { type ProbeResult, probeTiming } from '../plan/probe-state.ts';
 import type { ProbeKind } from '../plan/probe-verdicts.ts';
 import { DeadlineExceeded, withDeadline } from '../pods/deadline.ts';
@@ -69,7 +69,7 @@ async function probeTcp(probe: Probe, target: ProbeTarget, clock: Clock, signal:
   } catch (error) {
     signal.throwIfAborted();
     const why = error instanceof DeadlineExceeded ? 'i/o timeout' : connectionMessage(error);
-    return { kind: 'failure', output: `dial tcp ${hostAndPort(host, port)}: ${why}` };
+    return { kind: 'failure', output: `dial tcp ${formatHostPort(host, port)}: ${why}` };
   }
 }
 
@@ -93,7 +93,7 @@ async function onceConnected<T>(call: () => Promise<T>, clock: Clock, signal: Ab
 async function probeGrpc(probe: Probe, target: ProbeTarget, clock: Clock, signal: AbortSignal): Promise<ProbeResult> {
   const { port = 0, service = '' } = probe.grpc ?? {};
   const { timeoutMs } = probeTiming(probe);
-  const address = hostAndPort(target.podIp, port);
+  const address = formatHostPort(target.podIp, port);
   const failure = (output: string): ProbeResult => ({ kind: 'failure', output });
   try {
     const { code, message, serving } = await withDeadline(clock, timeoutMs, signal, (inner) =>

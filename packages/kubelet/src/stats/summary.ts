@@ -1,21 +1,21 @@
 // GET /stats/summary, in upstream's shape (stats/v1alpha1).
 import { claimNameOf } from '@wherry/api';
+import { rfc3339 } from '@wherry/formats';
 import { measure } from '../node/host-facts.ts';
-import { apiTime } from '../plan/api-time.ts';
 import type { InterfaceCounters } from '../plan/resource-usage.ts';
 import { type DiskUse, type FileSystem, fileSystemOf, ifThere } from './disk-usage.ts';
 import type { Measured, MeasuredContainer, MeasuredNode, MeasuredPod } from './node-meter.ts';
 import { type NodeDisks, podDisks } from './pod-disks.ts';
 
 function cpuOf({ usage, nanoCores }: Measured) {
-  return { time: apiTime(usage.atMs), usageNanoCores: nanoCores, usageCoreNanoSeconds: usage.cpuNanos };
+  return { time: rfc3339(usage.atMs), usageNanoCores: nanoCores, usageCoreNanoSeconds: usage.cpuNanos };
 }
 
 /** @param limitBytes what it may use at most; undefined without a limit */
 function memoryOf({ usage: { atMs, memory } }: Measured, limitBytes = memory.limitBytes) {
   const { usageBytes, workingSetBytes, rssBytes, pageFaults, majorPageFaults } = memory;
   return {
-    time: apiTime(atMs),
+    time: rfc3339(atMs),
     ...(limitBytes !== undefined && { availableBytes: Math.max(0, limitBytes - workingSetBytes) }),
     usageBytes,
     workingSetBytes,
@@ -34,16 +34,16 @@ function networkOf(interfaces: readonly InterfaceCounters[], atMs: number) {
     txErrors,
   }));
   const first = shown.find(({ name }) => name === 'eth0') ?? shown[0];
-  return first === undefined ? {} : { network: { time: apiTime(atMs), ...first, interfaces: shown } };
+  return first === undefined ? {} : { network: { time: rfc3339(atMs), ...first, interfaces: shown } };
 }
 
 function diskOf(use: DiskUse, system: FileSystem, atMs: number) {
-  return { time: apiTime(atMs), ...system, usedBytes: use.bytes, inodesUsed: use.inodes };
+  return { time: rfc3339(atMs), ...system, usedBytes: use.bytes, inodesUsed: use.inodes };
 }
 
 function containerOf(one: MeasuredContainer) {
   const { name, startedAtMs, createdAtMs } = one.container;
-  return { name, startTime: apiTime(startedAtMs ?? createdAtMs), cpu: cpuOf(one), memory: memoryOf(one) };
+  return { name, startTime: rfc3339(startedAtMs ?? createdAtMs), cpu: cpuOf(one), memory: memoryOf(one) };
 }
 
 function podOf({ pod, containers, total, interfaces }: MeasuredPod) {
@@ -72,7 +72,7 @@ function podLimit(containers: readonly MeasuredContainer[]): number | undefined 
 /** What needs no look at the disk. */
 export function cpuAndMemorySummary(node: MeasuredNode) {
   const { parts, total, memoryCapacityBytes } = node;
-  const startTime = apiTime(node.startedAtMs);
+  const startTime = rfc3339(node.startedAtMs);
   const system = (name: string, one: Measured, limitBytes?: number) => ({
     name,
     startTime,
@@ -143,7 +143,7 @@ export async function fullSummary(node: MeasuredNode, disks: NodeDisks) {
       ...short.node,
       fs: diskOf(own, system, atMs),
       runtime: { imageFs: diskOf({ ...own, bytes: imageBytes }, system, atMs) },
-      rlimit: { time: apiTime(atMs), maxpid: processesMax, curproc: processes },
+      rlimit: { time: rfc3339(atMs), maxpid: processesMax, curproc: processes },
     },
     pods: short.pods.map((pod, index) => ({
       ...pod,

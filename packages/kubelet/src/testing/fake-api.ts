@@ -1,8 +1,8 @@
 // A small API server in memory for the kubelet's own tests: generic create, get, list, watch, update, patch and delete
 // with resourceVersions, graceful deletion of pods and tokens. No validation, no defaults.
 import type { ApiRequest, ApiResponse, Transport } from '@wherry/client';
-import { rfc3339, systemClock } from '@wherry/daemon';
-import { sameJson } from '../plan/same-json.ts';
+import { systemClock } from '@wherry/daemon';
+import { jsonEqual, rfc3339 } from '@wherry/formats';
 
 type Json = { [key: string]: unknown };
 interface Stored extends Json {
@@ -138,7 +138,7 @@ export class FakeApi implements Transport {
     if (request.method === 'PUT') return answer(this.put(collection, body as Stored));
     const merged = merge(object, body) as Stored;
     // A patch that changes nothing is no write.
-    return answer(sameJson(merged, object) ? object : this.put(collection, merged));
+    return answer(jsonEqual(merged, object) ? object : this.put(collection, merged));
   }
 
   #create(collection: string, namespace: string, object: Stored): ApiResponse {

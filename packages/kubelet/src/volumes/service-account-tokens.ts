@@ -2,7 +2,7 @@
 import { type ApiObject, type Pod, type Resource, resources, type TokenRequest } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
-import { apiTime } from '../plan/api-time.ts';
+import { rfc3339 } from '@wherry/formats';
 import { withDeadline } from '../pods/deadline.ts';
 
 export interface TokenWish {
@@ -43,7 +43,7 @@ export class ServiceAccountTokens {
   /** The same with its end, as the API tells it. */
   async held(pod: Pod, wish: TokenWish): Promise<{ readonly token: string; readonly expirationTimestamp: string }> {
     const { token, expiresAtMs } = await this.#current(pod, wish);
-    return { token, expirationTimestamp: apiTime(expiresAtMs) };
+    return { token, expirationTimestamp: rfc3339(expiresAtMs) };
   }
 
   async #current(pod: Pod, wish: TokenWish): Promise<Held> {

@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import { readDocuments, yamlProblem } from '@wherry/client';
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { checkRequest, type FaultName, type FaultRequest } from '../faults/request.ts';
 import type { ClusterWish, Condition, Expectation, Experiment, ProfileTime, Step } from './experiment.ts';

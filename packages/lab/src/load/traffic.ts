@@ -1,8 +1,8 @@
 import { get } from 'node:http';
-import { isIPv6 } from 'node:net';
 import { resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 
 const EVERY_MS = 50;
 /** With `EVERY_MS` it bounds the requests under way. */
@@ -82,5 +82,5 @@ export async function nodePortUrl(client: ApiClient, service: string): Promise<s
   const { items } = await client.list(resources.nodes, { labelSelector: 'type!=hollow' });
   const address = items[0]?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
   if (address === undefined) throw new Error(`There is no node by which to reach Service ${service}`);
-  return `http://${isIPv6(address) ? `[${address}]` : address}:${port}/`;
+  return `http://${formatHostPort(address, port)}/`;
 }

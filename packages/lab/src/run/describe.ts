@@ -1,4 +1,4 @@
-import { formatDuration } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { type Condition, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
 

@@ -1,4 +1,4 @@
-import { formatDuration } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { type Expectation, type Experiment, timeFor } from '../experiments/experiment.ts';
 import type { ExpectationResult, InvariantResult, RunResult } from './result.ts';
 

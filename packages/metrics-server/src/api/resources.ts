@@ -1,6 +1,6 @@
 // The API metrics.k8s.io/v1beta1: what there is, and the forms of its objects.
 import { formatQuantity, type ObjectMeta, parseQuantity, type Table, type TableColumnDefinition } from '@wherry/api';
-import { formatDuration, rfc3339 } from '@wherry/daemon';
+import { formatDuration, rfc3339 } from '@wherry/formats';
 import type { MeasuredUsage, PodUsage, Usage } from '../usage/usage.ts';
 
 export const GROUP = 'metrics.k8s.io';

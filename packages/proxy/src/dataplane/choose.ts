@@ -1,5 +1,6 @@
 import type { IptablesVariant, RunCommand } from '@wherry/daemon';
-import { FAMILIES, familiesOf } from '../plan/addresses.ts';
+import { IP_FAMILIES } from '@wherry/formats';
+import { familiesOf } from '../plan/addresses.ts';
 import type { Dataplane, ProxyMode } from './dataplane.ts';
 import { IptablesRules, probeIptables, removeIptablesRules } from './iptables/iptables-rules.ts';
 import { KernelDataplane, type KernelDataplaneOptions } from './kernel-dataplane.ts';
@@ -35,7 +36,7 @@ interface Choice {
 async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Promise<Choice> {
   const { run, ranges, localAddresses } = options;
   const [ofPods, ofNode] = [familiesOf(ranges.clusterCidrs), familiesOf(localAddresses())];
-  const common = FAMILIES.filter((family) => ofPods.has(family) && ofNode.has(family));
+  const common = IP_FAMILIES.filter((family) => ofPods.has(family) && ofNode.has(family));
   const families = common.length > 0 ? common : (['IPv4'] as const);
   const passedOver: string[] = [];
   if (wanted === 'auto' || wanted === 'nftables') {

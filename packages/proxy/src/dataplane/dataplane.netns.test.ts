@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
+import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { FAMILIES, type Family } from '../plan/addresses.ts';
 import { endpointsOf, ruleChanges } from '../plan/difference.ts';
 import type { ServiceRule, Target } from '../plan/service-rules.ts';
 import { ruleTo } from '../testing/service-rule.ts';
@@ -20,8 +20,8 @@ const SERVICE_CIDRS = ['10.96.0.0/12', 'fd00:10:96::/112'];
 
 /** Makes rules of one family. */
 class Rules {
-  readonly #family: Family;
-  constructor(family: Family) {
+  readonly #family: IpFamily;
+  constructor(family: IpFamily) {
     this.#family = family;
   }
 
@@ -55,7 +55,7 @@ interface Case {
 }
 
 /** What every data plane must do, in each family. */
-function casesOf(family: Family): readonly Case[] {
+function casesOf(family: IpFamily): readonly Case[] {
   const { to, rule } = new Rules(family);
   const { clusterIp, externalIp, balancerIp, elsewhere } = SERVED[family];
   const { node, outside, gateway, pod1 } = ADDRESSES[family];
@@ -314,7 +314,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
   });
   afterAll(() => world.tearDown());
 
-  describe.each(FAMILIES)('%s', (family) => {
+  describe.each(IP_FAMILIES)('%s', (family) => {
     const { to, rule } = new Rules(family);
     const { clusterIp } = SERVED[family];
     const { node } = ADDRESSES[family];
@@ -478,7 +478,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
   it('leaves nothing behind when cleaned up', async () => {
     await world.call(
       'resync',
-      FAMILIES.map((family) => new Rules(family)).map(({ rule, to }) => rule(to('pod1'))),
+      IP_FAMILIES.map((family) => new Rules(family)).map(({ rule, to }) => rule(to('pod1'))),
     );
     await world.call('cleanUp');
     for (const list of ['nft list ruleset', 'iptables-legacy-save', 'ip6tables-legacy-save']) {

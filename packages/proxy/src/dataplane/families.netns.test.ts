@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
+import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { FAMILIES, type Family } from '../plan/addresses.ts';
 import { ruleChanges } from '../plan/difference.ts';
 import type { ServiceRule } from '../plan/service-rules.ts';
 import { ruleTo } from '../testing/service-rule.ts';
@@ -8,7 +8,7 @@ import { ADDRESSES, NetnsWorld } from './netns-world.test-support.ts';
 
 const CLUSTER_IPS = { IPv4: '10.96.7.7', IPv6: 'fd00:10:96::707' };
 
-function ruleOf(family: Family): ServiceRule {
+function ruleOf(family: IpFamily): ServiceRule {
   const target = { kind: 'forward', endpoints: [{ ip: ADDRESSES[family].pod1, port: 8080 }] } as const;
   return ruleTo(target, { key: `test/web:p/${family}`, clusterIp: CLUSTER_IPS[family], nodePort: 30080 });
 }
@@ -23,7 +23,7 @@ describe.each(['nftables', 'iptables', 'userspace'] as const)('%s', (mode) => {
       .filter((line) => line !== '');
   const answers = () =>
     Promise.all(
-      FAMILIES.map(async (family) => {
+      IP_FAMILIES.map(async (family) => {
         const [answer = ''] = await world.probe('pod2', 'tcp', CLUSTER_IPS[family], 80);
         return answer.split(' ')[0];
       }),

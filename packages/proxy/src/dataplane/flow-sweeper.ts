@@ -1,5 +1,5 @@
 import type { Clock, Logger, RunCommand, Timer } from '@wherry/daemon';
-import { FAMILIES, type Family, familyOf } from '../plan/addresses.ts';
+import { familyOf, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { parseFlows, staleFlows } from '../plan/flows.ts';
 import type { ServiceRule } from '../plan/service-rules.ts';
 
@@ -21,7 +21,7 @@ export class FlowSweeper {
   problem: string | undefined;
   readonly #options: FlowSweeperOptions;
   readonly #rules: ReadonlyMap<string, ServiceRule>;
-  readonly #tcpDue = new Set<Family>();
+  readonly #tcpDue = new Set<IpFamily>();
   /** Stays until its sweep has ended: one at a time. */
   #tcpTimer: Timer | undefined;
 
@@ -52,14 +52,14 @@ export class FlowSweeper {
   #sweepTcpSoon(): void {
     if (this.#tcpDue.size === 0) return;
     const sweep = async (): Promise<void> => {
-      for (const family of FAMILIES) if (this.#tcpDue.delete(family)) await this.#sweep('tcp', family, []);
+      for (const family of IP_FAMILIES) if (this.#tcpDue.delete(family)) await this.#sweep('tcp', family, []);
       this.#tcpTimer = undefined;
       this.#sweepTcpSoon();
     };
     this.#tcpTimer ??= this.#options.clock.setTimer(TCP_DELAY_MS, () => void sweep());
   }
 
-  async #sweep(protocol: keyof typeof selectors, family: Family, removed: readonly ServiceRule[]): Promise<void> {
+  async #sweep(protocol: keyof typeof selectors, family: IpFamily, removed: readonly ServiceRule[]): Promise<void> {
     const { run, localAddresses, logger } = this.#options;
     const selector = ['-f', family.toLowerCase(), ...selectors[protocol]];
     try {

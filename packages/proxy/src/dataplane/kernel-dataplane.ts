@@ -1,5 +1,6 @@
 import type { Clock, Logger, RunCommand } from '@wherry/daemon';
-import { type Family, familiesOf, familyOf } from '../plan/addresses.ts';
+import { familyOf, type IpFamily } from '@wherry/formats';
+import { familiesOf } from '../plan/addresses.ts';
 import type { RuleChange } from '../plan/difference.ts';
 import type { ServiceRule } from '../plan/service-rules.ts';
 import type { Ranges } from '../plan/skeleton.ts';
@@ -19,7 +20,7 @@ export interface KernelDataplaneOptions {
 export interface KernelRules {
   readonly mode: 'nftables' | 'iptables';
   /** Replaces everything. @param families in use, by one of the rules or by a ServiceCIDR */
-  resync(rules: readonly ServiceRule[], families: readonly Family[]): Promise<void>;
+  resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void>;
   apply(changes: readonly RuleChange[]): Promise<void>;
   isIntact(): Promise<boolean>;
   close(): void;
@@ -35,7 +36,7 @@ export class KernelDataplane implements Dataplane {
   /** Of this node, when all rules were last made. */
   #families = familiesOf([]);
   /** Those that rules have and the node has not. */
-  readonly #foreign = new Set<Family>();
+  readonly #foreign = new Set<IpFamily>();
   readonly #sweeper: FlowSweeper;
 
   constructor(kernel: KernelRules, options: KernelDataplaneOptions) {
@@ -92,7 +93,7 @@ export class KernelDataplane implements Dataplane {
     return this.#kernel.cleanUp();
   }
 
-  #serves(family: Family): boolean {
+  #serves(family: IpFamily): boolean {
     if (!this.#families.has(family)) this.#foreign.add(family);
     return this.#families.has(family);
   }

@@ -2,7 +2,7 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
-import { FAMILIES, type Family } from '../plan/addresses.ts';
+import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import type { RuleChange } from '../plan/difference.ts';
 import type { ServiceRule } from '../plan/service-rules.ts';
 
@@ -24,7 +24,7 @@ export const ADDRESSES = {
     pod2: 'fd00:10:244:1::12',
     pod3: 'fd00:10:244:1::13',
   },
-} as const satisfies Record<Family, object>;
+} as const satisfies Record<IpFamily, object>;
 /** Every form in which Services are served. */
 export const DATAPLANES = ['nftables', 'nftables-1.0.2', 'iptables-nft', 'iptables-legacy', 'userspace'] as const;
 export const PODS = ['pod1', 'pod2', 'pod3'] as const;
@@ -82,7 +82,7 @@ export class NetnsWorld {
     );
     ip('-n', node, 'link', 'add', 'eth0', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', outside);
     for (const namespace of [node, outside]) ip('-n', namespace, 'link', 'set', 'eth0', 'up');
-    for (const family of FAMILIES) {
+    for (const family of IP_FAMILIES) {
       const { link, flags } = OPTIONS[family];
       const ends = ADDRESSES[family];
       ip('-n', node, 'addr', 'add', `${ends.node}/${link}`, 'dev', 'eth0', ...flags);
@@ -196,7 +196,7 @@ export class NetnsWorld {
     ip('-n', node, 'link', 'add', link, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', namespace);
     ip('-n', node, 'link', 'set', link, 'up');
     ip('-n', namespace, 'link', 'set', 'eth0', 'up');
-    for (const family of FAMILIES) {
+    for (const family of IP_FAMILIES) {
       const { prefix, flags } = OPTIONS[family];
       const { gateway, [pod]: address } = ADDRESSES[family];
       ip('-n', node, 'addr', 'add', `${gateway}/${prefix}`, 'dev', link, ...flags);

@@ -1,5 +1,5 @@
-import ipaddr from 'ipaddr.js';
-import { bitsOf, cidrOf, familyOf } from './addresses.ts';
+import { familyOf, formatIpNumber, parseIpBlock, parseIpNumber } from '@wherry/formats';
+import { cidrOf } from './addresses.ts';
 
 interface Range {
   readonly first: bigint;
@@ -17,15 +17,15 @@ export function blockElements(cidr: string, except: readonly string[] = []): rea
     .filter((range) => range !== undefined);
   return holes
     .reduce<readonly Range[]>((ranges, hole) => ranges.flatMap((range) => without(range, hole)), [block])
-    .map(({ first, last }) => [...new Set([first, last])].map((value) => toText(value, bitsOf(family) / 8)).join('-'));
+    .map(({ first, last }) => [...new Set([first, last])].map((value) => formatIpNumber(family, value)).join('-'));
 }
 
 /** @param address in its usual form */
 export function blockContains(address: string, cidr: string, except: readonly string[] = []): boolean {
   if (familyOf(address) !== familyOf(cidr)) return false;
   const range = rangeOf(cidr);
-  const value = toNumber(address);
-  if (range === undefined || value < range.first || range.last < value) return false;
+  const value = parseIpNumber(address)?.value;
+  if (range === undefined || value === undefined || value < range.first || range.last < value) return false;
   return !except.some((hole) => blockContains(address, hole));
 }
 
@@ -37,25 +37,6 @@ function without(range: Range, hole: Range): readonly Range[] {
 }
 
 function rangeOf(cidr: string): Range | undefined {
-  const family = familyOf(cidr);
-  const [address, prefix] = cidrOf(family, cidr)?.split('/') ?? [];
-  if (address === undefined) return undefined;
-  const size = 2n ** BigInt(bitsOf(family) - Number(prefix));
-  const value = toNumber(address);
-  const first = value - (value % size);
-  return { first, last: first + size - 1n };
-}
-
-function toNumber(address: string): bigint {
-  return ipaddr
-    .parse(address)
-    .toByteArray()
-    .reduce((value, byte) => value * 256n + BigInt(byte), 0n);
-}
-
-function toText(value: bigint, sizeBytes: number): string {
-  const bytes = Array.from({ length: sizeBytes }, (_, index) =>
-    Number((value >> BigInt(8 * (sizeBytes - 1 - index))) & 255n),
-  );
-  return ipaddr.fromByteArray(bytes).toString();
+  const block = parseIpBlock(cidrOf(familyOf(cidr), cidr) ?? '');
+  return block && { first: block.first, last: block.first + block.size - 1n };
 }

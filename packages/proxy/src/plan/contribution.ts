@@ -1,6 +1,6 @@
+import { fnv1a64 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { type Endpoint, endpointKey, placeEndpoints } from './endpoints.ts';
-import { fingerprint } from './fingerprint.ts';
 import { NFT_WORDS, type NftWords } from './nft-words.ts';
 import type { ServiceRule, Target } from './service-rules.ts';
 import {
@@ -107,7 +107,7 @@ class Builder {
   /** Services that admit the same clients share a chain. */
   firewall(ip: string): void {
     const { sourceRanges } = this.#rule;
-    const chain = `admit-${fingerprint(sourceRanges.join())}`;
+    const chain = `admit-${fnv1a64(sourceRanges.join())}`;
     this.chains.set(chain, [`${this.#words.ip} saddr { ${sourceRanges.join(', ')} } return`, 'drop']);
     this.#element('firewalls', this.#serviceDoor(ip).key, `goto ${chain}`);
   }
@@ -174,7 +174,7 @@ class Builder {
     const { key, affinitySeconds, protocol } = this.#rule;
     const { ip, address } = this.#words;
     const names = endpoints.map((endpoint) => {
-      const name = `affinity-${fingerprint(`${key} ${endpointKey(endpoint)} ${affinitySeconds}`)}`;
+      const name = `affinity-${fnv1a64(`${key} ${endpointKey(endpoint)} ${affinitySeconds}`)}`;
       this.sets.set(
         name,
         `{ type ${address}; size ${AFFINITY_CLIENTS_MAX}; flags dynamic,timeout; timeout ${affinitySeconds}s; }`,
@@ -186,7 +186,7 @@ class Builder {
       return name;
     });
     const choices = names.map((name, index) => `${index} : goto to-${name}`).join(', ');
-    const chain = `affine-${fingerprint(`${key} ${door}`)}`;
+    const chain = `affine-${fnv1a64(`${key} ${door}`)}`;
     this.chains.set(chain, [
       ...before,
       ...names.map((name) => `${ip} saddr @${name} goto to-${name}`),

@@ -1,5 +1,6 @@
 import type { EndpointSlice, ServicePort } from '@wherry/api';
-import { addressOf, type Family } from './addresses.ts';
+import { formatHostPort, type IpFamily } from '@wherry/formats';
+import { addressOf } from './addresses.ts';
 
 export interface Endpoint {
   readonly ip: string;
@@ -34,7 +35,7 @@ export function endpointsOfPort(
   slices: readonly EndpointSlice[],
   servicePort: ServicePort,
   nodeName: string,
-  family: Family,
+  family: IpFamily,
 ): readonly Candidate[] {
   const found = new Map<string, Candidate>();
   for (const slice of slices) {
@@ -108,7 +109,7 @@ export function servingEndpoints(candidates: readonly Candidate[]): readonly End
 }
 
 export function endpointKey(endpoint: Endpoint): string {
-  return endpoint.ip.includes(':') ? `[${endpoint.ip}]:${endpoint.port}` : `${endpoint.ip}:${endpoint.port}`;
+  return formatHostPort(endpoint.ip, endpoint.port);
 }
 
 function compareAddresses(a: Endpoint, b: Endpoint): number {

@@ -1,4 +1,4 @@
-import { familyOf } from './addresses.ts';
+import { familyOf } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { type Endpoint, endpointKey } from './endpoints.ts';
 import type { ServiceRule } from './service-rules.ts';

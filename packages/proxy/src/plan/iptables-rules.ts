@@ -1,12 +1,12 @@
 // Services as iptables chains, laid out as upstream's: one chain for each way into a Service port, one for each endpoint.
 import type { IptablesRules } from '@wherry/daemon';
+import { fnv1a64 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { endpointKey } from './endpoints.ts';
-import { fingerprint } from './fingerprint.ts';
 import type { ServiceRule, Target } from './service-rules.ts';
 import { MASQUERADE_MARK, type TableOptions } from './skeleton.ts';
 
-/** Of all chains of the proxy. With a letter and a fingerprint it makes the 28 characters that a name may have. */
+/** Of all chains of the proxy. With a letter and a fnv1a64 it makes the 28 characters that a name may have. */
 export const CHAIN_PREFIX = 'WHERRY-SVC-';
 
 const SERVICES = `${CHAIN_PREFIX}SERVICES`;
@@ -50,7 +50,7 @@ export function serviceChains(rule: ServiceRule, { clusterCidrs }: TableOptions)
   const { key, protocol, port, clusterIp, nodePort, internal, external, shortcut, sourceRanges } = rule;
   const chains = new Map<string, readonly string[]>();
   const jumpTo = (letter: string, rules: readonly string[]): string => {
-    const name = `${CHAIN_PREFIX}${letter}${fingerprint(key)}`;
+    const name = `${CHAIN_PREFIX}${letter}${fnv1a64(key)}`;
     chains.set(name, rules);
     return `-j ${name}`;
   };
@@ -99,7 +99,7 @@ function balancingRules(
   chains: Map<string, readonly string[]>,
 ): readonly string[] {
   const names = endpointsOf(target).map((endpoint) => {
-    const name = `${CHAIN_PREFIX}E${fingerprint(`${key} ${endpointKey(endpoint)}`)}`;
+    const name = `${CHAIN_PREFIX}E${fnv1a64(`${key} ${endpointKey(endpoint)}`)}`;
     const remember = affinitySeconds > 0 ? ` -m recent --name ${name} --set` : '';
     chains.set(name, [
       // A pod that reaches itself through its own Service would see its own address as the client's.

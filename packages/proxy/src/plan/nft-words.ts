@@ -1,4 +1,4 @@
-import type { Family } from './addresses.ts';
+import type { IpFamily } from '@wherry/formats';
 
 /** What nftables calls the things of an address family. */
 export interface NftWords {
@@ -7,7 +7,7 @@ export interface NftWords {
   readonly address: 'ipv4_addr' | 'ipv6_addr';
 }
 
-export const NFT_WORDS: Readonly<Record<Family, NftWords>> = {
+export const NFT_WORDS: Readonly<Record<IpFamily, NftWords>> = {
   IPv4: { ip: 'ip', address: 'ipv4_addr' },
   IPv6: { ip: 'ip6', address: 'ipv6_addr' },
 };

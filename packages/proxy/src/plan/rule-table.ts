@@ -1,5 +1,5 @@
 import type { Clock, NftExpectation } from '@wherry/daemon';
-import type { Family } from './addresses.ts';
+import type { IpFamily } from '@wherry/formats';
 import type { Contribution, Element } from './contribution.ts';
 import { skeleton, type TableOptions, tableName } from './skeleton.ts';
 
@@ -152,7 +152,7 @@ export class RuleTable {
 }
 
 /** Adding first makes removal succeed where there is no table. */
-export function removeTable(family: Family): readonly string[] {
+export function removeTable(family: IpFamily): readonly string[] {
   return [`add table ${tableName(family)}`, `delete table ${tableName(family)}`];
 }
 

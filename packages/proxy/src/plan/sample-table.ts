@@ -1,4 +1,4 @@
-import type { Family } from './addresses.ts';
+import type { IpFamily } from '@wherry/formats';
 import { contributionOf } from './contribution.ts';
 import { RuleTable } from './rule-table.ts';
 import type { ServiceRule, Target } from './service-rules.ts';
@@ -11,7 +11,7 @@ const ADDRESSES = {
 } as const;
 
 /** Commands that use everything Services need of nft and of the kernel; for `nft --check`. */
-export function sampleTable(family: Family, slotSource: SlotSource): readonly string[] {
+export function sampleTable(family: IpFamily, slotSource: SlotSource): readonly string[] {
   const { prefix, cidr } = ADDRESSES[family];
   const options = { family, slotSource, clusterCidrs: [cidr], nodePortCidrs: [cidr], serviceCidrs: [cidr] };
   const table = new RuleTable(options, { monotonicMs: () => 0 });

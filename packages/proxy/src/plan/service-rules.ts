@@ -1,5 +1,6 @@
 import type { EndpointSlice, Service, ServicePort } from '@wherry/api';
-import { addressesOf, cidrsOf, FAMILIES, type Family } from './addresses.ts';
+import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
+import { addressesOf, cidrsOf } from './addresses.ts';
 import { categorizeEndpoints, type Endpoint, endpointsOfPort, type NodeView, servingEndpoints } from './endpoints.ts';
 
 export type Protocol = 'tcp' | 'udp' | 'sctp';
@@ -53,7 +54,7 @@ export function planService(
 ): readonly ServiceRule[] {
   if (service === undefined) return [];
   const addresses = clusterIps(service);
-  return FAMILIES.flatMap((family) => {
+  return IP_FAMILIES.flatMap((family) => {
     const [clusterIp] = addressesOf(family, addresses);
     if (clusterIp === undefined) return [];
     return (service.spec?.ports ?? []).map((port) => ruleOfPort(service, family, clusterIp, port, slices, node));
@@ -68,7 +69,7 @@ function clusterIps({ spec, metadata }: Service): readonly string[] {
 
 function ruleOfPort(
   service: Service,
-  family: Family,
+  family: IpFamily,
   clusterIp: string,
   port: ServicePort,
   slices: readonly EndpointSlice[],
@@ -103,7 +104,7 @@ function ruleOfPort(
 }
 
 /** A load balancer of mode Proxy ends connections itself: its address must be reached also from here. */
-function loadBalancerIps(service: Service, family: Family): readonly string[] {
+function loadBalancerIps(service: Service, family: IpFamily): readonly string[] {
   if (service.spec?.type !== 'LoadBalancer') return [];
   const ingress = service.status?.loadBalancer?.ingress ?? [];
   return addressesOf(
@@ -115,14 +116,14 @@ function loadBalancerIps(service: Service, family: Family): readonly string[] {
 const SOURCE_RANGES_ANNOTATION = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 
 /** Ranges of the other family alone allow nobody here, unless they allow everybody: who is not named is kept out. */
-function sourceRanges(service: Service, family: Family): readonly string[] {
+function sourceRanges(service: Service, family: IpFamily): readonly string[] {
   if (service.spec?.type !== 'LoadBalancer') return [];
   const annotation = service.metadata?.annotations?.[SOURCE_RANGES_ANNOTATION]?.trim() ?? '';
   const { loadBalancerSourceRanges: named = [] } = service.spec;
   const given = named.length > 0 || annotation === '' ? named : annotation.split(',');
   const ranges = given.map((range) => range.trim());
   const usable = cidrsOf(family, ranges);
-  const decisive = usable.length > 0 ? usable : FAMILIES.flatMap((other) => cidrsOf(other, ranges));
+  const decisive = usable.length > 0 ? usable : IP_FAMILIES.flatMap((other) => cidrsOf(other, ranges));
   if (decisive.some((range) => range.endsWith('/0'))) return [];
   return ranges.length > 0 && usable.length === 0 ? [NOBODY[family]] : [...new Set(usable)].sort();
 }

@@ -1,9 +1,10 @@
-import { cidrsOf, type Family } from './addresses.ts';
+import type { IpFamily } from '@wherry/formats';
+import { cidrsOf } from './addresses.ts';
 import { NFT_WORDS } from './nft-words.ts';
 import type { Protocol } from './service-rules.ts';
 
 /** Our own table of that family; no rule of anybody else is ever read, changed or removed. */
-export function tableName(family: Family): string {
+export function tableName(family: IpFamily): string {
   return `${NFT_WORDS[family].ip} wherry-proxy`;
 }
 
@@ -30,7 +31,7 @@ export interface Ranges {
 
 /** What the table of one family rests on. */
 export interface TableOptions extends Ranges {
-  readonly family: Family;
+  readonly family: IpFamily;
   /** @default 'numgen' */
   readonly slotSource?: SlotSource;
 }
@@ -41,7 +42,7 @@ export interface TableOptions extends Ranges {
  */
 export type SlotSource = 'numgen' | 'priority';
 
-export function tableOptions(family: Family, ranges: Ranges): TableOptions {
+export function tableOptions(family: IpFamily, ranges: Ranges): TableOptions {
   return {
     family,
     clusterCidrs: cidrsOf(family, ranges.clusterCidrs).slice(0, 1),
@@ -94,7 +95,7 @@ function nodePortMatch({ family, nodePortCidrs }: TableOptions): string {
   return `${ip} daddr != ${family === 'IPv4' ? '127.0.0.0/8' : '::1'}${chosen} fib daddr type local`;
 }
 
-function serviceKey(family: Family): string {
+function serviceKey(family: IpFamily): string {
   return `${NFT_WORDS[family].ip} daddr . ${NODE_PORT_KEY}`;
 }
 
@@ -191,7 +192,7 @@ export function slotLookup(
     : [`${dnat} to ${lookUp(random)}`];
 }
 
-function slotKey(family: Family, door: DoorKind, protocol: Protocol): string {
+function slotKey(family: IpFamily, door: DoorKind, protocol: Protocol): string {
   return door === 'service' ? `${NFT_WORDS[family].ip} daddr . ${protocol} dport` : `${protocol} dport`;
 }
 

@@ -10,7 +10,7 @@ import {
 } from '@wherry/api';
 import { type Change, type Informer, type InformerFactory, logPlan } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import type { Family } from '../plan/addresses.ts';
+import type { IpFamily } from '@wherry/formats';
 import { BY_SERVICE, serviceKeyOf } from '../sync/service-proxy.ts';
 import { planPolicies } from './plan/policy-table.ts';
 import { dnsServers, type PolicyPod, policyPod } from './plan/policy-view.ts';
@@ -29,7 +29,7 @@ export interface NetworkPoliciesOptions {
   readonly nodeName: string;
   readonly tables: { apply(wanted: ReadonlyMap<string, TableContent>): Promise<number>; isIntact(): Promise<boolean> };
   /** Those the node speaks. */
-  readonly families: () => ReadonlySet<Family>;
+  readonly families: () => ReadonlySet<IpFamily>;
   /** How often the table is looked at for damage by others. */
   readonly checkPeriodMs: number;
   readonly clock: Clock;

@@ -2,10 +2,10 @@ import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { NetworkPolicy } from '@wherry/api';
 import { commandRunner, silentLogger, systemClock } from '@wherry/daemon';
+import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ADDRESSES, NetnsWorld, type Place, PODS } from '../dataplane/netns-world.test-support.ts';
 import { NftSession } from '../dataplane/nftables/nft-session.ts';
-import { FAMILIES, type Family } from '../plan/addresses.ts';
 import { KernelTables } from './kernel-tables.ts';
 import { POLICY_TABLES, planPolicies } from './plan/policy-table.ts';
 import type { PolicyPod } from './plan/policy-view.ts';
@@ -66,20 +66,20 @@ const view = (...policies: Specs) => ({
   pods,
   namespaceLabels: (name: string) => ({ name }),
   podCidrs: ['10.244.1.0/24', 'fd00:10:244:1::/64'],
-  families: new Set(FAMILIES),
+  families: new Set(IP_FAMILIES),
 });
 
 const everybody = ['pod1', 'pod2', 'pod3', 'outside', 'node'] as const;
 const toPod1 = { podSelector: { matchLabels: { pod: 'pod1' } } };
 const bits = { IPv4: 32, IPv6: 128 };
-const blockWithout = (family: Family, pod: (typeof PODS)[number]) => ({
+const blockWithout = (family: IpFamily, pod: (typeof PODS)[number]) => ({
   cidr: family === 'IPv4' ? '10.244.0.0/16' : 'fd00:10:244::/56',
   except: [`${ADDRESSES[family][pod]}/${bits[family]}`],
 });
 const fromPod = (pod: string) => ({ podSelector: { matchLabels: { pod } } });
 
 /** Who reaches port 8080 of pod1. */
-const ingressCases = (family: Family): readonly [string, Specs, readonly string[]][] => [
+const ingressCases = (family: IpFamily): readonly [string, Specs, readonly string[]][] => [
   ['no policy', [], ['pod1', 'pod2', 'pod3', 'outside', 'node']],
   ['one for another pod', [{ podSelector: { matchLabels: { pod: 'pod2' } } }], [...everybody]],
   ['deny all: itself and the node stay', [{ podSelector: {} }], ['pod1', 'node']],
@@ -110,7 +110,7 @@ const ingressCases = (family: Family): readonly [string, Specs, readonly string[
   ['egress alone', [{ ...toPod1, policyTypes: ['Egress'] }], [...everybody]],
 ];
 
-describe.each(FAMILIES)('ingress by %s', (family) => {
+describe.each(IP_FAMILIES)('ingress by %s', (family) => {
   it.each(ingressCases(family))('%s', async (_, policies, expected) => {
     await tables.apply(planPolicies(view(...policies)));
     await eventuallyEqual(expected, async (waitMs) => {
@@ -123,7 +123,7 @@ describe.each(FAMILIES)('ingress by %s', (family) => {
 });
 
 /** What pod1 reaches. */
-const placesIn = (family: Family) => {
+const placesIn = (family: IpFamily) => {
   const { pod2, pod3, outside, node } = ADDRESSES[family];
   return {
     pod2: `tcp/${pod2}/8080`,
@@ -138,7 +138,7 @@ const egress = (...rules: NonNullable<NonNullable<NetworkPolicy['spec']>['egress
   policyTypes: ['Egress'],
   egress: rules,
 });
-const egressCases = (family: Family): readonly [string, Specs, readonly string[]][] => [
+const egressCases = (family: IpFamily): readonly [string, Specs, readonly string[]][] => [
   ['no policy', [], ['pod2', 'pod2 by UDP', 'pod3', 'outside', 'node']],
   ['deny all', [egress()], []],
   ['a pod', [egress({ to: [fromPod('pod2')] })], ['pod2', 'pod2 by UDP']],
@@ -159,7 +159,7 @@ beforeAll(async () => {
   }
 });
 
-describe.each(FAMILIES)('egress by %s', (family) => {
+describe.each(IP_FAMILIES)('egress by %s', (family) => {
   it.each(egressCases(family))('%s', async (_, policies, expected) => {
     await tables.apply(planPolicies(view(...policies)));
     await eventuallyEqual(expected, async (waitMs) => {
@@ -205,7 +205,7 @@ it('a policy that comes later ends what it forbids, and what it allows goes on',
 });
 
 it.each(
-  FAMILIES,
+  IP_FAMILIES,
 )('a pod whose %s address is not known yet is closed, unless it is known that no policy selects it', async (family) => {
   const isOpen = async (policies: Specs, known: readonly PolicyPod[], waitMs: number) => {
     await tables.apply(planPolicies({ ...view(...policies), pods: known }));

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import { Agent } from 'undici';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
 import { Extender } from './extender.ts';

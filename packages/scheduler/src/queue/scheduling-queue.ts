@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '@wherry/formats';
 import type { ClusterEvent, FilterPlugin, Profile } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 import { Heap } from './heap.ts';
@@ -194,7 +195,7 @@ export class SchedulingQueue {
     queued.failures++;
     const { backoffMsMin, backoffMsMax } = this.#limits;
     queued.sinceMs = nowMs;
-    queued.backoffUntilMs = nowMs + Math.min(backoffMsMin * 2 ** Math.min(queued.failures - 1, 30), backoffMsMax);
+    queued.backoffUntilMs = nowMs + exponentialBackoffMs(backoffMsMin, backoffMsMax, queued.failures - 1);
     return true;
   }
 

@@ -1,6 +1,7 @@
 import { getCondition, isNotFound, type Pod, type PodCondition, resources } from '@wherry/api';
 import { type ApiClient, logPlan, type SeriesRecorder } from '@wherry/client';
-import { type Clock, type Logger, rfc3339, type Scope } from '@wherry/daemon';
+import type { Clock, Logger, Scope } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { PodInfo } from '../framework/pod-info.ts';
 import { podReference } from './binder.ts';
 

@@ -1,6 +1,7 @@
 import { compileLabelSelector, isNotFound, type PodDisruptionBudget, resources } from '@wherry/api';
 import { type ApiClient, type Informer, logPlan, type SeriesRecorder } from '@wherry/client';
-import { type Clock, type Logger, type Random, rfc3339, type Scope } from '@wherry/daemon';
+import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Extender } from '../extenders/extender.ts';
 import type { Refused } from '../framework/cycle.ts';

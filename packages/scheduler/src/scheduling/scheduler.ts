@@ -1,4 +1,5 @@
-import { type Clock, type Logger, pause, rfc3339Micro, type Scope } from '@wherry/daemon';
+import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { rfc3339Micro } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { AttemptLog } from '../explanation/attempt-log.ts';
 import { recordOf } from '../explanation/attempt-record.ts';

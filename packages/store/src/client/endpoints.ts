@@ -1,4 +1,5 @@
 import type { Clock, Logger, Random, Timer } from '@wherry/daemon';
+import { exponentialBackoffMs } from '@wherry/formats';
 import { StoreError } from '../schema/errors.ts';
 import type { MemberId } from '../schema/messages.ts';
 import type { StoreConnection } from './connection.ts';
@@ -85,7 +86,7 @@ export class Endpoints {
           logger.debug({ endpoint: connection.endpoint }, 'connected to the store');
           return connection;
         }
-        const waitMs = Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * 2 ** Math.min(attempt, 10));
+        const waitMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, attempt);
         await clock.sleep(waitMs * (0.5 + random.next() / 2), this.#stop.signal);
       }
     } finally {

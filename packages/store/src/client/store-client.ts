@@ -1,4 +1,5 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
+import { exponentialBackoffMs } from '@wherry/formats';
 import { isStoreError, StoreError } from '../schema/errors.ts';
 import type {
   DeleteRangeRequest,
@@ -130,7 +131,8 @@ class RemoteStore implements StoreClient {
           lastFailure = error;
           sent = false;
           // The first time, waiting for a connection to a leader is enough.
-          if (attempt > 0) await clock.sleep(Math.min(RETRY_MS_MAX, RETRY_MS_MIN * 2 ** attempt), deadline.signal);
+          if (attempt > 0)
+            await clock.sleep(exponentialBackoffMs(RETRY_MS_MIN, RETRY_MS_MAX, attempt), deadline.signal);
         }
       }
     } finally {

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import type { TLSSocket } from 'node:tls';
 import type { Clock, Logger, Timer } from '@wherry/daemon';
+import { exponentialBackoffMs } from '@wherry/formats';
 import type { Message, MessageOf } from '../raft/types.ts';
 import { ByteWriter } from '../schema/bytes.ts';
 import { beginFrame, endFrame } from '../schema/frames.ts';
@@ -203,7 +204,7 @@ export class PeerLink {
     }
     if (this.#failures === 0) this.#parts.onChange(false);
     this.#address++;
-    const waitMs = Math.min(RECONNECT_MS_MAX, RECONNECT_MS_MIN * 2 ** Math.min(this.#failures, 10));
+    const waitMs = exponentialBackoffMs(RECONNECT_MS_MIN, RECONNECT_MS_MAX, this.#failures);
     this.#failures++;
     this.#timer = this.#parts.clock.setTimer(waitMs, () => this.#connect());
   }

@@ -1,4 +1,4 @@
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { CheckpointStatus } from '../api/types.ts';
 import { cpuBuckets, DecayingHistogram, memoryBuckets } from './histogram.ts';
 

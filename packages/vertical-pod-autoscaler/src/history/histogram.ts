@@ -1,4 +1,4 @@
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { HistogramCheckpoint } from '../api/types.ts';
 
 /** Each bucket is this much wider than the one before. */

@@ -1,3 +1,5 @@
+import { fnv1a32 } from '@wherry/formats';
+
 /**
  * Deals a flow its hand of queues: always the same ones for a flow, different ones for most others, so that a flow
  * that fills its queues leaves every other flow at least one that is free (KEP-1040, shuffle sharding).
@@ -5,7 +7,7 @@
  * @returns distinct queue numbers below `deckSize`
  */
 export function dealHand(flow: string, deckSize: number, handSize: number): number[] {
-  let state = hashOf(flow);
+  let state = fnv1a32(flow);
   const hand: number[] = [];
   for (let dealt = 0; dealt < handSize; dealt++) {
     state = mixed(state);
@@ -14,13 +16,6 @@ export function dealHand(flow: string, deckSize: number, handSize: number): numb
     hand.push(card);
   }
   return hand;
-}
-
-/** FNV-1a. */
-function hashOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return hash >>> 0;
 }
 
 /** One step of splitmix32: each bit of the input tells on all of the output. */

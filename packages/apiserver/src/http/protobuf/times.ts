@@ -1,4 +1,4 @@
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 
 /** Seconds since 1970 and nanoseconds of that second. */
 export interface Instant {

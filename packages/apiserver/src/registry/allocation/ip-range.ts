@@ -1,4 +1,4 @@
-import { familyOf, type IpBytes, type IpFamily, ipText, parseCidr, parseIp, plainOf } from '@wherry/kinds';
+import { familyOfIp, formatIp, type IpBytes, type IpFamily, parseCidr, parseIp, unmapIp } from '@wherry/formats';
 
 /** Addresses for Services, in CIDR notation and as numbers. */
 export interface IpRange {
@@ -48,7 +48,7 @@ export function ipRange(cidr: string): IpRange | undefined {
   if (block === undefined) return undefined;
   const size = 1n << BigInt(block.address.length * 8 - block.prefixLength);
   const number = toNumber(block.address);
-  return { cidr, family: familyOf(block.address), base: number - (number % size), size };
+  return { cidr, family: familyOfIp(block.address), base: number - (number % size), size };
 }
 
 function toNumber(address: IpBytes): bigint {
@@ -58,14 +58,14 @@ function toNumber(address: IpBytes): bigint {
 export function addressAt({ base, family }: IpRange, offset: number): string {
   const number = base + BigInt(offset);
   const length = family === 'IPv4' ? 4 : 16;
-  return ipText(Array.from({ length }, (_, index) => Number((number >> BigInt(8 * (length - 1 - index))) & 0xffn)));
+  return formatIp(Array.from({ length }, (_, index) => Number((number >> BigInt(8 * (length - 1 - index))) & 0xffn)));
 }
 
 /** Whether an address can be given to a Service. */
 export function isUsable(range: IpRange, address: string): boolean {
   const bytes = parseIp(address);
-  if (bytes === undefined || familyOf(bytes) !== range.family) return false;
-  const offset = toNumber(plainOf(bytes)) - range.base;
+  if (bytes === undefined || familyOfIp(bytes) !== range.family) return false;
+  const offset = toNumber(unmapIp(bytes)) - range.base;
   return offset >= 1n && offset <= lastOffset(range);
 }
 

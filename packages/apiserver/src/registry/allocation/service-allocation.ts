@@ -10,9 +10,10 @@ import {
   resources,
   type Service,
 } from '@wherry/api';
-import { type Clock, type Logger, type Random, rfc3339 } from '@wherry/daemon';
+import type { Clock, Logger, Random } from '@wherry/daemon';
+import { canonicalIp, type IpFamily, isIpv6, rfc3339 } from '@wherry/formats';
 import type { ClusterIpNeed, PortNeed } from '@wherry/kinds';
-import { canonicalIp, grantService, type IpFamily, isIpv6, serviceNeeds } from '@wherry/kinds';
+import { grantService, serviceNeeds } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ObjectStore } from '../object-store.ts';
 import type { StoredKind } from '../served-kind.ts';

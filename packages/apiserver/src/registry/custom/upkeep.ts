@@ -1,6 +1,7 @@
 // Keeps the conditions of CustomResourceDefinitions true, and clears away the objects of those that are being deleted.
 import { type CustomResourceDefinition, isNotFound, resources, StatusError } from '@wherry/api';
-import { type Clock, type Logger, rfc3339 } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { CLEANUP_FINALIZER, type Condition, isTrue, nextStatus, withCondition } from '@wherry/kinds';
 import { Wakes } from '../../aggregation/upkeep.ts';
 import type { Apiserver } from '../../boot/assemble.ts';

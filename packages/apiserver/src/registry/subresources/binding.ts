@@ -12,7 +12,7 @@ import {
   resources,
   setCondition,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { topologyLabels } from '../../admission/pod-topology-labels.ts';
 import type { ApiResponse } from '../../http/exchange.ts';
 import { success, valueResponse } from '../../http/respond.ts';

@@ -15,7 +15,7 @@ import {
   type StatusError,
   tooManyRequests,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import type { ApiResponse } from '../../http/exchange.ts';
 import { success, valueResponse } from '../../http/respond.ts';

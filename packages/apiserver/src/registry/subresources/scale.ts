@@ -8,8 +8,8 @@ import {
   invalidValue,
   type Scale,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
 import type { Json } from '@wherry/formats';
+import { rfc3339 } from '@wherry/formats';
 import type { Strategy } from '@wherry/kinds';
 import { scaleStrategy } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';

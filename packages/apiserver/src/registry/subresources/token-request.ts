@@ -10,7 +10,7 @@ import {
   resources,
   type TokenRequest,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { BoundReference, ServiceAccountTokens, TokenOptions } from '../../auth/service-account-tokens.ts';
 import type { ApiResponse } from '../../http/exchange.ts';
 import { valueResponse } from '../../http/respond.ts';

@@ -1,5 +1,5 @@
 import { type ApiObject, resources, type TokenRequest } from '@wherry/api';
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import type { Discovery } from '../../kube/discovery.ts';
 import { parseLabelPairs } from '../../kube/label-pairs.ts';

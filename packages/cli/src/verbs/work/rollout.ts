@@ -1,6 +1,6 @@
 import type { ApiObject, DaemonSet, Deployment, StatefulSet } from '@wherry/api';
 import { pollUntil } from '@wherry/client';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { Context } from '../../context.ts';
 import { dryRunOf } from '../../kube/dry-run.ts';
 import { durationMs } from '../../kube/durations.ts';

@@ -1,5 +1,6 @@
 import { getCondition, type Pod } from '@wherry/api';
 import { readBody, undiciTransport } from '@wherry/client';
+import { humanDuration } from '@wherry/formats';
 import { layoutOfKubeconfig } from '../../cluster/kubeconfig-cluster.ts';
 import type { ClusterLayout } from '../../cluster/layout.ts';
 import { isOwnCluster, readConfig } from '../../cluster/stored-config.ts';
@@ -9,7 +10,6 @@ import { parseSelection } from '../../kube/selection.ts';
 import { kubeconfigFile, type Session, withSession } from '../../kube/session.ts';
 import { VerbError } from '../../kube/verb-error.ts';
 import { historyOf, historyText } from '../../lab/object-history.ts';
-import { ageText } from '../../printers/age.ts';
 import type { WhyFlags } from '../why.ts';
 
 export function why(context: Context, words: readonly string[], flags: WhyFlags): Promise<void> {
@@ -38,7 +38,7 @@ const isPodName = (words: readonly string[]): boolean => words.length === 1 && !
 function tellAttempts(context: Context, attempts: readonly PlacementAttempt[], flags: WhyFlags): void {
   const shown = flags.all === true ? attempts : attempts.slice(0, 1);
   for (const attempt of shown) {
-    const ago = ageText(context.clock.now() - Date.parse(attempt.time));
+    const ago = humanDuration(context.clock.now() - Date.parse(attempt.time));
     for (const line of ['', ...attemptText(attempt, ago, flags.all === true)]) context.terminal.out(line);
   }
   if (attempts.length > shown.length) {

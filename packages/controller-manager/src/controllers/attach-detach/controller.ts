@@ -9,7 +9,7 @@ import {
   type Pod,
   resources,
 } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM, BY_NODE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';

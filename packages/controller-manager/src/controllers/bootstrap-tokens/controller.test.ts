@@ -1,5 +1,5 @@
 import { resources, type Secret } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { detachedSignature } from '@wherry/pki';
 import { afterEach, expect, it } from 'vitest';
 import { World } from '../../testing/world.ts';

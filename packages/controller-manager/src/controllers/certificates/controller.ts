@@ -6,7 +6,7 @@ import {
   type SubjectAccessReview,
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { BY_SERVICE } from '../../spine/caches.ts';
 import type { CertificateAuthority } from '../../spine/certificate-authority.ts';
 import type { ControllerContext } from '../../spine/context.ts';

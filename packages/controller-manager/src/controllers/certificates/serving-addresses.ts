@@ -1,4 +1,5 @@
 import type { ConfigMap, EndpointSlice, Node } from '@wherry/api';
+import { isInCidr } from '@wherry/formats';
 import ipaddr from 'ipaddr.js';
 import type { KnownAddresses } from './plan.ts';
 
@@ -31,10 +32,7 @@ function isHostAddress(address: string, ranges: readonly string[]): boolean {
   if (!ipaddr.isValid(address)) return false;
   const parsed = ipaddr.parse(address);
   if (['loopback', 'unspecified', 'multicast', 'broadcast'].includes(parsed.range())) return false;
-  return !ranges.some((text) => {
-    const range = ipaddr.parseCIDR(text.trim());
-    return range[0].kind() === parsed.kind() && parsed.match(range);
-  });
+  return !ranges.some((cidr) => isInCidr(address, cidr.trim()));
 }
 
 function serversOf(clusterInfo: ConfigMap | undefined): readonly string[] {

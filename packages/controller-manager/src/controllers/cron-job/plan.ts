@@ -1,13 +1,5 @@
-import {
-  type CronJob,
-  type CronJobStatus,
-  type Job,
-  type ObjectReference,
-  parseSchedule,
-  type Schedule,
-  ScheduleError,
-  zoneOffset,
-} from '@wherry/api';
+import type { CronJob, CronJobStatus, Job, ObjectReference } from '@wherry/api';
+import { parseSchedule, type Schedule, ScheduleError, zoneOffset } from '@wherry/formats';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
 import { timeMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';

@@ -10,7 +10,7 @@ import {
   resources,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { adoptionPatch, claim, type Owner, ownerOf, releasePatch } from '../../pods/ownership.ts';
 import { confirmCanAdopt } from '../../spine/adoption.ts';
 import { actOnEach } from '../../spine/batches.ts';

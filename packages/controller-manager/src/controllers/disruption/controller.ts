@@ -1,6 +1,6 @@
 import { objectKey, type Pod, type PodDisruptionBudget, type PodDisruptionBudgetStatus, resources } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { BY_NAMESPACE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';

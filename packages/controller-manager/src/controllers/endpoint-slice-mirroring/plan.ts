@@ -1,6 +1,6 @@
 import type { Endpoint, EndpointAddress, EndpointSlice, EndpointSubset, Endpoints, Service } from '@wherry/api';
+import { familyOf, type IpFamily } from '@wherry/formats';
 import { timeMs } from '../../pods/readiness.ts';
-import { familyOf, type IpFamily } from '../../routes/ip-numbers.ts';
 import { type DesiredEndpoint, endpointKey, type PortGroup, portsKey } from '../endpoint-slice/desired.ts';
 import { packSlices, type SlicePlan, TRIGGER_TIME } from '../endpoint-slice/packing.ts';
 import { MANAGED_BY_LABEL, SERVICE_NAME_LABEL } from '../endpoint-slice/plan.ts';

@@ -8,9 +8,9 @@ import {
   type Service,
   type ServicePort,
 } from '@wherry/api';
+import { familyOf, type IpFamily } from '@wherry/formats';
 import { readySinceMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { familyOf, type IpFamily } from '../../routes/ip-numbers.ts';
 import { isTopologyAware } from './zone-hints.ts';
 
 /** Endpoints that share one list of ports, which is what a slice can hold. */

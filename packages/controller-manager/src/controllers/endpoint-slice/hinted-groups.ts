@@ -1,5 +1,5 @@
 import type { Endpoint, EndpointSlice } from '@wherry/api';
-import type { IpFamily } from '../../routes/ip-numbers.ts';
+import type { IpFamily } from '@wherry/formats';
 import { type DesiredEndpoint, endpointKey, type PortGroup } from './desired.ts';
 import { type ZoneShares, zoneHints } from './zone-hints.ts';
 

@@ -1,6 +1,6 @@
 import type { Endpoint, EndpointSlice, OwnerReference } from '@wherry/api';
+import type { IpFamily } from '@wherry/formats';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import type { IpFamily } from '../../routes/ip-numbers.ts';
 import { type DesiredEndpoint, endpointKey, type PortGroup, portsKey } from './desired.ts';
 
 /** Annotation by which consumers measure how long a change took to reach them. */

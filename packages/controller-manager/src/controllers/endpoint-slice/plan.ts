@@ -1,6 +1,6 @@
 import type { EndpointSlice, Node, Pod, Service } from '@wherry/api';
+import type { IpFamily } from '@wherry/formats';
 import { timeMs } from '../../pods/readiness.ts';
-import type { IpFamily } from '../../routes/ip-numbers.ts';
 import { addressTypes, desiredGroups, isHeadless, type PortGroup } from './desired.ts';
 import { type HintsNotice, withZoneHints } from './hinted-groups.ts';
 import { packSlices, type SlicePlan } from './packing.ts';

@@ -9,9 +9,9 @@ import {
   type Service,
   type ServicePort,
 } from '@wherry/api';
+import { familyOf } from '@wherry/formats';
 import { readySinceMs, timeMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { familyOf } from '../../routes/ip-numbers.ts';
 import { addressTypes, endpointHostname, findPort, isHeadless, podAddresses } from '../endpoint-slice/desired.ts';
 import { TRIGGER_TIME, triggerTime } from '../endpoint-slice/packing.ts';
 import { HEADLESS_LABEL } from '../endpoint-slice/plan.ts';

@@ -12,8 +12,7 @@ import {
   type Scale,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { rfc3339 } from '@wherry/daemon';
-import { ownValue } from '@wherry/formats';
+import { ownValue, rfc3339 } from '@wherry/formats';
 import { BY_NAMESPACE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { discover, resourceOfKind } from '../../spine/discovery.ts';

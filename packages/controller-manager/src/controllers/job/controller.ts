@@ -8,7 +8,7 @@ import {
   resources,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { claim, ownerOf } from '../../pods/ownership.ts';
 import { confirmCanAdopt } from '../../spine/adoption.ts';
 import { actOnEach, slowStart } from '../../spine/batches.ts';

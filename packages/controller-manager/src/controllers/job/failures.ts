@@ -1,4 +1,5 @@
 import type { Job, Pod } from '@wherry/api';
+import { exponentialBackoffMs } from '@wherry/formats';
 import { timeMs } from '../../pods/readiness.ts';
 import { completionIndex } from './indexes.ts';
 import { judgeFailure } from './policies.ts';
@@ -55,7 +56,7 @@ export function indexBackoffLeftMs(last: Pod | undefined, nowMs: number): number
 }
 
 function leftMs(failures: number, lastMs: number, nowMs: number): number {
-  const backoffMs = Math.min(BACKOFF_MS_MIN * 2 ** (failures - 1), BACKOFF_MS_MAX);
+  const backoffMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - 1);
   return Math.max(0, lastMs + backoffMs - nowMs);
 }
 

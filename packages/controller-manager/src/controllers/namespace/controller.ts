@@ -1,6 +1,6 @@
 import { type ApiObject, isNotFound, type Namespace, type Resource, resources, statusErrorOf } from '@wherry/api';
 import type { Informer, Outcome, PlanRecord } from '@wherry/client';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { actOnEach } from '../../spine/batches.ts';
 import type { ControllerContext } from '../../spine/context.ts';
 import { type Discovered, discover, isEvents } from '../../spine/discovery.ts';

@@ -1,5 +1,5 @@
 import type { Node } from '@wherry/api';
-import { bitsOf, formatNumber, type IpBlock, parseBlock } from '../../routes/ip-numbers.ts';
+import { bitsOf, formatIpNumber, type IpBlock, parseIpBlock } from '@wherry/formats';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 import type { NodeMaskSizes } from './mask-sizes.ts';
 
@@ -22,7 +22,7 @@ export interface ClusterRange {
  */
 export function parseClusterRanges(clusterCidr: string, nodeMaskSizes: NodeMaskSizes): readonly ClusterRange[] {
   const ranges = clusterCidr.split(',').map((text): ClusterRange => {
-    const block = parseBlock(text.trim());
+    const block = parseIpBlock(text.trim());
     if (block === undefined) throw new Error(`Cannot read cluster CIDR ${text}`);
     const { family, prefixLength, size } = block;
     const nodeMaskSize = nodeMaskSizes[family];
@@ -77,7 +77,7 @@ export function planAllocations(
 
 /** What a CIDR covers of a range, by index; it may be larger or smaller than a node's. */
 function indexesIn({ block, nodeSize, count }: ClusterRange, cidr: string): bigint[] {
-  const taken = parseBlock(cidr);
+  const taken = parseIpBlock(cidr);
   if (taken?.family !== block.family) return [];
   const end = taken.first + taken.size;
   if (end <= block.first) return [];
@@ -89,5 +89,5 @@ function indexesIn({ block, nodeSize, count }: ClusterRange, cidr: string): bigi
 }
 
 function formatRange({ block, nodeMaskSize, nodeSize }: ClusterRange, index: bigint): string {
-  return `${formatNumber(block.family, block.first + index * nodeSize)}/${nodeMaskSize}`;
+  return `${formatIpNumber(block.family, block.first + index * nodeSize)}/${nodeMaskSize}`;
 }

@@ -9,7 +9,8 @@ import {
   type Taint,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
-import { pause, rfc3339 } from '@wherry/daemon';
+import { pause } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { actOnEach } from '../../spine/batches.ts';
 import { BY_NODE } from '../../spine/caches.ts';

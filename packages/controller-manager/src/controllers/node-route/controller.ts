@@ -1,6 +1,6 @@
 import { type Node, resources } from '@wherry/api';
+import { familyOf, type IpFamily } from '@wherry/formats';
 import { routeCommands } from '../../routes/host-routes.ts';
-import { familyOf, type IpFamily } from '../../routes/ip-numbers.ts';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 import type { ControllerContext } from '../../spine/context.ts';
 import { changeRoutes, presentRoutes } from '../../spine/kernel-routes.ts';

@@ -1,6 +1,6 @@
 import type { Node } from '@wherry/api';
+import { familyOf } from '@wherry/formats';
 import { type HostRoute, nodeAddress } from '../../routes/host-routes.ts';
-import { familyOf } from '../../routes/ip-numbers.ts';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 
 export interface NodeRoutes {

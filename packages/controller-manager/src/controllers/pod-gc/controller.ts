@@ -1,6 +1,7 @@
 import { isConflict, isNotFound, isPodTerminal, type Node, objectKey, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
-import { pause, rfc3339 } from '@wherry/daemon';
+import { pause } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { actOnEach } from '../../spine/batches.ts';
 import type { ControllerContext } from '../../spine/context.ts';
 import { type PodGcAction, planPodGc } from './plan.ts';

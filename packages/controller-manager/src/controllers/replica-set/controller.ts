@@ -10,7 +10,7 @@ import {
   resources,
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { ownerOf } from '../../pods/ownership.ts';
 import { podFromTemplate } from '../../pods/template.ts';
 import { confirmCanAdopt } from '../../spine/adoption.ts';

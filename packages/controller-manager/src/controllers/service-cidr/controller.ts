@@ -1,5 +1,5 @@
 import { objectKey, resources } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import type { ControllerContext } from '../../spine/context.ts';
 import { anyCache, Keyed } from '../../spine/keyed.ts';
 import { planServiceCidr, SERVICE_CIDR_FINALIZER } from './plan.ts';

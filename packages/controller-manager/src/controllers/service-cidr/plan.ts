@@ -1,5 +1,5 @@
 import type { Condition, IPAddress, ServiceCIDR } from '@wherry/api';
-import ipaddr from 'ipaddr.js';
+import { isInCidr } from '@wherry/formats';
 
 /** Keeps a range while Services have addresses of it. */
 export const SERVICE_CIDR_FINALIZER = 'networking.k8s.io/service-cidr-finalizer';
@@ -56,10 +56,5 @@ function isNeeded(range: ServiceCIDR, all: readonly ServiceCIDR[], addresses: re
 }
 
 function holds({ spec }: ServiceCIDR, text: string): boolean {
-  if (!ipaddr.isValid(text)) return false;
-  const address = ipaddr.parse(text);
-  return (spec?.cidrs ?? []).some((cidr) => {
-    const range = ipaddr.parseCIDR(cidr);
-    return range[0].kind() === address.kind() && address.match(range);
-  });
+  return (spec?.cidrs ?? []).some((cidr) => isInCidr(text, cidr));
 }

@@ -1,16 +1,17 @@
-import { formatNumber, type IpBlock, parseBlock, parseNumber } from '../../routes/ip-numbers.ts';
+import { formatIpNumber, type IpBlock, parseIpBlock, parseIpNumber } from '@wherry/formats';
 
 /** @throws when one of them is no network */
 export function parseRanges(cidrs: readonly string[]): readonly IpBlock[] {
   return cidrs.map((cidr) => {
-    const block = parseBlock(cidr.trim());
+    const block = parseIpBlock(cidr.trim());
     if (block === undefined) throw new Error(`Cannot give out load balancer addresses of ${cidr}: it is no CIDR`);
     return block;
   });
 }
 
 export function isWithin(ranges: readonly IpBlock[], address: string): boolean {
-  const number = parseNumber(address);
+  // The address is assigned as it is written, and the kernel's tools read leading zeros as octal.
+  const number = /(^|\.)0\d+(\.|$)/.test(address) ? undefined : parseIpNumber(address);
   return (
     number !== undefined &&
     ranges.some(
@@ -29,12 +30,12 @@ export function nextAddress(
   isTaken: (address: string) => boolean,
   lastGiven: string | undefined,
 ): string | undefined {
-  const last = parseNumber(lastGiven ?? '')?.value ?? -1n;
+  const last = parseIpNumber(lastGiven ?? '')?.value ?? -1n;
   const after = ranges.map((range) => ({ ...range, from: max(range.first, last + 1n), to: range.first + range.size }));
   const before = ranges.map((range) => ({ ...range, from: range.first, to: min(range.first + range.size, last + 1n) }));
   for (const { family, from, to } of [...after, ...before]) {
     for (let value = from; value < to; value++) {
-      const address = formatNumber(family, value);
+      const address = formatIpNumber(family, value);
       if (!isTaken(address)) return address;
     }
   }

@@ -1,7 +1,7 @@
 import { type EndpointSlice, isConflict, isNotFound, type Node, objectKey, resources, type Service } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
+import { familyOf, type IpBlock, type IpFamily } from '@wherry/formats';
 import { routeCommands } from '../../routes/host-routes.ts';
-import { familyOf, type IpBlock, type IpFamily } from '../../routes/ip-numbers.ts';
 import { BY_SERVICE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';
 import { changeRoutes, presentRoutes } from '../../spine/kernel-routes.ts';

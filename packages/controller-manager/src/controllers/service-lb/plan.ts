@@ -1,5 +1,5 @@
 import type { Service } from '@wherry/api';
-import { familyOf, type IpBlock, type IpFamily } from '../../routes/ip-numbers.ts';
+import { familyOf, type IpBlock, type IpFamily } from '@wherry/formats';
 import { isWithin, nextAddress } from './addresses.ts';
 
 /** Keeps a Service until this provider has heard of its end. */

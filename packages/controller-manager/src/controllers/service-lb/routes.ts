@@ -1,6 +1,7 @@
 import type { EndpointSlice, Node } from '@wherry/api';
+import type { IpFamily } from '@wherry/formats';
+import { fnv1a32 } from '@wherry/formats';
 import { type HostRoute, nodeAddress } from '../../routes/host-routes.ts';
-import type { IpFamily } from '../../routes/ip-numbers.ts';
 
 /** A Service with an address, and the nodes that may take its traffic. */
 export interface Balanced {
@@ -59,8 +60,7 @@ export function planRoutes(
 
 /** FNV-1a, mixed once more: names that differ in their last digit only must be far apart. */
 function scoreOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
+  let hash = fnv1a32(text);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   return (hash ^ (hash >>> 13)) >>> 0;
 }

@@ -1,5 +1,5 @@
 import { isNotFound, objectKey, type Pod, resources } from '@wherry/api';
-import { rfc3339 } from '@wherry/daemon';
+import { rfc3339 } from '@wherry/formats';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { BY_NODE } from '../../spine/caches.ts';
 import { type ControllerContext, referenceTo } from '../../spine/context.ts';

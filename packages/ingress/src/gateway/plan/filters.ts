@@ -1,4 +1,4 @@
-import { parseDuration } from '@wherry/daemon';
+import { parseDuration } from '@wherry/formats';
 import { prefixOf } from '../../routing/routing-table.ts';
 import type { Handling, HeaderChanges, Limits, PathChange } from '../../routing/target.ts';
 import type { HeaderFilter, NamedValue, PathModifier, RouteFilter, RouteMatch, RouteRule } from './types.ts';

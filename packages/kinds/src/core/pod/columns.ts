@@ -1,7 +1,6 @@
 import type { ContainerStatus, Pod, PodStatus, TableRowCondition } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
+import { ownValue, since } from '@wherry/formats';
 import { ageColumn, nameColumn, none, text, wide } from '../../cells.ts';
-import { since } from '../../human-duration.ts';
 import type { Column } from '../../strategy.ts';
 import { isSidecar } from './walk.ts';
 

@@ -1,7 +1,7 @@
 import type { ContainerStatus, Pod, PodCondition, PodSpec, PodStatus, ResourceRequirements } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
+import { isIpv6, ownValue, parseIp } from '@wherry/formats';
 import { ipWarnings } from '../../address-texts.ts';
-import { checkIp, isIpv6, parseIp } from '../../addresses.ts';
+import { checkIp } from '../../addresses.ts';
 import { checkDnsSubdomain, checkImmutable, checkQualifiedName, checkRange, checkSupported } from '../../checks.ts';
 import { duplicate, type Findings, forbidden, internal, invalid } from '../../findings.ts';
 import { checkAnnotationUpdates } from './update.ts';

@@ -1,6 +1,7 @@
 // clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy: four fields that must tell one story.
 import type { Service, ServiceSpec } from '@wherry/api';
-import { checkIp, isIpv6 } from '../../addresses.ts';
+import { isIpv6 } from '@wherry/formats';
+import { checkIp } from '../../addresses.ts';
 import { duplicate, type Findings, forbidden, invalid, notSupported, required } from '../../findings.ts';
 import { isHeadless, needsHealthCheckPort, specOf } from './types.ts';
 

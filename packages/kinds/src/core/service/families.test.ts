@@ -1,7 +1,7 @@
 import type { ServiceSpec } from '@wherry/api';
 import { fieldErrorText } from '@wherry/api';
+import type { IpFamily } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
-import type { IpFamily } from '../../addresses.ts';
 import { settleFamilies } from './families.ts';
 
 const only4: readonly IpFamily[] = ['IPv4'];

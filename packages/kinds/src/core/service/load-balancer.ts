@@ -1,7 +1,8 @@
 // The load balancer part of a status, which Services and Ingresses share.
 
+import { parseIp } from '@wherry/formats';
 import { ipWarnings } from '../../address-texts.ts';
-import { checkIp, parseIp } from '../../addresses.ts';
+import { checkIp } from '../../addresses.ts';
 import { checkDnsSubdomain, checkSupported } from '../../checks.ts';
 import { type Findings, forbidden, invalid, required } from '../../findings.ts';
 

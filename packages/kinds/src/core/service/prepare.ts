@@ -1,6 +1,6 @@
 // What a Service keeps, loses and is given when it is written, before anything is allocated.
 import type { Service, ServicePort, ServiceSpec } from '@wherry/api';
-import type { IpFamily } from '../../addresses.ts';
+import type { IpFamily } from '@wherry/formats';
 import { sameValue } from '../../equality.ts';
 import { settleFamilies } from './families.ts';
 import {

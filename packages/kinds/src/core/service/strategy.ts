@@ -1,5 +1,5 @@
 import type { Service, ServicePort } from '@wherry/api';
-import type { IpFamily } from '../../addresses.ts';
+import type { IpFamily } from '@wherry/formats';
 import { ageColumn, labelsText, nameColumn, none, text, wide } from '../../cells.ts';
 import { type Findings, forbidden } from '../../findings.ts';
 import { asPrefix, dns1035Label } from '../../names.ts';

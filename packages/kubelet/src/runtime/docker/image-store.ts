@@ -1,5 +1,6 @@
 // Images of the engine, in either of its image stores.
-import { type Clock, formatDuration } from '@wherry/daemon';
+import type { Clock } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { readProgress } from '@wherry/images';
 import type Docker from 'dockerode';
 import { type ImageFacts, type RegistryAuth, RuntimeError } from '../port.ts';

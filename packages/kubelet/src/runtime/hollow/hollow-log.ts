@@ -1,6 +1,7 @@
 // What `kubectl logs` shows of a container that runs no program: when it started and how it ended.
 import { Readable } from 'node:stream';
-import { type Clock, pause, rfc3339Micro } from '@wherry/daemon';
+import { type Clock, pause } from '@wherry/daemon';
+import { rfc3339Micro } from '@wherry/formats';
 import type { RuntimeContainer } from '../../plan/runtime-state.ts';
 import type { LogOptions, PodIdentity } from '../port.ts';
 

@@ -1,9 +1,11 @@
 // Finds CSI drivers: each puts a socket into the registration folder, and takes it away when it ends.
+
 import { watch } from 'node:fs';
 import { mkdir, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isNotFound } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { exponentialBackoffMs } from '@wherry/formats';
 import type { CsiDriver } from './driver.ts';
 import type { NodeInfo } from './messages.ts';
 import { pathForPlugin, realPath } from './node-paths.ts';
@@ -72,7 +74,7 @@ export class PluginRegistry {
         logger[isNotFound(error) ? 'debug' : 'warn']({ err: error }, 'cannot tell which plugins there are');
         return false;
       });
-      const waitMs = allIsWell ? lookMs : Math.min(lookMs, retryMs * 2 ** failures);
+      const waitMs = allIsWell ? lookMs : exponentialBackoffMs(retryMs, lookMs, failures);
       failures = allIsWell ? 0 : failures + 1;
       await pause(clock, waitMs, AbortSignal.any([signal, this.#hint.signal]));
       // Several changes come together, and a socket is there a moment before anybody listens.

@@ -6,7 +6,7 @@ import {
   type RunCommand,
   removeIptablesChains,
 } from '@wherry/daemon';
-import { FAMILIES, type Family, familyOf } from '../../plan/addresses.ts';
+import { familyOf, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import type { RuleChange } from '../../plan/difference.ts';
 import {
   CHAIN_PREFIX,
@@ -19,7 +19,7 @@ import type { ServiceRule } from '../../plan/service-rules.ts';
 import { type TableOptions, tableOptions } from '../../plan/skeleton.ts';
 import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts';
 
-export function probeIptables(run: RunCommand, families: readonly Family[]): Promise<IptablesVariant | Refusal> {
+export function probeIptables(run: RunCommand, families: readonly IpFamily[]): Promise<IptablesVariant | Refusal> {
   return findIptables(run, families, CHAIN_PREFIX, SAMPLE_RULES);
 }
 
@@ -39,18 +39,18 @@ export class IptablesRules implements KernelRules {
   readonly mode = 'iptables';
   readonly #options: KernelDataplaneOptions;
   readonly #variant: IptablesVariant;
-  readonly #families = new Map<Family, FamilyRules>();
+  readonly #families = new Map<IpFamily, FamilyRules>();
 
   constructor(options: KernelDataplaneOptions, variant: IptablesVariant) {
     this.#options = options;
     this.#variant = variant;
   }
 
-  async resync(rules: readonly ServiceRule[], families: readonly Family[]): Promise<void> {
+  async resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void> {
     this.#families.clear();
     for (const rule of rules) this.#put(rule);
     for (const family of families) await write(this.#rulesOf(family));
-    for (const family of FAMILIES) if (!families.includes(family)) await this.#chainsOf(family).remove();
+    for (const family of IP_FAMILIES) if (!families.includes(family)) await this.#chainsOf(family).remove();
   }
 
   async apply(changes: readonly RuleChange[]): Promise<void> {
@@ -81,7 +81,7 @@ export class IptablesRules implements KernelRules {
     return rules;
   }
 
-  #rulesOf(family: Family): FamilyRules {
+  #rulesOf(family: IpFamily): FamilyRules {
     const rules = this.#families.get(family) ?? {
       options: tableOptions(family, this.#options.ranges),
       services: new Map(),
@@ -91,7 +91,7 @@ export class IptablesRules implements KernelRules {
     return rules;
   }
 
-  #chainsOf(family: Family): IptablesChains {
+  #chainsOf(family: IpFamily): IptablesChains {
     return new IptablesChains(this.#options.run, this.#variant, family, CHAIN_PREFIX);
   }
 }

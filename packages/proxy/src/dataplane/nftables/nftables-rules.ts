@@ -7,7 +7,7 @@ import {
   type RunCommand,
   removeNftTables,
 } from '@wherry/daemon';
-import { FAMILIES, type Family, familyOf } from '../../plan/addresses.ts';
+import { familyOf, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { contributionOf } from '../../plan/contribution.ts';
 import type { RuleChange } from '../../plan/difference.ts';
 import { RuleTable, removeTable } from '../../plan/rule-table.ts';
@@ -18,7 +18,7 @@ import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts
 import { NftSession } from './nft-session.ts';
 
 /** The first form of the rules that this machine's nft and kernel accept. */
-export async function probeNftables(run: RunCommand, families: readonly Family[]): Promise<SlotSource | Refusal> {
+export async function probeNftables(run: RunCommand, families: readonly IpFamily[]): Promise<SlotSource | Refusal> {
   const refusalOf = (source: SlotSource) =>
     nftRefusal(
       run,
@@ -29,7 +29,7 @@ export async function probeNftables(run: RunCommand, families: readonly Family[]
 }
 
 export function removeNftablesRules(run: RunCommand): Promise<void> {
-  return removeNftTables(run, FAMILIES.map(tableName));
+  return removeNftTables(run, IP_FAMILIES.map(tableName));
 }
 
 /** Services in a table of our own for each address family in use; each change is one transaction. */
@@ -38,7 +38,7 @@ export class NftablesRules implements KernelRules {
   readonly #options: KernelDataplaneOptions;
   readonly #slotSource: SlotSource;
   readonly #session: NftSession;
-  #tables = new Map<Family, RuleTable>();
+  #tables = new Map<IpFamily, RuleTable>();
 
   constructor(options: KernelDataplaneOptions, slotSource: SlotSource) {
     this.#options = options;
@@ -46,14 +46,14 @@ export class NftablesRules implements KernelRules {
     this.#session = new NftSession({ ...options, prefix: [] });
   }
 
-  async resync(rules: readonly ServiceRule[], families: readonly Family[]): Promise<void> {
+  async resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void> {
     const { run } = this.#options;
     const before = this.#tables;
     this.#tables = new Map();
     for (const family of families) this.#tableOf(family);
     for (const rule of rules) this.#put(rule, before);
     const present = await nftTables(run);
-    const unused = FAMILIES.filter((family) => !this.#tables.has(family) && present.has(tableName(family)));
+    const unused = IP_FAMILIES.filter((family) => !this.#tables.has(family) && present.has(tableName(family)));
     await loadNft(run, [...unused.flatMap(removeTable), ...this.#takeChanges()]);
   }
 
@@ -81,7 +81,7 @@ export class NftablesRules implements KernelRules {
   }
 
   /** @param before the tables in which the rule's endpoints have their slots */
-  #put(rule: ServiceRule, before: ReadonlyMap<Family, RuleTable>): void {
+  #put(rule: ServiceRule, before: ReadonlyMap<IpFamily, RuleTable>): void {
     const family = familyOf(rule.clusterIp);
     const slots = before.get(family)?.contribution(rule.key)?.slots;
     const table = this.#tableOf(family);
@@ -89,7 +89,7 @@ export class NftablesRules implements KernelRules {
   }
 
   /** Made when the first rule or range needs it. */
-  #tableOf(family: Family): RuleTable {
+  #tableOf(family: IpFamily): RuleTable {
     const { ranges, clock } = this.#options;
     const table =
       this.#tables.get(family) ??

@@ -1,5 +1,5 @@
 import type { RunCommand } from '@wherry/daemon';
-import { familyOf } from '../../plan/addresses.ts';
+import { familyOf } from '@wherry/formats';
 
 /** Marks the IPv4 addresses that are ours, so that an earlier run's are found again. */
 const LABEL = 'lo:wherry';

@@ -1,6 +1,6 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import type { Timer } from '@wherry/daemon';
-import { familyOf } from '../../plan/addresses.ts';
+import { familyOf } from '@wherry/formats';
 import { endpointKey } from '../../plan/endpoints.ts';
 import { validEndpoints } from '../../plan/flows.ts';
 import type { Door, DoorOptions } from './door.ts';

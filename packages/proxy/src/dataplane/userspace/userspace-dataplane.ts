@@ -1,6 +1,7 @@
 import type { Clock, Logger, Random, RunCommand, Scope } from '@wherry/daemon';
+import { familyOf } from '@wherry/formats';
 import { blockContains } from '../../plan/address-ranges.ts';
-import { familiesOf, familyOf } from '../../plan/addresses.ts';
+import { familiesOf } from '../../plan/addresses.ts';
 import type { RuleChange } from '../../plan/difference.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 import type { Ranges } from '../../plan/skeleton.ts';

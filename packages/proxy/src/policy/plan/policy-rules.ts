@@ -5,9 +5,8 @@ import {
   type NetworkPolicyPeer,
   type NetworkPolicyPort,
 } from '@wherry/api';
+import { familyOf, fnv1a64, type IpFamily } from '@wherry/formats';
 import { blockContains, blockElements } from '../../plan/address-ranges.ts';
-import { type Family, familyOf } from '../../plan/addresses.ts';
-import { fingerprint } from '../../plan/fingerprint.ts';
 import { NFT_WORDS, type NftWords } from '../../plan/nft-words.ts';
 import type { PodPort, PolicyPod, PolicyView } from './policy-view.ts';
 import type { SetContent } from './table-content.ts';
@@ -29,7 +28,7 @@ export function policyRules(
   policy: NetworkPolicy,
   direction: Direction,
   view: PolicyView,
-  family: Family,
+  family: IpFamily,
 ): PolicyRules {
   const builder = new Builder(policy, direction, view, family);
   const { ingress = [], egress = [] } = policy.spec ?? {};
@@ -62,10 +61,10 @@ class Builder implements PolicyRules {
   readonly #policy: NetworkPolicy;
   readonly #direction: Direction;
   readonly #view: PolicyView;
-  readonly #family: Family;
+  readonly #family: IpFamily;
   readonly #words: NftWords;
 
-  constructor(policy: NetworkPolicy, direction: Direction, view: PolicyView, family: Family) {
+  constructor(policy: NetworkPolicy, direction: Direction, view: PolicyView, family: IpFamily) {
     this.#policy = policy;
     this.#direction = direction;
     this.#view = view;
@@ -93,14 +92,14 @@ class Builder implements PolicyRules {
       if (peer.ipBlock !== undefined) {
         const { cidr, except = [] } = peer.ipBlock;
         const elements = familyOf(cidr) === this.#family ? blockElements(cidr, except) : [];
-        const name = `block-${fingerprint([cidr, ...except].join())}`;
+        const name = `block-${fnv1a64([cidr, ...except].join())}`;
         return `${field} @${this.#set(name, `{ type ${address}; flags interval; }`, elements)}`;
       }
       const ips = this.#view.pods.flatMap((pod) =>
         pod.isServer || !this.#isPeer(peer, pod) ? [] : (pod.ips[this.#family] ?? []),
       );
       const home = peer.namespaceSelector === undefined ? (this.#policy.metadata?.namespace ?? '') : '';
-      const name = `pods-${fingerprint(JSON.stringify([home, peer.namespaceSelector, peer.podSelector]))}`;
+      const name = `pods-${fnv1a64(JSON.stringify([home, peer.namespaceSelector, peer.podSelector]))}`;
       return `${field} @${this.#set(name, `{ type ${address}; }`, ips)}`;
     });
   }
@@ -127,7 +126,7 @@ class Builder implements PolicyRules {
     );
     if (named.length === 0 && places.length === 0) return '';
     const { uid = '', name = '', namespace = '' } = this.#policy.metadata ?? {};
-    const set = `places-${fingerprint(JSON.stringify([uid, namespace, name, this.#direction, peers, ports]))}`;
+    const set = `places-${fnv1a64(JSON.stringify([uid, namespace, name, this.#direction, peers, ports]))}`;
     const { ip, address } = this.#words;
     const declaration = `{ type ${address} . inet_proto . inet_service; }`;
     return `${ip} daddr . meta l4proto . th dport @${this.#set(set, declaration, places)}`;

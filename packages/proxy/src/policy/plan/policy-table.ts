@@ -1,6 +1,6 @@
 import type { NetworkPolicy } from '@wherry/api';
-import { cidrsOf, FAMILIES, type Family } from '../../plan/addresses.ts';
-import { fingerprint } from '../../plan/fingerprint.ts';
+import { fnv1a64, IP_FAMILIES, type IpFamily } from '@wherry/formats';
+import { cidrsOf } from '../../plan/addresses.ts';
 import { NFT_WORDS } from '../../plan/nft-words.ts';
 import { type Direction, governs, policyRules, selectsPod } from './policy-rules.ts';
 import type { PolicyPod, PolicyView } from './policy-view.ts';
@@ -42,7 +42,7 @@ const OWN_END = { ingress: 'daddr', egress: 'saddr' } as const;
 /** What this node's kernel must know so that its pods' policies hold: tables by name, one for each family of its pods. */
 export function planPolicies(view: PolicyView): ReadonlyMap<string, TableContent> {
   const local = view.pods.filter((pod) => pod.isLocal);
-  const used = FAMILIES.filter(
+  const used = IP_FAMILIES.filter(
     (family) =>
       view.policies.length > 0 &&
       view.families.has(family) &&
@@ -59,7 +59,7 @@ export function planPolicies(view: PolicyView): ReadonlyMap<string, TableContent
  * of that direction, which leads to a chain shared by all pods with the same policies: jump to each policy's rules, then
  * drop. Pods without policies cost one look-up.
  */
-function planFamily(view: PolicyView, family: Family, local: readonly PolicyPod[]): TableContent {
+function planFamily(view: PolicyView, family: IpFamily, local: readonly PolicyPod[]): TableContent {
   const { address } = NFT_WORDS[family];
   const sets = new Map<string, SetContent>();
   const chains = new Map<string, ChainContent>();
@@ -75,7 +75,7 @@ function planFamily(view: PolicyView, family: Family, local: readonly PolicyPod[
       if (ip === undefined) continue;
       for (const policy of own) addPolicy(policy, direction, view, family, sets, chains);
       const names = own.map((policy) => chainOf(policy, direction)).sort();
-      const chain = `pods-${fingerprint(names.join())}`;
+      const chain = `pods-${fnv1a64(names.join())}`;
       chains.set(chain, { rules: [...names.map((name) => `jump ${name}`), 'drop'] });
       entries.set(ip, `goto ${chain}`);
     }
@@ -103,7 +103,7 @@ function addPolicy(
   policy: NetworkPolicy,
   direction: Direction,
   view: PolicyView,
-  family: Family,
+  family: IpFamily,
   sets: Map<string, SetContent>,
   chains: Map<string, ChainContent>,
 ): void {
@@ -115,7 +115,7 @@ function addPolicy(
 }
 
 function chainOf({ metadata }: NetworkPolicy, direction: Direction): string {
-  return `${direction}-${fingerprint(`${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`)}`;
+  return `${direction}-${fnv1a64(`${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`)}`;
 }
 
 function asElements(keys: readonly string[]): ReadonlyMap<string, string> {
@@ -128,7 +128,7 @@ function asElements(keys: readonly string[]): ReadonlyMap<string, string> {
  * whatever policies say. Only answers pass unseen: a policy that comes later also ends connections it forbids.
  * @param closedCidrs where nothing new passes to or from addresses that are not known; what the node says to itself does
  */
-function doors(family: Family, closedCidrs: readonly string[]): readonly (readonly [string, ChainContent])[] {
+function doors(family: IpFamily, closedCidrs: readonly string[]): readonly (readonly [string, ChainContent])[] {
   const { ip } = NFT_WORDS[family];
   const rules = (direction: Direction): readonly string[] => {
     const own = `${ip} ${OWN_END[direction]}`;

@@ -1,5 +1,6 @@
 import type { EndpointSlice, Labels, NetworkPolicy, Pod, Service } from '@wherry/api';
-import { addressesOf, FAMILIES, type Family } from '../../plan/addresses.ts';
+import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
+import { addressesOf } from '../../plan/addresses.ts';
 
 /** What is known when rules are made. */
 export interface PolicyView {
@@ -10,11 +11,11 @@ export interface PolicyView {
   /** Pod addresses of this node, of one family or both. */
   readonly podCidrs: readonly string[];
   /** Those this node speaks. */
-  readonly families: ReadonlySet<Family>;
+  readonly families: ReadonlySet<IpFamily>;
 }
 
 /** One address of each family at most. */
-export type PodAddresses = Readonly<Partial<Record<Family, string>>>;
+export type PodAddresses = Readonly<Partial<Record<IpFamily, string>>>;
 
 export interface PolicyPod {
   readonly namespace: string;
@@ -61,7 +62,7 @@ export function policyPod(pod: Pod, nodeName: string): PolicyPod | undefined {
 
 function podAddresses(texts: readonly string[]): PodAddresses {
   return Object.fromEntries(
-    FAMILIES.flatMap((family) =>
+    IP_FAMILIES.flatMap((family) =>
       addressesOf(family, texts)
         .slice(0, 1)
         .map((ip) => [family, ip]),

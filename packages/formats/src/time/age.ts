@@ -4,6 +4,7 @@ const hourMs = 60 * minuteMs;
 
 /** A duration in the two largest useful units, as `kubectl get` shows ages: "45s", "3m10s", "5d4h", "2y30d". */
 export function humanDuration(durationMs: number): string {
+  if (Number.isNaN(durationMs)) return '<unknown>';
   const seconds = Math.trunc(durationMs / secondMs);
   if (seconds < -1) return '<invalid>';
   if (seconds < 0) return '0s';
@@ -24,9 +25,7 @@ export function humanDuration(durationMs: number): string {
 
 /** Time since a timestamp in words; `<unknown>` when there is none. */
 export function since(timestamp: string | null | undefined, nowMs: number): string {
-  if (!timestamp) return '<unknown>';
-  const thenMs = Date.parse(timestamp);
-  return Number.isNaN(thenMs) ? '<unknown>' : humanDuration(nowMs - thenMs);
+  return humanDuration(nowMs - Date.parse(timestamp ?? ''));
 }
 
 function pair(large: number, largeUnit: string, small: number, smallUnit: string): string {

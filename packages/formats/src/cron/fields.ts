@@ -1,4 +1,5 @@
 // The text of a schedule, read as robfig/cron v3 reads it and refused in its words.
+import { parseGoDuration } from '../time/duration.ts';
 
 export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
@@ -27,7 +28,6 @@ interface Bounds {
 
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const DAYS = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
-const UNIT_NANOS = new Map(Object.entries({ ns: 1, us: 1e3, µs: 1e3, μs: 1e3, ms: 1e6, s: 1e9, m: 6e10, h: 36e11 }));
 const INT64_END = 2 ** 63;
 
 /** @throws ScheduleError */
@@ -97,21 +97,7 @@ function parseNumber(text: string): number {
  * @throws ScheduleError
  */
 export function parsePeriodMs(duration: string): number {
-  const refusal = (what: string) =>
-    new ScheduleError(
-      `failed to parse duration @every ${duration}: time: ${what} duration ${JSON.stringify(duration)}`,
-    );
-  const unsigned = duration.replace(/^[+-]/, '');
-  if (unsigned === '') throw refusal('invalid');
-  let nanos = 0;
-  for (const [part, amount = '', unit = ''] of unsigned === '0' ? [] : unsigned.matchAll(/(\d*\.?\d*)([^\d.]*)/g)) {
-    if (part === '') break;
-    if (amount === '' || amount === '.') throw refusal('invalid');
-    if (unit === '') throw refusal('missing unit in');
-    const size = UNIT_NANOS.get(unit);
-    if (size === undefined) throw refusal(`unknown unit ${JSON.stringify(unit)} in`);
-    nanos += Math.round(Number(amount) * size);
-    if (nanos >= INT64_END) throw refusal('invalid');
-  }
-  return Math.max(1, duration.startsWith('-') ? 0 : Math.floor(nanos / 1e9)) * 1000;
+  const parsed = parseGoDuration(duration);
+  if ('error' in parsed) throw new ScheduleError(`failed to parse duration @every ${duration}: ${parsed.error}`);
+  return Math.max(1, Number(parsed.nanos / 1_000_000_000n)) * 1000;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { humanDuration, since } from './human-duration.ts';
+import { humanDuration, since } from './age.ts';
 
 const second = 1000;
 const minute = 60 * second;
