@@ -2,7 +2,7 @@ import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { daemonLogFailures, daemonLogsReport } from '../../tests/harness/daemon-logs.ts';
+import { daemonLogFailures, daemonLogsReport, logsIn } from '../../tests/harness/daemon-logs.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { choose } from './choose.ts';
 import { countsOf, summaryOf } from './outcome.ts';
@@ -152,7 +152,7 @@ describe('daemon logs', () => {
       record(50, 'defect'),
     ];
     writeFileSync(join(folder, 'dns-1.jsonl'), records.join(''));
-    expect(daemonLogFailures(daemonLogsReport('a', folder, ['on purpose']))).toEqual([
+    expect(daemonLogFailures(daemonLogsReport('a', logsIn(folder), ['on purpose']))).toEqual([
       'dns-1 of cluster a logged 1001 like {"level":40,"msg":"endless"}',
       'dns-1 of cluster a logged 1 like {"level":50,"msg":"defect"}',
     ]);

@@ -57,7 +57,7 @@ interface Answer {
   readonly err: string;
 }
 
-/** Times pass between two calls, and the programs have different names. */
+/** Ages, and so the width of their column, change between two calls, and the programs have different names. */
 function comparable(text: string): string {
   return text
     .split('\n')
@@ -65,6 +65,7 @@ function comparable(text: string): string {
     .join('\n')
     .replaceAll('kubectl', 'wherry')
     .replace(/ *\b(\d+[smhd])+\b/g, ' AGE')
+    .replace(/AGE +/g, 'AGE ')
     .replace(/-{3,}/g, '---');
 }
 

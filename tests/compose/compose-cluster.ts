@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Node, NodeList } from '@wherry/api';
 import { DockerComposeEnvironment, type StartedDockerComposeEnvironment, Wait } from 'testcontainers';
 import { condaPrograms } from '../harness/conda-programs.ts';
+import { logsOfPrefixedLines, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { KubectlUser } from '../harness/kubectl-user.ts';
 import { repository } from '../harness/repository.ts';
 import { run, succeed } from '../harness/run.ts';
@@ -12,6 +13,7 @@ import { type BaseImages, ensureBaseImages } from './images.ts';
 /** Fixed names: what an earlier run left when it was killed is found and removed. */
 const PROJECT = 'wherry-compose-test';
 const FILE = 'docker-compose.yml';
+const EXPECTED_ERRORS: readonly string[] = [];
 const OCCUPIED = `${PROJECT}-occupied`;
 const PORT = 17643;
 const ECHO_PORT = 17680;
@@ -59,8 +61,13 @@ export class ComposeCluster extends KubectlUser {
   /** Ends the cluster and keeps its volumes. */
   async down(): Promise<void> {
     if (this.#started === undefined) throw new Error('The cluster is not up');
+    await this.reportLogs();
     await this.#started.down({ removeVolumes: false });
     this.#started = undefined;
+  }
+
+  async reportLogs(): Promise<void> {
+    reportDaemonLogs(PROJECT, logsOfPrefixedLines(await this.compose(['logs', '--no-color'])), EXPECTED_ERRORS);
   }
 
   /** Keeps the next `up` from getting the network, and so the addresses, that the cluster has now. */

@@ -46,6 +46,7 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     if (task.result?.state === 'fail') console.error(await cluster.lastWords());
   });
   afterAll(async () => {
+    await cluster.reportLogs();
     await cluster.remove();
     await cluster.close();
   });

@@ -1,9 +1,11 @@
 // Wherry from its tarball, for users who are not root on the engine's host.
+
 import { once } from 'node:events';
 import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { logsOfPrefixedLines, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { eventually } from '../harness/eventually.ts';
 import { run, succeed } from '../harness/run.ts';
 import { type InstalledPackage, installPackage, processesOf, removePackage } from '../package/installed-package.ts';
@@ -113,6 +115,8 @@ describe('a member of group docker', () => {
     await wherry('store snapshot save backup.db');
     await wherry('create configmap after');
     expect(statSync(join(member.home, 'backup.db'))).toMatchObject({ uid: USER_ID, mode: 0o100600 });
+    const logs = await docker('exec', CONTAINER, 'sh', '-c', `cd "$WHERRY_HOME/${NAME}/logs" && grep -H level *.jsonl`);
+    reportDaemonLogs(NAME, logsOfPrefixedLines(logs));
     await wherry('down');
     expect(await docker('inspect', '-f', '{{.State.Running}}', CONTAINER)).toBe('false\n');
     expect(await member.wherry(['status'], own)).toMatchObject({ code: 2, stdout: expect.stringContaining('is down') });

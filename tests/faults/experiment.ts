@@ -196,6 +196,7 @@ export class Experiment {
     await Promise.all([...this.#podHistories, ...this.#eventHistories].map((history) => history.stop()));
     await this.#observer.stop();
     await Promise.all(this.#clients.map((client) => client.close()));
+    this.cluster.reportLogs();
     await this.cluster.wherryOk(['down'], { timeoutMs: 180_000 });
     await this.engine.stop();
   }

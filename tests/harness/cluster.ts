@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { reportDaemonLogs } from './daemon-logs.ts';
+import { logsIn, reportDaemonLogs } from './daemon-logs.ts';
 import { ensureBusybox } from './debian.ts';
 import { KubectlUser } from './kubectl-user.ts';
 import { etcdFlags, realEtcd } from './real-etcd.ts';
@@ -53,11 +53,17 @@ export class Cluster extends KubectlUser {
 
   /** Ends the cluster and removes all that it left, also what an earlier, killed run left. */
   async down(): Promise<void> {
-    if (this.#started) reportDaemonLogs(this.name, join(this.home, this.name, 'logs'), this.#options.expectedErrors);
-    this.#started = false;
+    this.reportLogs();
     await this.wherryOk(['down', '--delete'], { timeoutMs: 180_000 });
     await this.#etcd?.close();
     this.#etcd = undefined;
+  }
+
+  /** Reports the daemons' warnings and errors to the runner, once for each `up`. `down` calls it. */
+  reportLogs(): void {
+    const folder = join(this.home, this.name, 'logs');
+    if (this.#started) reportDaemonLogs(this.name, logsIn(folder), this.#options.expectedErrors);
+    this.#started = false;
   }
 
   /** On an etcd it has as many members as the store would have. */

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { renderKubeconfig } from '@wherry/pki';
 import { onEtcd } from './cluster.ts';
+import { reportDaemonLogs } from './daemon-logs.ts';
 import { eventually } from './eventually.ts';
 import { KubectlUser } from './kubectl-user.ts';
 import { etcdFlags, realEtcd } from './real-etcd.ts';
@@ -17,7 +18,7 @@ export class ControlPlane extends KubectlUser {
   override readonly home: string;
   override readonly kubeconfig: string;
   readonly #running: ChildProcess[] = [];
-  #output = '';
+  readonly #logs: Record<string, string> = {};
 
   /** @param flags of the API server */
   static async start(flags: readonly string[]): Promise<ControlPlane> {
@@ -52,6 +53,7 @@ export class ControlPlane extends KubectlUser {
   }
 
   async close(): Promise<void> {
+    reportDaemonLogs('control-plane', { ...this.#logs, store: this.store.output });
     for (const child of this.#running.reverse()) {
       if (child.exitCode !== null || child.signalCode !== null) continue;
       const ended = once(child, 'exit');
@@ -66,7 +68,7 @@ export class ControlPlane extends KubectlUser {
     const main = join(repository, 'packages', daemon, 'src/main.ts');
     const child = spawn(program, [...before, main, ...flags]);
     const hear = (chunk: Buffer) => {
-      this.#output = (this.#output + chunk.toString()).slice(-8000);
+      this.#logs[daemon] = (this.#logs[daemon] ?? '') + chunk.toString();
     };
     child.stdout.on('data', hear);
     child.stderr.on('data', hear);
@@ -77,7 +79,7 @@ export class ControlPlane extends KubectlUser {
     await eventually(
       'the API server is ready',
       async () => {
-        if (this.#running[0]?.exitCode !== null) throw new Error(`it ended:\n${this.#output}`);
+        if (this.#running[0]?.exitCode !== null) throw new Error(`it ended:\n${this.#logs['apiserver']?.slice(-8000)}`);
         await this.kubectlOk(['get', '--raw', '/readyz']);
       },
       { timeoutMs: 240_000 },

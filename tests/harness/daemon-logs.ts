@@ -1,5 +1,5 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join, parse } from 'node:path';
 
 /** Set by the runner: the file from which it learns what the daemons of a suite's clusters logged. */
 export const DAEMON_LOGS_FILE = 'WHERRY_TEST_DAEMON_LOGS';
@@ -23,18 +23,35 @@ interface LoggedMessage {
   readonly example: string;
 }
 
+/** The text of each daemon's log, by the daemon's name. */
+export type DaemonLogs = Readonly<Record<string, string>>;
+
+/** The logs in a folder, which has one file for each daemon. */
+export function logsIn(folder: string): DaemonLogs {
+  const files = existsSync(folder) ? readdirSync(folder).filter((name) => /\.(jsonl|log)$/.test(name)) : [];
+  return Object.fromEntries(files.map((file) => [parse(file).name, readFileSync(join(folder, file), 'utf8')]));
+}
+
+/** The logs in a text whose lines start with the daemon's name, as from `compose logs` and `grep -H`. */
+export function logsOfPrefixedLines(text: string): DaemonLogs {
+  const logs: Record<string, string> = {};
+  for (const [, daemon = '', line] of text.matchAll(/^([\w-]+)[^{\n]*(\{"level".*)$/gm))
+    logs[daemon] = `${logs[daemon] ?? ''}${line}\n`;
+  return logs;
+}
+
 /**
- * Tells the runner of the warnings and errors in a cluster's folder of logs.
+ * Reports the warnings and errors in a cluster's logs to the runner.
  * @param expected messages that the tests cause on purpose
  */
-export function reportDaemonLogs(cluster: string, folder: string, expected: readonly string[] = []): void {
+export function reportDaemonLogs(cluster: string, logs: DaemonLogs, expected: readonly string[] = []): void {
   const file = process.env[DAEMON_LOGS_FILE];
-  if (file !== undefined) appendFileSync(file, daemonLogsReport(cluster, folder, expected));
+  if (file !== undefined) appendFileSync(file, daemonLogsReport(cluster, logs, expected));
 }
 
 /** A line for each message of each daemon. Errors and endless warnings are marked as failures. */
-export function daemonLogsReport(cluster: string, folder: string, expected: readonly string[]): string {
-  const lines = loggedMessages(folder).map(({ daemon, level, message, count, example }) => {
+export function daemonLogsReport(cluster: string, logs: DaemonLogs, expected: readonly string[]): string {
+  const lines = loggedMessages(logs).map(({ daemon, level, message, count, example }) => {
     const fails = (level >= ERROR || count > REPEATS_MAX) && !expected.includes(message);
     return `${fails ? FAILED : 'ok'} ${daemon} of cluster ${cluster} logged ${count} like ${example.slice(0, 1_000)}\n`;
   });
@@ -45,11 +62,10 @@ export function daemonLogFailures(report: string): readonly string[] {
   return report.split('\n').flatMap((line) => (line.startsWith(FAILED) ? [line.slice(FAILED.length + 1)] : []));
 }
 
-function loggedMessages(folder: string): readonly LoggedMessage[] {
+function loggedMessages(logs: DaemonLogs): readonly LoggedMessage[] {
   const messages = new Map<string, LoggedMessage>();
-  for (const file of existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.jsonl')) : []) {
-    const daemon = basename(file, '.jsonl');
-    for (const line of readFileSync(join(folder, file), 'utf8').split('\n')) {
+  for (const [daemon, text] of Object.entries(logs)) {
+    for (const line of text.split('\n')) {
       // Not parsed as JSON: a daemon that was killed may have left half a line.
       const level = Number(/^\{"level":(\d+)/.exec(line)?.[1] ?? 0);
       if (level < WARNING) continue;

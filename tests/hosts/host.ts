@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { basename, join } from 'node:path';
+import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { eventually } from '../harness/eventually.ts';
 import { repository } from '../harness/repository.ts';
 import { type Finished, run, succeed } from '../harness/run.ts';
@@ -152,6 +153,14 @@ export class Host {
         }
       },
       { timeoutMs: 30_000, everyMs: 100 },
+    );
+  }
+
+  reportLogs(expectedErrors: readonly string[]): void {
+    reportDaemonLogs(
+      this.place.name,
+      { ...logsIn(this.folder), ...logsIn(join(this.#joined, 'logs')) },
+      expectedErrors,
     );
   }
 

@@ -46,7 +46,10 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
   afterEach(({ task }) => {
     if (task.result?.state === 'fail') console.error(cluster.lastWords());
   });
-  afterAll(() => cluster.remove());
+  afterAll(() => {
+    for (const host of cluster.hosts) host.reportLogs([]);
+    return cluster.remove();
+  });
 
   it('spreads pods over the hosts, whose addresses are the hosts’ own', async () => {
     const pods = await readyPods();

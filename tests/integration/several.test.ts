@@ -134,9 +134,9 @@ describe('three stores, two API servers, two schedulers, two controller-managers
       await writer.stop();
       expect(await writer.lost()).toEqual([]);
       await eventually('the watch has seen every write', () => {
+        expect(watchEnded).toBeUndefined();
         expect([...writer.acknowledged].filter((one) => !seen.has(one))).toEqual([]);
       });
-      expect(watchEnded).toBeUndefined();
       stop.abort();
       await watching;
     },

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { ensureProgram } from '../harness/debian.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
@@ -73,8 +74,10 @@ export class OwnMachine {
     return this.run('sh', join(repository, 'wherry'), ...args);
   }
 
-  async remove(): Promise<void> {
+  /** @param expectedErrors messages of errors that the tests made daemons log on purpose */
+  async remove(expectedErrors: readonly string[] = []): Promise<void> {
     if (this.#holder === undefined) return;
+    reportDaemonLogs(this.clusterName, logsIn(join(this.#folder, this.clusterName, 'logs')), expectedErrors);
     try {
       // Control groups are the real machine's.
       await this.wherry('down', '--delete');

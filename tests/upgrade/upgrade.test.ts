@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FORMAT_VERSION } from '../../packages/cli/src/cluster/format-version.ts';
 import { stateOf } from '../../packages/cli/src/daemons/process-identity.ts';
+import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { eventually } from '../harness/eventually.ts';
 import { ReleasedCluster } from './released-cluster.ts';
 import { clientOf, getJson, storedObjects } from './stored-objects.ts';
@@ -11,7 +12,10 @@ const cluster = new ReleasedCluster();
 const up = ['up', '--bind-address', '127.0.0.1'];
 let released = {};
 
-afterAll(() => cluster.remove());
+afterAll(() => {
+  reportDaemonLogs('released', logsIn(`${cluster.folder}/logs`));
+  return cluster.remove();
+});
 
 async function withClient(work) {
   const client = clientOf(cluster.kubeconfig);
