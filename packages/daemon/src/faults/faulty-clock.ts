@@ -1,5 +1,5 @@
 import { type Clock, sleepOn } from '../clock/clock.ts';
-import type { FaultBook } from './fault-book.ts';
+import type { FaultBook } from './fault-registry.ts';
 
 /** The clock of a daemon whose time can be made wrong. Timers that are running keep the pace they were set at. */
 export function faultyClock(real: Clock, book: FaultBook): Clock {

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
-import type { Lane } from './lane.ts';
+import type { Lane } from './delay-queue.ts';
 
 /** Bytes that may wait in a lane before their sender is held back. */
 const WAITING_BYTES_MAX = 1 << 20;

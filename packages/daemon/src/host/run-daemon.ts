@@ -1,13 +1,13 @@
 import dns from 'node:dns';
 import type { Clock } from '../clock/clock.ts';
+import { sharedLookup } from '../dns/shared-lookup.ts';
 import type { FaultKind } from '../faults/fault.ts';
-import { FaultBook } from '../faults/fault-book.ts';
-import { openFaultDoor } from '../faults/fault-door.ts';
-import { setFaultPoints } from '../faults/fault-points.ts';
+import { setFaultPoints } from '../faults/fault-injector.ts';
+import { FaultBook } from '../faults/fault-registry.ts';
+import { openFaultDoor } from '../faults/fault-server.ts';
 import { faultyClock } from '../faults/faulty-clock.ts';
 import { describeFlags, FlagError, type FlagSpec, type FlagValues, parseFlags } from '../flags/flags.ts';
 import type { Logger, LogLevel } from '../logging/logger.ts';
-import { sharedLookup } from '../names/shared-lookup.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
 import type { Random } from '../random/random.ts';
 import { Scope } from '../scope/scope.ts';

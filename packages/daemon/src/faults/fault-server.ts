@@ -2,7 +2,7 @@ import { chmod, rm } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Logger } from '../logging/logger.ts';
 import { FAULT_MS_MAX, type FaultKind, parseFault } from './fault.ts';
-import type { FaultBook } from './fault-book.ts';
+import type { FaultBook } from './fault-registry.ts';
 
 const BODY_BYTES_MAX = 64 << 10;
 

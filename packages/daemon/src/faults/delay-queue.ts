@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../clock/clock.ts';
 import type { Random } from '../random/random.ts';
 import type { Direction } from './fault.ts';
-import type { FaultBook } from './fault-book.ts';
+import type { FaultBook } from './fault-registry.ts';
 
 /** What a lost packet costs on TCP at least (Linux: TCP_RTO_MIN). */
 const RESEND_MS = 200;

@@ -1,8 +1,8 @@
 import { connect, type Socket } from 'node:net';
 import type { Clock } from '../clock/clock.ts';
 import type { Random } from '../random/random.ts';
-import type { FaultBook } from './fault-book.ts';
-import { Lane } from './lane.ts';
+import { Lane } from './delay-queue.ts';
+import type { FaultBook } from './fault-registry.ts';
 import { relay, type Target } from './relay.ts';
 
 /**

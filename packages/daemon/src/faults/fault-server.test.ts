@@ -8,9 +8,9 @@ import { afterEach, expect, test } from 'vitest';
 import { systemClock } from '../host/system-clock.ts';
 import { systemRandom } from '../host/system-random.ts';
 import { silentLogger } from '../logging/logger.ts';
-import { FaultBook } from './fault-book.ts';
-import { openFaultDoor } from './fault-door.ts';
-import { faultyConnection, setFaultPoints } from './fault-points.ts';
+import { faultyConnection, setFaultPoints } from './fault-injector.ts';
+import { FaultBook } from './fault-registry.ts';
+import { openFaultDoor } from './fault-server.ts';
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {

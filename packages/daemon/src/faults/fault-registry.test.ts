@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../clock/virtual-clock.ts';
 import { seededRandom } from '../random/random.ts';
+import { Lane } from './delay-queue.ts';
 import { parseFault } from './fault.ts';
-import { FaultBook } from './fault-book.ts';
+import { FaultBook } from './fault-registry.ts';
 import { faultyClock } from './faulty-clock.ts';
-import { Lane } from './lane.ts';
 
 const cut = { kind: 'link', peers: ['a:1'], directions: ['out'], effect: 'cut' } as const;
 
