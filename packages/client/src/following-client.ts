@@ -1,4 +1,4 @@
-import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, type FaultInjector, type Logger, pause, type Scope } from '@wherry/daemon';
 import { ApiClient } from './api/api-client.ts';
 import { SwitchingTransport } from './transport/switching-transport.ts';
 import { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
@@ -12,6 +12,7 @@ export interface FollowingClientOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
+  readonly faults?: FaultInjector | undefined;
   readonly connect?: typeof undiciTransport;
 }
 
@@ -21,16 +22,16 @@ export interface FollowingClientOptions {
  * @throws what `read` throws, at first; later failures are logged, and what was read before stays
  */
 export function createFollowingClient(options: FollowingClientOptions): ApiClient {
-  const { read, clock, logger, scope } = options;
+  const { read, clock, logger, scope, faults } = options;
   let known = read();
-  const transport = new SwitchingTransport(known, clock, options.connect ?? undiciTransport);
+  const transport = new SwitchingTransport({ ...known, faults }, clock, options.connect ?? undiciTransport);
   scope.onClose(() => transport.close());
   scope.run('following credentials', async (signal) => {
     while (await pause(clock, LOOK_MS, signal)) {
       try {
         const next = read();
         if (JSON.stringify(next) === JSON.stringify(known)) continue;
-        transport.use(next);
+        transport.use({ ...next, faults });
         known = next;
         logger.info({ server: next.server }, 'new credentials for the API server');
       } catch (error) {

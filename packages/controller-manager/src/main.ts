@@ -18,7 +18,10 @@ async function start(given: Flags, host: Host): Promise<void> {
   const { scope, logger, metrics } = host;
   const options = optionsOf(given, readFiles(given));
   const connection = connectionOf(given.kubeconfig);
-  const client = createClient({ ...connection, userAgent: NAME, connectionsMax: CONNECTIONS_MAX }, metrics);
+  const client = createClient(
+    { ...connection, faults: host.faults, userAgent: NAME, connectionsMax: CONNECTIONS_MAX },
+    metrics,
+  );
   scope.onClose(() => client.close());
   const health = new Health();
   const leading = metrics.gauge('leader_election_master_status', 'Whether this process leads', ['name']);
@@ -43,7 +46,7 @@ async function start(given: Flags, host: Host): Promise<void> {
     return;
   }
   // A client of its own, as upstream's: a renewal must not wait behind thousands of pods that are being created.
-  const electing = createClient({ ...connection, userAgent: `${NAME}/leader-election` });
+  const electing = createClient({ ...connection, faults: host.faults, userAgent: `${NAME}/leader-election` });
   scope.onClose(() => electing.close());
   elect(given, host, electing, lead);
 }

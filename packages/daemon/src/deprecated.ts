@@ -1,4 +1,9 @@
 // Names that an earlier release exported. They stay so that programs which import them keep working.
+import type { Socket } from 'node:net';
+import type { FaultRegistry } from './faults/fault-registry.ts';
+import type { Target } from './faults/relay.ts';
+import { runningHost } from './host/run-daemon.ts';
+
 export {
   /** @deprecated Import it from `@wherry/formats`. */
   formatDuration,
@@ -15,3 +20,18 @@ export {
   /** @deprecated Import it from `@wherry/formats`. */
   rfc3339Micro,
 } from '@wherry/formats';
+export {
+  /** @deprecated Use `FaultRegistry`. */
+  FaultRegistry as FaultBook,
+} from './faults/fault-registry.ts';
+
+/** @deprecated Use `host.faults?.registry`. */
+export function faultBook(): FaultRegistry | undefined {
+  return runningHost?.faults?.registry;
+}
+
+/** @deprecated Use `host.faults?.connect(target)`. */
+export function faultyConnection(target: Target): { readonly socket?: Socket } {
+  const socket = runningHost?.faults?.connect(target);
+  return socket === undefined ? {} : { socket };
+}

@@ -2,8 +2,8 @@ export { type Clock, pause, sleepOn, type Timer } from './clock/clock.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
 export * from './deprecated.ts';
 export { type ActiveFault, type Fault, type FaultKind, parseFault } from './faults/fault.ts';
-export { faultBook, faultyConnection } from './faults/fault-injector.ts';
-export { FaultBook } from './faults/fault-registry.ts';
+export type { FaultInjector } from './faults/fault-injector.ts';
+export { FaultRegistry } from './faults/fault-registry.ts';
 export {
   type BooleanFlag,
   type DurationFlag,

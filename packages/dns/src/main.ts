@@ -64,7 +64,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const kubeconfig = loadKubeconfig(readFileSync(flags.kubeconfig), (path) =>
     readFileSync(resolve(directory, path), 'utf8'),
   );
-  const client = createClient({ ...kubeconfig.connection, userAgent: 'wherry-dns' });
+  const client = createClient({ ...kubeconfig.connection, faults: host.faults, userAgent: 'wherry-dns' });
   scope.onClose(() => client.close());
   const informers = new InformerFactory({ client, clock, random, logger, scope });
   const services = informers.informer(resources.services, serviceCache);

@@ -53,7 +53,7 @@ async function start(given: Flags, host: Host): Promise<void> {
   const folder = dirname(given.kubeconfig);
   const read = (path: string): string => readFileSync(resolve(folder, path), 'utf8');
   const { connection } = loadKubeconfig(readFileSync(given.kubeconfig), read);
-  const client = createClient({ ...connection, userAgent: 'ingress-controller' });
+  const client = createClient({ ...connection, faults: host.faults, userAgent: 'ingress-controller' });
   scope.onClose(() => client.close());
   const factory = new InformerFactory({ client, clock, random, logger, scope });
   const ingresses = factory.informer(resources.ingresses);

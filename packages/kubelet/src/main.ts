@@ -99,6 +99,7 @@ async function dockerRuntime(flags: Flags, config: KubeletConfig, host: Host): P
 async function adaptersOf(flags: Flags, config: KubeletConfig, host: Host): Promise<KubeletAdapters> {
   const { clock, random, logger, metrics, scope } = host;
   const client = await connectToApi({
+    faults: host.faults,
     nodeName: flags['hostname-override'],
     kubeconfig: flags.kubeconfig,
     bootstrapKubeconfig: flags['bootstrap-kubeconfig'],

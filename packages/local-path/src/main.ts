@@ -24,7 +24,11 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const text = readFileSync(flags.kubeconfig, 'utf8');
   const read = (path: string) => readFileSync(resolve(dirname(flags.kubeconfig), path), 'utf8');
-  const client = createClient({ ...loadKubeconfig(text, read).connection, userAgent: 'wherry-local-path' });
+  const client = createClient({
+    ...loadKubeconfig(text, read).connection,
+    faults: host.faults,
+    userAgent: 'wherry-local-path',
+  });
   scope.onClose(() => client.close());
   const folder = resolve(flags.path);
   await mkdir(folder, { recursive: true, mode: 0o755 });

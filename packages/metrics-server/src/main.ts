@@ -31,7 +31,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const { connection } = loadKubeconfig(readFileSync(flags.kubeconfig), (path) =>
     readFileSync(resolve(directory, path), 'utf8'),
   );
-  const client = createClient({ ...connection, userAgent: 'metrics-server' });
+  const client = createClient({ ...connection, faults: host.faults, userAgent: 'metrics-server' });
   scope.onClose(() => client.close());
   const informers = new InformerFactory({ client, clock, random, logger, scope });
   const nodes = informers.informer(resources.nodes, { project: nodeProjection });

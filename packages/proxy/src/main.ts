@@ -94,7 +94,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     ...loadKubeconfig(readFileSync(flags.kubeconfig), readBeside).connection,
     userAgent: 'kube-proxy',
   });
-  const client = createFollowingClient({ read, clock, logger, scope });
+  const client = createFollowingClient({ read, clock, logger, scope, faults: host.faults });
   const informers = new InformerFactory({ client, clock, random, logger, scope });
   const nodes = informers.informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` });
   // Upstream leaves services of other proxies and headless ones to the server's filter; so few that ours sees all.

@@ -61,7 +61,10 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, scope);
   const connection = connectionOf(settings.kubeconfig);
-  const client = createClient({ ...connection, userAgent: NAME, connectionsMax: CONNECTIONS_MAX }, metrics);
+  const client = createClient(
+    { ...connection, faults: host.faults, userAgent: NAME, connectionsMax: CONNECTIONS_MAX },
+    metrics,
+  );
   scope.onClose(() => client.close());
   const informers = new InformerFactory({ client, clock, random, logger, scope });
   const events = new Map(
@@ -90,7 +93,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     return;
   }
   // A client of its own, as upstream's: a renewal must not wait behind thousands of pods that are being bound.
-  const electing = createClient({ ...connection, userAgent: `${NAME}/leader-election` });
+  const electing = createClient({ ...connection, faults: host.faults, userAgent: `${NAME}/leader-election` });
   scope.onClose(() => electing.close());
   const elector = new LeaderElector({
     client: electing,

@@ -104,6 +104,7 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
       random: host.random,
       logger: host.logger,
       metrics: host.metrics,
+      faults: host.faults,
       health,
       onFatal: (error) => {
         host.logger.error({ err: error }, 'cannot go on');

@@ -23,7 +23,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const settings = settingsOf(flags);
   const read = (path: string) => readFileSync(resolve(dirname(flags.kubeconfig), path), 'utf8');
   const { connection } = loadKubeconfig(readFileSync(flags.kubeconfig), read);
-  const client = createClient({ ...connection, userAgent: 'vertical-pod-autoscaler' });
+  const client = createClient({ ...connection, faults: host.faults, userAgent: 'vertical-pod-autoscaler' });
   scope.onClose(() => client.close());
   const factory = new InformerFactory({ client, clock, random, logger, scope });
   const autoscalers = factory.informer(autoscalerResource);

@@ -4,7 +4,10 @@ import { createStoreClient, networkConnector, type StoreClient } from '@wherry/s
 import type { ApiserverFlags } from './flags.ts';
 
 /** @throws Error for flags that do not fit together */
-export async function storeClient(flags: ApiserverFlags, { clock, random, logger }: Host): Promise<StoreClient> {
+export async function storeClient(
+  flags: ApiserverFlags,
+  { clock, random, logger, faults }: Host,
+): Promise<StoreClient> {
   const endpoints = flags['etcd-servers'];
   for (const endpoint of endpoints) {
     if (!/^https?:\/\/[^/]+\/?$/.test(endpoint)) {
@@ -19,5 +22,5 @@ export async function storeClient(flags: ApiserverFlags, { clock, random, logger
   for (const [name, path] of Object.entries(files)) {
     if (path !== undefined) tls[name] = await readFile(path, 'utf8');
   }
-  return createStoreClient({ endpoints, connector: networkConnector(tls), clock, random, logger });
+  return createStoreClient({ endpoints, connector: networkConnector(tls, faults), clock, random, logger });
 }

@@ -1,6 +1,6 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from 'node:http2';
 import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls';
-import { faultyConnection } from '@wherry/daemon';
+import type { FaultInjector } from '@wherry/daemon';
 import { type ApiRequest, type ApiResponse, connectionError } from './transport.ts';
 
 /** Streams of one connection; more get another one. The server allows 250. */
@@ -27,6 +27,7 @@ export interface SharedConnectionOptions {
   /** For example `https://127.0.0.1:6443`. */
   readonly server: string;
   readonly tls: TlsOptions;
+  readonly faults?: FaultInjector | undefined;
   /** Until the server has begun to speak HTTP/2. */
   readonly connectTimeoutMs: number;
   /** How long a response may take to begin. */
@@ -157,14 +158,14 @@ export class SharedConnections {
   }
 
   #connect(): Promise<TLSSocket> {
-    const { server, tls, connectTimeoutMs } = this.#options;
+    const { server, tls, faults, connectTimeoutMs } = this.#options;
     const { hostname, port } = new URL(server);
     const target = { host: hostname.replace(/^\[|\]$/g, ''), port: port === '' ? 443 : Number(port) };
     return new Promise((resolve, reject) => {
       const socket = connectTls({
         ...tls,
         ...target,
-        ...faultyConnection(target),
+        socket: faults?.connect(target),
         ALPNProtocols: ['h2', 'http/1.1'],
       });
       socket.setNoDelay(true);

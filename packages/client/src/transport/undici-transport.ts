@@ -1,5 +1,5 @@
 import { connect, createSecureContext } from 'node:tls';
-import { faultBook, faultyConnection } from '@wherry/daemon';
+import type { FaultInjector } from '@wherry/daemon';
 import { Agent, type buildConnector } from 'undici';
 import { SharedConnections, type TlsOptions } from './shared-connections.ts';
 import { connectionError, type Transport } from './transport.ts';
@@ -18,6 +18,8 @@ export interface ServerConnection {
   readonly userAgent?: string;
   /** Sockets to the server, besides the shared ones; further requests wait for one. @default 512 */
   readonly connectionsMax?: number;
+  /** `Host.faults`: link faults then apply to this connection. */
+  readonly faults?: FaultInjector | undefined;
 }
 
 /** Each stream has a socket for as long as it lasts: logs that are followed, and watches where there is no HTTP/2. */
@@ -33,6 +35,7 @@ const KEEP_ALIVE_MS = 30_000;
  * them, share a connection of HTTP/2 when the server speaks it.
  */
 export function undiciTransport(connection: ServerConnection, answerMsMax = HEADERS_TIMEOUT_MS): Transport {
+  const { faults } = connection;
   const tls = tlsOptions(connection);
   const agent = new Agent({
     connections: connection.connectionsMax ?? CONNECTIONS_MAX,
@@ -42,13 +45,14 @@ export function undiciTransport(connection: ServerConnection, answerMsMax = HEAD
     bodyTimeout: 0,
     keepAliveTimeout: KEEP_ALIVE_MS,
     connect:
-      faultBook() === undefined
+      faults === undefined
         ? { ...tls, timeout: CONNECT_TIMEOUT_MS, keepAlive: true, keepAliveInitialDelay: 15_000 }
-        : breakable(tls),
+        : breakable(tls, faults),
   });
   const shared = new SharedConnections({
     server: connection.server,
     tls,
+    faults,
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
     headersTimeoutMs: answerMsMax,
   });
@@ -84,10 +88,10 @@ export function undiciTransport(connection: ServerConnection, answerMsMax = HEAD
 }
 
 /** Connections that the failure lab can reach, in place of undici's own. */
-function breakable(tls: TlsOptions): buildConnector.connector {
+function breakable(tls: TlsOptions, faults: FaultInjector): buildConnector.connector {
   return ({ hostname, port }, done) => {
     const target = { host: hostname, port: Number(port || 443) };
-    const socket = connect({ ...tls, ...target, ...faultyConnection(target), ALPNProtocols: ['http/1.1'] });
+    const socket = connect({ ...tls, ...target, socket: faults.connect(target), ALPNProtocols: ['http/1.1'] });
     socket.setTimeout(CONNECT_TIMEOUT_MS, () =>
       socket.destroy(connectionError('ETIMEDOUT', `No connection in ${CONNECT_TIMEOUT_MS} ms`)),
     );

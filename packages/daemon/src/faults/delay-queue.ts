@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../clock/clock.ts';
 import type { Random } from '../random/random.ts';
 import type { Direction } from './fault.ts';
-import type { FaultBook } from './fault-registry.ts';
+import type { FaultRegistry } from './fault-registry.ts';
 
 /** What a lost packet costs on TCP at least (Linux: TCP_RTO_MIN). */
 const RESEND_MS = 200;
@@ -13,8 +13,8 @@ interface Waiting {
 }
 
 /** One direction of a connection: what passes keeps its order, and waits for as long as the faults on it say. */
-export class Lane {
-  readonly #book: FaultBook;
+export class DelayQueue {
+  readonly #registry: FaultRegistry;
   readonly #peer: string;
   readonly #direction: Direction;
   readonly #clock: Clock;
@@ -25,13 +25,13 @@ export class Lane {
   /** Of what waits. */
   sizeBytes = 0;
 
-  constructor(book: FaultBook, peer: string, direction: Direction, clock: Clock, random: Random) {
-    this.#book = book;
+  constructor(registry: FaultRegistry, peer: string, direction: Direction, clock: Clock, random: Random) {
+    this.#registry = registry;
     this.#peer = peer;
     this.#direction = direction;
     this.#clock = clock;
     this.#random = random;
-    this.#stop = book.onChange(() => this.#pump());
+    this.#stop = registry.onChange(() => this.#pump());
   }
 
   pass(sizeBytes: number, run: () => void): void {
@@ -49,7 +49,7 @@ export class Lane {
 
   #delayMs(): number {
     let sumMs = 0;
-    for (const fault of this.#book.on(this.#peer, this.#direction)) {
+    for (const fault of this.#registry.on(this.#peer, this.#direction)) {
       if (fault.effect === 'delay') sumMs += fault.delayMs + Math.round(this.#random.next() * fault.jitterMs);
       if (fault.effect === 'drop')
         while (this.#random.next() * 100 < fault.percent && sumMs < 60_000) sumMs += RESEND_MS;
@@ -61,7 +61,7 @@ export class Lane {
     this.#timer?.cancel();
     this.#timer = undefined;
     while (this.#queue[0] !== undefined) {
-      const faults = this.#book.on(this.#peer, this.#direction);
+      const faults = this.#registry.on(this.#peer, this.#direction);
       if (faults.some(({ effect }) => effect === 'cut')) return;
       const waitMs = this.#queue[0].dueMs - this.#clock.monotonicMs();
       // A wait ends with the faults that it came from.

@@ -1,48 +1,38 @@
 import { connect, type Socket } from 'node:net';
 import type { Clock } from '../clock/clock.ts';
 import type { Random } from '../random/random.ts';
-import { Lane } from './delay-queue.ts';
-import type { FaultBook } from './fault-registry.ts';
+import { DelayQueue } from './delay-queue.ts';
+import type { Direction } from './fault.ts';
+import type { FaultRegistry } from './fault-registry.ts';
 import { relay, type Target } from './relay.ts';
 
-/**
- * Where a daemon meets the world, and can be made to meet it badly. There is one network in a process, so there is one of
- * these; without `--enable-fault-injection` there is none, and nothing costs anything.
- */
-export interface FaultPoints {
-  readonly book: FaultBook;
-  readonly clock: Clock;
-  readonly random: Random;
-  /** Beginning of the paths of Unix sockets that this process may make. */
-  readonly sockets: string;
+/** A daemon's fault hooks. They exist only with `--enable-fault-injection`; see `Host.faults`. */
+export interface FaultInjector {
+  readonly registry: FaultRegistry;
+  /** Connects to `target` through a relay that applies link faults. Pass the result to `tls.connect` as `socket`. */
+  connect(target: Target): Socket;
 }
 
-let points: FaultPoints | undefined;
-/** Path of the relay to each peer that was connected to so far. */
-const relays = new Map<string, string>();
-
-/** Called once, by `runDaemon`. */
-export function setFaultPoints(given: FaultPoints | undefined): void {
-  points = given;
-  relays.clear();
-}
-
-/** The faults of this process; undefined unless they were enabled. */
-export function faultBook(): FaultBook | undefined {
-  return points?.book;
-}
-
-/** What to give `tls.connect` beside its own options: nothing, or a connection that faults can reach. */
-export function faultyConnection(target: Target): { readonly socket?: Socket } {
-  if (points === undefined) return {};
-  const { book, clock, random, sockets } = points;
-  const peer = 'path' in target ? target.path : `${target.host}:${target.port}`;
-  let path = relays.get(peer);
-  if (path === undefined) {
-    path = `${sockets}.${relays.size}`;
-    relays.set(peer, path);
-    const lane = (direction: 'in' | 'out') => new Lane(book, peer, direction, clock, random);
-    relay(path, target, () => ({ in: lane('in'), out: lane('out') }));
-  }
-  return { socket: connect({ path }) };
+/** @param socketPrefix each peer's relay listens on the Unix socket `<socketPrefix>.<n>` */
+export function createFaultInjector(
+  registry: FaultRegistry,
+  socketPrefix: string,
+  clock: Clock,
+  random: Random,
+): FaultInjector {
+  const relayPaths = new Map<string, string>();
+  return {
+    registry,
+    connect(target) {
+      const peer = 'path' in target ? target.path : `${target.host}:${target.port}`;
+      let path = relayPaths.get(peer);
+      if (path === undefined) {
+        path = `${socketPrefix}.${relayPaths.size}`;
+        relayPaths.set(peer, path);
+        const queue = (direction: Direction) => new DelayQueue(registry, peer, direction, clock, random);
+        relay(path, target, () => ({ in: queue('in'), out: queue('out') }));
+      }
+      return connect({ path });
+    },
+  };
 }

@@ -1,35 +1,35 @@
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../clock/virtual-clock.ts';
 import { seededRandom } from '../random/random.ts';
-import { Lane } from './delay-queue.ts';
+import { DelayQueue } from './delay-queue.ts';
 import { parseFault } from './fault.ts';
-import { FaultBook } from './fault-registry.ts';
+import { FaultRegistry } from './fault-registry.ts';
 import { faultyClock } from './faulty-clock.ts';
 
 const cut = { kind: 'link', peers: ['a:1'], directions: ['out'], effect: 'cut' } as const;
 
 function world() {
   const clock = new VirtualClock();
-  return { clock, book: new FaultBook(clock, seededRandom(1)) };
+  return { clock, registry: new FaultRegistry(clock, seededRandom(1)) };
 }
 
 test('a fault ends by itself, unless it is renewed', async () => {
-  const { clock, book } = world();
-  const id = book.add(cut, 'a test', 1000);
+  const { clock, registry } = world();
+  const id = registry.add(cut, 'a test', 1000);
   await clock.advance(900);
-  expect(book.renew(id, 1000)).toBe(true);
+  expect(registry.renew(id, 1000)).toBe(true);
   await clock.advance(900);
-  expect(book.list()).toEqual([{ id, fault: cut, owner: 'a test', endsInMs: 100 }]);
+  expect(registry.list()).toEqual([{ id, fault: cut, owner: 'a test', endsInMs: 100 }]);
   await clock.advance(200);
-  expect(book.list()).toEqual([]);
-  expect(book.renew(id, 1000)).toBe(false);
+  expect(registry.list()).toEqual([]);
+  expect(registry.renew(id, 1000)).toBe(false);
 });
 
 test('a clock that runs at another rate and is off comes back to the right time', async () => {
-  const { clock, book } = world();
-  const faulty = faultyClock(clock, book);
+  const { clock, registry } = world();
+  const faulty = faultyClock(clock, registry);
   await clock.advance(100);
-  const id = book.add({ kind: 'clock', skewMs: 3_600_000, rate: 2 }, 'a test', 10_000);
+  const id = registry.add({ kind: 'clock', skewMs: 3_600_000, rate: 2 }, 'a test', 10_000);
   const startMs = faulty.monotonicMs();
   let fired = false;
   faulty.setTimer(1000, () => {
@@ -39,7 +39,7 @@ test('a clock that runs at another rate and is off comes back to the right time'
   expect(fired).toBe(true);
   expect(faulty.monotonicMs() - startMs).toBe(1000);
   expect(faulty.now() - clock.now()).toBe(3_600_000 + 500);
-  book.clear(id);
+  registry.clear(id);
   expect(faulty.now()).toBe(clock.now());
   // Monotonic time keeps what it has, and never goes back.
   await clock.advance(10);
@@ -47,26 +47,26 @@ test('a clock that runs at another rate and is off comes back to the right time'
 });
 
 test('a cut lane keeps everything in order until it is healed; the other direction goes on', async () => {
-  const { clock, book } = world();
-  const lane = (direction: 'in' | 'out') => new Lane(book, 'a:1', direction, clock, seededRandom(2));
+  const { clock, registry } = world();
+  const lane = (direction: 'in' | 'out') => new DelayQueue(registry, 'a:1', direction, clock, seededRandom(2));
   const [incoming, outgoing] = [lane('in'), lane('out')];
   const seen: string[] = [];
-  const id = book.add(cut, 'a test', 10_000);
+  const id = registry.add(cut, 'a test', 10_000);
   outgoing.pass(1, () => seen.push('first out'));
   outgoing.pass(1, () => seen.push('second out'));
   incoming.pass(1, () => seen.push('in'));
   await clock.advance(5000);
   expect(seen).toEqual(['in']);
   expect(outgoing.sizeBytes).toBe(2);
-  book.clear(id);
+  registry.clear(id);
   expect(seen).toEqual(['in', 'first out', 'second out']);
 });
 
 test('a delay holds for each piece, and nothing overtakes', async () => {
-  const { clock, book } = world();
-  const lane = new Lane(book, 'a:1', 'out', clock, seededRandom(2));
+  const { clock, registry } = world();
+  const lane = new DelayQueue(registry, 'a:1', 'out', clock, seededRandom(2));
   const seen: number[] = [];
-  book.add({ ...cut, effect: 'delay', delayMs: 100, jitterMs: 50 }, 'a test', 10_000);
+  registry.add({ ...cut, effect: 'delay', delayMs: 100, jitterMs: 50 }, 'a test', 10_000);
   for (let i = 0; i < 5; i++) lane.pass(1, () => seen.push(i));
   await clock.advance(99);
   expect(seen).toEqual([]);
@@ -75,7 +75,7 @@ test('a delay holds for each piece, and nothing overtakes', async () => {
 });
 
 /** How long each of some pieces takes, sent one after the other. */
-async function tookMs(clock: VirtualClock, lane: Lane): Promise<readonly number[]> {
+async function tookMs(clock: VirtualClock, lane: DelayQueue): Promise<readonly number[]> {
   const times: number[] = [];
   for (let i = 0; i < 200; i++) {
     const sentMs = clock.monotonicMs();
@@ -89,23 +89,23 @@ test.each([
   ['jitter', { effect: 'delay', delayMs: 0, jitterMs: 200 }, 0.5],
   ['drop', { effect: 'drop', percent: 25 }, 0.25],
 ] as const)('%s holds up its share of the pieces, and none afterwards', async (_name, effect, share) => {
-  const { clock, book } = world();
-  const lane = new Lane(book, 'a:1', 'out', clock, seededRandom(2));
-  const id = book.add({ ...cut, ...effect }, 'a test', 3_600_000);
+  const { clock, registry } = world();
+  const lane = new DelayQueue(registry, 'a:1', 'out', clock, seededRandom(2));
+  const id = registry.add({ ...cut, ...effect }, 'a test', 3_600_000);
   const times = await tookMs(clock, lane);
   expect(Math.abs(times.filter((ms) => ms > 100).length / times.length - share)).toBeLessThan(0.1);
-  book.clear(id);
+  registry.clear(id);
   expect(new Set(await tookMs(clock, lane))).toEqual(new Set([0]));
 });
 
 test('what waits for a fault goes on when that ends, and holds up nothing after it', () => {
-  const { clock, book } = world();
-  const lane = new Lane(book, 'a:1', 'out', clock, seededRandom(2));
+  const { clock, registry } = world();
+  const lane = new DelayQueue(registry, 'a:1', 'out', clock, seededRandom(2));
   const seen: string[] = [];
-  const id = book.add({ ...cut, effect: 'drop', percent: 100 }, 'a test', 10_000);
+  const id = registry.add({ ...cut, effect: 'drop', percent: 100 }, 'a test', 10_000);
   lane.pass(1, () => seen.push('lost'));
   expect(seen).toEqual([]);
-  book.clear(id);
+  registry.clear(id);
   lane.pass(1, () => seen.push('later'));
   expect(seen).toEqual(['lost', 'later']);
 });

@@ -14,7 +14,7 @@ interface Held {
 }
 
 /** The faults in force in this process. Each ends by itself unless it is renewed, so none outlives who made it for long. */
-export class FaultBook {
+export class FaultRegistry {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #faults = new Map<string, Held>();

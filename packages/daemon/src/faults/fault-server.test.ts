@@ -8,9 +8,9 @@ import { afterEach, expect, test } from 'vitest';
 import { systemClock } from '../host/system-clock.ts';
 import { systemRandom } from '../host/system-random.ts';
 import { silentLogger } from '../logging/logger.ts';
-import { faultyConnection, setFaultPoints } from './fault-injector.ts';
-import { FaultBook } from './fault-registry.ts';
-import { openFaultDoor } from './fault-server.ts';
+import { createFaultInjector } from './fault-injector.ts';
+import { FaultRegistry } from './fault-registry.ts';
+import { startFaultServer } from './fault-server.ts';
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {
@@ -21,10 +21,16 @@ async function door() {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-faults-'));
   ends.push(() => rm(folder, { recursive: true }));
   const socket = join(folder, 'door.sock');
-  const book = new FaultBook(systemClock, systemRandom);
-  ends.push(() => book.clearAll());
+  const registry = new FaultRegistry(systemClock, systemRandom);
+  ends.push(() => registry.clearAll());
   ends.push(
-    await openFaultDoor({ socket, book, kinds: new Set(['link', 'clock']), daemon: 'kube-test', logger: silentLogger }),
+    await startFaultServer({
+      socket,
+      registry,
+      kinds: new Set(['link', 'clock']),
+      daemon: 'kube-test',
+      logger: silentLogger,
+    }),
   );
   const ask = async (method: string, path: string, body?: unknown) => {
     const sent = request({ socketPath: socket, method, path });
@@ -34,7 +40,7 @@ async function door() {
     for await (const chunk of response) text += String(chunk);
     return { status: response.statusCode, body: JSON.parse(text) };
   };
-  return { book, socket, ask };
+  return { registry, socket, ask };
 }
 
 const fault = { kind: 'clock', skewMs: 5, rate: 1 };
@@ -62,9 +68,8 @@ test('what a daemon cannot do, and a fault without an end, are refused', async (
 });
 
 test('a connection made through faults is silent while its link is cut, and whole afterwards', async () => {
-  const { book, socket: sockets } = await door();
-  setFaultPoints({ book, clock: systemClock, random: systemRandom, sockets });
-  ends.push(() => setFaultPoints(undefined));
+  const { registry, socket: sockets } = await door();
+  const faults = createFaultInjector(registry, sockets, systemClock, systemRandom);
   const accepted: Socket[] = [];
   const echo = createServer((socket) => {
     accepted.push(socket);
@@ -73,13 +78,12 @@ test('a connection made through faults is silent while its link is cut, and whol
   ends.push(() => echo.close());
   await once(echo, 'listening');
   const { port } = echo.address() as AddressInfo;
-  const { socket } = faultyConnection({ host: '127.0.0.1', port });
-  if (socket === undefined) throw new Error('faults are enabled');
+  const socket = faults.connect({ host: '127.0.0.1', port });
   ends.push(() => socket.destroy());
   socket.write('one');
   expect(String((await once(socket, 'data'))[0])).toBe('one');
   const peers = [`127.0.0.1:${port}`];
-  const id = book.add({ kind: 'link', peers, directions: ['in'], effect: 'cut' }, 'a test', 60_000);
+  const id = registry.add({ kind: 'link', peers, directions: ['in'], effect: 'cut' }, 'a test', 60_000);
   const next = once(socket, 'data');
   socket.write('two');
   await once(accepted[0] as Socket, 'data');
@@ -91,7 +95,7 @@ test('a connection made through faults is silent while its link is cut, and whol
   await systemClock.sleep(20);
   // Neither the answer nor the end of the other side is heard of.
   expect(closed).toBe(false);
-  book.clear(id);
+  registry.clear(id);
   expect(String((await next)[0])).toBe('two');
   socket.end();
   await once(socket, 'close');

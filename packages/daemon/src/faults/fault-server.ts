@@ -2,14 +2,14 @@ import { chmod, rm } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Logger } from '../logging/logger.ts';
 import { FAULT_MS_MAX, type FaultKind, parseFault } from './fault.ts';
-import type { FaultBook } from './fault-registry.ts';
+import type { FaultRegistry } from './fault-registry.ts';
 
 const BODY_BYTES_MAX = 64 << 10;
 
-export interface FaultDoorOptions {
+export interface FaultServerOptions {
   /** Path of a Unix socket. Only its owner can open it: that is who may break this daemon. */
   readonly socket: string;
-  readonly book: FaultBook;
+  readonly registry: FaultRegistry;
   /** What this daemon has ports for; other faults are refused. */
   readonly kinds: ReadonlySet<FaultKind>;
   readonly daemon: string;
@@ -21,7 +21,7 @@ export interface FaultDoorOptions {
  * `GET /faults`, `POST /faults {fault, owner, forMs}`, `PUT /faults/ID {forMs}`, `DELETE /faults/ID`, `DELETE /faults`.
  * @returns how to close it
  */
-export async function openFaultDoor(options: FaultDoorOptions): Promise<() => Promise<void>> {
+export async function startFaultServer(options: FaultServerOptions): Promise<() => Promise<void>> {
   const server = createServer((request, response) => {
     handle(options, request).then(
       ({ status, body }) => reply(response, status, body),
@@ -46,29 +46,29 @@ interface Answer {
   readonly body?: unknown;
 }
 
-async function handle(options: FaultDoorOptions, request: IncomingMessage): Promise<Answer> {
-  const { book, logger } = options;
+async function handle(options: FaultServerOptions, request: IncomingMessage): Promise<Answer> {
+  const { registry, logger } = options;
   const [, collection, id] = (request.url ?? '').split('/');
   if (collection !== 'faults') return { status: 404, body: { message: 'There is only /faults here' } };
   switch (`${request.method} ${id === undefined ? 'all' : 'one'}`) {
     case 'GET all':
-      return { status: 200, body: book.list() };
+      return { status: 200, body: registry.list() };
     case 'POST all': {
       const { fault: given, owner, forMs } = await bodyOf(request);
       const fault = parseFault(given);
       if (!options.kinds.has(fault.kind)) {
         throw new Error(`${options.daemon} has no ${fault.kind} to break: it has ${[...options.kinds].join(', ')}`);
       }
-      const made = book.add(fault, String(owner ?? 'somebody'), durationOf(forMs));
+      const made = registry.add(fault, String(owner ?? 'somebody'), durationOf(forMs));
       logger.warn({ event: { kind: 'fault', id: made, fault } }, 'fault begins');
       return { status: 201, body: { id: made } };
     }
     case 'PUT one':
-      return { status: book.renew(id ?? '', durationOf((await bodyOf(request))['forMs'])) ? 200 : 404 };
+      return { status: registry.renew(id ?? '', durationOf((await bodyOf(request))['forMs'])) ? 200 : 404 };
     case 'DELETE one':
-      return { status: book.clear(id ?? '') ? 200 : 404 };
+      return { status: registry.clear(id ?? '') ? 200 : 404 };
     case 'DELETE all':
-      book.clearAll();
+      registry.clearAll();
       return { status: 200 };
     default:
       return { status: 405, body: { message: `${request.method} is not allowed here` } };

@@ -1,22 +1,22 @@
 import { type Clock, sleepOn } from '../clock/clock.ts';
-import type { FaultBook } from './fault-registry.ts';
+import type { FaultRegistry } from './fault-registry.ts';
 
 /** The clock of a daemon whose time can be made wrong. Timers that are running keep the pace they were set at. */
-export function faultyClock(real: Clock, book: FaultBook): Clock {
+export function faultyClock(real: Clock, registry: FaultRegistry): Clock {
   let rate = 1;
   let fromMs = 0;
   let fromRealMs = 0;
   const monotonicMs = () => fromMs + (real.monotonicMs() - fromRealMs) * rate;
-  book.onChange(() => {
+  registry.onChange(() => {
     const reachedMs = monotonicMs();
     fromRealMs = real.monotonicMs();
     fromMs = reachedMs;
-    rate = book.of('clock')?.rate ?? 1;
+    rate = registry.of('clock')?.rate ?? 1;
   });
   const clock: Clock = {
     // What a fast clock has gained is lost again when it is right again: the wall clock is set, as by NTP.
     now: () => {
-      const fault = book.of('clock');
+      const fault = registry.of('clock');
       return fault === undefined ? real.now() : real.now() + fault.skewMs + gainedMs(real, rate, fromRealMs);
     },
     monotonicMs,

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
-import type { Lane } from './delay-queue.ts';
+import type { DelayQueue } from './delay-queue.ts';
 
 /** Bytes that may wait in a lane before their sender is held back. */
 const WAITING_BYTES_MAX = 1 << 20;
@@ -12,7 +12,11 @@ export type Target = { readonly host: string; readonly port: number } | { readon
  * differently on streams that the kernel knows nothing of.
  * @param path of the Unix socket to listen on; open when this returns
  */
-export function relay(path: string, target: Target, lanes: () => { readonly in: Lane; readonly out: Lane }): void {
+export function relay(
+  path: string,
+  target: Target,
+  lanes: () => { readonly in: DelayQueue; readonly out: DelayQueue },
+): void {
   // One that a killed process left behind.
   rmSync(path, { force: true });
   const server = createServer({ allowHalfOpen: true }, (near) => {
@@ -27,7 +31,7 @@ export function relay(path: string, target: Target, lanes: () => { readonly in: 
 }
 
 /** What happens to the one end is news to the other, and comes by the lane as well: a cut cable tells of no death. */
-function join(from: Socket, to: Socket, lane: Lane): void {
+function join(from: Socket, to: Socket, lane: DelayQueue): void {
   const ease = () => void (lane.sizeBytes < WAITING_BYTES_MAX && !to.writableNeedDrain && from.resume());
   from.on('data', (chunk: Buffer) => {
     lane.pass(chunk.length, () => {

@@ -2,9 +2,9 @@ import dns from 'node:dns';
 import type { Clock } from '../clock/clock.ts';
 import { sharedLookup } from '../dns/shared-lookup.ts';
 import type { FaultKind } from '../faults/fault.ts';
-import { setFaultPoints } from '../faults/fault-injector.ts';
-import { FaultBook } from '../faults/fault-registry.ts';
-import { openFaultDoor } from '../faults/fault-server.ts';
+import { createFaultInjector, type FaultInjector } from '../faults/fault-injector.ts';
+import { FaultRegistry } from '../faults/fault-registry.ts';
+import { startFaultServer } from '../faults/fault-server.ts';
 import { faultyClock } from '../faults/faulty-clock.ts';
 import { describeFlags, FlagError, type FlagSpec, type FlagValues, parseFlags } from '../flags/flags.ts';
 import type { Logger, LogLevel } from '../logging/logger.ts';
@@ -26,6 +26,8 @@ export interface Host {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** Undefined without `--enable-fault-injection`, so the hooks then cost nothing. */
+  readonly faults?: FaultInjector | undefined;
   /** Closes on the first signal; a failure of work started directly in it ends the process. */
   readonly scope: Scope;
   /** Ends the process in an orderly way with an exit code. */
@@ -42,6 +44,9 @@ export interface Daemon<S extends FlagSpec> {
   readonly faultKinds?: readonly FaultKind[];
   start(flags: FlagValues<S>, host: Host): Promise<void>;
 }
+
+/** The host of this process. Only the functions of deprecated.ts read it; all other code is given its `Host`. */
+export let runningHost: Host | undefined;
 
 const commonFlags = {
   v: { kind: 'integer', default: 2, min: 0, max: 10, help: 'log verbosity; 4 and more logs debug lines' },
@@ -101,8 +106,11 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
   process.on('unhandledRejection', (error) => crash(error, 'unhandled rejection'));
   const metrics = createMetrics();
   addProcessMetrics(metrics.registry);
-  const clock = breakable(daemon, flags['enable-fault-injection'] as string | undefined, logger, scope);
-  const host: Host = { clock, random: systemRandom, logger, metrics, scope, exit, restart };
+  const faultSocket = flags['enable-fault-injection'] as string | undefined;
+  const faults = faultSocket === undefined ? undefined : enableFaultInjection(daemon, faultSocket, logger, scope);
+  const clock = faults === undefined ? systemClock : faultyClock(systemClock, faults.registry);
+  const host: Host = { clock, random: systemRandom, logger, metrics, faults, scope, exit, restart };
+  runningHost = host;
   collectWhenIdle();
   // For the whole process, as the thread pool is: every socket without a `lookup` of its own calls this one.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
@@ -111,23 +119,20 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
   });
 }
 
-/** @returns the clock to live by */
-function breakable(
+function enableFaultInjection(
   daemon: Pick<Daemon<FlagSpec>, 'name' | 'faultKinds'>,
-  socket: string | undefined,
+  socket: string,
   logger: Logger,
   scope: Scope,
-): Clock {
-  if (socket === undefined) return systemClock;
-  const book = new FaultBook(systemClock, systemRandom);
-  setFaultPoints({ book, clock: systemClock, random: systemRandom, sockets: socket });
+): FaultInjector {
+  const registry = new FaultRegistry(systemClock, systemRandom);
   const kinds = new Set<FaultKind>(['link', 'clock', ...(daemon.faultKinds ?? [])]);
   scope.run('fault door', async () => {
-    const close = await openFaultDoor({ socket, book, kinds, daemon: daemon.name, logger });
+    const close = await startFaultServer({ socket, registry, kinds, daemon: daemon.name, logger });
     scope.onClose(close);
   });
   logger.warn({ socket }, 'this process can be told to fail');
-  return faultyClock(systemClock, book);
+  return createFaultInjector(registry, socket, systemClock, systemRandom);
 }
 
 function parseOrExit<S extends FlagSpec>(spec: S, argv: readonly string[], name: string): FlagValues<S> {

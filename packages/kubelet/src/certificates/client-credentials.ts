@@ -10,7 +10,7 @@ import {
   type ServerConnection,
   SwitchingTransport,
 } from '@wherry/client';
-import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { Clock, FaultInjector, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { dump } from 'js-yaml';
 import type { CertificateTemplate } from '../plan/certificate-rotation.ts';
 import { CertificateManager } from './certificate-manager.ts';
@@ -28,6 +28,7 @@ export interface ClientCredentialsOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly scope: Scope;
+  readonly faults?: FaultInjector | undefined;
 }
 
 const USAGES = ['digital signature', 'client auth'];
@@ -38,16 +39,18 @@ const USAGES = ['digital signature', 'client auth'];
  * @throws when there is neither a usable kubeconfig nor a bootstrap kubeconfig
  */
 export async function connectToApi(options: ClientCredentialsOptions): Promise<ApiClient> {
-  const { kubeconfig, clock, scope, logger, rotate } = options;
+  const { kubeconfig, clock, scope, logger, rotate, faults } = options;
   const store = new CertificateStore(options.certificateDirectory, 'kubelet-client', clock);
   const found = await startingPoint(options, store);
   if (found.kind === 'ready' && !rotate) {
-    const client = createClient({ ...found.connection }, options.metrics);
+    const client = createClient({ ...found.connection, faults }, options.metrics);
     scope.onClose(() => client.close());
     return client;
   }
   let transport: SwitchingTransport | undefined;
-  const manager = managerOf(options, store, found, (pair) => transport?.use(withPair(found.connection, pair)));
+  const manager = managerOf(options, store, found, (pair) =>
+    transport?.use({ ...withPair(found.connection, pair), faults }),
+  );
   if (found.kind === 'bootstrap') {
     logger.info({ server: found.connection.server }, 'asking for a client certificate with the bootstrap kubeconfig');
     await manager.obtain(scope.signal);
@@ -55,7 +58,7 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
     await writeKubeconfig(kubeconfig, found.connection, store.path);
   }
   const first = found.kind === 'ready' ? found.connection : readConnection(kubeconfig);
-  const made = new SwitchingTransport(first, clock);
+  const made = new SwitchingTransport({ ...first, faults }, clock);
   transport = made;
   scope.onClose(() => made.close());
   if (rotate) scope.run('client certificate', (signal) => manager.run(signal));
@@ -121,7 +124,7 @@ function managerOf(
       signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
       usages: USAGES,
       asking: async (current, work) => {
-        const client = createClient(connectionFor(current));
+        const client = createClient({ ...connectionFor(current), faults: options.faults });
         try {
           return await work(client);
         } finally {

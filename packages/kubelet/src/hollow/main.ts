@@ -49,7 +49,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const [first] = certificates.values();
   if (first === undefined) throw new Error('No certificate of --tls-cert-file names an address');
   const clientCa = await readFile(flags['client-ca-file'], 'utf8');
-  const transport = undiciTransport({ ...kubeconfig.connection, userAgent: 'kubelet' });
+  const transport = undiciTransport({ ...kubeconfig.connection, faults: host.faults, userAgent: 'kubelet' });
   scope.onClose(() => transport.close());
   const config = configOf(flags);
   const nodes = startHollowNodes(config, {

@@ -1,7 +1,7 @@
 import { connect as connectPlain, isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect as connectTls, createSecureContext } from 'node:tls';
-import { faultyConnection } from '@wherry/daemon';
+import type { FaultInjector } from '@wherry/daemon';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 
 export interface Dialed {
@@ -28,7 +28,7 @@ const DEFAULT_PORT = 2379;
  * Connects to endpoints written as `https://host:port`, or `http://` for an etcd without TLS. In the handshake we offer
  * both protocols: members of our store take the frames, which cost less, and an etcd knows only its own.
  */
-export function networkConnector(tls: StoreTls): StoreConnector {
+export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreConnector {
   // Reading keys and certificates takes longer than a handshake: once is enough.
   const secureContext = createSecureContext({ ...tls, minVersion: 'TLSv1.2' });
   return (endpoint, signal) =>
@@ -40,7 +40,7 @@ export function networkConnector(tls: StoreTls): StoreConnector {
       const socket = isSecure
         ? connectTls({
             ...address,
-            ...faultyConnection(address),
+            socket: faults?.connect(address),
             secureContext,
             ...(isIP(host) === 0 ? { servername: host } : {}),
             ALPNProtocols: [CLIENT_PROTOCOL, GRPC_PROTOCOL],

@@ -1,5 +1,5 @@
 import { connect, createSecureContext, createServer, type SecureContext, type TLSSocket } from 'node:tls';
-import { type Clock, faultyConnection, type Logger } from '@wherry/daemon';
+import type { Clock, FaultInjector, Logger } from '@wherry/daemon';
 import type { Message, MessageOf, NodeId } from '../raft/types.ts';
 import type { ClusterState } from '../replica/cluster-state.ts';
 import type { PeerEvents, Peers } from '../replica/peers.ts';
@@ -31,6 +31,7 @@ export interface PeerHubOptions {
   readonly allowedCommonName: string | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly faults?: FaultInjector | undefined;
 }
 
 /**
@@ -240,7 +241,7 @@ export class PeerHub implements Peers {
       secureContext: this.#secureContext,
       host,
       port,
-      ...faultyConnection({ host, port }),
+      socket: this.#options.faults?.connect({ host, port }),
       ALPNProtocols: [PEER_PROTOCOL],
     });
     socket.setNoDelay(true);

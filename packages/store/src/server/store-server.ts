@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { connect, createSecureContext } from 'node:tls';
-import { type Clock, faultBook, type Health, type Logger, type Metrics, type Random } from '@wherry/daemon';
+import type { Clock, FaultInjector, Health, Logger, Metrics, Random } from '@wherry/daemon';
 import { createEtcdApi, type EtcdApi } from '../grpc/etcd-api.ts';
 import { NOBODY, type NodeId } from '../raft/types.ts';
 import { type ReplicaOptions, replicaDefaults } from '../replica/options.ts';
@@ -52,6 +52,7 @@ export interface StoreServerParts {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly health: Health;
+  readonly faults?: FaultInjector | undefined;
   readonly onFatal: (error: unknown) => void;
 }
 
@@ -80,7 +81,7 @@ function found(
 
 /** A whole member: recovered, talking to its peers, serving clients. What was opened is closed if a later step fails. */
 export async function startStoreServer(options: StoreServerOptions, parts: StoreServerParts): Promise<StoreServer> {
-  const { clock, random, logger, metrics, health, onFatal } = parts;
+  const { clock, random, logger, metrics, health, faults, onFatal } = parts;
   const opened: (() => Promise<void>)[] = [];
   const close = async () => {
     for (const end of opened.splice(0).reverse()) await end();
@@ -88,8 +89,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
   try {
     opened.push(await lockDirectory(options.dataDir, parts.pid));
     const real = await openRealDisk(join(options.dataDir, 'member'));
-    const faults = faultBook();
-    const breakable = faults === undefined ? real : faultyDisk(real, faults, clock);
+    const breakable = faults === undefined ? real : faultyDisk(real, faults.registry, clock);
     const disk = measuredDisk(breakable, metrics, () => clock.monotonicMs());
     const recovered = await recoverMember(disk, (known) => found(options, known, parts), logger);
     opened.push(() => recovered.wal.close());
@@ -150,7 +150,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
 function openPeers(
   options: StoreServerOptions,
   { identity }: RecoveredMember,
-  { clock, random, logger }: StoreServerParts,
+  { clock, random, logger, faults }: StoreServerParts,
 ): Promise<PeerHub> {
   return PeerHub.open({
     clusterId: identity.clusterId,
@@ -161,6 +161,7 @@ function openPeers(
     listen: addressOf(options.listenPeerUrl),
     tls: options.peerTls,
     allowedCommonName: options.peerCommonName,
+    faults,
     clock,
     logger,
   });

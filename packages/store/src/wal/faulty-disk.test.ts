@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FaultBook, seededRandom, VirtualClock } from '@wherry/daemon';
+import { FaultRegistry, seededRandom, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Disk } from './disk.ts';
 import { faultyDisk } from './faulty-disk.ts';
@@ -9,25 +9,26 @@ import { openRealDisk } from './real-disk.ts';
 
 const clock = new VirtualClock();
 let folder: string;
-let book: FaultBook;
+let registry: FaultRegistry;
 let disk: Disk;
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wherry-faulty-'));
-  book = new FaultBook(clock, seededRandom(1));
-  disk = faultyDisk(await openRealDisk(folder), book, clock);
+  registry = new FaultRegistry(clock, seededRandom(1));
+  disk = faultyDisk(await openRealDisk(folder), registry, clock);
 });
 afterEach(async () => {
-  book.clearAll();
+  registry.clearAll();
   await rm(folder, { recursive: true });
 });
 
-const begin = (effect: 'full' | 'fsync' | 'torn' | 'corrupt') => book.add({ kind: 'disk', effect }, 'a test', 60_000);
+const begin = (effect: 'full' | 'fsync' | 'torn' | 'corrupt') =>
+  registry.add({ kind: 'disk', effect }, 'a test', 60_000);
 
 test('a failing sync fails, and the disk is well again afterwards', async () => {
   const file = await disk.open('log');
   const id = begin('fsync');
   await expect(file.writeDurably(Buffer.from('abcd'), 0)).rejects.toMatchObject({ code: 'EIO' });
-  book.clear(id);
+  registry.clear(id);
   await file.writeDurably(Buffer.from('abcd'), 0);
   expect(String(await disk.read('log'))).toBe('abcd');
   await file.close();
@@ -46,7 +47,7 @@ test('corruption changes what was written last, and nothing after its end', asyn
   await file.writeDurably(Buffer.from('abcd'), 0);
   const id = begin('corrupt');
   await expect.poll(async () => String(await disk.read('log'))).toBe('abbd');
-  book.clear(id);
+  registry.clear(id);
   await file.writeDurably(Buffer.from('efgh'), 4);
   expect(String(await disk.read('log'))).toBe('abbdefgh');
   await file.close();
@@ -63,7 +64,7 @@ test('a full disk has no room for new files; what has room keeps it', async () =
 
 test('a slow disk is slow', async () => {
   const file = await disk.open('log');
-  book.add({ kind: 'disk', effect: 'slow', delayMs: 100 }, 'a test', 60_000);
+  registry.add({ kind: 'disk', effect: 'slow', delayMs: 100 }, 'a test', 60_000);
   let done = false;
   const written = file.writeDurably(Buffer.from('abcd'), 0).then(() => {
     done = true;

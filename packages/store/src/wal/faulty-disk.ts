@@ -1,4 +1,4 @@
-import type { Clock, FaultBook } from '@wherry/daemon';
+import type { Clock, FaultRegistry } from '@wherry/daemon';
 import type { Disk, DiskFile } from './disk.ts';
 
 interface Written {
@@ -8,15 +8,15 @@ interface Written {
 }
 
 /** A real disk that the failure lab can break while it is in use. */
-export function faultyDisk(disk: Disk, book: FaultBook, clock: Clock): Disk {
-  const effect = () => book.of('disk')?.effect;
+export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): Disk {
+  const effect = () => registry.of('disk')?.effect;
   let last: Written | undefined;
-  book.onChange(() => {
+  registry.onChange(() => {
     if (effect() === 'corrupt' && last !== undefined) void corrupt(last);
   });
   /** Before anything is written that must last. */
   const before = async () => {
-    const fault = book.of('disk');
+    const fault = registry.of('disk');
     if (fault?.effect === 'slow') await clock.sleep(fault.delayMs);
     if (fault?.effect === 'fsync') throw failure('EIO', 'i/o error, fdatasync');
   };
