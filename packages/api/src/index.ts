@@ -15,6 +15,7 @@ export * from './meta/conditions.ts';
 export * from './meta/int-or-string.ts';
 export * from './meta/objects.ts';
 export * from './meta/resource.ts';
+export type * from './meta/stored.ts';
 export type * from './meta/table.ts';
 export * from './names/names.ts';
 export * from './nodes/kubelet-address.ts';

@@ -1,4 +1,4 @@
-import { type ApiList, type ApiObject, type Resource, type Status, StatusError } from '@wherry/api';
+import { type ApiList, type ApiObject, type Resource, type Status, StatusError, type Stored } from '@wherry/api';
 import { parseJson } from '@wherry/formats';
 import { type ApiRequest, type ApiResponse, readBody, type Transport } from '../transport/transport.ts';
 import { type WatchEvent, watchEvents } from '../watch/watch-stream.ts';
@@ -35,12 +35,12 @@ export class ApiClient {
     this.#transport = transport;
   }
 
-  get<T extends ApiObject>(resource: Resource<T>, name: string, options: GetOptions = {}): Promise<T> {
+  get<T extends ApiObject>(resource: Resource<T>, name: string, options: GetOptions = {}): Promise<Stored<T>> {
     const path = objectPath(resource, name, options.namespace, options.subresource);
     return this.#json('GET', path + queryText({ resourceVersion: options.resourceVersion }), options);
   }
 
-  list<T extends ApiObject>(resource: Resource<T>, options: ListOptions = {}): Promise<ApiList<T>> {
+  list<T extends ApiObject>(resource: Resource<T>, options: ListOptions = {}): Promise<ApiList<Stored<T>>> {
     const { labelSelector, fieldSelector, limit, resourceVersion, resourceVersionMatch } = options;
     const query = queryText({
       labelSelector,
@@ -54,7 +54,7 @@ export class ApiClient {
   }
 
   /** @returns what the server stored; for a subresource (binding, eviction, token) whatever it answers */
-  create<T extends ApiObject>(resource: Resource<T>, object: T, options: CreateOptions = {}): Promise<T> {
+  create<T extends ApiObject>(resource: Resource<T>, object: T, options: CreateOptions = {}): Promise<Stored<T>> {
     const namespace = options.namespace ?? object.metadata?.namespace;
     if (resource.namespaced && namespace === undefined) {
       throw new TypeError(`Cannot create in ${resource.resource}: it needs a namespace`);
@@ -67,7 +67,7 @@ export class ApiClient {
     return this.#json('POST', path + writeQuery(options), options, typed(resource, object, options.subresource));
   }
 
-  update<T extends ApiObject>(resource: Resource<T>, object: T, options: WriteOptions = {}): Promise<T> {
+  update<T extends ApiObject>(resource: Resource<T>, object: T, options: WriteOptions = {}): Promise<Stored<T>> {
     const { name = '', namespace } = object.metadata ?? {};
     const path = objectPath(resource, name, options.namespace ?? namespace, options.subresource);
     return this.#json('PUT', path + writeQuery(options), options, typed(resource, object, options.subresource));
@@ -78,7 +78,7 @@ export class ApiClient {
     name: string,
     patch: unknown,
     options: PatchOptions = {},
-  ): Promise<T> {
+  ): Promise<Stored<T>> {
     const path = objectPath(resource, name, options.namespace, options.subresource);
     const query = queryText({
       dryRun: options.dryRun === true ? 'All' : undefined,
@@ -94,7 +94,7 @@ export class ApiClient {
    * states no more goes. `config` need not be whole.
    * @throws StatusError with reason Conflict and a cause for each field that another manager owns
    */
-  apply<T extends ApiObject>(resource: Resource<T>, config: ApiObject, options: ApplyOptions): Promise<T> {
+  apply<T extends ApiObject>(resource: Resource<T>, config: ApiObject, options: ApplyOptions): Promise<Stored<T>> {
     const { name = '', namespace } = config.metadata ?? {};
     const scope = options.namespace ?? namespace;
     const stated = typed(resource, config as T, options.subresource);
@@ -120,7 +120,10 @@ export class ApiClient {
    * Events until the server ends the stream, the signal aborts or the caller stops reading.
    * @throws StatusError for a refused watch and for an ERROR event, for example reason Expired
    */
-  async *watch<T extends ApiObject>(resource: Resource<T>, options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>> {
+  async *watch<T extends ApiObject>(
+    resource: Resource<T>,
+    options: WatchOptions = {},
+  ): AsyncGenerator<WatchEvent<Stored<T>>> {
     const { labelSelector, fieldSelector, resourceVersion, allowWatchBookmarks, timeoutSeconds } = options;
     const query = queryText({
       watch: true,
@@ -137,7 +140,7 @@ export class ApiClient {
       multiplexed: true,
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     });
-    yield* watchEvents<T>(response.body);
+    yield* watchEvents<Stored<T>>(response.body);
   }
 
   /** Any request. @throws StatusError unless the status is 2xx (or 101) */

@@ -1,4 +1,4 @@
-import type { ApiObject, Resource } from '@wherry/api';
+import type { ApiObject, Resource, Stored } from '@wherry/api';
 import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
 import type { ApiClient } from '../api/api-client.ts';
 import type { IndexFunction } from './indexer.ts';
@@ -9,9 +9,9 @@ export interface InformerOptions<T extends ApiObject> {
   readonly namespace?: string;
   readonly labelSelector?: string;
   readonly fieldSelector?: string;
-  readonly indexers?: Readonly<Record<string, IndexFunction<T>>>;
-  /** What to keep of each object; managedFields are dropped in any case. */
-  readonly project?: (object: T) => T;
+  readonly indexers?: Readonly<Record<string, IndexFunction<Stored<T>>>>;
+  /** What to keep of each object. Keep the fields of `StoredMeta` that readers use; managedFields are always dropped. */
+  readonly project?: (object: Stored<T>) => T;
 }
 
 export interface InformerFactoryOptions {
@@ -31,13 +31,15 @@ export class InformerFactory {
     this.#options = options;
   }
 
-  informer<T extends ApiObject>(resource: Resource<T>, options: InformerOptions<T> = {}): Informer<T> {
+  informer<T extends ApiObject>(resource: Resource<T>, options: InformerOptions<T> = {}): Informer<Stored<T>> {
     const { client, clock, random, logger, scope } = this.#options;
     const { indexers = {}, project, ...selection } = options;
-    const keep = project === undefined ? withoutManagedFields<T> : (object: T) => project(withoutManagedFields(object));
-    const cache = new InformerCache<T>(indexers, keep);
+    const cache = new InformerCache<Stored<T>>(indexers, (object) => {
+      const kept = withoutManagedFields(object);
+      return project === undefined ? kept : (project(kept) as Stored<T>);
+    });
     scope.run(`reflect ${resource.resource}`, (signal) =>
-      reflect({ client, resource, cache, clock, random, logger, ...selection }, signal),
+      reflect<T>({ client, resource, cache, clock, random, logger, ...selection }, signal),
     );
     return cache;
   }

@@ -1,4 +1,4 @@
-import { type ApiObject, isNotFound, objectKey, type Resource, StatusError } from '@wherry/api';
+import { type ApiObject, isNotFound, objectKey, type Resource, StatusError, type Stored } from '@wherry/api';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import type { ApiClient } from '../api/api-client.ts';
 import type { InformerCache } from './informer.ts';
@@ -12,7 +12,7 @@ interface Selection {
 export interface ReflectorOptions<T extends ApiObject> extends Selection {
   readonly client: ApiClient;
   readonly resource: Resource<T>;
-  readonly cache: InformerCache<T>;
+  readonly cache: InformerCache<T> | InformerCache<Stored<T>>;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -84,7 +84,7 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
 async function list<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
   const { client, resource, cache } = options;
   const seen = cache.resourceVersion;
-  const items: T[] = [];
+  const items: Stored<T>[] = [];
   let resourceVersion: string | undefined;
   let token: string | undefined;
   do {
