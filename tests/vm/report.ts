@@ -1,4 +1,4 @@
-import { describeError } from '../../packages/cli/src/failure.ts';
+import { describeError } from '../../packages/kubectl/src/errors/failure.ts';
 
 /** Prints each step as it ends. A run takes too long to stop at the first failure, so later steps are still tried. */
 export class Report {

@@ -2,13 +2,11 @@ import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
+import { errorText, isRefusal, processTerminal, readableWords, VerbError } from '@wherry/kubectl';
+import { describeError, Exit, Failure, isUnreachable, unixSocketOf } from '@wherry/kubectl/failure';
+import { checkFormat } from './cluster/format-version.ts';
 import type { Context } from './context.ts';
-import { describeError, Exit, Failure, isUnreachable, unixSocketOf } from './failure.ts';
-import { errorText, isRefusal } from './kube/error-text.ts';
-import { VerbError } from './kube/verb-error.ts';
-import { readableWords } from './kube/words.ts';
 import { createProgram } from './program.ts';
-import { processTerminal } from './terminal/terminal.ts';
 
 /** The shell's convention for a program that Ctrl-C ended. */
 const INTERRUPTED = 130;
@@ -31,6 +29,7 @@ const context: Context = {
   clock: systemClock,
   random: systemRandom,
   signal: interruption.signal,
+  checkClusterFormat: checkFormat,
   userId: process.getuid?.(),
   platform: process.platform,
   pid: process.pid,

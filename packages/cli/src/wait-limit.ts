@@ -1,6 +1,6 @@
 import { parseDuration } from '@wherry/formats';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from './context.ts';
-import { Failure } from './failure.ts';
 
 /** How long to wait for one step of a cluster's start: `up --timeout`, which is $WHERRY_TIMEOUT, or else the usual time. */
 export function waitLimitMs({ environment }: Pick<Context, 'environment'>, usualMs: number): number {

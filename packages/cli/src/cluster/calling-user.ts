@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { chmod, chown } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 import type { ClusterLayout } from './layout.ts';
 
 interface CallingUser {

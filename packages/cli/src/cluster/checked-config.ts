@@ -1,5 +1,5 @@
+import { Failure } from '@wherry/kubectl/failure';
 import { Ajv, type JSONSchemaType } from 'ajv';
-import { Failure } from '../failure.ts';
 import {
   type ClusterConfig,
   type DnsPorts,

@@ -1,4 +1,4 @@
-import { Failure } from '../failure.ts';
+import { Failure } from '@wherry/kubectl/failure';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
 import type { ExtraFlagChanges, ExtraFlags } from './extra-flags.ts';
 import { nodeAddress, type Subnet } from './subnet.ts';

@@ -1,7 +1,7 @@
 import type { Random } from '@wherry/daemon';
+import { Failure } from '@wherry/kubectl/failure';
 import { dockerAt } from '../engine/docker.ts';
 import type { EngineOutcome } from '../engine/provider.ts';
-import { Failure } from '../failure.ts';
 import { networksInUse } from '../nodes/network.ts';
 import {
   type ClusterConfig,

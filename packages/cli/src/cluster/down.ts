@@ -1,16 +1,16 @@
 import { existsSync } from 'node:fs';
+import type { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { endOrphans, stopDaemons } from '../daemons/stop.ts';
 import { reviveEngine } from '../engine/crash.ts';
 import { dockerAt, engineVersion } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
-import { Failure } from '../failure.ts';
 import { forgetAllFaults, readFaults } from '../lab/fault-records.ts';
 import { removeContainersAndNetwork, stopContainers } from '../nodes/containers.ts';
 import { removeControlGroups } from '../nodes/control-groups.ts';
 import { ownsNetwork } from '../nodes/network.ts';
-import type { Progress } from '../terminal/progress.ts';
 import type { ClusterConfig } from './config.ts';
 import type { ClusterLayout } from './layout.ts';
 import { removeFolder } from './remove-folder.ts';

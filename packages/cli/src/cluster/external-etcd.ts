@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { Failure } from '../failure.ts';
+import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterConfig } from './config.ts';
 
 /** An etcd that somebody else runs, in place of a store of the cluster's own. Files hold PEM texts. */

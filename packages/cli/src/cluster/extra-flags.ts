@@ -1,5 +1,5 @@
+import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonKind, DaemonSpec } from '../daemons/spec.ts';
-import { Failure } from '../failure.ts';
 
 /** Flags that the user gave to all daemons of a kind: by kind, then by name without dashes. */
 export type ExtraFlags = Readonly<Record<string, Readonly<Record<string, string>>>>;

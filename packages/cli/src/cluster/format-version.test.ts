@@ -5,7 +5,7 @@ import { systemRandom } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readJoined, writeJoined } from '../joining/joined-node.ts';
 import { createProgram } from '../program.ts';
-import { FORMAT_VERSION, UnknownFormat } from './format-version.ts';
+import { checkFormat, FORMAT_VERSION, UnknownFormat } from './format-version.ts';
 import { clusterLayout } from './layout.ts';
 import { withLock } from './lock.ts';
 import { readConfig, writeConfig } from './stored-config.ts';
@@ -25,7 +25,15 @@ describe.each([
   const file = () => join(layout().folder, name);
   const store = (formatVersion) => writeFileSync(file(), JSON.stringify({ formatVersion, name: 'x' }));
   const terminal = { out() {}, err() {} };
-  const program = () => createProgram({ home, terminal, random: systemRandom, environment: {}, pid: process.pid });
+  const program = () =>
+    createProgram({
+      home,
+      terminal,
+      random: systemRandom,
+      environment: {},
+      pid: process.pid,
+      checkClusterFormat: checkFormat,
+    });
 
   it('is written with the format version, and read without it', async () => {
     await write(layout(), { name: 'x' });

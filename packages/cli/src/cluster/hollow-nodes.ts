@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import type { CertificateWish } from '@wherry/pki';
 import type { DaemonSpec } from '../daemons/spec.ts';
-import { Failure } from '../failure.ts';
 import type { ClusterConfig } from './config.ts';
 import type { HostPlace } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';

@@ -1,11 +1,11 @@
 // What hollow nodes need of the API, and what is left of them when there are fewer.
 import { type ClusterRole, type ClusterRoleBinding, isNotFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { askProbe } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { lastWords } from '../daemons/start.ts';
-import { Failure } from '../failure.ts';
 import { waitLimitMs } from '../wait-limit.ts';
 import type { ClusterConfig } from './config.ts';
 import { hollowNodeNames, hollowUser, surplusNodes } from './hollow-nodes.ts';

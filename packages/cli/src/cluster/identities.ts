@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import { Failure, hasCode } from '@wherry/kubectl/failure';
 import {
   type CertificateWish,
   clientIdentities,
@@ -13,7 +14,6 @@ import {
   renderKubeconfig,
   writeWhole,
 } from '@wherry/pki';
-import { Failure, hasCode } from '../failure.ts';
 import { type ClusterConfig, clusterDomain, nodeAddresses, nodeNames, nodeNetworks, serviceIp } from './config.ts';
 import { hollowKubeconfigs, hollowWishes } from './hollow-nodes.ts';
 import { hostAddresses } from './host-place.ts';

@@ -1,5 +1,5 @@
 import { basename, dirname, resolve } from 'node:path';
-import { Failure } from '../failure.ts';
+import { Failure } from '@wherry/kubectl/failure';
 import { type ClusterLayout, clusterLayout } from './layout.ts';
 
 /** A kubeconfig that `wherry up` wrote lies in the folder of its cluster. @returns undefined where no cluster can be */

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { Failure } from '../failure.ts';
+import { Failure } from '@wherry/kubectl/failure';
 
 /** Where a cluster keeps what: everything below one folder. */
 export interface ClusterLayout {

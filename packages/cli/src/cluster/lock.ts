@@ -1,7 +1,7 @@
 import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdir, rm, rmdir } from 'node:fs/promises';
+import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { identify, type ProcessIdentity, stateOf } from '../daemons/process-identity.ts';
-import { Failure, hasCode } from '../failure.ts';
 import { checkFormat } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';
 

@@ -1,5 +1,5 @@
 import { createSocket } from 'node:dgram';
-import { hasCode } from '../failure.ts';
+import { hasCode } from '@wherry/kubectl/failure';
 
 /** The ports that clusters choose at random: above the usual ones, below NodePorts and what kernels give to clients. */
 export const RANDOM_PORTS_FROM = 20_000;

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import type { Random } from '@wherry/daemon';
-import { Failure } from '../failure.ts';
+import { Failure } from '@wherry/kubectl/failure';
 import {
   type ClusterConfig,
   type DnsPorts,

@@ -1,5 +1,5 @@
+import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonSpec } from '../daemons/spec.ts';
-import { Failure } from '../failure.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork, type PublishedPort } from './config.ts';
 import { PROXY_HEALTH_PORT } from './node-specs.ts';
 import { LOOPBACK, localAddresses } from './places.ts';

@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
+import { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import { ClusterContainer } from '../container/cluster-container.ts';
 import { downContainer, findLostContainer } from '../container/life-cycle.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
 import { engineVersion } from '../engine/docker.ts';
 import { findEndpoint } from '../engine/endpoint.ts';
-import { Failure } from '../failure.ts';
 import { readJoined } from '../joining/joined-node.ts';
-import { Progress } from '../terminal/progress.ts';
 import { removeSharedKubeconfig } from './calling-user.ts';
 import { down } from './down.ts';
 import { type ClusterLayout, clusterLayout } from './layout.ts';

@@ -1,12 +1,12 @@
+import { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { engineFinder, type FindEngine } from '../engine/provider.ts';
-import { Failure } from '../failure.ts';
 import { ensureSampleImages } from '../images/samples.ts';
 import { hollowWarning } from '../program.ts';
-import { Progress } from '../terminal/progress.ts';
 import { shareKubeconfig } from './calling-user.ts';
 import { checkFlags, NODES_DEFAULT, type UpFlags } from './config.ts';
 import { dataPlaneNotes } from './data-plane.ts';

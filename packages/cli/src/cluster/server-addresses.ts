@@ -1,7 +1,7 @@
 import { networkInterfaces } from 'node:os';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
-import { Failure } from '../failure.ts';
 import { type ClusterConfig, SEVERAL_MAX } from './config.ts';
 import { serverAddresses } from './places.ts';
 import { serverAddress } from './subnet.ts';

@@ -1,11 +1,11 @@
+import { table } from '@wherry/kubectl';
+import { Exit } from '@wherry/kubectl/failure';
 import type { StatusFlags } from '../commands/status.ts';
 import { portsOf, readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
 import { daemonStatuses } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { Exit } from '../failure.ts';
 import { requireKnown } from '../joining/joined-node.ts';
-import { table } from '../terminal/table.ts';
 import { dataPlaneNotes } from './data-plane.ts';
 import { clusterLayout } from './layout.ts';
 import { LOOPBACK } from './places.ts';

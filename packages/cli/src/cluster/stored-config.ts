@@ -1,5 +1,5 @@
 import { accessSync, constants } from 'node:fs';
-import { Failure, hasCode } from '../failure.ts';
+import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { ClusterConfig } from './config.ts';
 import { readVersioned, UnknownFormat, writeVersioned } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';

@@ -1,5 +1,5 @@
+import { Failure } from '@wherry/kubectl/failure';
 import ipaddr from 'ipaddr.js';
-import { Failure } from '../failure.ts';
 
 /** Addresses of a cluster's own: a /24, or a /64 of IPv6. Its gateway is this host once it is a Docker network. */
 export interface Subnet {

@@ -1,4 +1,4 @@
-import { describeError } from '../failure.ts';
+import { describeError } from '@wherry/kubectl/failure';
 
 /** What a command made so far, to be taken back in reverse order when it fails. */
 export class Undo {

@@ -1,6 +1,6 @@
+import { table } from '@wherry/kubectl';
 import { shippedPath, typedCommand } from '../bundles/invocation.ts';
 import type { Context } from '../context.ts';
-import { table } from '../terminal/table.ts';
 import type { ClusterConfig } from './config.ts';
 import { LOOPBACK } from './places.ts';
 import type { UpResult } from './up.ts';

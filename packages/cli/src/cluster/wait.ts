@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { type Lease, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, loadKubeconfig } from '@wherry/client';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { askProbe } from '../daemons/health.ts';
 import { stateOf } from '../daemons/process-identity.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import { lastWords } from '../daemons/start.ts';
-import { Failure } from '../failure.ts';
 import { waitLimitMs } from '../wait-limit.ts';
 import type { ClusterLayout } from './layout.ts';
 import { isServer } from './specs.ts';

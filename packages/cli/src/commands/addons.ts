@@ -1,7 +1,6 @@
+import { durationMs, type TargetFlags, withTarget } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import type { CommandDefinition } from '../context.ts';
-import { Failure } from '../failure.ts';
-import { durationMs } from '../kube/durations.ts';
-import { type TargetFlags, withTarget } from '../kube/options.ts';
 
 interface AddonsFlags extends TargetFlags {
   readonly advertiseServer?: string;
@@ -20,9 +19,8 @@ export const addonsCommands: CommandDefinition = (parent, context) => {
     .option('--metrics', 'also make metrics.k8s.io an API of the cluster, which a metrics-server of wherry answers')
     .option('--timeout <duration>', 'how long to wait for the API server; 0s is as long as it takes', '2m0s')
     .action(async (flags: AddonsFlags) => {
-      const [{ withSession }, { whenReady }, { ensureAddons }, { ensureMetricsApi }] = await Promise.all([
-        import('../kube/session.ts'),
-        import('../kube/when-ready.ts'),
+      const [{ whenReady, withSession }, { ensureAddons }, { ensureMetricsApi }] = await Promise.all([
+        import('@wherry/kubectl/lazy'),
         import('../cluster/addons.ts'),
         import('../cluster/metrics-objects.ts'),
       ]);

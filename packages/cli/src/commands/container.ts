@@ -1,7 +1,7 @@
+import { Failure } from '@wherry/kubectl/failure';
 import { clusterLayout } from '../cluster/layout.ts';
 import { portsOf, readContainerRecord } from '../container/record.ts';
 import type { CommandDefinition } from '../context.ts';
-import { Failure } from '../failure.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 /** `wherry container …`: what `up` runs for a cluster inside a container. Not for users. */

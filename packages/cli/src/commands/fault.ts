@@ -1,6 +1,6 @@
+import { Failure } from '@wherry/kubectl/failure';
 import { type Command, type CommandOptions, Option } from 'commander';
 import type { CommandDefinition } from '../context.ts';
-import { Failure } from '../failure.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 /** Where: in the cluster of `--name`, unless one of these is given. */

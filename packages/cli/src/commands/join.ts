@@ -1,7 +1,7 @@
+import { collectWhole } from '@wherry/kubectl';
 import { Option } from 'commander';
 import type { CommandDefinition } from '../context.ts';
 import type { JoinFlags } from '../joining/join.ts';
-import { collectWhole } from '../kube/options.ts';
 import { clusterOption } from './options.ts';
 
 /** `wherry join`: as kubeadm's, for workers. */

@@ -1,39 +1,42 @@
-import type { CommandDefinition } from '../context.ts';
 import {
+  annotateCommand,
   apiResourcesCommand,
   apiVersionsCommand,
+  applyCommand,
+  attachCommand,
+  authCommand,
+  autoscaleCommand,
+  certificateCommand,
   clusterInfoCommand,
+  completionCommand,
+  configCommand,
+  copyCommand,
+  cordonCommand,
+  createCommand,
+  deleteCommand,
+  describeCommand,
+  drainCommand,
+  editCommand,
+  eventsCommand,
+  execCommand,
   explainCommand,
-  versionCommand,
-} from '../verbs/api.ts';
-import { applyCommand } from '../verbs/apply.ts';
-import { authCommand } from '../verbs/auth.ts';
-import { autoscaleCommand } from '../verbs/autoscale.ts';
-import { certificateCommand } from '../verbs/certificate.ts';
-import { completionCommand } from '../verbs/completion.ts';
-import { configCommand } from '../verbs/config.ts';
-import { copyCommand } from '../verbs/copy.ts';
-import { createCommand } from '../verbs/create.ts';
-import { deleteCommand } from '../verbs/delete.ts';
-import { describeCommand } from '../verbs/describe.ts';
-import { editCommand } from '../verbs/edit.ts';
-import { eventsCommand } from '../verbs/events.ts';
-import { attachCommand, execCommand } from '../verbs/exec.ts';
-import { exposeCommand } from '../verbs/expose.ts';
-import { getCommand } from '../verbs/get.ts';
-import { annotateCommand, labelCommand } from '../verbs/label.ts';
-import { logsCommand } from '../verbs/logs.ts';
-import { cordonCommand, drainCommand, taintCommand, uncordonCommand } from '../verbs/nodes.ts';
-import { patchCommand } from '../verbs/patch.ts';
-import { portForwardCommand } from '../verbs/port-forward.ts';
-import { replaceCommand } from '../verbs/replace.ts';
-import { rolloutCommand } from '../verbs/rollout.ts';
-import { runCommand } from '../verbs/run.ts';
-import { scaleCommand } from '../verbs/scale.ts';
-import { setCommand } from '../verbs/set.ts';
-import { topCommand } from '../verbs/top.ts';
-import { waitCommand } from '../verbs/wait.ts';
-import { whyCommand } from '../verbs/why.ts';
+  exposeCommand,
+  getCommand,
+  labelCommand,
+  logsCommand,
+  patchCommand,
+  portForwardCommand,
+  replaceCommand,
+  rolloutCommand,
+  runCommand,
+  scaleCommand,
+  setCommand,
+  taintCommand,
+  topCommand,
+  uncordonCommand,
+  waitCommand,
+} from '@wherry/kubectl';
+import type { CommandDefinition } from '../context.ts';
 import { addonsCommands } from './addons.ts';
 import { containerCommands } from './container.ts';
 import { daemonCommands } from './daemon.ts';
@@ -52,6 +55,8 @@ import { storeCommands } from './store.ts';
 import { superviseCommand } from './supervise.ts';
 import { tokenCommands } from './token.ts';
 import { upCommand } from './up.ts';
+import { versionCommand } from './version.ts';
+import { whyCommand } from './why.ts';
 
 /** Commands that follow stand below this heading in `wherry --help`. */
 const heading =

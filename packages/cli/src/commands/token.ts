@@ -1,6 +1,6 @@
+import { collect, type TargetFlags, withTarget } from '@wherry/kubectl';
 import type { CommandDefinition } from '../context.ts';
 import type { CreateTokenFlags } from '../joining/tokens.ts';
-import { collect, type TargetFlags, withTarget } from '../kube/options.ts';
 
 /** `wherry token …`: kubeadm's, with which hosts are let in. */
 export const tokenCommands: CommandDefinition = (parent, context) => {

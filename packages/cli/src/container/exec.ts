@@ -1,8 +1,8 @@
 import type { Duplex } from 'node:stream';
+import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import type { Context } from '../context.ts';
 import { duplexOf } from '../engine/docker.ts';
-import { Failure } from '../failure.ts';
 
 export const ENTRYPOINT = '/opt/wherry/entrypoint.sh';
 

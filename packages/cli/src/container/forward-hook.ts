@@ -1,8 +1,8 @@
+import { Exit } from '@wherry/kubectl/failure';
 import type { Command } from 'commander';
 import { layoutOfKubeconfig } from '../cluster/kubeconfig-cluster.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import type { Context } from '../context.ts';
-import { Exit } from '../failure.ts';
 import { forwarded } from './forwarded-commands.ts';
 import { readContainerRecord } from './record.ts';
 
@@ -27,7 +27,7 @@ async function clusterOf(context: Context, action: Command): Promise<ClusterLayo
   if (action.options.some(({ flags }) => flags === '--name <cluster>'))
     return clusterLayout(context.home, action.opts<{ name: string }>().name);
   if (pathOf(action) !== 'why') return undefined;
-  const { kubeconfigFile } = await import('../kube/session.ts');
+  const { kubeconfigFile } = await import('@wherry/kubectl/lazy');
   return layoutOfKubeconfig(kubeconfigFile(context, action.opts()));
 }
 

@@ -1,4 +1,4 @@
-import { Failure } from '../failure.ts';
+import { Failure } from '@wherry/kubectl/failure';
 
 /** A command as it was typed and parsed. */
 export interface ParsedCommand {

@@ -3,12 +3,12 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { architectureOf, ensureImages, type LayerEntry, readProgress, tarPieces } from '@wherry/images';
+import type { Progress } from '@wherry/kubectl';
+import { describeError, Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { releaseFiles } from '../bundles/release.ts';
 import type { Context } from '../context.ts';
 import { unlessMissing } from '../engine/docker.ts';
-import { describeError, Failure } from '../failure.ts';
-import type { Progress } from '../terminal/progress.ts';
 import { type HostImage, hostImage } from './host-image.ts';
 
 /** Debian with a Node.js for the engine's architecture. */

@@ -1,6 +1,8 @@
 // `up` and `down` of a cluster inside a container. The same commands run in there, as root beside an engine of their own.
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Progress } from '@wherry/kubectl';
+import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
 import { checkFlags, NODES_DEFAULT, type UpFlags } from '../cluster/config.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { LOOPBACK } from '../cluster/places.ts';
@@ -12,9 +14,7 @@ import { stateOf } from '../daemons/process-identity.ts';
 import { killProcess } from '../daemons/stop.ts';
 import { connectEngine, unlessMissing } from '../engine/docker.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
-import { describeError, Exit, Failure } from '../failure.ts';
 import { homeLabel } from '../nodes/network.ts';
-import type { Progress } from '../terminal/progress.ts';
 import { ClusterContainer } from './cluster-container.ts';
 import {
   type ContainerRecord,

@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hasCode } from '@wherry/kubectl/failure';
 import type { PublishedPort } from '../cluster/config.ts';
 import { readVersioned, UnknownFormat, writeVersioned } from '../cluster/format-version.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { unreadable } from '../cluster/stored-config.ts';
 import type { ProcessIdentity } from '../daemons/process-identity.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
-import { hasCode } from '../failure.ts';
 
 /** What this machine knows of a cluster that runs inside a container. Everything else is in the container's volumes. */
 export interface ContainerRecord {

@@ -1,11 +1,11 @@
+import { table } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import { hostPlace } from '../cluster/host-place.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 import { knownSpecs, requireKnown } from '../joining/joined-node.ts';
 import { setAsideData } from '../store-commands/places.ts';
-import { table } from '../terminal/table.ts';
 import { signalProcess } from './process-identity.ts';
 import { type ObservedDaemon, observeDaemons } from './records.ts';
 import { restartDaemon } from './restart.ts';

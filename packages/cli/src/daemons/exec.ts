@@ -1,5 +1,5 @@
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
 import { daemonKinds } from './spec.ts';
 import { daemonProgram } from './start.ts';

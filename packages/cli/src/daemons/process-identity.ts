@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { hasCode } from '../failure.ts';
+import { hasCode } from '@wherry/kubectl/failure';
 import { psEnvironment } from './process-list.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { hasCode } from '../failure.ts';
+import { hasCode } from '@wherry/kubectl/failure';
 
 export interface ListedProcess {
   readonly pid: number;

@@ -1,6 +1,6 @@
+import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 import { observeDaemons } from './records.ts';
 import type { DaemonSpec } from './spec.ts';
 import { daemonProgram, desiredDaemon, startDaemon } from './start.ts';

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { Failure } from '../failure.ts';
+import { Failure } from '@wherry/kubectl/failure';
 
 /** Of a failing program's output, this much is shown. */
 const OUTPUT_CHARACTERS_MAX = 4000;

@@ -1,9 +1,9 @@
 import { watch } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
+import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { clusterLayout } from '../cluster/layout.ts';
 import { requireConfig } from '../cluster/stored-config.ts';
 import type { Context } from '../context.ts';
-import { Failure, hasCode } from '../failure.ts';
 import { select } from './actions.ts';
 import { observeDaemons } from './records.ts';
 import { logPath } from './start.ts';

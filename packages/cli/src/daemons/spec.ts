@@ -1,4 +1,4 @@
-import { Failure } from '../failure.ts';
+import { Failure } from '@wherry/kubectl/failure';
 
 export const daemonKinds = [
   'store',

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 import type { DaemonSpec } from './spec.ts';
 import { daemonEnvironment, daemonProgram } from './start.ts';
 

@@ -1,11 +1,11 @@
 import { getCondition, type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { describeError } from '@wherry/kubectl/failure';
 import { clusterDomain } from '../cluster/config.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { adminClient, notReadyReason, problemOf } from '../cluster/wait.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { describeError } from '../failure.ts';
 import { waitLimitMs } from '../wait-limit.ts';
 import { type Check, fail, ok, skip } from './check.ts';
 import { connectArguments } from './connect-script.ts';

@@ -1,3 +1,4 @@
+import { Exit } from '@wherry/kubectl/failure';
 import { type ClusterConfig, nodeNames, nodeNetwork, usualPorts } from '../cluster/config.ts';
 import { readDataPlane } from '../cluster/data-plane.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
@@ -13,7 +14,6 @@ import { decideEngine } from '../engine/decide.ts';
 import { dockerAt, type EngineInfo, probeEngine } from '../engine/docker.ts';
 import { describeEndpoint, findEndpoint } from '../engine/endpoint.ts';
 import { readHostFacts } from '../engine/host-facts.ts';
-import { Exit } from '../failure.ts';
 import { readJoined } from '../joining/joined-node.ts';
 import { anchorPid } from '../nodes/anchors.ts';
 import { type Check, describeCheck, fail, ok, skip, warn } from './check.ts';

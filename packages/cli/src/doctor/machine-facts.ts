@@ -1,9 +1,9 @@
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statfsSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
 import { findProgram } from '../engine/host-facts.ts';
-import { describeError, Failure, hasCode } from '../failure.ts';
 import type { Cgroups, Disk, Firewall, PacketFilters, Resolver } from './machine-checks.ts';
 
 const CGROUP = '/sys/fs/cgroup';

@@ -1,9 +1,9 @@
 // The part of `wherry doctor` that `up` runs.
 import { commandRunner } from '@wherry/daemon';
+import type { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import { type ClusterConfig, clusterCidrsOf, nodeNetwork } from '../cluster/config.ts';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
-import type { Progress } from '../terminal/progress.ts';
 import { type Check, describeCheck, fail, ok } from './check.ts';
 import { connectArguments } from './connect-script.ts';
 import { checkCgroups, checkDisk, checkResolver, firewallCure } from './machine-checks.ts';

@@ -1,6 +1,6 @@
+import { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
-import { Progress } from '../terminal/progress.ts';
 import { readHostFacts } from './host-facts.ts';
 import { ensureEngine } from './provider.ts';
 import { runtimeFlags, stopEngine } from './start-engine.ts';

@@ -1,8 +1,8 @@
 import { rm } from 'node:fs/promises';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import type { ProcessIdentity } from '../daemons/process-identity.ts';
 import { killProcess } from '../daemons/stop.ts';
-import { Failure } from '../failure.ts';
 import { engineVersion } from './docker.ts';
 import { usualDockerHost } from './endpoint.ts';
 import { readHostFacts } from './host-facts.ts';

@@ -5,8 +5,8 @@ import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
+import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import Docker from 'dockerode';
-import { describeError, Failure, hasCode } from '../failure.ts';
 import type { Endpoint } from './endpoint.ts';
 
 const SOCKET = 'unix://';

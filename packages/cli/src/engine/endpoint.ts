@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { Failure, hasCode } from '../failure.ts';
 
 export const usualDockerHost = 'unix:///var/run/docker.sock';
 

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { hostname, release } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { hasCode } from '../failure.ts';
 import { type Capability, capabilityNames, missingCapabilities } from './capabilities.ts';
 
 /** What this machine is and has, as far as a Docker engine is concerned. */

@@ -1,6 +1,6 @@
+import type { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
-import type { Progress } from '../terminal/progress.ts';
 import { decideEngine, indispensable } from './decide.ts';
 import { engineVersion, probeEngine } from './docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from './endpoint.ts';

@@ -3,6 +3,7 @@ import { createReadStream, existsSync } from 'node:fs';
 import { lstat, readdir, readFile, readlink } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { ensureImages, type LayerEntry, readProgress } from '@wherry/images';
+import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { clusterLayout } from '../cluster/layout.ts';
 import { ClusterContainer } from '../container/cluster-container.ts';
@@ -11,7 +12,6 @@ import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
 import { connectEngine, dockerThrough, engineVersion, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import { findEndpoint } from '../engine/endpoint.ts';
-import { Failure } from '../failure.ts';
 import { echoImages } from './echo-image.ts';
 
 /** Makes the sample images, or says that they are there. */

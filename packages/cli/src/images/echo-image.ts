@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@wherry/images';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { findProgram } from '../engine/host-facts.ts';
-import { Failure } from '../failure.ts';
 import { librariesOf } from './linked-libraries.ts';
 
 /** The versions that the tour rolls between. They differ only in what they answer. */

@@ -1,9 +1,9 @@
 import { ensureImages } from '@wherry/images';
+import type { Progress } from '@wherry/kubectl';
+import { describeError } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
-import { describeError } from '../failure.ts';
-import type { Progress } from '../terminal/progress.ts';
 import { echoImages } from './echo-image.ts';
 
 /** Makes the images of the tour. A cluster is of use without them, so a failure is told and no more. */

@@ -1,7 +1,7 @@
 import type { Secret } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { VerbError } from '../kube/verb-error.ts';
+import { VerbError } from '@wherry/kubectl';
 
 export const TOKEN_NAMESPACE = 'kube-system';
 export const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';

@@ -1,9 +1,9 @@
 import type { ConfigMap } from '@wherry/api';
 import { resources } from '@wherry/api';
 import { objectPath, readBody, type ServerConnection, undiciTransport } from '@wherry/client';
+import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import { isDetachedSignature } from '@wherry/pki';
 import type { Context } from '../context.ts';
-import { describeError, Failure, hasCode } from '../failure.ts';
 import type { TokenText } from './bootstrap-token.ts';
 import {
   authorityHashes,

@@ -2,9 +2,9 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
 import { commandRunner, removeIptablesChains, removeNftTables } from '@wherry/daemon';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
-import { Failure } from '../failure.ts';
 
 /** A host and port, as `wherry join` is given them. */
 export interface Endpoint {

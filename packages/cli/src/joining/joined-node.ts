@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { clusterCidr, clusterCidrsOf, clusterDomain, dnsIp } from '../cluster/config.ts';
 import { readVersioned, UnknownFormat, writeVersioned } from '../cluster/format-version.ts';
 import type { HostPlace } from '../cluster/host-place.ts';
@@ -8,7 +9,6 @@ import { daemonSpecs } from '../cluster/specs.ts';
 import { requireConfig } from '../cluster/stored-config.ts';
 import { ipv6PodNetwork } from '../cluster/subnet.ts';
 import type { DaemonSpec } from '../daemons/spec.ts';
-import { Failure, hasCode } from '../failure.ts';
 
 /** This host as a node of a cluster whose control plane is elsewhere: what `join` decided. */
 export interface JoinedNode {

@@ -1,4 +1,6 @@
 import { existsSync } from 'node:fs';
+import { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import { clusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
 import { removeFolder } from '../cluster/remove-folder.ts';
@@ -8,9 +10,7 @@ import { observeDaemons } from '../daemons/records.ts';
 import { daemonProgram } from '../daemons/start.ts';
 import { endOrphans, stopDaemons } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
-import { Failure } from '../failure.ts';
 import { removeContainers } from '../nodes/containers.ts';
-import { Progress } from '../terminal/progress.ts';
 import { removeNetworkTraces } from './host.ts';
 import { type JoinedNode, readJoined } from './joined-node.ts';
 

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { resources } from '@wherry/api';
 import { createClient, loadKubeconfig } from '@wherry/client';
+import type { Progress } from '@wherry/kubectl';
+import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { startDaemons } from '../cluster/start-daemons.ts';
 import { Undo } from '../cluster/undo.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { lastWords } from '../daemons/start.ts';
-import { describeError, Failure } from '../failure.ts';
-import type { Progress } from '../terminal/progress.ts';
 import { hasCertificate } from './bootstrap-files.ts';
 import { type JoinedNode, joinedFiles, joinedSpecs } from './joined-node.ts';
 

@@ -1,5 +1,5 @@
 import { rfc3339 } from '@wherry/formats';
-import { alignTabs } from '../printers/tabs.ts';
+import { alignTabs } from '@wherry/kubectl';
 import { type BootstrapToken, tokenText } from './bootstrap-token.ts';
 
 const header = ['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS'];

@@ -1,10 +1,9 @@
 import { type ConfigMap, isAlreadyExists, isNotFound, resources } from '@wherry/api';
+import type { TargetFlags } from '@wherry/kubectl';
+import { durationMs, VerbError } from '@wherry/kubectl';
+import { describeError } from '@wherry/kubectl/failure';
+import { type Session, withSession } from '@wherry/kubectl/lazy';
 import type { Context } from '../context.ts';
-import { describeError } from '../failure.ts';
-import { durationMs } from '../kube/durations.ts';
-import type { TargetFlags } from '../kube/options.ts';
-import { type Session, withSession } from '../kube/session.ts';
-import { VerbError } from '../kube/verb-error.ts';
 import {
   type BootstrapToken,
   checkToken,

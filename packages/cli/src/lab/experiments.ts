@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { decodeText } from '@wherry/client';
+import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, type Experiment, readExperiment } from '@wherry/lab';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 
 const ENDING = '.yaml';
 /** Files are numbered, so that a listing has the order in which they are best done. */

@@ -1,11 +1,11 @@
 import { formatDuration, parseDuration } from '@wherry/formats';
+import { table } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import { checkRequest, describeFault, type FaultRequest, faultNames, isFaultName } from '@wherry/lab';
 import { clusterLayout } from '../cluster/layout.ts';
 import type { AddFlags, SiteFlags } from '../commands/fault.ts';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 import { requireKnown } from '../joining/joined-node.ts';
-import { table } from '../terminal/table.ts';
 import { beginFault, endAllFaults, endFault, keepFaults } from './fault-desk.ts';
 import { readFaults } from './fault-records.ts';
 import { composeSite } from './sites/compose.ts';

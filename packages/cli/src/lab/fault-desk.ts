@@ -1,12 +1,12 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { randomSuffix } from '@wherry/daemon';
+import { describeError, Failure } from '@wherry/kubectl/failure';
 import { type DoneStep, type FaultRequest, perform, undo } from '@wherry/lab';
 import { commandLineFile } from '../bundles/programs.ts';
 import { Locked, withLock } from '../cluster/lock.ts';
 import type { Context } from '../context.ts';
 import { identify, stateOf } from '../daemons/process-identity.ts';
-import { describeError, Failure } from '../failure.ts';
 import { type FaultRecord, forgetFault, readFaults, writeFault } from './fault-records.ts';
 import type { FaultSite } from './sites/site.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { request } from 'node:http';
 import type { Fault } from '@wherry/daemon';
-import { Failure, hasCode } from '../failure.ts';
+import { Failure, hasCode } from '@wherry/kubectl/failure';
 
 const ANSWER_MS_MAX = 5000;
 

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hasCode } from '@wherry/kubectl/failure';
 import type { DoneStep, FaultRequest } from '@wherry/lab';
 import { writeWhole } from '@wherry/pki';
 import type { ProcessIdentity } from '../daemons/process-identity.ts';
-import { hasCode } from '../failure.ts';
 
 /** A fault that somebody made: written down before it is there, so that whoever comes later can end it. */
 export interface FaultRecord {

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Experiment, Faults, LabCluster } from '@wherry/lab';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 import { connectionOf, runWherry } from './lab-cluster.ts';
 
 /** Commands about what a cluster of ours consists of. */

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { formatDuration } from '@wherry/formats';
+import { table } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import { describeStep, experimentSchema } from '@wherry/lab';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
-import { table } from '../terminal/table.ts';
 import { allExperiments, findExperiment } from './experiments.ts';
 import { allRuns, findRun } from './runs.ts';
 

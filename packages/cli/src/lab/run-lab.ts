@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { seededRandom } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
+import { Exit, Failure } from '@wherry/kubectl/failure';
 import {
   type Experiment,
   type Faults,
@@ -20,7 +21,6 @@ import type { RunFlags } from '../commands/lab.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
-import { Exit, Failure } from '../failure.ts';
 import { findExperiment, isExperimentFile } from './experiments.ts';
 import { beginFault, endFault } from './fault-desk.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import { type PageAssets, type RunResult, renderReport } from '@wherry/lab';
 import { writeWhole } from '@wherry/pki';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 
 /** No cluster can have this name. */
 const folderOf = (context: Context): string => join(context.home, '.lab');

@@ -1,4 +1,4 @@
-import { Failure } from '../failure.ts';
+import { Failure } from '@wherry/kubectl/failure';
 
 /** What the lab refuses is the user's mistake, not a defect: it is told in a sentence, without a stack. */
 export function spoken<T>(work: () => T): T {

@@ -1,3 +1,4 @@
+import { Failure } from '@wherry/kubectl/failure';
 import { type ClusterConfig, nodeAddresses, nodeNames } from '../cluster/config.ts';
 import { hostPlace } from '../cluster/host-place.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
@@ -10,7 +11,6 @@ import { restartDaemon } from '../daemons/restart.ts';
 import { killDaemon } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
-import { Failure } from '../failure.ts';
 import { ensureAnchor } from './anchors.ts';
 import { killContainers } from './containers.ts';
 

@@ -1,8 +1,8 @@
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
-import { Failure } from '../failure.ts';
 import { anchorPid } from './anchors.ts';
 
 /**

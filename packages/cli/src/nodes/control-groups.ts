@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, rmdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
-import { hasCode } from '../failure.ts';
 
 /** Removes the control groups that kubelets of virtual nodes made for their pods. The containers must have gone. */
 export async function removeControlGroups(context: Context, cluster: string): Promise<void> {

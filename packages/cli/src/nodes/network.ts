@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
+import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import type { Subnet } from '../cluster/subnet.ts';
 import { hasStatus } from '../engine/docker.ts';
-import { Failure } from '../failure.ts';
 
 export const clusterLabel = 'io.wherry.cluster';
 export const nodeLabel = 'io.wherry.node';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import { clusterLayout } from '../cluster/layout.ts';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 
 export interface PlaceOptions {
   /** The cluster; also in its kubeconfigs. */

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import { clientIdentities, nodeClientName, readPair, renderKubeconfig, writeWhole } from '@wherry/pki';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';
 
 export interface KubeconfigOptions extends PlaceOptions {

@@ -1,8 +1,8 @@
 import { copyFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import { clientIdentities, ensureTree, nodeServingName, nodeWishes } from '@wherry/pki';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 import { serverNames } from './addresses.ts';
 import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';
 import { report } from './init.ts';

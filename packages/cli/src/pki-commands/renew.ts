@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { formatDuration } from '@wherry/formats';
+import { table } from '@wherry/kubectl';
 import { type Listed, listTree, type Pair, readPair, renew, writeWhole } from '@wherry/pki';
 import type { Context } from '../context.ts';
-import { table } from '../terminal/table.ts';
 import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';
 
 export interface RenewOptions extends PlaceOptions {

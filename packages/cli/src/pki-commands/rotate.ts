@@ -1,4 +1,6 @@
 import { resources } from '@wherry/api';
+import { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import { advanceRotation, authorities, beginRotation, type RotationPhase, rotationPhases } from '@wherry/pki';
 import { shareKubeconfig } from '../cluster/calling-user.ts';
 import { type ClusterConfig, nodeNames } from '../cluster/config.ts';
@@ -11,8 +13,6 @@ import { adminClient } from '../cluster/wait.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { stopDaemons } from '../daemons/stop.ts';
-import { Failure } from '../failure.ts';
-import { Progress } from '../terminal/progress.ts';
 import { waitForPublishedAuthority } from './published-authority.ts';
 
 export interface RotateOptions {

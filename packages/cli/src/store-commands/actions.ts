@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
+import { table } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
-import { table } from '../terminal/table.ts';
 import { type ConnectionFlags, storeConnection } from './connection.ts';
 import { operate } from './operate.ts';
 import { noteAdded, noteRemoved, setAsideData } from './places.ts';

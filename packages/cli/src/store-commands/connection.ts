@@ -1,8 +1,8 @@
 import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import { clusterLayout } from '../cluster/layout.ts';
 import { requireConfig } from '../cluster/stored-config.ts';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
 
 export interface ConnectionFlags {
   readonly name: string;

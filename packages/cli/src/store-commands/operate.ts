@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { daemonProgram } from '../daemons/start.ts';
-import { Failure } from '../failure.ts';
 
 /**
  * Has the store's own program do something: it alone knows the store's protocols and files, and nothing of it may be

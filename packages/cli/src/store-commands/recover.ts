@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { table } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
 import { hostPlace } from '../cluster/host-place.ts';
 import { clusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
@@ -10,9 +12,7 @@ import { observeDaemons } from '../daemons/records.ts';
 import { restartDaemon } from '../daemons/restart.ts';
 import { flagOf } from '../daemons/spec.ts';
 import { stopDaemon } from '../daemons/stop.ts';
-import { Failure } from '../failure.ts';
 import { knownSpecs } from '../joining/joined-node.ts';
-import { table } from '../terminal/table.ts';
 import { type ConnectionFlags, type StoreConnection, storeConnection } from './connection.ts';
 import { operate } from './operate.ts';
 import { storePlaces, writeMembers } from './places.ts';

@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import { clusterLayout } from '../cluster/layout.ts';
 import { storeSpecs } from '../cluster/server-specs.ts';
 import { requireConfig, writeConfig } from '../cluster/stored-config.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { flagOf } from '../daemons/spec.ts';
-import { Failure } from '../failure.ts';
 import { operate } from './operate.ts';
 import { writeMembers } from './places.ts';
 

@@ -1,12 +1,18 @@
 import { type ApiObject, isNotFound, resources } from '@wherry/api';
 import { pollUntil } from '@wherry/client';
+import { errorText, isRefusal, VerbError } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import {
+  Discovery,
+  type Manifest,
+  parseManifest,
+  place,
+  readManifests,
+  type Session,
+  scopeOf,
+  withSession,
+} from '@wherry/kubectl/lazy';
 import type { Context } from '../context.ts';
-import { Failure } from '../failure.ts';
-import { Discovery } from '../kube/discovery.ts';
-import { type Manifest, parseManifest, place, readManifests, scopeOf } from '../kube/edit-objects.ts';
-import { errorText, isRefusal } from '../kube/error-text.ts';
-import { type Session, withSession } from '../kube/session.ts';
-import { VerbError } from '../kube/verb-error.ts';
 import type { ManifestSource } from '../library/protocol.ts';
 
 const USABLE_MS_MAX = 60_000;

@@ -1,10 +1,10 @@
 import { basename } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planInCompose } from '@wherry/lab';
 import type { ContainerInspectInfo as Container } from 'dockerode';
 import type { Context } from '../../context.ts';
 import { saysLeader } from '../../daemons/health.ts';
 import { runProgram } from '../../daemons/run-program.ts';
-import { Failure } from '../../failure.ts';
 import { spoken } from '../spoken.ts';
 import { leaderProbes } from './leader-probes.ts';
 import { type FaultSite, outsideFolder } from './site.ts';

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasCode } from '@wherry/kubectl/failure';
 import { daemonKindAt } from '../../bundles/programs.ts';
 import { identify, type ProcessIdentity } from '../../daemons/process-identity.ts';
-import { hasCode } from '../../failure.ts';
 
 /** A daemon of `wherry daemon exec`, with all that it takes to start it again. */
 export interface HostDaemon {

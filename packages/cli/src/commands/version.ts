@@ -1,0 +1,15 @@
+import { type TargetFlags, withTarget } from '@wherry/kubectl';
+import type { CommandDefinition } from '../context.ts';
+
+export interface VersionFlags extends TargetFlags {
+  readonly client?: boolean;
+  readonly output?: string;
+}
+
+export const versionCommand: CommandDefinition = (parent, context) => {
+  withTarget(parent.command('version'))
+    .description('Show the versions of wherry and of the server')
+    .option('--client', 'only that of wherry')
+    .option('-o, --output <format>', 'yaml or json')
+    .action(async (flags: VersionFlags) => (await import('../version/version.ts')).version(context, flags));
+};

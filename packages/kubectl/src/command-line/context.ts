@@ -1,0 +1,19 @@
+import type { Clock } from '@wherry/daemon';
+import type { Command } from 'commander';
+import type { Terminal } from '../terminal/terminal.ts';
+
+/** What a command needs from the process that it runs in. */
+export interface Context {
+  /** $WHERRY_HOME: holds one folder per local cluster, with that cluster's kubeconfig. */
+  readonly home: string;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly terminal: Terminal;
+  readonly clock: Clock;
+  /** Aborted by SIGINT and SIGTERM. */
+  readonly signal: AbortSignal;
+  /** Called before a local cluster's kubeconfig is used. @throws Failure if this release cannot read the folder's format */
+  readonly checkClusterFormat: (folder: string) => void;
+}
+
+/** Adds one command to its parent. The action imports the implementation, so that other commands do not load it. */
+export type CommandDefinition = (parent: Command, context: Context) => void;

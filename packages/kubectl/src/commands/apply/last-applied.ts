@@ -1,0 +1,35 @@
+import type { ApiObject } from '@wherry/api';
+import { goJson, parseJson } from '@wherry/formats';
+import { VerbError } from '../../errors/command-error.ts';
+
+/** kubectl's own, in kubectl's encoding: the two can take turns on one object. */
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+/** The manifest with itself as annotation, for the next apply to see what has been dropped. */
+export function annotated(manifest: ApiObject): ApiObject {
+  const { [LAST_APPLIED]: _, ...given } = manifest.metadata?.annotations ?? {};
+  // An annotation without a value is empty; any other field without one is unset.
+  const annotations = Object.fromEntries(Object.entries(given).map(([key, value]) => [key, value ?? '']));
+  const plain = { ...manifest, metadata: { ...manifest.metadata, annotations } };
+  const text = `${goJson(plain)}\n`;
+  return { ...plain, metadata: { ...plain.metadata, annotations: { ...annotations, [LAST_APPLIED]: text } } };
+}
+
+/** A null in an applied manifest deletes a field, so a new object is created without those fields. */
+export function withoutNullFields<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(withoutNullFields) as T;
+  const fields = Object.entries(value).filter(([, field]) => field !== null);
+  return Object.fromEntries(fields.map(([key, field]) => [key, withoutNullFields(field)])) as T;
+}
+
+/** @returns undefined when the object was never applied */
+export function lastAppliedOf(live: ApiObject): Readonly<Record<string, unknown>> | undefined {
+  const text = live.metadata?.annotations?.[LAST_APPLIED];
+  if (text === undefined) return undefined;
+  try {
+    return parseJson(text) as Readonly<Record<string, unknown>>;
+  } catch (cause) {
+    throw new VerbError(`the annotation ${LAST_APPLIED} of ${live.metadata?.name} is no JSON`, { cause });
+  }
+}

@@ -1,0 +1,33 @@
+import { resources, type Service } from '@wherry/api';
+import type { Context } from '../../command-line/context.ts';
+import type { TargetFlags } from '../../command-line/flags.ts';
+import { withSession } from '../../session/session.ts';
+
+export function clusterInfo(context: Context, flags: TargetFlags): Promise<void> {
+  return withSession(context, flags, async ({ client, connection }) => {
+    const { items } = await client.list(resources.services, {
+      namespace: 'kube-system',
+      labelSelector: 'kubernetes.io/cluster-service=true',
+    });
+    context.terminal.out(`Kubernetes control plane is running at ${connection.server}`);
+    for (const service of items) {
+      context.terminal.out(`${titleOf(service)} is running at ${addressOf(connection.server, service)}`);
+    }
+  });
+}
+
+function titleOf({ metadata }: Service): string {
+  return metadata?.labels?.['kubernetes.io/name'] ?? metadata?.name ?? '';
+}
+
+/** Its load balancer's address, or the way to it through the API server. */
+function addressOf(server: string, { metadata, spec, status }: Service): string {
+  const [ingress] = status?.loadBalancer?.ingress ?? [];
+  const [port] = spec?.ports ?? [];
+  if (ingress !== undefined) {
+    return (spec?.ports ?? []).map((one) => `http://${ingress.ip ?? ingress.hostname}:${one.port}`).join(' ');
+  }
+  const scheme = port?.name === 'https' || port?.port === 443 ? 'https:' : '';
+  const name = `${scheme}${metadata?.name}${port?.name === undefined ? '' : `:${port.name}`}`;
+  return `${server}/api/v1/namespaces/${metadata?.namespace}/services/${name}/proxy`;
+}

@@ -1,0 +1,51 @@
+import type { ApiObject } from '@wherry/api';
+import type { Context } from '../../command-line/context.ts';
+import { dryRunOf } from '../../command-line/dry-run.ts';
+import { Problems } from '../../command-line/error-reporter.ts';
+import { fieldValidationOf } from '../../command-line/validation.ts';
+import { VerbError } from '../../errors/command-error.ts';
+import { type Manifest, place, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
+import { report } from '../../objects/report.ts';
+import { withSession } from '../../session/session.ts';
+import { annotated } from '../apply/last-applied.ts';
+import type { CreateFlags } from './command.ts';
+
+export async function createFromFiles(context: Context, flags: CreateFlags): Promise<void> {
+  if (flags.filename === undefined) throw new VerbError('must specify one of -f and -k');
+  const manifests = await readManifests(flags.filename, flags.recursive);
+  if (manifests.length === 0) throw new VerbError('no objects passed to create');
+  await createAll(context, flags, manifests);
+}
+
+/** Creates one object that was made from flags. */
+export function createOne(context: Context, flags: CreateFlags, object: ApiObject): Promise<void> {
+  return createAll(context, flags, [{ object, source: '' }]);
+}
+
+async function createAll(context: Context, flags: CreateFlags, manifests: readonly Manifest[]): Promise<void> {
+  const strategy = dryRunOf(flags.dryRun);
+  await withSession(context, flags, async (session) => {
+    const problems = new Problems(context);
+    for (const { object: manifest, source } of manifests) {
+      const placed = await problems.attempt(() => place(session, manifest, source));
+      if (placed === undefined) continue;
+      const { resource, namespace } = placed;
+      const object = withoutVersion(flags.saveConfig === true ? annotated(placed.object) : placed.object);
+      // A client dry run prints what was written, not where it would go.
+      const shown =
+        namespace !== undefined && !session.namespaceGiven ? { ...object, metadata: manifest.metadata } : object;
+      const options = {
+        ...scopeOf(namespace),
+        dryRun: strategy === 'server',
+        fieldManager: 'wherry-create',
+        fieldValidation: fieldValidationOf(flags.validate ?? true),
+      };
+      const created = await problems.attempt(
+        async () => (strategy === 'client' ? (shown as ApiObject) : session.client.create(resource, object, options)),
+        source === '' ? undefined : `when creating "${source}"`,
+      );
+      if (created === undefined) continue;
+      await report(context, flags, resource, created, 'created');
+    }
+  });
+}

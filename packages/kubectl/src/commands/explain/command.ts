@@ -1,0 +1,16 @@
+import type { CommandDefinition } from '../../command-line/context.ts';
+import { type TargetFlags, withTarget } from '../../command-line/flags.ts';
+
+export interface ExplainFlags extends TargetFlags {
+  readonly recursive?: boolean;
+  readonly apiVersion?: string;
+}
+
+export const explainCommand: CommandDefinition = (parent, context) => {
+  withTarget(parent.command('explain'))
+    .description('Show the fields of a type: wherry explain deployment.spec.strategy')
+    .argument('<type.path>', 'type, and the path of a field')
+    .option('--recursive', 'all fields below, by name and type only')
+    .option('--api-version <group/version>', 'of this version of the API')
+    .action(async (path: string, flags: ExplainFlags) => (await import('./explain.ts')).explain(context, path, flags));
+};

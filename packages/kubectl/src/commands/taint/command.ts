@@ -1,0 +1,25 @@
+import type { CommandDefinition } from '../../command-line/context.ts';
+import {
+  type SelectorFlags,
+  type TargetFlags,
+  type WriteFlags,
+  withTarget,
+  withWrite,
+} from '../../command-line/flags.ts';
+
+export interface TaintFlags extends TargetFlags, SelectorFlags, WriteFlags {
+  readonly overwrite?: boolean;
+}
+
+export const taintCommand: CommandDefinition = (parent, context) => {
+  withWrite(withTarget(parent.command('taint')))
+    .description('Keep pods off nodes: wherry taint node node-1 gpu=yes:NoSchedule, and gpu- to remove')
+    .argument('<type>', 'node')
+    .argument('[words...]', 'names of nodes, then key=value:Effect to set and key:Effect- or key- to remove')
+    .option('-l, --selector <labels>', 'nodes with these labels')
+    .option('--all', 'all nodes')
+    .option('--overwrite', 'replace values that are set already')
+    .action(async (type: string, words: readonly string[], flags: TaintFlags) =>
+      (await import('./taint.ts')).taint(context, type, words, flags),
+    );
+};

@@ -1,0 +1,125 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import { buffer as readAll } from 'node:stream/consumers';
+import { type ApiObject, jsonKind } from '@wherry/api';
+import { readDocuments, type Source, yamlProblem } from '@wherry/client';
+import { VerbError } from '../errors/command-error.ts';
+import { describeError } from '../errors/failure.ts';
+
+const EXTENSIONS = new Set(['.yaml', '.yml', '.json']);
+
+/** An object and where it was read. */
+export interface Manifest {
+  readonly object: ApiObject;
+  /** As messages name it: a path, a URL or `STDIN`. */
+  readonly source: string;
+}
+
+/** Objects of files, folders, URLs and `-` (standard input), in their order; lists are taken apart. */
+export async function readManifests(paths: readonly string[], recursive = false): Promise<readonly Manifest[]> {
+  const manifests: Manifest[] = [];
+  for (const path of paths) {
+    for (const [source, content] of await contentsOf(path, recursive)) {
+      for (const object of parseManifest(content, source)) manifests.push({ object, source });
+    }
+  }
+  return manifests;
+}
+
+async function contentsOf(path: string, recursive: boolean): Promise<readonly (readonly [string, Source])[]> {
+  if (path === '-') return [['STDIN', await readAll(process.stdin)]];
+  if (/^https?:\/\//.test(path)) {
+    const response = await fetch(path).catch((cause: unknown) => {
+      throw new VerbError(`unable to read URL "${path}": ${describeError(cause)}`, { cause });
+    });
+    if (!response.ok)
+      throw new VerbError(`unable to read URL "${path}", server reported ${response.status} ${response.statusText}`);
+    return [[path, await response.bytes()]];
+  }
+  return filesOf(path, recursive);
+}
+
+/** @param source where the text came from, for messages */
+export function parseManifest(content: Source, source: string): readonly ApiObject[] {
+  let documents: readonly unknown[];
+  try {
+    documents = readDocuments(content);
+  } catch (cause) {
+    throw new VerbError(`error parsing ${source}: error converting YAML to JSON: ${yamlProblem(cause)}`, { cause });
+  }
+  return documents.flatMap((document) => flatten(document, source));
+}
+
+function flatten(document: unknown, source: string): readonly ApiObject[] {
+  if (typeof document !== 'object' || document === null || Array.isArray(document)) {
+    throw new VerbError(`error parsing ${source}: a document is not an object`);
+  }
+  const object = document as ApiObject & { readonly items?: readonly unknown[] | null };
+  const missing = (['apiVersion', 'kind'] as const).filter(
+    (key) => typeof object[key] !== 'string' || object[key] === '',
+  );
+  if (missing.length > 0) {
+    const [first, second] = missing.map((key) => `${key} not set`);
+    const what = second === undefined ? first : `[${first}, ${second}]`;
+    throw new VerbError(`error validating "${source}": error validating data: ${what}`);
+  }
+  const { apiVersion, kind = '', items } = object;
+  // For kubectl whatever has `items` is a list, and the items of a typed list may leave out their type.
+  if (items !== null && !Array.isArray(items)) {
+    const problem = metadataProblem(object.metadata);
+    if (problem !== undefined) throw new VerbError(`unable to decode "${source}": json: cannot unmarshal ${problem}`);
+    return [object];
+  }
+  const isUntyped = (item: unknown): item is object =>
+    typeof item === 'object' && item !== null && !('kind' in item) && !('apiVersion' in item);
+  return (items ?? []).flatMap((item: unknown) =>
+    flatten(isUntyped(item) ? { apiVersion, kind: kind.replace(/List$/, ''), ...item } : item, source),
+  );
+}
+
+/** The first value of a wrong type among those that verbs read or add to, in Go's words. The server checks the rest. */
+function metadataProblem(metadata: ApiObject['metadata']): string | undefined {
+  const wrong = (value: unknown, kind: string, field: string, goType: string): string | undefined =>
+    value === undefined || value === null || jsonKind(value) === kind
+      ? undefined
+      : `${jsonKind(value)} into Go struct field ${field} of type ${goType}`;
+  return [
+    wrong(metadata, 'object', 'metadataOnlyObject.metadata', 'v1.ObjectMeta'),
+    ...(['name', 'namespace'] as const).map((key) =>
+      wrong(metadata?.[key], 'string', `ObjectMeta.metadata.${key}`, 'string'),
+    ),
+    ...(['labels', 'annotations'] as const).flatMap((key) => [
+      wrong(metadata?.[key], 'object', `ObjectMeta.metadata.${key}`, 'map[string]string'),
+      ...Object.values(metadata?.[key] ?? {}).map((value) =>
+        wrong(value, 'string', `ObjectMeta.metadata.${key}`, 'string'),
+      ),
+    ]),
+  ].find((problem) => problem !== undefined);
+}
+
+function filesOf(path: string, recursive: boolean): readonly (readonly [string, Source])[] {
+  const found = statSync(path, { throwIfNoEntry: false });
+  if (found === undefined) throw new VerbError(`the path "${path}" does not exist`);
+  try {
+    if (!found.isDirectory()) return [[path, readFileSync(path)]];
+    const files = manifestsIn(path, recursive);
+    if (files.length === 0) {
+      throw new VerbError(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
+    }
+    return files.map((file) => [file, readFileSync(file)] as const);
+  } catch (cause) {
+    if (cause instanceof VerbError) throw cause;
+    throw new VerbError(`the path "${path}" cannot be read: ${describeError(cause)}`, { cause });
+  }
+}
+
+/** In the order of Go's `filepath.Walk`. A link to a file is read; a link to a folder is not entered. */
+function manifestsIn(folder: string, recursive: boolean): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))
+    .flatMap((entry) => {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory()) return recursive ? manifestsIn(path, true) : [];
+      return EXTENSIONS.has(extname(entry.name)) ? [path] : [];
+    });
+}
