@@ -2,7 +2,7 @@ import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
-import { errorText, isRefusal, processTerminal, readableWords, VerbError } from '@wherry/kubectl';
+import { CommandError, errorText, isServerError, normalizeArguments, processTerminal } from '@wherry/kubectl';
 import { describeError, Exit, Failure, isUnreachable, unixSocketOf } from '@wherry/kubectl/failure';
 import { checkFormat } from './cluster/format-version.ts';
 import type { Context } from './context.ts';
@@ -45,7 +45,7 @@ try {
     terminal.out(`wherry v${release.version} (${describeCommit(release)})`);
   } else {
     const program = createProgram(context, words);
-    await program.parseAsync(readableWords(words, program), { from: 'user' });
+    await program.parseAsync(normalizeArguments(words, program), { from: 'user' });
   }
 } catch (error) {
   if (error instanceof Exit) process.exitCode = error.code;
@@ -53,7 +53,7 @@ try {
     terminal.err('wherry: interrupted');
     process.exitCode = INTERRUPTED;
   } else {
-    const isSpoken = isRefusal(error) || error instanceof VerbError;
+    const isSpoken = isServerError(error) || error instanceof CommandError;
     const engine = unixSocketOf(error);
     const isDefect = !(error instanceof Failure) && !isSpoken && !isUnreachable(error) && engine === undefined;
     if (isSpoken) terminal.err(errorText(error));

@@ -1,9 +1,9 @@
 // Loaded on every start of `wherry`: command definitions, errors and the terminal. Anything that needs the API client or
 // the API's types is exported by lazy/index.ts.
-export { readableWords } from './command-line/arguments.ts';
+export { normalizeArguments } from './command-line/arguments.ts';
 export type { Context } from './command-line/context.ts';
 export { durationMs } from './command-line/durations.ts';
-export { collect, collectWhole, type TargetFlags, withTarget } from './command-line/flags.ts';
+export { type ConnectionFlags, collect, collectArray, withConnectionFlags } from './command-line/flags.ts';
 export { apiResourcesCommand, apiVersionsCommand } from './commands/api-resources/command.ts';
 export { applyCommand } from './commands/apply/command.ts';
 export { authCommand } from './commands/auth/command.ts';
@@ -35,8 +35,8 @@ export { setCommand } from './commands/set/command.ts';
 export { taintCommand } from './commands/taint/command.ts';
 export { topCommand } from './commands/top/command.ts';
 export { waitCommand } from './commands/wait/command.ts';
-export { VerbError } from './errors/command-error.ts';
-export { errorText, isRefusal } from './errors/error-text.ts';
+export { CommandError } from './errors/command-error.ts';
+export { errorText, isServerError } from './errors/error-text.ts';
 export { alignColumns } from './printers/columns.ts';
 export { alignTabs } from './printers/tabs.ts';
 export type { Progress } from './terminal/progress.ts';

@@ -1,8 +1,8 @@
-import { durationMs, type TargetFlags, withTarget } from '@wherry/kubectl';
+import { type ConnectionFlags, durationMs, withConnectionFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { CommandDefinition } from '../context.ts';
 
-interface AddonsFlags extends TargetFlags {
+interface AddonsFlags extends ConnectionFlags {
   readonly advertiseServer?: string;
   readonly metrics?: boolean;
   readonly timeout: string;
@@ -11,7 +11,7 @@ interface AddonsFlags extends TargetFlags {
 /** `wherry addons …`: what `wherry up` does by itself, for clusters that are put together by hand. */
 export const addonsCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('addons').description('what every cluster has beyond its API server’s own objects');
-  withTarget(group.command('apply'))
+  withConnectionFlags(group.command('apply'))
     .description(
       'create the Service of the cluster DNS, the rights of the pod network, the default StorageClass and what lets hosts join, as far as missing',
     )

@@ -1,4 +1,4 @@
-import { collectWhole } from '@wherry/kubectl';
+import { collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
 import type { CommandDefinition } from '../context.ts';
 import type { JoinFlags } from '../joining/join.ts';
@@ -14,7 +14,7 @@ export const joinCommand: CommandDefinition = (parent, context) => {
     .option(
       '--discovery-token-ca-cert-hash <hash>',
       "sha256:… of the public key of the cluster's authority; may be repeated",
-      collectWhole,
+      collectArray,
       [],
     )
     .option(
@@ -33,8 +33,8 @@ export const joinCommand: CommandDefinition = (parent, context) => {
         .default('docker'),
     )
     .option('--container-runtime-endpoint <url>', 'the Docker engine (default: $DOCKER_HOST, else the usual socket)')
-    .option('--kubelet-arg <name=value>', 'further flag of the kubelet; may be repeated', collectWhole, [])
-    .option('--proxy-arg <name=value>', 'further flag of the proxy; may be repeated', collectWhole, [])
+    .option('--kubelet-arg <name=value>', 'further flag of the kubelet; may be repeated', collectArray, [])
+    .option('--proxy-arg <name=value>', 'further flag of the proxy; may be repeated', collectArray, [])
     .option('--out <folder>', 'only write what a kubelet needs to this folder, and start nothing: for systemd')
     .action(async (endpoint: string, flags: JoinFlags) => {
       const { join } = await import('../joining/join.ts');

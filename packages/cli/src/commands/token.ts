@@ -1,4 +1,4 @@
-import { collect, type TargetFlags, withTarget } from '@wherry/kubectl';
+import { type ConnectionFlags, collect, withConnectionFlags } from '@wherry/kubectl';
 import type { CommandDefinition } from '../context.ts';
 import type { CreateTokenFlags } from '../joining/tokens.ts';
 
@@ -6,7 +6,7 @@ import type { CreateTokenFlags } from '../joining/tokens.ts';
 export const tokenCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('token').description('make, list and delete tokens with which hosts join');
   const work = () => import('../joining/tokens.ts');
-  withTarget(group.command('create [token]'))
+  withConnectionFlags(group.command('create [token]'))
     .description('make a token, and print it or the command that joins with it')
     .option('--ttl <duration>', 'how long it is good for; 0 for ever', '24h0m0s')
     .option('--usages <usages>', 'what it may be used for', splitNames, ['signing', 'authentication'])
@@ -18,12 +18,12 @@ export const tokenCommands: CommandDefinition = (parent, context) => {
     .action(async (token: string | undefined, flags: CreateTokenFlags) =>
       (await work()).createToken(context, token, flags),
     );
-  withTarget(group.command('list'))
+  withConnectionFlags(group.command('list'))
     .description('list tokens')
-    .action(async (flags: TargetFlags) => (await work()).listTokens(context, flags));
-  withTarget(group.command('delete <tokens...>'))
+    .action(async (flags: ConnectionFlags) => (await work()).listTokens(context, flags));
+  withConnectionFlags(group.command('delete <tokens...>'))
     .description('delete tokens, named by their ids or whole')
-    .action(async (tokens: readonly string[], flags: TargetFlags) =>
+    .action(async (tokens: readonly string[], flags: ConnectionFlags) =>
       (await work()).deleteTokens(context, tokens, flags),
     );
   group

@@ -1,13 +1,13 @@
-import { type TargetFlags, withTarget } from '@wherry/kubectl';
+import { type ConnectionFlags, withConnectionFlags } from '@wherry/kubectl';
 import type { CommandDefinition } from '../context.ts';
 
-export interface VersionFlags extends TargetFlags {
+export interface VersionFlags extends ConnectionFlags {
   readonly client?: boolean;
   readonly output?: string;
 }
 
 export const versionCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('version'))
+  withConnectionFlags(parent.command('version'))
     .description('Show the versions of wherry and of the server')
     .option('--client', 'only that of wherry')
     .option('-o, --output <format>', 'yaml or json')

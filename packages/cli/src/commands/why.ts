@@ -1,19 +1,19 @@
-import { collectWhole, type TargetFlags, withTarget } from '@wherry/kubectl';
+import { type ConnectionFlags, collectArray, withConnectionFlags } from '@wherry/kubectl';
 import type { CommandDefinition } from '../context.ts';
 
-export interface WhyFlags extends TargetFlags {
+export interface WhyFlags extends ConnectionFlags {
   readonly scheduler?: readonly string[];
   readonly all?: boolean;
   readonly output?: string;
 }
 
 export const whyCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('why'))
+  withConnectionFlags(parent.command('why'))
     .description('Show who changed an object and what led to it; of a pod also why it is on its node, or on none')
     .argument('<object...>', 'kind/name, kind name, or the name of a pod')
     .option('--all', 'every node and all attempts that the scheduler remembers')
     .option('-o, --output <format>', 'json: all that the scheduler has noted')
-    .option('--scheduler <url>', "scheduler to ask (default: this machine's); may be repeated", collectWhole)
+    .option('--scheduler <url>', "scheduler to ask (default: this machine's); may be repeated", collectArray)
     .action(async (words: readonly string[], flags: WhyFlags) =>
       (await import('../why/why.ts')).why(context, words, flags),
     );

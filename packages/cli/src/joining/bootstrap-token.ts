@@ -1,7 +1,7 @@
 import type { Secret } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { VerbError } from '@wherry/kubectl';
+import { CommandError } from '@wherry/kubectl';
 
 export const TOKEN_NAMESPACE = 'kube-system';
 export const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';
@@ -33,11 +33,11 @@ export interface BootstrapToken extends TokenText {
   readonly description: string;
 }
 
-/** @throws VerbError in kubeadm's words */
+/** @throws CommandError in kubeadm's words */
 export function parseToken(text: string): TokenText {
   const [, id, secret] = form.exec(text) ?? [];
   if (id === undefined || secret === undefined)
-    throw new VerbError(
+    throw new CommandError(
       `the bootstrap token "${text}" was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`,
     );
   return { id, secret };
@@ -48,7 +48,7 @@ export function tokenId(text: string): string {
   if (idForm.test(text)) return text;
   const id = form.exec(text)?.[1];
   if (id === undefined) {
-    throw new VerbError(`given token "${text}" didn't match pattern "\\\\A[a-z0-9]{6}\\\\z" or "${form.source}"`);
+    throw new CommandError(`given token "${text}" didn't match pattern "\\\\A[a-z0-9]{6}\\\\z" or "${form.source}"`);
   }
   return id;
 }
@@ -71,16 +71,16 @@ function uniform(random: Random): number {
 export const tokenText = ({ id, secret }: TokenText): string => `${id}.${secret}`;
 export const secretName = (id: string): string => `${PREFIX}${id}`;
 
-/** @throws VerbError for a usage or group that a token cannot have */
+/** @throws CommandError for a usage or group that a token cannot have */
 export function checkToken(token: BootstrapToken): void {
   const unknown = token.usages.find((usage) => !usages.includes(usage));
   if (unknown !== undefined || token.usages.length === 0)
-    throw new VerbError(
+    throw new CommandError(
       `invalid bootstrap token usage string: ${unknown ?? ''}, valid usage options: ${usages.join(', ')}`,
     );
   const wrong = token.groups.find((group) => !groupForm.test(group));
   if (wrong !== undefined)
-    throw new VerbError(`bootstrap group "${wrong}" is invalid (must match ${groupForm.source})`);
+    throw new CommandError(`bootstrap group "${wrong}" is invalid (must match ${groupForm.source})`);
 }
 
 export function secretOf(token: BootstrapToken): Secret {
@@ -99,13 +99,13 @@ export function secretOf(token: BootstrapToken): Secret {
   };
 }
 
-/** @throws VerbError for a Secret that is no token */
+/** @throws CommandError for a Secret that is no token */
 export function tokenOf(secret: Secret): BootstrapToken {
   const field = (key: string): string => Buffer.from(secret.data?.[key] ?? '', 'base64').toString('utf8');
   const { name = '' } = secret.metadata ?? {};
   const id = field('token-id');
   if (name !== secretName(id))
-    throw new VerbError(`bootstrap token name is not of the form "${PREFIX}${id}": "${name}"`);
+    throw new CommandError(`bootstrap token name is not of the form "${PREFIX}${id}": "${name}"`);
   const expiration = field('expiration');
   return {
     ...parseToken(`${id}.${field('token-secret')}`),

@@ -1,6 +1,6 @@
 import { type ConfigMap, isAlreadyExists, isNotFound, resources } from '@wherry/api';
-import type { TargetFlags } from '@wherry/kubectl';
-import { durationMs, VerbError } from '@wherry/kubectl';
+import type { ConnectionFlags } from '@wherry/kubectl';
+import { CommandError, durationMs } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
 import { type Session, withSession } from '@wherry/kubectl/lazy';
 import type { Context } from '../context.ts';
@@ -20,7 +20,7 @@ import {
 import { authorityHashes, CLUSTER_INFO, CONTENT_KEY, parseClusterInfo } from './cluster-info.ts';
 import { tokenTable } from './token-table.ts';
 
-export interface CreateTokenFlags extends TargetFlags {
+export interface CreateTokenFlags extends ConnectionFlags {
   readonly ttl: string;
   readonly usages: readonly string[];
   readonly groups: readonly string[];
@@ -31,7 +31,7 @@ export interface CreateTokenFlags extends TargetFlags {
 /** `wherry token create`: kubeadm's, with its defaults and its answers. */
 export async function createToken(context: Context, text: string | undefined, flags: CreateTokenFlags): Promise<void> {
   const ttlMs = durationMs('--ttl', flags.ttl);
-  if (ttlMs < 0) throw new VerbError(`invalid argument "${flags.ttl}" for "--ttl": must not be negative`);
+  if (ttlMs < 0) throw new CommandError(`invalid argument "${flags.ttl}" for "--ttl": must not be negative`);
   const token: BootstrapToken = {
     ...(text === undefined ? newToken(context.random) : parseToken(text)),
     expiresAtMs: ttlMs === 0 ? undefined : context.clock.now() + ttlMs,
@@ -45,7 +45,7 @@ export async function createToken(context: Context, text: string | undefined, fl
       await session.client.create(resources.secrets, secretOf(token), { signal: context.signal });
     } catch (error) {
       if (!isAlreadyExists(error)) throw error;
-      throw new VerbError(`a token with id "${token.id}" already exists`, { cause: error });
+      throw new CommandError(`a token with id "${token.id}" already exists`, { cause: error });
     }
     const answer = flags.printJoinCommand === true ? await joinCommand(context, session, token) : tokenText(token);
     context.terminal.out(answer);
@@ -69,17 +69,17 @@ async function publishedInfo(context: Context, { client }: Session) {
     published = await client.get(resources.configmaps, name, { namespace, signal: context.signal });
   } catch (error) {
     if (!isNotFound(error)) throw error;
-    throw new VerbError(`there is no ${name} ConfigMap in ${namespace}: make it with "wherry addons apply"`, {
+    throw new CommandError(`there is no ${name} ConfigMap in ${namespace}: make it with "wherry addons apply"`, {
       cause: error,
     });
   }
   const info = parseClusterInfo(published.data?.[CONTENT_KEY] ?? '');
-  if (info === undefined) throw new VerbError(`malformed kubeconfig in the ${name} ConfigMap`);
+  if (info === undefined) throw new CommandError(`malformed kubeconfig in the ${name} ConfigMap`);
   return info;
 }
 
 /** `wherry token list` */
-export async function listTokens(context: Context, flags: TargetFlags): Promise<void> {
+export async function listTokens(context: Context, flags: ConnectionFlags): Promise<void> {
   await withSession(context, flags, async ({ client }) => {
     const { items } = await client.list(resources.secrets, {
       namespace: TOKEN_NAMESPACE,
@@ -91,7 +91,7 @@ export async function listTokens(context: Context, flags: TargetFlags): Promise<
       try {
         tokens.push(tokenOf(secret));
       } catch (error) {
-        if (!(error instanceof VerbError)) throw error;
+        if (!(error instanceof CommandError)) throw error;
         context.terminal.err(error.text);
       }
     }
@@ -100,7 +100,7 @@ export async function listTokens(context: Context, flags: TargetFlags): Promise<
 }
 
 /** `wherry token delete` */
-export async function deleteTokens(context: Context, texts: readonly string[], flags: TargetFlags): Promise<void> {
+export async function deleteTokens(context: Context, texts: readonly string[], flags: ConnectionFlags): Promise<void> {
   const ids = texts.map(tokenId);
   await withSession(context, flags, async ({ client }) => {
     for (const id of ids) {
@@ -108,7 +108,7 @@ export async function deleteTokens(context: Context, texts: readonly string[], f
         await client.delete(resources.secrets, secretName(id), { namespace: TOKEN_NAMESPACE, signal: context.signal });
       } catch (error) {
         if (!isNotFound(error)) throw error;
-        throw new VerbError(`failed to delete bootstrap token "${id}": ${describeError(error)}`, { cause: error });
+        throw new CommandError(`failed to delete bootstrap token "${id}": ${describeError(error)}`, { cause: error });
       }
       context.terminal.out(`bootstrap token "${id}" deleted`);
     }

@@ -1,6 +1,6 @@
 import { type ApiObject, isNotFound, resources } from '@wherry/api';
 import { pollUntil } from '@wherry/client';
-import { errorText, isRefusal, VerbError } from '@wherry/kubectl';
+import { CommandError, errorText, isServerError } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import {
   Discovery,
@@ -25,7 +25,7 @@ interface Definition {
   };
 }
 
-/** @throws VerbError that names the file or the object that is no manifest */
+/** @throws CommandError that names the file or the object that is no manifest */
 export async function loadManifests(sources: readonly ManifestSource[]): Promise<readonly Manifest[]> {
   const lists = sources.map(async (given) => {
     if (typeof given === 'string') return readManifests([given]);
@@ -73,7 +73,7 @@ async function send({ signal }: Context, session: Session, { object, source }: M
       ? await session.client.create(placed.resource, placed.object, options)
       : await session.client.apply(placed.resource, placed.object, { ...options, force: true });
   } catch (error) {
-    if (!isRefusal(error) && !(error instanceof VerbError)) throw error;
+    if (!isServerError(error) && !(error instanceof CommandError)) throw error;
     throw new Failure(`Cannot apply ${object.kind} "${nameOf(object)}" of ${source}: ${errorText(error)}`);
   }
 }

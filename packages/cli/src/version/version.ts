@@ -1,7 +1,7 @@
 import { readBody } from '@wherry/client';
 import { goJson } from '@wherry/formats';
-import type { TargetFlags } from '@wherry/kubectl';
-import { VerbError } from '@wherry/kubectl';
+import type { ConnectionFlags } from '@wherry/kubectl';
+import { CommandError } from '@wherry/kubectl';
 import { toYaml, withSession } from '@wherry/kubectl/lazy';
 import { describeCommit, releaseVersion } from '../bundles/release-version.ts';
 import type { VersionFlags } from '../commands/version.ts';
@@ -10,7 +10,7 @@ import type { Context } from '../context.ts';
 export async function version(context: Context, flags: VersionFlags): Promise<void> {
   const { output } = flags;
   if (output !== undefined && output !== 'yaml' && output !== 'json') {
-    throw new VerbError(`--output must be 'yaml' or 'json'`);
+    throw new CommandError(`--output must be 'yaml' or 'json'`);
   }
   const release = releaseVersion(context.root);
   const client = {
@@ -29,7 +29,7 @@ export async function version(context: Context, flags: VersionFlags): Promise<vo
   }
 }
 
-function serverVersion(context: Context, flags: TargetFlags): Promise<{ readonly gitVersion: string }> {
+function serverVersion(context: Context, flags: ConnectionFlags): Promise<{ readonly gitVersion: string }> {
   return withSession(context, flags, async ({ client }) => {
     const response = await client.raw({ method: 'GET', path: '/version', headers: { accept: 'application/json' } });
     return JSON.parse((await readBody(response)).toString('utf8')) as { readonly gitVersion: string };

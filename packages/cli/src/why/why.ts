@@ -1,7 +1,7 @@
 import { getCondition, type Pod } from '@wherry/api';
 import { readBody, undiciTransport } from '@wherry/client';
 import { humanDuration } from '@wherry/formats';
-import { VerbError } from '@wherry/kubectl';
+import { CommandError } from '@wherry/kubectl';
 import { kubeconfigFile, parseSelection, type Session, withSession } from '@wherry/kubectl/lazy';
 import { layoutOfKubeconfig } from '../cluster/kubeconfig-cluster.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
@@ -12,10 +12,10 @@ import { historyOf, historyText } from '../lab/object-history.ts';
 import { attemptText, type PlacementAttempt } from './attempt-text.ts';
 
 export function why(context: Context, words: readonly string[], flags: WhyFlags): Promise<void> {
-  if (flags.output !== undefined && flags.output !== 'json') throw new VerbError('why knows only -o json');
+  if (flags.output !== undefined && flags.output !== 'json') throw new CommandError('why knows only -o json');
   return withSession(context, flags, async (session) => {
     const [target, ...more] = await parseSelection(isPodName(words) ? ['pods', ...words] : words, session.discovery);
-    if (target?.name === undefined || more.length > 0) throw new VerbError('why explains one object: name it');
+    if (target?.name === undefined || more.length > 0) throw new CommandError('why explains one object: name it');
     const { resource, name } = target;
     const where = resource.namespaced ? { namespace: session.namespace } : {};
     const object = await session.client.get(resource, name, where);

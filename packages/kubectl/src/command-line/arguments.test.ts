@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { expect, it } from 'vitest';
-import { readableWords } from './arguments.ts';
+import { normalizeArguments } from './arguments.ts';
 
 function program(): Command {
   const root = new Command('wherry');
@@ -36,4 +36,4 @@ it.each([
   ['create deploy x --dry-run=true', 'create deploy x --dry-run=true'],
   ['get x -- --watch=false -o=y', 'get x -- --watch=false -o=y'],
   ['nosuch -n x', 'nosuch -n x'],
-])('%s', (given, read) => expect(readableWords(given.split(' '), program()).join(' ')).toBe(read));
+])('%s', (given, read) => expect(normalizeArguments(given.split(' '), program()).join(' ')).toBe(read));

@@ -17,7 +17,7 @@ const leading = new Set([
  * The words of a command line in the form that the parser of flags reads, from all forms that kubectl takes:
  * flags before the verb or between its words, `--watch=true`, `-o=yaml`. What follows `--` is left as it is.
  */
-export function readableWords(words: readonly string[], program: Command): readonly string[] {
+export function normalizeArguments(words: readonly string[], program: Command): readonly string[] {
   const { command, names, flags, rest } = commandOf(words, program);
   const moved = [...names, ...flags, ...rest];
   const end = moved.indexOf('--');

@@ -1,5 +1,5 @@
-import { VerbError } from '../errors/command-error.ts';
-import { errorText, isRefusal } from '../errors/error-text.ts';
+import { CommandError } from '../errors/command-error.ts';
+import { errorText, isServerError } from '../errors/error-text.ts';
 import type { Context } from './context.ts';
 
 /** A verb on several objects goes on after one was refused, and fails at its end. */
@@ -15,7 +15,7 @@ export class Problems {
     try {
       return await work();
     } catch (error) {
-      if (!isRefusal(error) && !(error instanceof VerbError)) throw error;
+      if (!isServerError(error) && !(error instanceof CommandError)) throw error;
       this.#context.terminal.err(errorText(error, typeof doing === 'function' ? doing() : doing));
       process.exitCode = 1;
       return undefined;

@@ -3,7 +3,7 @@ import { dryRunOf } from './dry-run.ts';
 import { parseOutput } from './output-format.ts';
 
 /** Where a verb finds its cluster: flags of all verbs that speak to an API server. */
-export interface TargetFlags {
+export interface ConnectionFlags {
   readonly kubeconfig?: string;
   readonly context?: string;
   readonly namespace?: string;
@@ -15,7 +15,7 @@ export interface TargetFlags {
 
 const TARGET_GROUP = 'Cluster:';
 
-export function withTarget(command: Command): Command {
+export function withConnectionFlags(command: Command): Command {
   return command
     .configureHelp({ groupItems: targetLast })
     .optionsGroup(TARGET_GROUP)
@@ -57,7 +57,7 @@ export function collect(value: string, before: readonly string[] | undefined): r
 }
 
 /** Like `collect`, for values that may contain commas. */
-export function collectWhole(value: string, before: readonly string[] | undefined): readonly string[] {
+export function collectArray(value: string, before: readonly string[] | undefined): readonly string[] {
   return [...(before ?? []), value];
 }
 

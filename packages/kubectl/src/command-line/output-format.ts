@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 
 /** Output formats that print objects; tables are the server's work. */
 export type OutputFormat =
@@ -13,7 +13,7 @@ export type OutputFormat =
 
 const KNOWN = 'custom-columns,custom-columns-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,wide,yaml';
 
-/** @throws VerbError for an unknown format, naming those there are */
+/** @throws CommandError for an unknown format, naming those there are */
 export function parseOutput(text: string | undefined): OutputFormat {
   if (text === undefined || text === '') return { kind: 'table', wide: false };
   if (text === 'wide') return { kind: 'table', wide: true };
@@ -23,7 +23,7 @@ export function parseOutput(text: string | undefined): OutputFormat {
   switch (format) {
     case 'jsonpath':
     case 'jsonpath-as-json':
-      if (argument === '') throw new VerbError(`template format specified but no template given`);
+      if (argument === '') throw new CommandError(`template format specified but no template given`);
       return { kind: format, template: argument };
     case 'jsonpath-file':
       return { kind: 'jsonpath', template: readFileSync(argument, 'utf8') };
@@ -32,17 +32,18 @@ export function parseOutput(text: string | undefined): OutputFormat {
     case 'custom-columns-file':
       return { kind: 'custom-columns', columns: columnsInFile(readFileSync(argument, 'utf8')) };
     default:
-      throw new VerbError(
+      throw new CommandError(
         `unable to match a printer suitable for the output format "${format}", allowed formats are: ${KNOWN}`,
       );
   }
 }
 
 function columnsOf(text: string) {
-  if (text === '') throw new VerbError('custom-columns format specified but no custom columns given');
+  if (text === '') throw new CommandError('custom-columns format specified but no custom columns given');
   return text.split(',').map((column) => {
     const colon = column.indexOf(':');
-    if (colon < 1) throw new VerbError(`unexpected custom-columns spec: ${column}, expected <header>:<json-path-expr>`);
+    if (colon < 1)
+      throw new CommandError(`unexpected custom-columns spec: ${column}, expected <header>:<json-path-expr>`);
     return { heading: column.slice(0, colon), path: column.slice(colon + 1) };
   });
 }
@@ -51,7 +52,7 @@ function columnsOf(text: string) {
 function columnsInFile(text: string) {
   const [headings = [], paths = []] = text.split('\n').map((line) => line.trim().split(/\s+/));
   if (headings.length !== paths.length) {
-    throw new VerbError(
+    throw new CommandError(
       `number of headers (${headings.length}) and field specifications (${paths.length}) don't match`,
     );
   }

@@ -1,4 +1,4 @@
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
@@ -14,7 +14,7 @@ export function fieldValidationOf(text: string | boolean): FieldValidation {
     case 'false':
       return 'Ignore';
     default:
-      throw new VerbError(
+      throw new CommandError(
         `invalid - validate option "${String(text)}": must be one of: strict (or true), warn, ignore (or false)`,
       );
   }

@@ -1,7 +1,7 @@
 import { Failure } from './failure.ts';
 
 /** What a kubectl-style verb cannot do, shown as kubectl shows it: the text after `error: `, and exit code 1. */
-export class VerbError extends Failure {
+export class CommandError extends Failure {
   /** The line(s) for the terminal. */
   readonly text: string;
 

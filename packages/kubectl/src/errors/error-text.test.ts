@@ -1,6 +1,6 @@
 import { StatusError } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { VerbError } from './command-error.ts';
+import { CommandError } from './command-error.ts';
 import { errorText } from './error-text.ts';
 
 const invalid = (causes: readonly { field: string; message: string }[]) =>
@@ -32,6 +32,6 @@ it.each([
     undefined,
     'The Pod "p" is invalid: \n* spec.a: bad\n* spec.b: worse',
   ],
-  [new VerbError('no'), undefined, 'error: no'],
-  [new VerbError('no', { plain: true }), undefined, 'no'],
+  [new CommandError('no'), undefined, 'error: no'],
+  [new CommandError('no', { plain: true }), undefined, 'no'],
 ])('%#', (error, doing, text) => expect(errorText(error, doing)).toBe(text));

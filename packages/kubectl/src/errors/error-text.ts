@@ -1,10 +1,10 @@
 import type { Status } from '@wherry/api';
-import { VerbError } from './command-error.ts';
+import { CommandError } from './command-error.ts';
 import { describeError } from './failure.ts';
 
 type Refusal = Error & { readonly status?: Status };
 
-export function isRefusal(error: unknown): error is Refusal {
+export function isServerError(error: unknown): error is Refusal {
   return error instanceof Error && error.name === 'StatusError';
 }
 
@@ -33,7 +33,7 @@ export function refusalText(error: Refusal, doing?: string): string {
 
 /** Whatever a verb met, as one or more lines. */
 export function errorText(error: unknown, doing?: string): string {
-  if (isRefusal(error)) return refusalText(error, doing);
-  if (error instanceof VerbError) return error.text;
+  if (isServerError(error)) return refusalText(error, doing);
+  if (error instanceof CommandError) return error.text;
   return `error: ${describeError(error)}`;
 }

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
 import type { Session } from '../session/session.ts';
 import { type Manifest, parseManifest, readManifests } from './manifests.ts';
@@ -14,14 +14,14 @@ export interface Placed {
 
 /**
  * Where a manifest's object belongs.
- * @throws VerbError when --namespace and the manifest name different namespaces
+ * @throws CommandError when --namespace and the manifest name different namespaces
  */
 export async function place(session: Session, object: ApiObject, source?: string): Promise<Placed> {
   const resource = await session.discovery.ofObject(object, source);
   if (!resource.namespaced) return { resource, namespace: undefined, object };
   const own = object.metadata?.namespace;
   if (session.namespaceGiven && own !== undefined && own !== session.namespace) {
-    throw new VerbError(
+    throw new CommandError(
       `the namespace from the provided object "${own}" does not match the namespace "${session.namespace}". You must pass '--namespace=${own}' to perform this operation.`,
     );
   }

@@ -3,7 +3,7 @@ import { extname, join } from 'node:path';
 import { buffer as readAll } from 'node:stream/consumers';
 import { type ApiObject, jsonKind } from '@wherry/api';
 import { readDocuments, type Source, yamlProblem } from '@wherry/client';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 import { describeError } from '../errors/failure.ts';
 
 const EXTENSIONS = new Set(['.yaml', '.yml', '.json']);
@@ -30,10 +30,10 @@ async function contentsOf(path: string, recursive: boolean): Promise<readonly (r
   if (path === '-') return [['STDIN', await readAll(process.stdin)]];
   if (/^https?:\/\//.test(path)) {
     const response = await fetch(path).catch((cause: unknown) => {
-      throw new VerbError(`unable to read URL "${path}": ${describeError(cause)}`, { cause });
+      throw new CommandError(`unable to read URL "${path}": ${describeError(cause)}`, { cause });
     });
     if (!response.ok)
-      throw new VerbError(`unable to read URL "${path}", server reported ${response.status} ${response.statusText}`);
+      throw new CommandError(`unable to read URL "${path}", server reported ${response.status} ${response.statusText}`);
     return [[path, await response.bytes()]];
   }
   return filesOf(path, recursive);
@@ -45,14 +45,14 @@ export function parseManifest(content: Source, source: string): readonly ApiObje
   try {
     documents = readDocuments(content);
   } catch (cause) {
-    throw new VerbError(`error parsing ${source}: error converting YAML to JSON: ${yamlProblem(cause)}`, { cause });
+    throw new CommandError(`error parsing ${source}: error converting YAML to JSON: ${yamlProblem(cause)}`, { cause });
   }
   return documents.flatMap((document) => flatten(document, source));
 }
 
 function flatten(document: unknown, source: string): readonly ApiObject[] {
   if (typeof document !== 'object' || document === null || Array.isArray(document)) {
-    throw new VerbError(`error parsing ${source}: a document is not an object`);
+    throw new CommandError(`error parsing ${source}: a document is not an object`);
   }
   const object = document as ApiObject & { readonly items?: readonly unknown[] | null };
   const missing = (['apiVersion', 'kind'] as const).filter(
@@ -61,13 +61,14 @@ function flatten(document: unknown, source: string): readonly ApiObject[] {
   if (missing.length > 0) {
     const [first, second] = missing.map((key) => `${key} not set`);
     const what = second === undefined ? first : `[${first}, ${second}]`;
-    throw new VerbError(`error validating "${source}": error validating data: ${what}`);
+    throw new CommandError(`error validating "${source}": error validating data: ${what}`);
   }
   const { apiVersion, kind = '', items } = object;
   // For kubectl whatever has `items` is a list, and the items of a typed list may leave out their type.
   if (items !== null && !Array.isArray(items)) {
     const problem = metadataProblem(object.metadata);
-    if (problem !== undefined) throw new VerbError(`unable to decode "${source}": json: cannot unmarshal ${problem}`);
+    if (problem !== undefined)
+      throw new CommandError(`unable to decode "${source}": json: cannot unmarshal ${problem}`);
     return [object];
   }
   const isUntyped = (item: unknown): item is object =>
@@ -99,17 +100,17 @@ function metadataProblem(metadata: ApiObject['metadata']): string | undefined {
 
 function filesOf(path: string, recursive: boolean): readonly (readonly [string, Source])[] {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) throw new VerbError(`the path "${path}" does not exist`);
+  if (found === undefined) throw new CommandError(`the path "${path}" does not exist`);
   try {
     if (!found.isDirectory()) return [[path, readFileSync(path)]];
     const files = manifestsIn(path, recursive);
     if (files.length === 0) {
-      throw new VerbError(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
+      throw new CommandError(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
     }
     return files.map((file) => [file, readFileSync(file)] as const);
   } catch (cause) {
-    if (cause instanceof VerbError) throw cause;
-    throw new VerbError(`the path "${path}" cannot be read: ${describeError(cause)}`, { cause });
+    if (cause instanceof CommandError) throw cause;
+    throw new CommandError(`the path "${path}" cannot be read: ${describeError(cause)}`, { cause });
   }
 }
 

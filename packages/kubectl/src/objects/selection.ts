@@ -1,4 +1,4 @@
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 import type { DiscoveredResource, Discovery } from '../session/discovery.ts';
 
 /** What a verb is asked to work on: objects by name, or whole collections. */
@@ -14,14 +14,14 @@ export interface Selection {
 export async function parseSelection(args: readonly string[], discovery: Discovery): Promise<readonly Selection[]> {
   const [first, ...rest] = args;
   if (first === undefined) {
-    throw new VerbError('You must specify the type of resource, for example: pods, deployment/web, all');
+    throw new CommandError('You must specify the type of resource, for example: pods, deployment/web, all');
   }
   if (first.includes('/')) return Promise.all(args.map((argument) => named(argument, discovery)));
   const types = (await Promise.all(first.split(',').map((type) => typesOf(type, discovery)))).flat();
   if (rest.length === 0) return types.map((resource) => ({ resource }));
   const slashed = rest.find((name) => name.includes('/'));
   if (slashed !== undefined)
-    throw new VerbError(
+    throw new CommandError(
       `there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'`,
     );
   return types.flatMap((resource) => rest.map((name) => ({ resource, name })));
@@ -30,7 +30,7 @@ export async function parseSelection(args: readonly string[], discovery: Discove
 async function named(argument: string, discovery: Discovery): Promise<Selection> {
   const [type = '', name = '', ...more] = argument.split('/');
   if (type === '' || name === '' || more.length > 0)
-    throw new VerbError(`arguments in resource/name form may not have more than one slash`);
+    throw new CommandError(`arguments in resource/name form may not have more than one slash`);
   return { resource: await discovery.find(type), name };
 }
 

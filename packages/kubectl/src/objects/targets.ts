@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import type { FileFlags, SelectorFlags } from '../command-line/flags.ts';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
 import type { Session } from '../session/session.ts';
 import { place, readManifests, scopeOf } from './manifest-mapping.ts';
@@ -37,7 +37,7 @@ export async function targetsOf(
     }
     return targets;
   }
-  if (args.length === 0) throw new VerbError(NOTHING_GIVEN);
+  if (args.length === 0) throw new CommandError(NOTHING_GIVEN);
   const targets: Target[] = [];
   for (const { resource, name } of await parseSelection(args, session.discovery)) {
     const namespace = resource.namespaced ? session.namespace : undefined;
@@ -55,7 +55,7 @@ async function listed(
 ): Promise<readonly Target[]> {
   const { selector, fieldSelector, all, allNamespaces } = flags;
   if (selector === undefined && fieldSelector === undefined && all !== true) {
-    throw new VerbError('resource(s) were provided, but no name was specified');
+    throw new CommandError('resource(s) were provided, but no name was specified');
   }
   const { items } = await session.client.list(resource, {
     ...(allNamespaces === true ? {} : scopeOf(namespace)),

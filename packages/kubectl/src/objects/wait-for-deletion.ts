@@ -1,7 +1,7 @@
 import { isNotFound } from '@wherry/api';
 import { pollUntil } from '@wherry/client';
 import type { Context } from '../command-line/context.ts';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
 import { fetchTarget, type Target } from './targets.ts';
 
@@ -31,7 +31,7 @@ export async function waitUntilGone(
   const done = await pollUntil(clock, POLL_MS, signal, async () => {
     if (await isGone()) return true;
     if (untilMs !== undefined && clock.monotonicMs() >= untilMs) {
-      throw new VerbError(`timed out waiting for the condition on ${target.resource.resource}/${target.name}`);
+      throw new CommandError(`timed out waiting for the condition on ${target.resource.resource}/${target.name}`);
     }
     return false;
   });

@@ -1,5 +1,5 @@
 import type { Pod } from '@wherry/api';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
@@ -18,7 +18,7 @@ export function chosenContainer(pod: Pod, wanted: string | undefined, say: (text
   const all = containerNames(pod);
   if (wanted !== undefined) {
     if (!all.includes(wanted)) {
-      throw new VerbError(`container ${wanted} not found in pod ${pod.metadata?.name}`);
+      throw new CommandError(`container ${wanted} not found in pod ${pod.metadata?.name}`);
     }
     return wanted;
   }

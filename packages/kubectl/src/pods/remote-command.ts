@@ -1,6 +1,6 @@
 import type { Status } from '@wherry/api';
 import { WebSocket } from 'ws';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
 import { onRefused, openSocket } from './websocket.ts';
 
@@ -77,7 +77,7 @@ export function runWithStreams(
       else if (data[0] === ERROR) code = exitCode(JSON.parse(payload.toString('utf8')) as Status, reject);
     });
     socket.on('close', () =>
-      code === undefined ? reject(new VerbError('the connection was lost before the command ended')) : resolve(code),
+      code === undefined ? reject(new CommandError('the connection was lost before the command ended')) : resolve(code),
     );
   }).finally(() => socket.terminate());
 }
@@ -94,7 +94,7 @@ function exitCode(status: Status, reject: (error: Error) => void): number | unde
   const cause = status.details?.causes?.find(({ reason }) => reason === 'ExitCode');
   if (cause?.message !== undefined) return Number(cause.message);
   const reason = status.reason === undefined ? '' : ` (${status.reason})`;
-  reject(new VerbError(`Error from server${reason}: ${status.message ?? 'the command failed'}`, { plain: true }));
+  reject(new CommandError(`Error from server${reason}: ${status.message ?? 'the command failed'}`, { plain: true }));
   return undefined;
 }
 

@@ -1,5 +1,5 @@
 import { WebSocket } from 'ws';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
 
 /** Opens a WebSocket to the API server as the session's user. Refusals are for `refusalOf` to read. */
@@ -24,7 +24,7 @@ export function onRefused(socket: WebSocket, refuse: (error: Error) => void): vo
     });
     response.on('end', () => refuse(refusalOf(text, response.statusCode ?? 0)));
   });
-  socket.on('error', (cause) => refuse(new VerbError(`error dialing the server: ${cause.message}`, { cause })));
+  socket.on('error', (cause) => refuse(new CommandError(`error dialing the server: ${cause.message}`, { cause })));
 }
 
 function refusalOf(text: string, code: number): Error {
@@ -32,11 +32,11 @@ function refusalOf(text: string, code: number): Error {
     const status = JSON.parse(text) as { readonly kind?: string; readonly message?: string; readonly reason?: string };
     if (status.kind === 'Status') {
       const reason = status.reason === undefined ? '' : ` (${status.reason})`;
-      return new VerbError(`Error from server${reason}: ${status.message ?? text}`, { plain: true });
+      return new CommandError(`Error from server${reason}: ${status.message ?? text}`, { plain: true });
     }
   } catch {
     // Not a Status: the text itself is shown.
   }
   // A kubelet says what is wrong in plain text.
-  return new VerbError(`Error from server: ${text === '' ? `status ${code}` : text}`, { plain: true });
+  return new CommandError(`Error from server: ${text === '' ? `status ${code}` : text}`, { plain: true });
 }

@@ -1,10 +1,10 @@
 // JSONPath templates as kubectl's -o jsonpath and custom-columns read them: text with {expressions}, {range}…{end}.
 import { type JsonPath, JsonPathSyntaxError, parseJsonPath, unquoted, valuesAtPath } from '@wherry/api';
 import { goJson } from '@wherry/formats';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 
 /** A mistake in a template, with the text that could not be read. */
-export class JsonPathError extends VerbError {}
+export class JsonPathError extends CommandError {}
 
 type Part =
   | { readonly kind: 'text'; readonly text: string }

@@ -1,6 +1,6 @@
 import type { ApiObject, Resource } from '@wherry/api';
 import { type ApiClient, readBody } from '@wherry/client';
-import { VerbError } from '../errors/command-error.ts';
+import { CommandError } from '../errors/command-error.ts';
 
 /** A resource as the server describes it. */
 export interface DiscoveredResource extends Resource {
@@ -46,7 +46,7 @@ export class Discovery {
   async find(name: string): Promise<DiscoveredResource> {
     const wanted = name.toLowerCase();
     const found = (await this.all()).find((resource) => names(resource).includes(wanted));
-    if (found === undefined) throw new VerbError(`the server doesn't have a resource type "${name}"`);
+    if (found === undefined) throw new CommandError(`the server doesn't have a resource type "${name}"`);
     return found;
   }
 
@@ -66,7 +66,7 @@ export class Discovery {
     );
     if (found === undefined) {
       const from = source === undefined ? '' : ` from "${source}"`;
-      throw new VerbError(
+      throw new CommandError(
         `resource mapping not found for name: "${metadata?.name ?? ''}" namespace: "${metadata?.namespace ?? ''}"${from}: no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
       );
     }

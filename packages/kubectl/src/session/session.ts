@@ -9,8 +9,8 @@ import {
   undiciTransport,
 } from '@wherry/client';
 import type { Context } from '../command-line/context.ts';
-import type { TargetFlags } from '../command-line/flags.ts';
-import { VerbError } from '../errors/command-error.ts';
+import type { ConnectionFlags } from '../command-line/flags.ts';
+import { CommandError } from '../errors/command-error.ts';
 import { describeError, isUnreachable } from '../errors/failure.ts';
 import { Discovery } from './discovery.ts';
 import { warningsOf } from './warnings.ts';
@@ -31,7 +31,7 @@ export interface Session {
 /** Runs `work` with a connection, and closes it. */
 export async function withSession<T>(
   context: Context,
-  flags: TargetFlags,
+  flags: ConnectionFlags,
   work: (session: Session) => Promise<T>,
 ): Promise<T> {
   const configured = readKubeconfig(kubeconfigFile(context, flags), flags.context);
@@ -76,7 +76,7 @@ function attentive(
         .catch((cause: unknown) => {
           if (request.signal?.aborted === true || isUnreachable(cause)) throw cause;
           // For example a certificate that is not trusted, or a server that does not speak TLS.
-          throw new VerbError(`Unable to connect to the server: ${describeError(cause)}`, { cause, plain: true });
+          throw new CommandError(`Unable to connect to the server: ${describeError(cause)}`, { cause, plain: true });
         });
       for (const warning of warningsOf(response.headers['warning'])) {
         if (!said.has(warning)) warn(warning);
@@ -88,21 +88,21 @@ function attentive(
   };
 }
 
-function impersonation({ as, asGroup = [] }: TargetFlags): Readonly<Record<string, string>> {
+function impersonation({ as, asGroup = [] }: ConnectionFlags): Readonly<Record<string, string>> {
   if (as === undefined) {
-    if (asGroup.length > 0) throw new VerbError('requesting groups without impersonating a user: add --as');
+    if (asGroup.length > 0) throw new CommandError('requesting groups without impersonating a user: add --as');
     return {};
   }
   return { 'impersonate-user': as, ...(asGroup.length === 0 ? {} : { 'impersonate-group': asGroup.join(',') }) };
 }
 
-/** The kubeconfig that a verb means. @throws VerbError when there is none */
-export function kubeconfigFile(context: Context, flags: TargetFlags): string {
+/** The kubeconfig that a verb means. @throws CommandError when there is none */
+export function kubeconfigFile(context: Context, flags: ConnectionFlags): string {
   if (flags.kubeconfig !== undefined) return flags.kubeconfig;
   const named = context.environment['KUBECONFIG']?.split(delimiter).filter((path) => path !== '') ?? [];
   const first = named.find((path) => existsSync(path));
   if (first !== undefined) return first;
-  if (named.length > 0) throw new VerbError(`KUBECONFIG names ${named.join(', ')}, which does not exist`);
+  if (named.length > 0) throw new CommandError(`KUBECONFIG names ${named.join(', ')}, which does not exist`);
   const cluster = context.environment['WHERRY_CLUSTER'] || undefined;
   const ofCluster = join(context.home, cluster ?? 'default', 'kubeconfig');
   context.checkClusterFormat(dirname(ofCluster));
@@ -111,9 +111,9 @@ export function kubeconfigFile(context: Context, flags: TargetFlags): string {
     cluster === undefined ? [ofCluster, join(context.environment['HOME'] ?? '/', '.kube', 'config')] : [ofCluster];
   const found = places.find((path) => existsSync(path));
   if (found === undefined && cluster !== undefined)
-    throw new VerbError(`WHERRY_CLUSTER names the cluster "${cluster}", which does not exist: ${ofCluster}`);
+    throw new CommandError(`WHERRY_CLUSTER names the cluster "${cluster}", which does not exist: ${ofCluster}`);
   if (found === undefined)
-    throw new VerbError('No cluster is configured: start one with "wherry up", or set KUBECONFIG');
+    throw new CommandError('No cluster is configured: start one with "wherry up", or set KUBECONFIG');
   return found;
 }
 
@@ -122,12 +122,12 @@ function readKubeconfig(file: string, contextName: string | undefined): Kubeconf
   try {
     bytes = readFileSync(file);
   } catch (cause) {
-    throw new VerbError(`Cannot read the kubeconfig ${file}`, { cause });
+    throw new CommandError(`Cannot read the kubeconfig ${file}`, { cause });
   }
   const readBeside = (path: string): string => readFileSync(resolve(dirname(file), path), 'utf8');
   try {
     return loadKubeconfig(bytes, readBeside, contextName);
   } catch (cause) {
-    throw new VerbError(`${file}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    throw new CommandError(`${file}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
   }
 }

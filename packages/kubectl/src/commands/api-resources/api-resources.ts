@@ -1,8 +1,8 @@
 import { readBody } from '@wherry/client';
 import { byBytes } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import type { TargetFlags } from '../../command-line/flags.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import type { ConnectionFlags } from '../../command-line/flags.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { alignColumns } from '../../printers/columns.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import { withSession } from '../../session/session.ts';
@@ -11,10 +11,10 @@ import type { ApiResourcesFlags } from './command.ts';
 export function apiResources(context: Context, flags: ApiResourcesFlags): Promise<void> {
   const { output, sortBy } = flags;
   if (output !== undefined && output !== 'wide' && output !== 'name') {
-    throw new VerbError(`--output ${output} is not available`);
+    throw new CommandError(`--output ${output} is not available`);
   }
   if (sortBy !== undefined && sortBy !== 'name' && sortBy !== 'kind') {
-    throw new VerbError('--sort-by accepts only name or kind');
+    throw new CommandError('--sort-by accepts only name or kind');
   }
   return withSession(context, flags, async ({ discovery }) => {
     const shown = preferred(await discovery.all()).filter((resource) => isWanted(resource, flags));
@@ -75,7 +75,7 @@ function isWanted(resource: DiscoveredResource, flags: ApiResourcesFlags): boole
   return flags.categories?.every((category) => resource.categories.includes(category)) !== false;
 }
 
-export function apiVersions(context: Context, flags: TargetFlags): Promise<void> {
+export function apiVersions(context: Context, flags: ConnectionFlags): Promise<void> {
   return withSession(context, flags, async ({ client }) => {
     const read = async <T>(path: string): Promise<T> => {
       const response = await client.raw({ method: 'GET', path, headers: { accept: 'application/json' } });

@@ -1,7 +1,7 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { collect, type TargetFlags, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, collect, withConnectionFlags } from '../../command-line/flags.ts';
 
-export interface ApiResourcesFlags extends TargetFlags {
+export interface ApiResourcesFlags extends ConnectionFlags {
   readonly apiGroup?: string;
   readonly namespaced?: string | boolean;
   readonly verbs?: readonly string[];
@@ -11,7 +11,7 @@ export interface ApiResourcesFlags extends TargetFlags {
   readonly headers: boolean;
 }
 export const apiResourcesCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('api-resources'))
+  withConnectionFlags(parent.command('api-resources'))
     .description('List the types that the server knows')
     .option('--api-group <group>', 'only of this group')
     .option('--namespaced <boolean>', 'only those that live in namespaces, or with false those that do not')
@@ -24,7 +24,7 @@ export const apiResourcesCommand: CommandDefinition = (parent, context) => {
 };
 
 export const apiVersionsCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('api-versions'))
+  withConnectionFlags(parent.command('api-versions'))
     .description('List the versions of the API that the server speaks')
-    .action(async (flags: TargetFlags) => (await import('./api-resources.ts')).apiVersions(context, flags));
+    .action(async (flags: ConnectionFlags) => (await import('./api-resources.ts')).apiVersions(context, flags));
 };

@@ -3,7 +3,7 @@ import type { Context } from '../../command-line/context.ts';
 import { type DryRun, dryRunOf } from '../../command-line/dry-run.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
 import { fieldValidationOf } from '../../command-line/validation.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { type Placed, place, readManifests, scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
@@ -19,14 +19,14 @@ const FIELD_MANAGER = 'wherry-client-side-apply';
 const SERVER_SIDE_MANAGER = 'wherry';
 
 export async function apply(context: Context, flags: ApplyFlags): Promise<void> {
-  if (flags.filename === undefined) throw new VerbError('must specify one of -f and -k');
+  if (flags.filename === undefined) throw new CommandError('must specify one of -f and -k');
   checkServerSide(flags);
   const manifests = await readManifests(flags.filename, flags.recursive);
   const selector = flags.selector === undefined ? undefined : parseLabelSelector(flags.selector);
   const wanted = manifests.filter(
     ({ object }) => selector === undefined || labelsMatch(selector, object.metadata?.labels),
   );
-  if (wanted.length === 0) throw new VerbError('no objects passed to apply');
+  if (wanted.length === 0) throw new CommandError('no objects passed to apply');
   await withSession(context, flags, async (session) => {
     const problems = new Problems(context);
     const results: PrintedObject[] = [];
@@ -54,10 +54,10 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
 
 function checkServerSide({ serverSide, forceConflicts, dryRun }: ApplyFlags): void {
   if (forceConflicts === true && serverSide !== true) {
-    throw new VerbError('--force-conflicts only works with --server-side');
+    throw new CommandError('--force-conflicts only works with --server-side');
   }
   if (serverSide === true && dryRunOf(dryRun) === 'client') {
-    throw new VerbError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");
+    throw new CommandError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");
   }
 }
 
@@ -78,7 +78,7 @@ async function send(
   const name = placed.object.metadata?.name;
   if (name === undefined) {
     const prefix = placed.object.metadata?.generateName;
-    throw new VerbError(
+    throw new CommandError(
       prefix === undefined ? 'resource name may not be empty' : `from ${prefix}: cannot use generate name with apply`,
     );
   }

@@ -1,14 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type FileFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface ApplyFlags extends TargetFlags, FileFlags, WriteFlags {
+export interface ApplyFlags extends ConnectionFlags, FileFlags, WriteFlags {
   readonly selector?: string;
   readonly validate: string | boolean;
   readonly overwrite?: boolean;
@@ -18,7 +18,7 @@ export interface ApplyFlags extends TargetFlags, FileFlags, WriteFlags {
 }
 
 export const applyCommand: CommandDefinition = (parent, context) => {
-  withWrite(withFiles(withTarget(parent.command('apply'))))
+  withWrite(withFiles(withConnectionFlags(parent.command('apply'))))
     .description('Make the cluster be as the manifests say: creates what is missing, patches what differs')
     .option('-l, --selector <labels>', 'only those of the manifests with these labels')
     .option('--validate <strategy>', 'what becomes of unknown fields: strict, warn or ignore', 'strict')

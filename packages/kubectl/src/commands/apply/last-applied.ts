@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import { goJson, parseJson } from '@wherry/formats';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 
 /** kubectl's own, in kubectl's encoding: the two can take turns on one object. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -30,6 +30,6 @@ export function lastAppliedOf(live: ApiObject): Readonly<Record<string, unknown>
   try {
     return parseJson(text) as Readonly<Record<string, unknown>>;
   } catch (cause) {
-    throw new VerbError(`the annotation ${LAST_APPLIED} of ${live.metadata?.name} is no JSON`, { cause });
+    throw new CommandError(`the annotation ${LAST_APPLIED} of ${live.metadata?.name} is no JSON`, { cause });
   }
 }

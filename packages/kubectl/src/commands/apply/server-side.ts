@@ -1,5 +1,5 @@
 import { type ApiObject, isConflict, isNotFound } from '@wherry/api';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import type { Placed } from '../../objects/manifest-mapping.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import type { Session } from '../../session/session.ts';
@@ -36,7 +36,7 @@ export async function applyServerSide(session: Session, placed: Placed, how: Ser
   try {
     return await session.client.apply(resource, object, { ...scopeOf(namespace), ...options });
   } catch (error) {
-    throw isConflict(error) ? new VerbError(`${(error as Error).message}\n${help}`, { cause: error }) : error;
+    throw isConflict(error) ? new CommandError(`${(error as Error).message}\n${help}`, { cause: error }) : error;
   }
 }
 

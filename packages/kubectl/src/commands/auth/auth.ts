@@ -8,8 +8,8 @@ import type {
 import { goJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { ruleRows } from '../../describers/access.ts';
-import { VerbError } from '../../errors/command-error.ts';
-import { isRefusal } from '../../errors/error-text.ts';
+import { CommandError } from '../../errors/command-error.ts';
+import { isServerError } from '../../errors/error-text.ts';
 import { alignColumns } from '../../printers/columns.ts';
 import { parseOutput, toYaml } from '../../printers/printer.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
@@ -25,7 +25,7 @@ export function canI(context: Context, words: readonly string[], flags: CanIFlag
     if (flags.list === true) return listRules(context, session, flags);
     const [verb, what, name, ...more] = words;
     if (verb === undefined || what === undefined || more.length > 0) {
-      throw new VerbError(
+      throw new CommandError(
         "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'wherry auth can-i -h' for help and examples.",
       );
     }
@@ -77,7 +77,7 @@ async function typeOf(context: Context, session: Session, type: string): Promise
   try {
     return await session.discovery.find(type);
   } catch (error) {
-    if (!(error instanceof VerbError)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     context.terminal.err(`Warning: the server doesn't have a resource type '${type}'\n`);
     return undefined;
   }
@@ -120,8 +120,8 @@ async function ask(session: Session): Promise<SelfSubjectReview> {
     const type = review<SelfSubjectReview>('selfsubjectreviews', 'SelfSubjectReview', 'authentication.k8s.io');
     return await session.client.create(type, {});
   } catch (error) {
-    if (isRefusal(error) && error.status?.reason === 'NotFound') {
-      throw new VerbError('the selfsubjectreviews API is not enabled in the cluster', { cause: error });
+    if (isServerError(error) && error.status?.reason === 'NotFound') {
+      throw new CommandError('the selfsubjectreviews API is not enabled in the cluster', { cause: error });
     }
     throw error;
   }

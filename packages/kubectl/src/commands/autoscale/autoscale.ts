@@ -2,7 +2,7 @@ import type { ApiObject } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, targetsOf } from '../../objects/targets.ts';
 import { withSession } from '../../session/session.ts';
@@ -11,9 +11,9 @@ import type { AutoscaleFlags } from './command.ts';
 
 export function autoscale(context: Context, args: readonly string[], flags: AutoscaleFlags): Promise<void> {
   const [min, max] = [wholeNumber('--min', flags.min ?? '-1'), wholeNumber('--max', flags.max)];
-  if (max < 1) throw new VerbError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
+  if (max < 1) throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
   if (max < min)
-    throw new VerbError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
+    throw new CommandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
   const strategy = dryRunOf(flags.dryRun);
   return withSession(context, flags, async (session) => {
     const problems = new Problems(context);

@@ -1,14 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type FileFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface AutoscaleFlags extends TargetFlags, FileFlags, WriteFlags {
+export interface AutoscaleFlags extends ConnectionFlags, FileFlags, WriteFlags {
   readonly name?: string;
   readonly min?: string;
   readonly max: string;
@@ -16,7 +16,7 @@ export interface AutoscaleFlags extends TargetFlags, FileFlags, WriteFlags {
 }
 
 export const autoscaleCommand: CommandDefinition = (parent, context) => {
-  withWrite(withFiles(withTarget(parent.command('autoscale'))))
+  withWrite(withFiles(withConnectionFlags(parent.command('autoscale'))))
     .description('Let the number of pods follow their load: wherry autoscale deployment web --min=2 --max=5')
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names of objects of this type')

@@ -1,6 +1,6 @@
 import { type CertificateSigningRequest, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import type { TargetFlags } from '../../command-line/flags.ts';
+import type { ConnectionFlags } from '../../command-line/flags.ts';
 import { withSession } from '../../session/session.ts';
 
 const words = {
@@ -13,7 +13,7 @@ export async function decide(
   context: Context,
   verb: 'approve' | 'deny',
   names: readonly string[],
-  flags: TargetFlags,
+  flags: ConnectionFlags,
 ): Promise<void> {
   const { type, reason, done } = words[verb];
   const { signal } = context;

@@ -1,5 +1,5 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type TargetFlags, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, withConnectionFlags } from '../../command-line/flags.ts';
 
 /** `wherry certificate approve` and `deny`: a person's word on what nobody decides by itself. */
 export const certificateCommand: CommandDefinition = (parent, context) => {
@@ -8,9 +8,9 @@ export const certificateCommand: CommandDefinition = (parent, context) => {
     ['approve', 'Let certificates be signed'],
     ['deny', 'Let certificates not be signed'],
   ] as const) {
-    withTarget(group.command(`${verb} <requests...>`))
+    withConnectionFlags(group.command(`${verb} <requests...>`))
       .description(description)
-      .action(async (names: readonly string[], flags: TargetFlags) => {
+      .action(async (names: readonly string[], flags: ConnectionFlags) => {
         const { decide } = await import('./certificate.ts');
         await decide(context, verb, names, flags);
       });

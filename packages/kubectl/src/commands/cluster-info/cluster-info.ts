@@ -1,9 +1,9 @@
 import { resources, type Service } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import type { TargetFlags } from '../../command-line/flags.ts';
+import type { ConnectionFlags } from '../../command-line/flags.ts';
 import { withSession } from '../../session/session.ts';
 
-export function clusterInfo(context: Context, flags: TargetFlags): Promise<void> {
+export function clusterInfo(context: Context, flags: ConnectionFlags): Promise<void> {
   return withSession(context, flags, async ({ client, connection }) => {
     const { items } = await client.list(resources.services, {
       namespace: 'kube-system',

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 
 /** A command as the script knows it: by the words that lead to it. */
 interface Known {
@@ -12,9 +12,9 @@ interface Known {
   readonly words: 'type' | 'target' | 'none';
 }
 
-/** The script for a shell, made from the commands that there are. @throws VerbError for an unknown shell */
+/** The script for a shell, made from the commands that there are. @throws CommandError for an unknown shell */
 export function completionScript(program: Command, shell: string): string {
-  if (shell !== 'bash' && shell !== 'zsh') throw new VerbError(`Unsupported shell type "${shell}".`);
+  if (shell !== 'bash' && shell !== 'zsh') throw new CommandError(`Unsupported shell type "${shell}".`);
   const known = knownCommands(program, '');
   const bash = bashScript(known);
   return shell === 'bash'

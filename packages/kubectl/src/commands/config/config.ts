@@ -1,6 +1,6 @@
 import { byBytes, goJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { alignColumns } from '../../printers/columns.ts';
 import { toYaml } from '../../printers/printer.ts';
 import { kubeconfigFile } from '../../session/session.ts';
@@ -25,12 +25,12 @@ export async function view(context: Context, flags: ViewFlags): Promise<void> {
   const shown = flags.raw === true ? chosen : redacted(chosen);
   if (flags.output === 'json') context.terminal.out(goJson(shown, 4));
   else if (flags.output === 'yaml') await context.terminal.write(toYaml(shown));
-  else throw new VerbError(`--output must be yaml or json, not "${flags.output}"`);
+  else throw new CommandError(`--output must be yaml or json, not "${flags.output}"`);
 }
 
 export function currentContext(context: Context, flags: ConfigFlags): void {
   const name = open(context, flags).file['current-context'] ?? '';
-  if (name === '') throw new VerbError('current-context is not set');
+  if (name === '') throw new CommandError('current-context is not set');
   context.terminal.out(name);
 }
 
@@ -38,7 +38,7 @@ export function getContexts(context: Context, names: readonly string[], flags: G
   const { file } = open(context, flags);
   const all = file.contexts ?? [];
   const missing = names.find((name) => !all.some((one) => one.name === name));
-  if (missing !== undefined) throw new VerbError(`context ${missing} not found`);
+  if (missing !== undefined) throw new CommandError(`context ${missing} not found`);
   const shown = all
     .filter(({ name }) => names.length === 0 || names.includes(name))
     .sort((a, b) => byBytes(a.name, b.name));
@@ -46,7 +46,7 @@ export function getContexts(context: Context, names: readonly string[], flags: G
     for (const { name } of shown) context.terminal.out(name);
     return;
   }
-  if (flags.output !== undefined) throw new VerbError(`output must be one of '' or 'name': ${flags.output}`);
+  if (flags.output !== undefined) throw new CommandError(`output must be one of '' or 'name': ${flags.output}`);
   const rows = shown.map(({ name, context: { cluster = '', user = '', namespace = '' } }) => [
     name === file['current-context'] ? '*' : '',
     name,
@@ -67,7 +67,7 @@ export function getNames(context: Context, what: 'clusters' | 'users', flags: Co
 export function useContext(context: Context, name: string, flags: ConfigFlags): void {
   const { path, file } = open(context, flags);
   if (file.contexts?.some((one) => one.name === name) !== true) {
-    throw new VerbError(`no context exists with the name: "${name}"`);
+    throw new CommandError(`no context exists with the name: "${name}"`);
   }
   writeKubeconfigFile(path, { ...file, 'current-context': name });
   context.terminal.out(`Switched to context "${name}".`);
@@ -76,10 +76,10 @@ export function useContext(context: Context, name: string, flags: ConfigFlags): 
 export function setContext(context: Context, given: string | undefined, flags: SetContextFlags): void {
   const { path, file } = open(context, flags);
   if (flags.current === true && given !== undefined)
-    throw new VerbError('you cannot specify both a context name and --current');
+    throw new CommandError('you cannot specify both a context name and --current');
   const name = flags.current === true ? file['current-context'] : given;
   if (name === undefined || name === '') {
-    throw new VerbError(
+    throw new CommandError(
       flags.current === true ? 'no current context is set' : 'you must specify a non-empty context name or --current',
     );
   }
@@ -103,10 +103,10 @@ export function renameContext(context: Context, name: string, newName: string, f
   const { path, file } = open(context, flags);
   const all = file.contexts ?? [];
   if (!all.some((one) => one.name === name)) {
-    throw new VerbError(`cannot rename the context "${name}", it's not in ${path}`);
+    throw new CommandError(`cannot rename the context "${name}", it's not in ${path}`);
   }
   if (all.some((one) => one.name === newName)) {
-    throw new VerbError(`cannot rename the context "${name}", the context "${newName}" already exists in ${path}`);
+    throw new CommandError(`cannot rename the context "${name}", the context "${newName}" already exists in ${path}`);
   }
   const contexts = all.map((entry) => (entry.name === name ? { ...entry, name: newName } : entry));
   const current = file['current-context'] === name ? newName : file['current-context'];
@@ -117,7 +117,7 @@ export function renameContext(context: Context, name: string, newName: string, f
 export function deleteContext(context: Context, name: string, flags: ConfigFlags): void {
   const { path, file } = open(context, flags);
   const all = file.contexts ?? [];
-  if (!all.some((one) => one.name === name)) throw new VerbError(`cannot delete context ${name}, not in ${path}`);
+  if (!all.some((one) => one.name === name)) throw new CommandError(`cannot delete context ${name}, not in ${path}`);
   if (file['current-context'] === name) {
     context.terminal.err(
       'warning: this removed your active context, use "wherry config use-context" to select a different one',

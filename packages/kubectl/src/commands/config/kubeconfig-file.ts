@@ -1,6 +1,6 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { readYaml } from '@wherry/client';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { toYaml } from '../../printers/yaml.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -22,7 +22,7 @@ export function readKubeconfigFile(path: string): KubeconfigFile {
   try {
     return (readYaml(readFileSync(path)).value ?? {}) as KubeconfigFile;
   } catch (cause) {
-    throw new VerbError(`cannot read the kubeconfig ${path}`, { cause });
+    throw new CommandError(`cannot read the kubeconfig ${path}`, { cause });
   }
 }
 
@@ -52,10 +52,10 @@ export function redacted(file: KubeconfigFile): KubeconfigFile {
   };
 }
 
-/** Only the current context, its cluster and its user. @throws VerbError when there is none */
+/** Only the current context, its cluster and its user. @throws CommandError when there is none */
 export function minified(file: KubeconfigFile): KubeconfigFile {
   const current = file.contexts?.find(({ name }) => name === file['current-context']);
-  if (current === undefined) throw new VerbError('current-context must exist in order to minify');
+  if (current === undefined) throw new CommandError('current-context must exist in order to minify');
   return {
     ...file,
     contexts: [current],

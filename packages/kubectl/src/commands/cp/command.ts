@@ -1,13 +1,13 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type TargetFlags, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, withConnectionFlags } from '../../command-line/flags.ts';
 
-export interface CopyFlags extends TargetFlags {
+export interface CopyFlags extends ConnectionFlags {
   readonly container?: string;
   readonly preserve: boolean;
 }
 
 export const copyCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('cp'))
+  withConnectionFlags(parent.command('cp'))
     .description(
       'Copy files to and from containers (which need tar): wherry cp ./site web-1:/srv, cp web-1:/var/log ./log',
     )

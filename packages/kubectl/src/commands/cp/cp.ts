@@ -4,7 +4,7 @@ import { PassThrough, Readable } from 'node:stream';
 import { type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { chosenContainer } from '../../pods/choose-container.ts';
 import { runWithStreams } from '../../pods/remote-command.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -22,12 +22,12 @@ interface Place {
 export function copy(context: Context, from: string, to: string, flags: CopyFlags): Promise<void> {
   const [source, target] = [placeOf(from), placeOf(to)];
   if (source.pod !== undefined && target.pod !== undefined)
-    throw new VerbError('one of src or dest must be a local file specification');
-  if (source.path === '' || target.path === '') throw new VerbError('filepath can not be empty');
+    throw new CommandError('one of src or dest must be a local file specification');
+  if (source.path === '' || target.path === '') throw new CommandError('filepath can not be empty');
   return withSession(context, flags, async (session) => {
     if (target.pod !== undefined) return copyInto(context, session, source.path, target, flags);
     if (source.pod !== undefined) return copyOut(context, session, source, target.path, flags);
-    throw new VerbError('one of src or dest must be a remote file specification');
+    throw new CommandError('one of src or dest must be a remote file specification');
   });
 }
 
@@ -37,7 +37,7 @@ function placeOf(text: string): Place {
   if (colon === -1 || /^[./]/.test(text)) return { namespace: undefined, pod: undefined, path: text };
   const [first = '', second, ...more] = text.slice(0, colon).split('/');
   if (first === '' || more.length > 0) {
-    throw new VerbError(`source and destination are required: "${text}" is not of the form [namespace/]pod:path`);
+    throw new CommandError(`source and destination are required: "${text}" is not of the form [namespace/]pod:path`);
   }
   return { namespace: second === undefined ? undefined : first, pod: second ?? first, path: text.slice(colon + 1) };
 }
@@ -46,7 +46,7 @@ async function podOf(session: Session, { namespace = session.namespace, pod = ''
   const found = await session.client.get(resources.pods, pod, { namespace });
   const phase = found.status?.phase;
   if (phase === 'Succeeded' || phase === 'Failed') {
-    throw new VerbError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
+    throw new CommandError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
   }
   return found;
 }
@@ -67,7 +67,7 @@ async function copyInto(
   flags: CopyFlags,
 ): Promise<void> {
   const found = await stat(from).catch((cause: unknown) => {
-    throw new VerbError(`${from} doesn't exist in local filesystem`, { cause });
+    throw new CommandError(`${from} doesn't exist in local filesystem`, { cause });
   });
   const pod = await podOf(session, place);
   let path = posix.normalize(place.path);
@@ -78,7 +78,7 @@ async function copyInto(
   const command = ['tar', ...owner, '-xmf', '-', '-C', posix.dirname(path)];
   const stdin = Readable.from(packFiles(from, posix.basename(path)), { objectMode: false });
   const code = await run(context, session, pod, flags, command, stdin);
-  if (code !== 0) throw new VerbError(`command terminated with exit code ${code}`);
+  if (code !== 0) throw new CommandError(`command terminated with exit code ${code}`);
 }
 
 async function run(
@@ -122,8 +122,8 @@ async function copyOut(context: Context, session: Session, place: Place, to: str
   ]);
   // What tar said of itself explains a cut archive, not the other way round.
   if (ended.status === 'rejected') throw ended.reason;
-  if (ended.value !== 0) throw new VerbError(`command terminated with exit code ${ended.value}`);
-  if (unpacked.status === 'rejected') throw new VerbError(`cannot write ${target}`, { cause: unpacked.reason });
+  if (ended.value !== 0) throw new CommandError(`command terminated with exit code ${ended.value}`);
+  if (unpacked.status === 'rejected') throw new CommandError(`cannot write ${target}`, { cause: unpacked.reason });
 }
 
 /** Entries carry the whole path in the container: what was asked for becomes `target`. */

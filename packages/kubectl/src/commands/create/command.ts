@@ -1,16 +1,16 @@
 import type { Command } from 'commander';
 import type { CommandDefinition, Context } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type FileFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 import { createKinds } from './kind-commands.ts';
 
-export interface CreateFlags extends TargetFlags, FileFlags, WriteFlags {
+export interface CreateFlags extends ConnectionFlags, FileFlags, WriteFlags {
   readonly saveConfig?: boolean;
   readonly validate?: string | boolean;
   readonly raw?: string;
@@ -28,7 +28,7 @@ export const createCommand: CommandDefinition = (parent, context) => {
 
 /** A command that makes one object: its flags are those of all of them and its own. */
 export function withCreate(command: Command): Command {
-  return withWrite(withTarget(command))
+  return withWrite(withConnectionFlags(command))
     .option('--save-config', 'note the manifest in the object, as apply does')
     .option('--validate <strategy>', 'what becomes of unknown fields: strict, warn or ignore', 'strict');
 }

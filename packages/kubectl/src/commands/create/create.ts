@@ -3,7 +3,7 @@ import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
 import { fieldValidationOf } from '../../command-line/validation.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { type Manifest, place, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { withSession } from '../../session/session.ts';
@@ -11,9 +11,9 @@ import { annotated } from '../apply/last-applied.ts';
 import type { CreateFlags } from './command.ts';
 
 export async function createFromFiles(context: Context, flags: CreateFlags): Promise<void> {
-  if (flags.filename === undefined) throw new VerbError('must specify one of -f and -k');
+  if (flags.filename === undefined) throw new CommandError('must specify one of -f and -k');
   const manifests = await readManifests(flags.filename, flags.recursive);
-  if (manifests.length === 0) throw new VerbError('no objects passed to create');
+  if (manifests.length === 0) throw new CommandError('no objects passed to create');
   await createAll(context, flags, manifests);
 }
 

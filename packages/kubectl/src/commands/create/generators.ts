@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ApiObject, Container } from '@wherry/api';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 
 /** Objects as `wherry create KIND` makes them from flags. */
 export const namespace = (name: string): ApiObject => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
@@ -25,7 +25,7 @@ interface DeploymentFlags {
 
 export function deployment(name: string, flags: DeploymentFlags, command: readonly string[]): ApiObject {
   if (flags.image.length > 1 && command.length > 0) {
-    throw new VerbError('cannot specify multiple --image options and command');
+    throw new CommandError('cannot specify multiple --image options and command');
   }
   const labels = { app: name };
   const containers = flags.image.map(
@@ -84,7 +84,7 @@ export function disruptionBudget(
   flags: { readonly selector: string; readonly minAvailable?: string; readonly maxUnavailable?: string },
 ): ApiObject {
   if ((flags.minAvailable === undefined) === (flags.maxUnavailable === undefined)) {
-    throw new VerbError('one of min-available or max-unavailable must be specified');
+    throw new CommandError('one of min-available or max-unavailable must be specified');
   }
   const spec = {
     selector: { matchLabels: parseLabelPairs(flags.selector.split(',')) },
@@ -122,7 +122,7 @@ export function intOrString(text: string): number | string {
 export function wholeNumber(flag: string, text: string): number {
   const number = Number(text);
   if (text === '' || !Number.isInteger(number))
-    throw new VerbError(`invalid argument "${text}" for "${flag}": not a whole number`);
+    throw new CommandError(`invalid argument "${text}" for "${flag}": not a whole number`);
   return number;
 }
 
@@ -183,7 +183,7 @@ function secretOf(name: string, entries: readonly (readonly [string, Buffer])[],
   } as ApiObject;
 }
 
-/** @throws VerbError for a key that comes twice */
+/** @throws CommandError for a key that comes twice */
 function dataOf(flags: DataFlags): readonly (readonly [string, Buffer])[] {
   const literals = (flags.fromLiteral ?? []).map((text) => pair(text, 'literal source'));
   const entries = [
@@ -193,13 +193,13 @@ function dataOf(flags: DataFlags): readonly (readonly [string, Buffer])[] {
   ];
   const keys = entries.map(([key]) => key);
   const twice = keys.find((key, index) => keys.indexOf(key) !== index);
-  if (twice !== undefined) throw new VerbError(`cannot add key ${twice}, another key by that name already exists`);
+  if (twice !== undefined) throw new CommandError(`cannot add key ${twice}, another key by that name already exists`);
   return entries;
 }
 
 function pair(text: string, what: string): readonly [string, string] {
   const equals = text.indexOf('=');
-  if (equals < 1) throw new VerbError(`invalid ${what} ${text}, expected key=value`);
+  if (equals < 1) throw new CommandError(`invalid ${what} ${text}, expected key=value`);
   return [text.slice(0, equals), text.slice(equals + 1)];
 }
 
@@ -207,9 +207,9 @@ function filesOf(text: string): readonly (readonly [string, Buffer])[] {
   const equals = text.indexOf('=');
   const path = equals === -1 ? text : text.slice(equals + 1);
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) throw new VerbError(`error reading ${path}: no such file or directory`);
+  if (found === undefined) throw new CommandError(`error reading ${path}: no such file or directory`);
   if (!found.isDirectory()) return [[equals === -1 ? basename(path) : text.slice(0, equals), read(path)]];
-  if (equals !== -1) throw new VerbError('cannot give a key name for a directory path');
+  if (equals !== -1) throw new CommandError('cannot give a key name for a directory path');
   return readdirSync(path, { withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => [entry.name, read(join(path, entry.name))] as const);
@@ -230,6 +230,6 @@ function read(path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (cause) {
-    throw new VerbError(`Cannot read file ${path}`, { cause });
+    throw new CommandError(`Cannot read file ${path}`, { cause });
   }
 }

@@ -1,7 +1,7 @@
 import type { ApiObject, CronJob } from '@wherry/api';
 import { resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { withSession } from '../../session/session.ts';
 import type { CreateFlags } from './command.ts';
 import { createOne } from './create.ts';
@@ -18,9 +18,9 @@ export async function createJob(
   flags: JobFlags,
 ): Promise<void> {
   if ((flags.image === undefined) === (flags.from === undefined)) {
-    throw new VerbError('either --image or --from must be specified');
+    throw new CommandError('either --image or --from must be specified');
   }
-  if (flags.from !== undefined && command.length > 0) throw new VerbError('cannot specify --from and command');
+  if (flags.from !== undefined && command.length > 0) throw new CommandError('cannot specify --from and command');
   const job =
     flags.from === undefined
       ? ofImage(name, flags.image ?? '', command)
@@ -38,7 +38,8 @@ function ofCronJob(context: Context, name: string, from: string, flags: JobFlags
   return withSession(context, flags, async ({ client, discovery, namespace }) => {
     const [type = '', cronJobName = ''] = from.split('/');
     const { resource } = await discovery.find(type);
-    if (resource !== 'cronjobs') throw new VerbError(`unknown object type ${type}: from must be an existing cronjob`);
+    if (resource !== 'cronjobs')
+      throw new CommandError(`unknown object type ${type}: from must be an existing cronjob`);
     const { metadata, spec }: CronJob = await client.get(resources.cronjobs, cronJobName, { namespace });
     const template = spec?.jobTemplate;
     const owner = {

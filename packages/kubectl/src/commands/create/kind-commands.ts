@@ -1,7 +1,7 @@
 import type { ApiObject } from '@wherry/api';
 import type { Command } from 'commander';
 import type { Context } from '../../command-line/context.ts';
-import { collect, collectWhole } from '../../command-line/flags.ts';
+import { collect, collectArray } from '../../command-line/flags.ts';
 import { type CreateFlags, type Define, withCreate } from './command.ts';
 import { createAccess } from './rbac-commands.ts';
 import { createServices } from './service-commands.ts';
@@ -26,7 +26,7 @@ export const createKinds: Define = (create, context) => {
     'A config map from literals and files',
     async () => (await builders()).configMap,
   )
-    .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectWhole)
+    .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectArray)
     .option('--from-file <path>', 'a file or folder, named after itself or as key=path; may be repeated', collect)
     .option('--from-env-file <file>', 'a file of KEY=value lines; may be repeated', collect);
   simple(
@@ -118,7 +118,7 @@ function createSecrets(create: Command, context: Context): void {
     'A secret from literals and files',
     async () => (await builders()).secret,
   )
-    .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectWhole)
+    .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectArray)
     .option('--from-file <path>', 'a file or folder, named after itself or as key=path; may be repeated', collect)
     .option('--from-env-file <file>', 'a file of KEY=value lines; may be repeated', collect)
     .option('--type <type>', 'type of the secret');

@@ -2,7 +2,7 @@ import { type ApiObject, resources, type TokenRequest } from '@wherry/api';
 import { parseDuration } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { parseOutput, printObjects } from '../../printers/printer.ts';
 import type { Discovery } from '../../session/discovery.ts';
 import { withSession } from '../../session/session.ts';
@@ -36,9 +36,9 @@ export async function createRole(
     return;
   }
   const verbs = flags.verb?.includes('*') === true ? ['*'] : (flags.verb ?? []);
-  if (verbs.length === 0) throw new VerbError('at least one verb must be specified');
+  if (verbs.length === 0) throw new CommandError('at least one verb must be specified');
   if (flags.resource === undefined && flags.nonResourceUrl === undefined) {
-    throw new VerbError(
+    throw new CommandError(
       kind === 'Role'
         ? 'at least one resource must be specified'
         : 'one of resource or nonResourceURL must be specified',
@@ -88,7 +88,7 @@ export const clusterRoleBinding = (name: string, flags: BindingFlags): ApiObject
 
 function binding(kind: string, name: string, flags: BindingFlags): ApiObject {
   if ((flags.role === undefined) === (flags.clusterrole === undefined)) {
-    throw new VerbError(
+    throw new CommandError(
       kind === 'RoleBinding' ? 'exactly one of clusterrole or role must be specified' : 'clusterrole must be specified',
     );
   }
@@ -97,7 +97,7 @@ function binding(kind: string, name: string, flags: BindingFlags): ApiObject {
     ...(flags.group ?? []).map((group) => ({ apiGroup: RBAC, kind: 'Group', name: group })),
     ...(flags.serviceaccount ?? []).map((account) => {
       const [namespace = '', own = ''] = account.split(':');
-      if (namespace === '' || own === '') throw new VerbError('serviceaccount must be <namespace>:<name>');
+      if (namespace === '' || own === '') throw new CommandError('serviceaccount must be <namespace>:<name>');
       return { kind: 'ServiceAccount', name: own, namespace };
     }),
   ];
@@ -123,7 +123,7 @@ interface TokenFlags extends CreateFlags {
 export function createToken(context: Context, name: string, flags: TokenFlags): Promise<void> {
   const ms = flags.duration === undefined ? undefined : parseDuration(flags.duration);
   if (flags.duration !== undefined && (ms === undefined || ms <= 0)) {
-    throw new VerbError(`invalid argument "${flags.duration}" for "--duration": must be a duration such as 10m`);
+    throw new CommandError(`invalid argument "${flags.duration}" for "--duration": must be a duration such as 10m`);
   }
   return withSession(context, flags, async ({ client, discovery, namespace }) => {
     const request: ApiObject = {

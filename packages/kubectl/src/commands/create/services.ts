@@ -1,6 +1,6 @@
 import type { ApiObject, IngressBackend } from '@wherry/api';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { intOrString, wholeNumber } from './generators.ts';
 
 interface ServiceFlags {
@@ -12,7 +12,7 @@ interface ServiceFlags {
 
 export const clusterIp = (name: string, flags: ServiceFlags): ApiObject => {
   if (flags.tcp === undefined && flags.clusterip !== 'None')
-    throw new VerbError('at least one tcp port specifier must be provided');
+    throw new CommandError('at least one tcp port specifier must be provided');
   return service(name, 'ClusterIP', flags, flags.clusterip === undefined ? {} : { clusterIP: flags.clusterip });
 };
 export const nodePort = (name: string, flags: ServiceFlags): ApiObject => service(name, 'NodePort', flags, {});
@@ -85,7 +85,7 @@ export function ingress(name: string, flags: IngressFlags): ApiObject {
 function ruleOf(text: string): Rule {
   const found = /^([^/]*)(\/[^=]*)=([^,]+)(?:,tls(?:=(.*))?)?$/.exec(text);
   if (found === null) {
-    throw new VerbError(`rule ${text} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`);
+    throw new CommandError(`rule ${text} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`);
   }
   const [, host = '', path = '', target = '', secret = ''] = found;
   return {
@@ -99,6 +99,6 @@ function ruleOf(text: string): Rule {
 
 function backendOf(text: string): IngressBackend {
   const [name = '', port = ''] = text.split(':');
-  if (name === '' || port === '') throw new VerbError(`backend ${text} should be in format service:port`);
+  if (name === '' || port === '') throw new CommandError(`backend ${text} should be in format service:port`);
   return { service: { name, port: /^\d+$/.test(port) ? { number: Number(port) } : { name: port } } };
 }

@@ -1,14 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type FileFlags,
   type SelectorFlags,
-  type TargetFlags,
+  withConnectionFlags,
   withFiles,
   withSelector,
-  withTarget,
 } from '../../command-line/flags.ts';
 
-export interface DeleteFlags extends TargetFlags, FileFlags, SelectorFlags {
+export interface DeleteFlags extends ConnectionFlags, FileFlags, SelectorFlags {
   readonly fieldSelector?: string;
   readonly allNamespaces?: boolean;
   readonly gracePeriod: string;
@@ -23,7 +23,7 @@ export interface DeleteFlags extends TargetFlags, FileFlags, SelectorFlags {
 }
 
 export const deleteCommand: CommandDefinition = (parent, context) => {
-  withSelector(withFiles(withTarget(parent.command('delete'))))
+  withSelector(withFiles(withConnectionFlags(parent.command('delete'))))
     .description('Delete objects by name, selector or manifest, and wait until they are gone')
     .argument('[type]', 'type or type/name')
     .argument('[names...]', 'names of objects of this type')

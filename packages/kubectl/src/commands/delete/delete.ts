@@ -4,7 +4,7 @@ import type { Context } from '../../command-line/context.ts';
 import { type DryRun, dryRunOf, dryRunSuffix } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
@@ -85,16 +85,16 @@ async function deleteOne(
 function deleteOptions(flags: DeleteFlags): DeleteOptions {
   const propagationPolicy = PROPAGATION[String(flags.cascade)];
   if (propagationPolicy === undefined) {
-    throw new VerbError(
+    throw new CommandError(
       `invalid cascade value (${String(flags.cascade)}). Must be "background", "foreground", or "orphan"`,
     );
   }
   const given = Number(flags.gracePeriod);
   if (!Number.isInteger(given))
-    throw new VerbError(`invalid argument "${flags.gracePeriod}" for "--grace-period" flag`);
-  if (flags.now === true && given >= 0) throw new VerbError('--now and --grace-period cannot be specified together');
+    throw new CommandError(`invalid argument "${flags.gracePeriod}" for "--grace-period" flag`);
+  if (flags.now === true && given >= 0) throw new CommandError('--now and --grace-period cannot be specified together');
   if (flags.force === true && given > 0)
-    throw new VerbError('--force and --grace-period greater than 0 cannot be specified together');
+    throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
   const seconds = flags.now === true ? 1 : flags.force === true ? 0 : given;
   // Zero is only taken with --force: otherwise the node still confirms, as soon as it can.
   const sent = seconds === 0 && flags.force !== true ? 1 : seconds;

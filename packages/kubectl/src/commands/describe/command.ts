@@ -1,14 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type FileFlags, type TargetFlags, withFiles, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, type FileFlags, withConnectionFlags, withFiles } from '../../command-line/flags.ts';
 
-export interface DescribeFlags extends TargetFlags, FileFlags {
+export interface DescribeFlags extends ConnectionFlags, FileFlags {
   readonly selector?: string;
   readonly allNamespaces?: boolean;
   readonly showEvents: string | boolean;
 }
 
 export const describeCommand: CommandDefinition = (parent, context) => {
-  withFiles(withTarget(parent.command('describe')))
+  withFiles(withConnectionFlags(parent.command('describe')))
     .description('Tell all about objects, with what happened to them')
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names, or what names begin with')

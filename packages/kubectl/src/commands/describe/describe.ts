@@ -4,7 +4,7 @@ import { Problems } from '../../command-line/error-reporter.ts';
 import { describeGeneric } from '../../describers/generic.ts';
 import { describers, withoutEvents } from '../../describers/index.ts';
 import { Outline } from '../../describers/outline.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { seenText } from '../../objects/event-times.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { parseSelection } from '../../objects/selection.ts';
@@ -15,7 +15,7 @@ import type { DescribeFlags } from './command.ts';
 
 export function describeAll(context: Context, args: readonly string[], flags: DescribeFlags): Promise<void> {
   if (args.length === 0 && flags.filename === undefined) {
-    throw new VerbError(
+    throw new CommandError(
       'You must specify the type of resource to describe. Use "wherry api-resources" for a complete list of supported resources.',
     );
   }

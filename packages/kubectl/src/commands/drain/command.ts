@@ -1,7 +1,7 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type TargetFlags, type WriteFlags, withTarget, withWrite } from '../../command-line/flags.ts';
+import { type ConnectionFlags, type WriteFlags, withConnectionFlags, withWrite } from '../../command-line/flags.ts';
 
-export interface CordonFlags extends TargetFlags, WriteFlags {
+export interface CordonFlags extends ConnectionFlags, WriteFlags {
   readonly selector?: string;
 }
 export interface DrainFlags extends CordonFlags {
@@ -22,7 +22,7 @@ function define(
   parent: Parameters<CommandDefinition>[0],
   context: Parameters<CommandDefinition>[1],
 ): void {
-  withWrite(withTarget(parent.command(verb)))
+  withWrite(withConnectionFlags(parent.command(verb)))
     .description(verb === 'cordon' ? 'Let no new pods come to nodes' : 'Let new pods come to nodes again')
     .argument('[nodes...]', 'names of nodes')
     .option('-l, --selector <labels>', 'nodes with these labels')
@@ -32,7 +32,7 @@ function define(
 }
 
 export const drainCommand: CommandDefinition = (parent, context) => {
-  withWrite(withTarget(parent.command('drain')))
+  withWrite(withConnectionFlags(parent.command('drain')))
     .description('Empty nodes for maintenance: cordon them and evict their pods, as disruption budgets allow')
     .argument('[nodes...]', 'names of nodes')
     .option('-l, --selector <labels>', 'nodes with these labels')

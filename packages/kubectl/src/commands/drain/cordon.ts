@@ -2,7 +2,7 @@ import { type Node, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { CordonFlags } from './command.ts';
@@ -28,11 +28,11 @@ export async function nodeNames(
   { selector }: CordonFlags,
 ): Promise<readonly string[]> {
   if (names.length > 0 && selector !== undefined) {
-    throw new VerbError('error: cannot specify both a node name and a --selector option');
+    throw new CommandError('error: cannot specify both a node name and a --selector option');
   }
   if (names.length > 0) return names.map((name) => name.replace(/^(nodes?|no)\//, ''));
   if (selector === undefined)
-    throw new VerbError(`USAGE: ${verb} NODE [flags]\nSee 'wherry ${verb} -h' for help and examples`);
+    throw new CommandError(`USAGE: ${verb} NODE [flags]\nSee 'wherry ${verb} -h' for help and examples`);
   const { items } = await session.client.list(resources.nodes, { labelSelector: selector });
   return items.map(({ metadata }) => metadata?.name ?? '');
 }

@@ -4,7 +4,7 @@ import { pause } from '@wherry/daemon';
 import type { Context } from '../../command-line/context.ts';
 import { type DryRun, dryRunOf, dryRunSuffix } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { DrainFlags } from './command.ts';
@@ -16,7 +16,7 @@ const RETRY_MS = 5000;
 const POLL_MS = 500;
 
 /** Why pods may not be removed so, a line for each reason. */
-class Refusals extends VerbError {
+class Refusals extends CommandError {
   readonly lines: readonly string[];
 
   constructor(lines: readonly string[]) {
@@ -38,7 +38,7 @@ export function drain(context: Context, names: readonly string[], flags: DrainFl
         pending.shift();
         await report(context, flags, await session.discovery.find('nodes'), { metadata: { name } }, 'drained');
       } catch (error) {
-        if (!(error instanceof VerbError)) throw error;
+        if (!(error instanceof CommandError)) throw error;
         context.terminal.err(
           `error: unable to drain node "${name}" due to error: ${error.message}, continuing command...`,
         );
@@ -71,11 +71,11 @@ async function drainOne(
   const failures = results.filter((result) => result.status === 'rejected').map(({ reason }) => reason as unknown);
   if (failures.length > 0) {
     const texts = failures.map((error) => (error instanceof Error ? error.message : String(error)));
-    throw new VerbError(texts.length === 1 ? (texts[0] ?? '') : `[${texts.join(', ')}]`, { cause: failures[0] });
+    throw new CommandError(texts.length === 1 ? (texts[0] ?? '') : `[${texts.join(', ')}]`, { cause: failures[0] });
   }
 }
 
-/** @throws VerbError naming all pods that may not be removed so */
+/** @throws CommandError naming all pods that may not be removed so */
 async function chosen(
   context: Context,
   session: Session,
@@ -141,7 +141,7 @@ async function removePod(
   const { clock, signal } = context;
   const checkTime = (): void => {
     if (clock.monotonicMs() >= untilMs) {
-      throw new VerbError(
+      throw new CommandError(
         `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: global timeout reached: ${flags.timeout}`,
       );
     }

@@ -1,14 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type FileFlags, type TargetFlags, withFiles, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, type FileFlags, withConnectionFlags, withFiles } from '../../command-line/flags.ts';
 
-export interface EditFlags extends TargetFlags, FileFlags {
+export interface EditFlags extends ConnectionFlags, FileFlags {
   readonly output: string;
   readonly subresource?: string;
   readonly validate: string | boolean;
 }
 
 export const editCommand: CommandDefinition = (parent, context) => {
-  withFiles(withTarget(parent.command('edit')))
+  withFiles(withConnectionFlags(parent.command('edit')))
     .description('Change objects in your editor ($KUBE_EDITOR, $EDITOR, else vi)')
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names of objects of this type')

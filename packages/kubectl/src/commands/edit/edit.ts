@@ -7,8 +7,8 @@ import { decodeText, readYaml, yamlProblem } from '@wherry/client';
 import { goJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { fieldValidationOf } from '../../command-line/validation.ts';
-import { VerbError } from '../../errors/command-error.ts';
-import { errorText, isRefusal } from '../../errors/error-text.ts';
+import { CommandError } from '../../errors/command-error.ts';
+import { errorText, isServerError } from '../../errors/error-text.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
 import { displayName, toYaml } from '../../printers/printer.ts';
@@ -26,7 +26,7 @@ const HEADER = `# Please edit the object below. Lines beginning with a '#' will 
 
 export function edit(context: Context, args: readonly string[], flags: EditFlags): Promise<void> {
   if (flags.output !== 'yaml' && flags.output !== 'json') {
-    throw new VerbError(`The flag 'output' must be one of yaml|json`);
+    throw new CommandError(`The flag 'output' must be one of yaml|json`);
   }
   return withSession(context, flags, async (session) => {
     for (const target of await targetsOf(session, args, flags)) await editOne(context, session, target, flags);
@@ -53,7 +53,7 @@ async function editOne(context: Context, session: Session, target: Target, flags
       if (isUnchanged) {
         // The same mistake again: whoever saved it has given up.
         isKept = true;
-        throw new VerbError(
+        throw new CommandError(
           `Edit cancelled, no valid changes were saved. A copy of your changes has been stored to "${file}"`,
         );
       }
@@ -65,7 +65,7 @@ async function editOne(context: Context, session: Session, target: Target, flags
           ? context.terminal.out(`${name} edited`)
           : context.terminal.err('Edit cancelled, no changes made.');
       } catch (error) {
-        if (!isRefusal(error) && !(error instanceof VerbError)) throw error;
+        if (!isServerError(error) && !(error instanceof CommandError)) throw error;
         reason = `${errorText(error)
           .split('\n')
           .map((line) => `# ${line}`)
@@ -82,8 +82,8 @@ function runEditor({ environment }: Context, file: string): void {
   const editor = environment['KUBE_EDITOR'] || environment['EDITOR'] || 'vi';
   // By the shell, as kubectl does: $EDITOR may hold flags.
   const { status, error } = spawnSync('/bin/sh', ['-c', `${editor} "$0"`, file], { stdio: 'inherit' });
-  if (error !== undefined) throw new VerbError(`unable to launch the editor "${editor}"`, { cause: error });
-  if (status !== 0) throw new VerbError(`there was a problem with the editor "${editor}"`);
+  if (error !== undefined) throw new CommandError(`unable to launch the editor "${editor}"`, { cause: error });
+  if (status !== 0) throw new CommandError(`there was a problem with the editor "${editor}"`);
 }
 
 function withoutComments(text: string): string {
@@ -97,7 +97,7 @@ function parse(text: string): ApiObject {
   try {
     return readYaml(text).value as ApiObject;
   } catch (cause) {
-    throw new VerbError(`The edited file is not valid: ${yamlProblem(cause)}`, {
+    throw new CommandError(`The edited file is not valid: ${yamlProblem(cause)}`, {
       cause,
     });
   }
@@ -111,7 +111,7 @@ async function save(
   edited: ApiObject,
   flags: EditFlags,
 ): Promise<boolean> {
-  if (edited.metadata?.name !== name) throw new VerbError('At least one of apiVersion, kind and name was changed');
+  if (edited.metadata?.name !== name) throw new CommandError('At least one of apiVersion, kind and name was changed');
   const schema = facts.ofKind(resource.group, resource.version, resource.kind);
   const changes = threeWayPatch(original as Json, edited as Json, original as Json, schema);
   if (Object.keys(changes).length === 0) return false;

@@ -1,7 +1,7 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { collect, type TargetFlags, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, collect, withConnectionFlags } from '../../command-line/flags.ts';
 
-export interface EventFlags extends TargetFlags {
+export interface EventFlags extends ConnectionFlags {
   readonly allNamespaces?: boolean;
   readonly for?: string;
   readonly types?: readonly string[];
@@ -11,7 +11,7 @@ export interface EventFlags extends TargetFlags {
 }
 
 export const eventsCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('events'))
+  withConnectionFlags(parent.command('events'))
     .description('Show what happened, oldest first')
     .option('-A, --all-namespaces', 'across all namespaces')
     .option('--for <type/name>', 'only about this object')

@@ -1,6 +1,6 @@
 import { type Event, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { lastMs, seenText } from '../../objects/event-times.ts';
 import { ColumnAligner } from '../../printers/columns.ts';
 import { parseOutput, printObjects } from '../../printers/printer.ts';
@@ -9,7 +9,7 @@ import type { EventFlags } from './command.ts';
 
 export function events(context: Context, flags: EventFlags): Promise<void> {
   const unknown = flags.types?.find((type) => !['normal', 'warning'].includes(type.toLowerCase()));
-  if (unknown !== undefined) throw new VerbError(`valid --types are Normal or Warning, not "${unknown}"`);
+  if (unknown !== undefined) throw new CommandError(`valid --types are Normal or Warning, not "${unknown}"`);
   return withSession(context, flags, (session) => show(context, session, flags));
 }
 
@@ -64,7 +64,7 @@ async function show(context: Context, session: Session, flags: EventFlags): Prom
 async function fieldSelector(session: Session, flags: EventFlags): Promise<{ readonly fieldSelector?: string }> {
   if (flags.for === undefined) return {};
   const [type = '', name = ''] = flags.for.split('/');
-  if (name === '') throw new VerbError('--for must be in resource/name form');
+  if (name === '') throw new CommandError('--for must be in resource/name form');
   const { kind } = await session.discovery.find(type);
   return { fieldSelector: `involvedObject.kind=${kind},involvedObject.name=${name}` };
 }

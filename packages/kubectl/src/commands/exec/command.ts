@@ -1,7 +1,7 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type TargetFlags, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, withConnectionFlags } from '../../command-line/flags.ts';
 
-export interface ExecFlags extends TargetFlags {
+export interface ExecFlags extends ConnectionFlags {
   readonly container?: string;
   readonly stdin?: boolean;
   readonly tty?: boolean;
@@ -10,7 +10,7 @@ export interface ExecFlags extends TargetFlags {
 }
 
 export const execCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('exec'))
+  withConnectionFlags(parent.command('exec'))
     .description('Run a command in a container: wherry exec -it web-1 -- sh')
     .argument('<target>', 'pod, or type/name of what owns pods')
     .argument('[command...]', 'the command, after --')
@@ -24,7 +24,7 @@ export const execCommand: CommandDefinition = (parent, context) => {
 };
 
 export const attachCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('attach'))
+  withConnectionFlags(parent.command('attach'))
     .description('Join the streams of a container’s running process')
     .argument('<target>', 'pod, or type/name of what owns pods')
     .option('-c, --container <name>', 'which container')

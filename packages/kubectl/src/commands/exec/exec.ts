@@ -1,7 +1,7 @@
 import { type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { chosenContainer } from '../../pods/choose-container.ts';
 import { podsOf } from '../../pods/choose-pods.ts';
 import { runRemote } from '../../pods/remote-command.ts';
@@ -9,7 +9,7 @@ import { type Session, withSession } from '../../session/session.ts';
 import type { ExecFlags } from './command.ts';
 
 export function exec(context: Context, target: string, command: readonly string[], flags: ExecFlags): Promise<void> {
-  if (command.length === 0) throw new VerbError('you must specify at least one command for the container');
+  if (command.length === 0) throw new CommandError('you must specify at least one command for the container');
   return withSession(context, flags, async (session) => {
     const pod = await runningPod(session, target, 'exec into');
     const container = chosenContainer(pod, flags.container, sayer(context, flags));
@@ -45,10 +45,10 @@ function sayer(context: Context, flags: ExecFlags): (text: string) => void {
 
 async function runningPod(session: Session, target: string, doing: string): Promise<Pod> {
   const [pod] = await podsOf(session, target, undefined);
-  if (pod === undefined) throw new VerbError(`${target} has no pods`);
+  if (pod === undefined) throw new CommandError(`${target} has no pods`);
   const phase = pod.status?.phase;
   if (phase === 'Succeeded' || phase === 'Failed') {
-    throw new VerbError(`cannot ${doing} a container in a completed pod; current phase is ${phase}`);
+    throw new CommandError(`cannot ${doing} a container in a completed pod; current phase is ${phase}`);
   }
   return pod;
 }

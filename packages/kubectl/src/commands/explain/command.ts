@@ -1,13 +1,13 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type TargetFlags, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, withConnectionFlags } from '../../command-line/flags.ts';
 
-export interface ExplainFlags extends TargetFlags {
+export interface ExplainFlags extends ConnectionFlags {
   readonly recursive?: boolean;
   readonly apiVersion?: string;
 }
 
 export const explainCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('explain'))
+  withConnectionFlags(parent.command('explain'))
     .description('Show the fields of a type: wherry explain deployment.spec.strategy')
     .argument('<type.path>', 'type, and the path of a field')
     .option('--recursive', 'all fields below, by name and type only')

@@ -1,6 +1,6 @@
 import { ownValue } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ExplainFlags } from './command.ts';
@@ -16,7 +16,9 @@ export function explain(context: Context, text: string, flags: ExplainFlags): Pr
     const api = await OpenApi.load(session, resource);
     const root = api.ofKind(resource);
     if (root === undefined)
-      throw new VerbError(`couldn't find resource for "${resource.group}/${resource.version}, Kind=${resource.kind}"`);
+      throw new CommandError(
+        `couldn't find resource for "${resource.group}/${resource.version}, Kind=${resource.kind}"`,
+      );
     const lines = [
       ...(resource.group === '' ? [] : [`GROUP:      ${resource.group}`]),
       `KIND:       ${resource.kind}`,
@@ -37,7 +39,7 @@ async function typeOf(session: Session, type: string, apiVersion: string | undef
     (one) => one.group === group && one.version === version && one.kind === resource.kind,
   );
   if (found === undefined) {
-    throw new VerbError(`couldn't find resource for "${apiVersion}, Kind=${resource.kind}"`);
+    throw new CommandError(`couldn't find resource for "${apiVersion}, Kind=${resource.kind}"`);
   }
   return found;
 }
@@ -51,7 +53,7 @@ function follow(
   let schema = root;
   for (const field of fields) {
     const next = ownValue(api.inner(schema).schema.properties, field);
-    if (next === undefined) throw new VerbError(`field "${field}" does not exist`);
+    if (next === undefined) throw new CommandError(`field "${field}" does not exist`);
     schema = next;
   }
   return { schema, last: fields.at(-1) };

@@ -1,5 +1,5 @@
 import { readBody } from '@wherry/client';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import type { Session } from '../../session/session.ts';
 
@@ -38,7 +38,7 @@ export class OpenApi {
     const path = group === '' ? `api/${version}` : `apis/${group}/${version}`;
     const url = index.paths?.[path]?.serverRelativeURL;
     if (url === undefined)
-      throw new VerbError(`couldn't find resource for "${path}": the server has no OpenAPI document of it`);
+      throw new CommandError(`couldn't find resource for "${path}": the server has no OpenAPI document of it`);
     const document = await read<{
       readonly components?: { readonly schemas?: Readonly<Record<string, OpenApiSchema>> };
     }>(session, url);
@@ -59,7 +59,7 @@ export class OpenApi {
     if (reference === undefined) return { schema, name: undefined };
     const full = reference.split('/').at(-1) ?? '';
     const found = this.#schemas[full];
-    if (found === undefined) throw new VerbError(`the server's OpenAPI document lacks ${full}`);
+    if (found === undefined) throw new CommandError(`the server's OpenAPI document lacks ${full}`);
     return { schema: found, name: full.split('.').at(-1) };
   }
 

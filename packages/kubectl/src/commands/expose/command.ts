@@ -1,15 +1,15 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   collect,
   type FileFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface ExposeFlags extends TargetFlags, FileFlags, WriteFlags {
+export interface ExposeFlags extends ConnectionFlags, FileFlags, WriteFlags {
   readonly name?: string;
   readonly port?: string;
   readonly targetPort?: string;
@@ -23,7 +23,7 @@ export interface ExposeFlags extends TargetFlags, FileFlags, WriteFlags {
 }
 
 export const exposeCommand: CommandDefinition = (parent, context) => {
-  withWrite(withFiles(withTarget(parent.command('expose'))))
+  withWrite(withFiles(withConnectionFlags(parent.command('expose'))))
     .description('Put a service in front of pods: wherry expose deployment web --port=80 --target-port=8080')
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names of objects of this type')

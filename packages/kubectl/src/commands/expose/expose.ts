@@ -3,7 +3,7 @@ import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -30,7 +30,7 @@ export function expose(context: Context, args: readonly string[], flags: ExposeF
 }
 
 async function exposeOne(context: Context, session: Session, target: Target, flags: ExposeFlags): Promise<void> {
-  if (!KINDS.includes(target.resource.kind)) throw new VerbError(`cannot expose a ${target.resource.kind}`);
+  if (!KINDS.includes(target.resource.kind)) throw new CommandError(`cannot expose a ${target.resource.kind}`);
   const object = await fetchTarget<Exposed>(session, target);
   const { type, clusterIp, externalIp, sessionAffinity } = flags;
   const labels = flags.labels === undefined ? object.metadata?.labels : parseLabelPairs(flags.labels);
@@ -62,7 +62,7 @@ function selectorOf(object: Exposed, { resource, name }: Target, flags: ExposeFl
   if (flags.selector !== undefined) return parseLabelPairs(flags.selector.split(','));
   if (resource.kind === 'Pod') {
     const { labels } = object.metadata ?? {};
-    if (labels === undefined) throw new VerbError(`the pod has no labels and cannot be exposed`);
+    if (labels === undefined) throw new CommandError(`the pod has no labels and cannot be exposed`);
     return labels;
   }
   const { selector } = object.spec ?? {};
@@ -72,9 +72,9 @@ function selectorOf(object: Exposed, { resource, name }: Target, flags: ExposeFl
     : (selector as LabelSelector | undefined)?.matchLabels;
   const hasExpressions = !isPlain && ((selector as LabelSelector | undefined)?.matchExpressions ?? []).length > 0;
   if (hasExpressions)
-    throw new VerbError(`couldn't convert expressions of ${resource.resource}/${name} to map-based selector format`);
+    throw new CommandError(`couldn't convert expressions of ${resource.resource}/${name} to map-based selector format`);
   if (labels === undefined || Object.keys(labels).length === 0) {
-    throw new VerbError(`invalid ${resource.kind.toLowerCase()}: no selectors, therefore cannot be exposed`);
+    throw new CommandError(`invalid ${resource.kind.toLowerCase()}: no selectors, therefore cannot be exposed`);
   }
   return labels;
 }
@@ -98,7 +98,7 @@ function portsOf(object: Exposed, flags: ExposeFlags): readonly Readonly<Record<
           ports.map((one) => ({ port: one.containerPort, protocol: one.protocol })),
         );
   if (found.length === 0) {
-    throw new VerbError(
+    throw new CommandError(
       "couldn't find port via --port flag or introspection\nSee 'wherry expose -h' for help and examples",
     );
   }

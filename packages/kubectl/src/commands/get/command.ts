@@ -1,14 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   checkedOutput,
   collect,
   type FileFlags,
-  type TargetFlags,
+  withConnectionFlags,
   withFiles,
-  withTarget,
 } from '../../command-line/flags.ts';
 
-export interface GetFlags extends TargetFlags, FileFlags {
+export interface GetFlags extends ConnectionFlags, FileFlags {
   readonly allNamespaces?: boolean;
   readonly output?: string;
   readonly selector?: string;
@@ -30,7 +30,7 @@ const OUTPUT_HELP =
   'wide, json, yaml, name, jsonpath=TEMPLATE, jsonpath-as-json=, jsonpath-file=, custom-columns=HEADING:PATH,… or custom-columns-file=';
 
 export const getCommand: CommandDefinition = (parent, context) => {
-  withFiles(withTarget(parent.command('get')))
+  withFiles(withConnectionFlags(parent.command('get')))
     .description('Show objects: wherry get pods, get deploy/web -o yaml, get all -A')
     .argument('[type]', 'type, type/name, several types after commas, or a category such as all')
     .argument('[names...]', 'names of objects of this type')

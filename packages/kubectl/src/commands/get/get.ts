@@ -3,7 +3,7 @@ import { readBody } from '@wherry/client';
 import { parseJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { place, readManifests } from '../../objects/manifest-mapping.ts';
 import { parseSelection, type Selection } from '../../objects/selection.ts';
 import { alignColumns } from '../../printers/columns.ts';
@@ -28,7 +28,7 @@ export function get(context: Context, args: readonly string[], flags: GetFlags):
     const format = parseOutput(flags.output);
     const isWatch = flags.watch === true || flags.watchOnly === true;
     if (isWatch && new Set(selections.map(({ resource }) => resource.resource)).size > 1) {
-      throw new VerbError('you may only specify a single resource type');
+      throw new CommandError('you may only specify a single resource type');
     }
     if (format.kind === 'table') return getTables(context, session, selections, flags, format.wide);
     if (isWatch) return watchObjects(context, session, selections, flags, format);
@@ -61,13 +61,13 @@ async function selectionsOf(session: Session, args: readonly string[], flags: Ge
       }),
     );
   }
-  if (args.length === 0) throw new VerbError(NOTHING_GIVEN, { plain: true });
+  if (args.length === 0) throw new CommandError(NOTHING_GIVEN, { plain: true });
   const selections = await parseSelection(args, session.discovery);
   if (
     flags.allNamespaces === true &&
     selections.some(({ name, resource }) => name !== undefined && resource.namespaced)
   ) {
-    throw new VerbError('a resource cannot be retrieved by name across all namespaces');
+    throw new CommandError('a resource cannot be retrieved by name across all namespaces');
   }
   return selections;
 }

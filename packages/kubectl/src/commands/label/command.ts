@@ -1,16 +1,16 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type FileFlags,
   type SelectorFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
   withSelector,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface LabelFlags extends TargetFlags, FileFlags, SelectorFlags, WriteFlags {
+export interface LabelFlags extends ConnectionFlags, FileFlags, SelectorFlags, WriteFlags {
   readonly overwrite?: boolean;
   readonly list?: boolean;
   readonly resourceVersion?: string;
@@ -28,7 +28,7 @@ function define(
   parent: Parameters<CommandDefinition>[0],
   context: Parameters<CommandDefinition>[1],
 ): void {
-  withWrite(withSelector(withFiles(withTarget(parent.command(verb)))))
+  withWrite(withSelector(withFiles(withConnectionFlags(parent.command(verb)))))
     .description(`Change ${field}: wherry ${verb} pod web tier=front debug-`)
     .argument('[type]', 'type, or type/name')
     .argument('[words...]', `names, then key=value to set and key- to remove`)

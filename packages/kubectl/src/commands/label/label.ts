@@ -3,7 +3,7 @@ import { ownValue } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
@@ -18,7 +18,7 @@ export function change(context: Context, field: Field, words: readonly string[],
   const isChange = (word: string) => (word.includes('=') || word.endsWith('-')) && !word.startsWith('-');
   const changes = parseChanges(words.filter(isChange));
   if (changes.size === 0 && flags.list !== true) {
-    throw new VerbError(`at least one ${field === 'labels' ? 'label' : 'annotation'} update is required`);
+    throw new CommandError(`at least one ${field === 'labels' ? 'label' : 'annotation'} update is required`);
   }
   return withSession(context, flags, async (session) => {
     const names = words.filter((word) => !isChange(word));
@@ -63,7 +63,7 @@ async function changeOne(
   if (clash !== undefined && flags.overwrite !== true) {
     const [key] = clash;
     const clashing = `'${key}' already has a value (${ownValue(current, key)})`;
-    throw new VerbError(
+    throw new CommandError(
       field === 'labels'
         ? `${clashing}, and --overwrite is false`
         : `--overwrite is false but found the following declared annotation(s): ${clashing}`,
@@ -108,7 +108,7 @@ function parseChanges(words: readonly string[]): Changes {
     const key = equals === -1 ? word.slice(0, -1) : word.slice(0, equals);
     const value = equals === -1 ? null : word.slice(equals + 1);
     if (changes.has(key) && (changes.get(key) === null) !== (value === null)) {
-      throw new VerbError(`can not both modify and remove label(s) in the same command`);
+      throw new CommandError(`can not both modify and remove label(s) in the same command`);
     }
     changes.set(key, value);
   }

@@ -1,7 +1,7 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type TargetFlags, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, withConnectionFlags } from '../../command-line/flags.ts';
 
-export interface LogFlags extends TargetFlags {
+export interface LogFlags extends ConnectionFlags {
   readonly container?: string;
   readonly allContainers?: boolean;
   readonly allPods?: boolean;
@@ -19,7 +19,7 @@ export interface LogFlags extends TargetFlags {
 }
 
 export const logsCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('logs'))
+  withConnectionFlags(parent.command('logs'))
     .description('Show what a pod’s container wrote: wherry logs web-1, logs deploy/web --tail=20 -f')
     .argument('[target]', 'pod, or type/name of what owns pods')
     .argument('[container]')

@@ -3,7 +3,7 @@ import { lines, objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { chosenContainer } from '../../pods/choose-container.ts';
 import { podsOf } from '../../pods/choose-pods.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -19,12 +19,12 @@ interface Source {
 
 export function logs(context: Context, target: string | undefined, flags: LogFlags): Promise<void> {
   if (target === undefined && flags.selector === undefined) {
-    throw new VerbError(
+    throw new CommandError(
       "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command\nSee 'wherry logs -h' for help and examples",
     );
   }
   if (flags.since !== undefined && flags.sinceTime !== undefined) {
-    throw new VerbError('at most one of `sinceTime` or `since` may be specified');
+    throw new CommandError('at most one of `sinceTime` or `since` may be specified');
   }
   return withSession(context, flags, async (session) => {
     const pods = await found(session, target, flags);
@@ -47,7 +47,7 @@ async function found(session: Session, target: string | undefined, flags: LogFla
   } catch (error) {
     if (!isNotFound(error)) throw error;
     const { message } = error as Error;
-    throw new VerbError(`error from server (NotFound): ${message} in namespace "${session.namespace}"`, {
+    throw new CommandError(`error from server (NotFound): ${message} in namespace "${session.namespace}"`, {
       cause: error,
     });
   }
@@ -67,7 +67,7 @@ async function copyAll(context: Context, session: Session, sources: readonly Sou
   }
   const requestsMax = Number(flags.maxLogRequests);
   if (sources.length > requestsMax) {
-    throw new VerbError(
+    throw new CommandError(
       `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${requestsMax}, use --max-log-requests to increase the limit`,
     );
   }
@@ -83,8 +83,8 @@ function sourcesOf(context: Context, pod: Pod, flags: LogFlags): readonly Source
   try {
     return [{ pod, container: chosenContainer(pod, container, (text) => context.terminal.err(text)) }];
   } catch (cause) {
-    if (!(cause instanceof VerbError)) throw cause;
-    throw new VerbError(`container ${container} is not valid for pod ${pod.metadata?.name}`, { cause });
+    if (!(cause instanceof CommandError)) throw cause;
+    throw new CommandError(`container ${container} is not valid for pod ${pod.metadata?.name}`, { cause });
   }
 }
 

@@ -1,14 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type FileFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface PatchFlags extends TargetFlags, FileFlags, WriteFlags {
+export interface PatchFlags extends ConnectionFlags, FileFlags, WriteFlags {
   readonly patch?: string;
   readonly patchFile?: string;
   readonly type: string;
@@ -16,7 +16,7 @@ export interface PatchFlags extends TargetFlags, FileFlags, WriteFlags {
 }
 
 export const patchCommand: CommandDefinition = (parent, context) => {
-  withWrite(withFiles(withTarget(parent.command('patch'))))
+  withWrite(withFiles(withConnectionFlags(parent.command('patch'))))
     .description(`Change fields: wherry patch deploy web -p '{"spec":{"replicas":2}}'`)
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names of objects of this type')

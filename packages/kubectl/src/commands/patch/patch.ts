@@ -4,7 +4,7 @@ import { decodeText, readDocuments, yamlProblem } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
@@ -16,7 +16,7 @@ type PatchType = 'json' | 'merge' | 'strategic';
 export function patch(context: Context, args: readonly string[], flags: PatchFlags): Promise<void> {
   const { type } = flags;
   if (type !== 'json' && type !== 'merge' && type !== 'strategic') {
-    throw new VerbError(`--type must be one of [json merge strategic], not "${type}"`);
+    throw new CommandError(`--type must be one of [json merge strategic], not "${type}"`);
   }
   const changes = readPatch(flags);
   return withSession(context, flags, async (session) => {
@@ -29,16 +29,16 @@ export function patch(context: Context, args: readonly string[], flags: PatchFla
 
 function readPatch(flags: PatchFlags): unknown {
   if (flags.patch !== undefined && flags.patchFile !== undefined) {
-    throw new VerbError('cannot specify --patch and --patch-file together');
+    throw new CommandError('cannot specify --patch and --patch-file together');
   }
   const text = flags.patchFile === undefined ? flags.patch : decodeText(readFileSync(flags.patchFile));
   if (text === undefined || text === '') {
-    throw new VerbError('must specify --patch or --patch-file containing the contents of the patch');
+    throw new CommandError('must specify --patch or --patch-file containing the contents of the patch');
   }
   try {
     return readDocuments(text)[0];
   } catch (cause) {
-    throw new VerbError(`unable to parse "${text}": ${yamlProblem(cause)}`, {
+    throw new CommandError(`unable to parse "${text}": ${yamlProblem(cause)}`, {
       cause,
     });
   }

@@ -1,13 +1,13 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { collect, type TargetFlags, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, collect, withConnectionFlags } from '../../command-line/flags.ts';
 
-export interface PortForwardFlags extends TargetFlags {
+export interface PortForwardFlags extends ConnectionFlags {
   readonly address: readonly string[];
   readonly podRunningTimeout: string;
 }
 
 export const portForwardCommand: CommandDefinition = (parent, context) => {
-  withTarget(parent.command('port-forward'))
+  withConnectionFlags(parent.command('port-forward'))
     .description('Reach ports of a pod from this machine: wherry port-forward svc/web 8080:80')
     .argument('[target]', 'pod, or type/name of what owns pods')
     .argument('[ports...]', 'port, LOCAL:REMOTE, or :REMOTE for any free local port')

@@ -4,7 +4,7 @@ import { objectPath, pollUntil } from '@wherry/client';
 import { WebSocket } from 'ws';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { podsOf } from '../../pods/choose-pods.ts';
 import { onRefused, openSocket } from '../../pods/websocket.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -27,7 +27,7 @@ export function portForward(
   flags: PortForwardFlags,
 ): Promise<void> {
   if (target === undefined || words.length === 0) {
-    throw new VerbError(
+    throw new CommandError(
       "TYPE/NAME and list of ports are required for port-forward\nSee 'wherry port-forward -h' for help and examples",
     );
   }
@@ -60,7 +60,7 @@ async function runningPod(context: Context, session: Session, target: string, fl
     const phase = pod?.status?.phase;
     if (phase === 'Running') return true;
     if (phase === 'Succeeded' || phase === 'Failed' || clock.monotonicMs() >= untilMs) {
-      throw new VerbError(`unable to forward port because pod is not running. Current status=${phase ?? 'no pod'}`);
+      throw new CommandError(`unable to forward port because pod is not running. Current status=${phase ?? 'no pod'}`);
     }
     return false;
   });
@@ -101,7 +101,7 @@ async function listenAll(
   }
   if (servers.length === 0) {
     const texts = failures.map(({ message }) => message).join(' ');
-    throw new VerbError(`unable to listen on any of the requested ports: ${port.local}: ${texts}`, {
+    throw new CommandError(`unable to listen on any of the requested ports: ${port.local}: ${texts}`, {
       cause: failures[0],
     });
   }

@@ -1,5 +1,5 @@
 import type { Pod, Service } from '@wherry/api';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 
 /** A port of this machine and the pod's that it leads to. */
 export interface ForwardedPort {
@@ -15,7 +15,7 @@ export interface ForwardedPort {
 export function parsePorts(words: readonly string[], remoteOf: (text: string) => number): readonly ForwardedPort[] {
   return words.map((word) => {
     const parts = word.split(':');
-    if (parts.length > 2) throw new VerbError(`invalid port format '${word}'`);
+    if (parts.length > 2) throw new CommandError(`invalid port format '${word}'`);
     const [left = '', right = left] = parts;
     const remote = remoteOf(right);
     const local =
@@ -33,7 +33,7 @@ export function parsePorts(words: readonly string[], remoteOf: (text: string) =>
 function number(text: string, which: string): number {
   const value = Number(text);
   if (!/^\d+$/.test(text) || value > 65_535)
-    throw new VerbError(`error parsing ${which} port '${text}': it is no port`);
+    throw new CommandError(`error parsing ${which} port '${text}': it is no port`);
   return value;
 }
 
@@ -41,11 +41,11 @@ function number(text: string, which: string): number {
 export function podPort(pod: Pod, text: string): number {
   if (/^\d+$/.test(text)) {
     const port = number(text, 'remote');
-    if (port === 0) throw new VerbError('remote port must be > 0');
+    if (port === 0) throw new CommandError('remote port must be > 0');
     return port;
   }
   const found = pod.spec?.containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === text);
-  if (found === undefined) throw new VerbError(`Pod '${pod.metadata?.name}' does not have a named port '${text}'`);
+  if (found === undefined) throw new CommandError(`Pod '${pod.metadata?.name}' does not have a named port '${text}'`);
   return found.containerPort;
 }
 
@@ -54,7 +54,7 @@ export function servicePort(service: Service, pod: Pod, text: string): number {
   const ports = service.spec?.ports ?? [];
   const found = ports.find((port) => (/^\d+$/.test(text) ? port.port === Number(text) : port.name === text));
   if (found === undefined)
-    throw new VerbError(`Service ${service.metadata?.name} does not have a service port ${text}`);
+    throw new CommandError(`Service ${service.metadata?.name} does not have a service port ${text}`);
   // A headless service's clients come to the pods themselves.
   if (service.spec?.clusterIP === 'None') return found.port;
   return podPort(pod, String(found.targetPort ?? found.port));

@@ -1,14 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type FileFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface ReplaceFlags extends TargetFlags, FileFlags, WriteFlags {
+export interface ReplaceFlags extends ConnectionFlags, FileFlags, WriteFlags {
   readonly force?: boolean;
   readonly gracePeriod: string;
   readonly saveConfig?: boolean;
@@ -18,7 +18,7 @@ export interface ReplaceFlags extends TargetFlags, FileFlags, WriteFlags {
 }
 
 export const replaceCommand: CommandDefinition = (parent, context) => {
-  withWrite(withFiles(withTarget(parent.command('replace'))))
+  withWrite(withFiles(withConnectionFlags(parent.command('replace'))))
     .description('Put manifests in the place of the objects that there are')
     .option('--force', 'delete the objects and create them anew')
     .option('--grace-period <seconds>', 'with --force: seconds to end in; -1 is the object’s own', '-1')

@@ -4,7 +4,7 @@ import { dryRunOf } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
 import { fieldValidationOf } from '../../command-line/validation.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { type Placed, place, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
@@ -14,9 +14,9 @@ import { annotated, LAST_APPLIED } from '../apply/last-applied.ts';
 import type { ReplaceFlags } from './command.ts';
 
 export async function replace(context: Context, flags: ReplaceFlags): Promise<void> {
-  if (flags.filename === undefined) throw new VerbError('must specify --filename to replace');
+  if (flags.filename === undefined) throw new CommandError('must specify --filename to replace');
   const manifests = await readManifests(flags.filename, flags.recursive);
-  if (manifests.length === 0) throw new VerbError('no objects passed to replace');
+  if (manifests.length === 0) throw new CommandError('no objects passed to replace');
   await withSession(context, flags, async (session) => {
     const problems = new Problems(context);
     const placed: (Placed & { readonly source: string })[] = [];

@@ -1,15 +1,15 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type FileFlags,
   type SelectorFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface RolloutFlags extends TargetFlags, FileFlags, SelectorFlags, WriteFlags {
+export interface RolloutFlags extends ConnectionFlags, FileFlags, SelectorFlags, WriteFlags {
   readonly toRevision: string;
   readonly revision: string;
   readonly watch: string | boolean;
@@ -20,7 +20,7 @@ type Verb = 'status' | 'history' | 'undo' | 'restart' | 'pause' | 'resume';
 export const rolloutCommand: CommandDefinition = (parent, context) => {
   const rollout = parent.command('rollout').description('Watch, pause, restart or take back the rollout of a workload');
   const define = (name: Verb, description: string) =>
-    withFiles(withTarget(rollout.command(name)))
+    withFiles(withConnectionFlags(rollout.command(name)))
       .description(description)
       .option('-l, --selector <labels>', 'all objects with these labels')
       .argument('[type]', 'type, or type/name')

@@ -11,7 +11,7 @@ import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { Outline } from '../../describers/outline.ts';
 import { describeTemplate } from '../../describers/pod-template.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target } from '../../objects/targets.ts';
 import { displayName, parseOutput, printObjects } from '../../printers/printer.ts';
@@ -79,12 +79,12 @@ const KINDS = ['Deployment', 'DaemonSet', 'StatefulSet'];
 export async function history(context: Context, session: Session, target: Target, flags: RolloutFlags): Promise<void> {
   const { resource, name } = target;
   if (!KINDS.includes(resource.kind)) {
-    throw new VerbError(`no history viewer has been implemented for "${resource.kind}"`);
+    throw new CommandError(`no history viewer has been implemented for "${resource.kind}"`);
   }
   const revisions = await revisionsOf(session, target, await fetchTarget(session, target));
   const wanted = Number(flags.revision);
   const chosen = wanted === 0 ? revisions : revisions.filter(({ number }) => number === wanted);
-  if (wanted !== 0 && chosen.length === 0) throw new VerbError(`unable to find the specified revision`);
+  if (wanted !== 0 && chosen.length === 0) throw new CommandError(`unable to find the specified revision`);
   const format = parseOutput(flags.output);
   if (format.kind !== 'table') {
     const holders = chosen.map(({ holder }) => ({ resource, object: holder }));
@@ -104,11 +104,11 @@ export async function history(context: Context, session: Session, target: Target
 export async function undo(context: Context, session: Session, target: Target, flags: RolloutFlags): Promise<void> {
   const { resource, name } = target;
   if (!KINDS.includes(resource.kind)) {
-    throw new VerbError(`no rollbacker has been implemented for "${resource.kind}"`);
+    throw new CommandError(`no rollbacker has been implemented for "${resource.kind}"`);
   }
   const owner = await fetchTarget<Deployment>(session, target);
   if (owner.spec?.paused === true) {
-    throw new VerbError(
+    throw new CommandError(
       `you cannot rollback a paused deployment; resume it first with 'wherry rollout resume' and try again`,
     );
   }
@@ -116,7 +116,7 @@ export async function undo(context: Context, session: Session, target: Target, f
   const wanted = Number(flags.toRevision);
   const found = wanted === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === wanted);
   if (found === undefined) {
-    throw new VerbError(
+    throw new CommandError(
       wanted === 0 && resource.kind !== 'Deployment'
         ? 'no last revision to roll back to'
         : wanted === 0

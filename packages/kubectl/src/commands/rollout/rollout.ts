@@ -5,7 +5,7 @@ import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { parseSelection } from '../../objects/selection.ts';
@@ -27,7 +27,7 @@ export function rollout(
   flags: RolloutFlags,
 ): Promise<void> {
   return withSession(context, flags, async (session) => {
-    if (args.length === 0 && flags.filename === undefined) throw new VerbError('required resource not specified');
+    if (args.length === 0 && flags.filename === undefined) throw new CommandError('required resource not specified');
     const problems = new Problems(context);
     for (const target of await rolloutTargets(session, args, flags)) {
       await problems.attempt(() => works[verb](context, session, target, flags));
@@ -58,7 +58,7 @@ const status: Work = async (context, session, target, flags) => {
     if (message !== said) context.terminal.out(message);
     said = message;
     if (complete || String(flags.watch) === 'false') return true;
-    if (clock.monotonicMs() >= untilMs) throw new VerbError('timed out waiting for the condition');
+    if (clock.monotonicMs() >= untilMs) throw new CommandError('timed out waiting for the condition');
     return false;
   });
   if (!done) signal.throwIfAborted();
@@ -67,15 +67,15 @@ const status: Work = async (context, session, target, flags) => {
 const restart: Work = async (context, session, target, flags) => {
   const { resource, name } = target;
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(resource.kind)) {
-    throw new VerbError(`${resource.resource} "${name}" restarting is not supported`);
+    throw new CommandError(`${resource.resource} "${name}" restarting is not supported`);
   }
   const object = await fetchTarget<Deployment>(session, target);
   if (object.spec?.paused === true) {
-    throw new VerbError(`${qualified(target)} can't restart paused deployment (run rollout resume first)`);
+    throw new CommandError(`${qualified(target)} can't restart paused deployment (run rollout resume first)`);
   }
   const restartedAt = rfc3339(context.clock.now());
   if (object.spec?.template?.metadata?.annotations?.[RESTARTED_AT] === restartedAt) {
-    throw new VerbError(
+    throw new CommandError(
       `failed to create patch for ${name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
     );
   }
@@ -88,11 +88,11 @@ function setPaused(paused: boolean): Work {
     const { resource, name } = target;
     const done = paused ? 'paused' : 'resumed';
     if (resource.kind !== 'Deployment') {
-      throw new VerbError(`${resource.resource} "${name}" ${paused ? 'pausing' : 'resuming'} is not supported`);
+      throw new CommandError(`${resource.resource} "${name}" ${paused ? 'pausing' : 'resuming'} is not supported`);
     }
     const object = await fetchTarget<Deployment>(session, target);
     if ((object.spec?.paused ?? false) === paused) {
-      throw new VerbError(`${qualified(target)} is ${paused ? 'already' : 'not'} paused`);
+      throw new CommandError(`${qualified(target)} is ${paused ? 'already' : 'not'} paused`);
     }
     await patchAndReport(context, session, target, object, { spec: { paused } }, flags, done);
   };

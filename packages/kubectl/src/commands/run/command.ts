@@ -1,14 +1,14 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   collect,
-  collectWhole,
-  type TargetFlags,
+  collectArray,
   type WriteFlags,
-  withTarget,
+  withConnectionFlags,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface RunFlags extends TargetFlags, WriteFlags {
+export interface RunFlags extends ConnectionFlags, WriteFlags {
   readonly image: string;
   readonly port?: string;
   readonly env?: readonly string[];
@@ -29,15 +29,15 @@ export interface RunFlags extends TargetFlags, WriteFlags {
 }
 
 export const runCommand: CommandDefinition = (parent, context) => {
-  withWrite(withTarget(parent.command('run')))
+  withWrite(withConnectionFlags(parent.command('run')))
     .description('Run one pod: wherry run web --image=example/web:1, run -it --rm shell --image=busybox -- sh')
     .argument('<name>', 'name of the pod')
     .argument('[args...]', 'arguments of the container, after --')
     .requiredOption('--image <image>', 'image to run')
     .option('--port <port>', 'port that the container listens on')
-    .option('--env <name=value>', 'a variable; may be repeated', collectWhole)
+    .option('--env <name=value>', 'a variable; may be repeated', collectArray)
     .option('-l, --labels <labels>', 'labels, for example app=web (default: run=NAME)', collect)
-    .option('--annotations <annotations>', 'annotations; may be repeated', collectWhole)
+    .option('--annotations <annotations>', 'annotations; may be repeated', collectArray)
     .option('--command', 'what follows -- is the command, not its arguments')
     .option('--restart <policy>', 'Always, OnFailure or Never', 'Always')
     .option('--image-pull-policy <policy>', 'Always, IfNotPresent or Never')

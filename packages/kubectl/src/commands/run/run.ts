@@ -5,7 +5,7 @@ import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
 import { parseOutput } from '../../printers/printer.ts';
@@ -18,17 +18,17 @@ const POLL_MS = 200;
 
 export async function run(context: Context, name: string, args: readonly string[], flags: RunFlags): Promise<void> {
   const isAttached = flags.attach === true || flags.stdin === true;
-  if (flags.rm === true && !isAttached) throw new VerbError('--rm should only be used for attached containers');
+  if (flags.rm === true && !isAttached) throw new CommandError('--rm should only be used for attached containers');
   if (flags.tty === true && flags.stdin !== true)
-    throw new VerbError('-i/--stdin is required for containers with -t/--tty=true');
+    throw new CommandError('-i/--stdin is required for containers with -t/--tty=true');
   if (flags.expose === true && flags.port === undefined)
-    throw new VerbError('--port must be set when exposing a service');
+    throw new CommandError('--port must be set when exposing a service');
   if (!['Always', 'OnFailure', 'Never'].includes(flags.restart)) {
-    throw new VerbError(`invalid restart policy: ${flags.restart}`);
+    throw new CommandError(`invalid restart policy: ${flags.restart}`);
   }
   const strategy = dryRunOf(flags.dryRun);
   if (isAttached && strategy !== 'none')
-    throw new VerbError('--dry-run can’t be used with attached containers options (--attach, --stdin, or --tty)');
+    throw new CommandError('--dry-run can’t be used with attached containers options (--attach, --stdin, or --tty)');
   await withSession(context, flags, async (session) => {
     const { namespace } = session;
     const options = { namespace, dryRun: strategy === 'server', fieldManager: 'wherry-run' };
@@ -133,7 +133,7 @@ async function untilStarted(context: Context, session: Session, pod: Pod, flags:
     now = await session.client.get(resources.pods, pod.metadata?.name ?? '', { namespace: session.namespace });
     const phase = now.status?.phase;
     if (phase !== undefined && phase !== 'Pending') return true;
-    if (clock.monotonicMs() >= untilMs) throw new VerbError('timed out waiting for the condition');
+    if (clock.monotonicMs() >= untilMs) throw new CommandError('timed out waiting for the condition');
     return false;
   });
   if (!done) signal.throwIfAborted();

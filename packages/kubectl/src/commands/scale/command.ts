@@ -1,16 +1,16 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type FileFlags,
   type SelectorFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
   withSelector,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface ScaleFlags extends TargetFlags, FileFlags, SelectorFlags, WriteFlags {
+export interface ScaleFlags extends ConnectionFlags, FileFlags, SelectorFlags, WriteFlags {
   readonly replicas: string;
   readonly currentReplicas: string;
   readonly resourceVersion?: string;
@@ -18,7 +18,7 @@ export interface ScaleFlags extends TargetFlags, FileFlags, SelectorFlags, Write
 }
 
 export const scaleCommand: CommandDefinition = (parent, context) => {
-  withWrite(withSelector(withFiles(withTarget(parent.command('scale')))))
+  withWrite(withSelector(withFiles(withConnectionFlags(parent.command('scale')))))
     .description('Set the number of pods: wherry scale deployment/web --replicas=5')
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names of objects of this type')

@@ -4,7 +4,7 @@ import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
@@ -16,12 +16,12 @@ const POLL_MS = 250;
 export function scale(context: Context, args: readonly string[], flags: ScaleFlags): Promise<void> {
   const replicas = Number(flags.replicas);
   if (!Number.isInteger(replicas) || replicas < 0) {
-    throw new VerbError(`The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0`);
+    throw new CommandError(`The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0`);
   }
   return withSession(context, flags, async (session) => {
     const problems = new Problems(context);
     const targets = await targetsOf(session, args, flags);
-    if (targets.length === 0) throw new VerbError('no objects passed to scale');
+    if (targets.length === 0) throw new CommandError('no objects passed to scale');
     for (const target of targets) await problems.attempt(() => scaleOne(context, session, target, replicas, flags));
   });
 }
@@ -41,7 +41,7 @@ async function scaleOne(
   const now = current.spec?.replicas ?? 0;
   const expected = Number(flags.currentReplicas);
   if (expected !== -1 && expected !== now) {
-    throw new VerbError(`Expected replicas to be ${expected}, was ${now}`);
+    throw new CommandError(`Expected replicas to be ${expected}, was ${now}`);
   }
   if (strategy !== 'client') {
     const { resourceVersion } = flags;
@@ -73,7 +73,7 @@ async function untilScaled(
     >(session, target);
     if ((status?.observedGeneration ?? 0) >= (metadata?.generation ?? 0) && (status?.replicas ?? 0) === replicas)
       return true;
-    if (clock.monotonicMs() >= untilMs) throw new VerbError('timed out waiting for the condition');
+    if (clock.monotonicMs() >= untilMs) throw new CommandError('timed out waiting for the condition');
     return false;
   });
   if (!done) signal.throwIfAborted();

@@ -1,17 +1,17 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
-  collectWhole,
+  type ConnectionFlags,
+  collectArray,
   type FileFlags,
   type SelectorFlags,
-  type TargetFlags,
   type WriteFlags,
+  withConnectionFlags,
   withFiles,
   withSelector,
-  withTarget,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface SetFlags extends TargetFlags, FileFlags, SelectorFlags, WriteFlags {}
+export interface SetFlags extends ConnectionFlags, FileFlags, SelectorFlags, WriteFlags {}
 export interface SetEnvFlags extends SetFlags {
   readonly env?: readonly string[];
   readonly containers: string;
@@ -30,14 +30,14 @@ export const setCommand: CommandDefinition = (parent, context) => {
     .description('Change one thing of a workload: image, env, resources or serviceaccount');
   const work = () => import('./set.ts');
   const define = (name: string, description: string) =>
-    withWrite(withSelector(withFiles(withTarget(set.command(name)))))
+    withWrite(withSelector(withFiles(withConnectionFlags(set.command(name)))))
       .description(description)
       .argument('[words...]', 'type/name or type and names, then what to set');
   define('image', 'Change images: wherry set image deployment/web web=example/web:2; * means all containers').action(
     async (words: readonly string[], flags: SetFlags) => (await work()).setImage(context, words, flags),
   );
   define('env', 'Change variables: wherry set env deployment/web LEVEL=debug OLD-')
-    .option('-e, --env <name=value>', 'a variable; may be repeated', collectWhole)
+    .option('-e, --env <name=value>', 'a variable; may be repeated', collectArray)
     .option('-c, --containers <names>', 'which containers; * means all', '*')
     .option('--list', 'show the variables')
     .option('--no-overwrite', 'leave values that are set already')

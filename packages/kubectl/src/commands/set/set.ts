@@ -3,7 +3,7 @@ import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
@@ -15,11 +15,11 @@ type Change = (spec: PodSpec) => Readonly<Record<string, unknown>> | undefined;
 
 export function setImage(context: Context, words: readonly string[], flags: SetFlags): Promise<void> {
   const images = new Map(words.filter((word) => word.includes('=')).map(split));
-  if (images.size === 0) throw new VerbError('at least one image update is required');
+  if (images.size === 0) throw new CommandError('at least one image update is required');
   const change: Change = (spec) => {
     const all = [...(spec.initContainers ?? []), ...spec.containers];
     const unknown = [...images.keys()].find((key) => key !== '*' && !all.some(({ name }) => name === key));
-    if (unknown !== undefined) throw new VerbError(`unable to find container named "${unknown}"`);
+    if (unknown !== undefined) throw new CommandError(`unable to find container named "${unknown}"`);
     return eachContainer(spec, ({ name, image }) => {
       const wanted = images.get(name) ?? images.get('*');
       return wanted === undefined || wanted === image ? undefined : { image: wanted };
@@ -39,7 +39,7 @@ export function setEnv(context: Context, words: readonly string[], flags: SetEnv
   const variables = [...words.filter(isVariable), ...(flags.env ?? [])];
   const names = words.filter((word) => !isVariable(word));
   if (flags.list === true) return listEnv(context, names, flags);
-  if (variables.length === 0) throw new VerbError('at least one environment variable must be provided');
+  if (variables.length === 0) throw new CommandError('at least one environment variable must be provided');
   const set = new Map(variables.filter((word) => word.includes('=')).map(split));
   const removed = variables.filter((word) => !word.includes('=')).map((word) => word.slice(0, -1));
   return update(context, names, flags, 'env updated', (spec) =>
@@ -48,7 +48,7 @@ export function setEnv(context: Context, words: readonly string[], flags: SetEnv
       const has = (name: string) => container.env?.some((one) => one.name === name) === true;
       const clash = [...set.keys()].find(has);
       if (!flags.overwrite && clash !== undefined) {
-        throw new VerbError(`'${clash}' already has a value, and --overwrite is false`);
+        throw new CommandError(`'${clash}' already has a value, and --overwrite is false`);
       }
       const changes = [
         // A value in place of a reference takes its place.
@@ -87,7 +87,7 @@ function variableText({ name, value, valueFrom }: EnvVar): string {
 
 export function setResources(context: Context, words: readonly string[], flags: SetResourcesFlags): Promise<void> {
   if (flags.limits === undefined && flags.requests === undefined) {
-    throw new VerbError('you must specify an update to requests or limits (in the form of --requests/--limits)');
+    throw new CommandError('you must specify an update to requests or limits (in the form of --requests/--limits)');
   }
   const amounts = (text: string | undefined) => (text === undefined ? undefined : parseLabelPairs(text.split(',')));
   const resources = { limits: amounts(flags.limits), requests: amounts(flags.requests) };
@@ -99,7 +99,7 @@ export function setResources(context: Context, words: readonly string[], flags: 
 export function setServiceAccount(context: Context, words: readonly string[], flags: SetFlags): Promise<void> {
   const name = words.at(-1);
   if (name === undefined || (words.length < 2 && flags.filename === undefined))
-    throw new VerbError('serviceaccount is required');
+    throw new CommandError('serviceaccount is required');
   return update(context, words.slice(0, -1), flags, 'serviceaccount updated', () => ({ serviceAccountName: name }));
 }
 
@@ -179,7 +179,7 @@ function templateOf(object: ApiObject, { resource, name }: Target) {
       wrap: (patch: unknown) => ({ spec: { jobTemplate: { spec: { template: { spec: patch } } } } }),
     };
   }
-  throw new VerbError(`${resource.resource}/${name} has no pod template`);
+  throw new CommandError(`${resource.resource}/${name} has no pod template`);
 }
 
 function split(word: string): readonly [string, string] {

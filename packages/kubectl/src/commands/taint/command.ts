@@ -1,18 +1,18 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
+  type ConnectionFlags,
   type SelectorFlags,
-  type TargetFlags,
   type WriteFlags,
-  withTarget,
+  withConnectionFlags,
   withWrite,
 } from '../../command-line/flags.ts';
 
-export interface TaintFlags extends TargetFlags, SelectorFlags, WriteFlags {
+export interface TaintFlags extends ConnectionFlags, SelectorFlags, WriteFlags {
   readonly overwrite?: boolean;
 }
 
 export const taintCommand: CommandDefinition = (parent, context) => {
-  withWrite(withTarget(parent.command('taint')))
+  withWrite(withConnectionFlags(parent.command('taint')))
     .description('Keep pods off nodes: wherry taint node node-1 gpu=yes:NoSchedule, and gpu- to remove')
     .argument('<type>', 'node')
     .argument('[words...]', 'names of nodes, then key=value:Effect to set and key:Effect- or key- to remove')

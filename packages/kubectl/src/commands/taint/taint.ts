@@ -2,7 +2,7 @@ import { type Node, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { dryRunOf } from '../../command-line/dry-run.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -12,7 +12,8 @@ import { changedTaints, parseTaints, type TaintChanges } from './taints.ts';
 export function taint(context: Context, type: string, words: readonly string[], flags: TaintFlags): Promise<void> {
   const isChange = (word: string) => /[=:]|-$/.test(word);
   const changes = parseTaints(words.filter(isChange));
-  if (changes.set.length + changes.removed.length === 0) throw new VerbError('at least one taint update is required');
+  if (changes.set.length + changes.removed.length === 0)
+    throw new CommandError('at least one taint update is required');
   return withSession(context, flags, async (session) => {
     const problems = new Problems(context);
     const names = words.filter((word) => !isChange(word));
@@ -30,7 +31,7 @@ async function taintOne(
   flags: TaintFlags,
 ): Promise<void> {
   if (target.resource.resource !== 'nodes')
-    throw new VerbError(`invalid resource type ${target.resource.resource}, only node types are supported`);
+    throw new CommandError(`invalid resource type ${target.resource.resource}, only node types are supported`);
   const node = await fetchTarget<Node>(session, target);
   const taints = changedTaints(target.name, node.spec?.taints ?? [], changes, flags.overwrite === true);
   const strategy = dryRunOf(flags.dryRun);

@@ -1,5 +1,5 @@
 import type { Taint } from '@wherry/api';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
@@ -17,19 +17,19 @@ export function parseTaints(words: readonly string[]): TaintChanges {
     const isRemoval = word.endsWith('-');
     const [left = '', effect, ...more] = (isRemoval ? word.slice(0, -1) : word).split(':');
     const [key = '', value, ...rest] = left.split('=');
-    if (key === '' || more.length + rest.length > 0) throw new VerbError(`invalid taint spec: ${word}`);
+    if (key === '' || more.length + rest.length > 0) throw new CommandError(`invalid taint spec: ${word}`);
     if (effect !== undefined && !EFFECTS.includes(effect)) {
-      throw new VerbError(`invalid taint effect: ${effect}, unsupported taint effect`);
+      throw new CommandError(`invalid taint effect: ${effect}, unsupported taint effect`);
     }
     if (isRemoval) removed.push({ key, effect });
-    else if (effect === undefined) throw new VerbError(`invalid taint spec: ${word}`);
+    else if (effect === undefined) throw new CommandError(`invalid taint spec: ${word}`);
     else set.push({ key, effect, ...(value === undefined ? {} : { value }) });
   }
   return { set, removed };
 }
 
 /**
- * @throws VerbError when a taint to remove is not there, or one to set is and may not be overwritten
+ * @throws CommandError when a taint to remove is not there, or one to set is and may not be overwritten
  */
 export function changedTaints(
   node: string,
@@ -40,11 +40,11 @@ export function changedTaints(
   const { set, removed } = changes;
   const isSame = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect === b.effect;
   if (!overwrite && current.some((taint) => set.some((one) => isSame(one, taint)))) {
-    throw new VerbError(`node ${node} already has a taint(s) with same effect(s) and --overwrite is false`);
+    throw new CommandError(`node ${node} already has a taint(s) with same effect(s) and --overwrite is false`);
   }
   for (const { key, effect } of removed) {
     if (!current.some((taint) => taint.key === key && (effect === undefined || taint.effect === effect))) {
-      throw new VerbError(`taint "${key}${effect === undefined ? '' : `:${effect}`}" not found`);
+      throw new CommandError(`taint "${key}${effect === undefined ? '' : `:${effect}`}" not found`);
     }
   }
   const kept = current.filter(

@@ -1,7 +1,7 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
-import { type TargetFlags, withTarget } from '../../command-line/flags.ts';
+import { type ConnectionFlags, withConnectionFlags } from '../../command-line/flags.ts';
 
-export interface TopFlags extends TargetFlags {
+export interface TopFlags extends ConnectionFlags {
   readonly selector?: string;
   readonly fieldSelector?: string;
   readonly sortBy?: string;
@@ -13,7 +13,7 @@ export interface TopFlags extends TargetFlags {
 export const topCommand: CommandDefinition = (parent, context) => {
   const top = parent.command('top').description('Show what nodes and pods use (needs the metrics API)');
   const define = (usage: string, alias: string, description: string) =>
-    withTarget(top.command(usage))
+    withConnectionFlags(top.command(usage))
       .alias(alias)
       .description(description)
       .argument('[name]')

@@ -1,6 +1,6 @@
 import { type ApiObject, parseQuantity, type Resource, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { alignColumns } from '../../printers/columns.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -89,9 +89,9 @@ async function metricsOf<T extends ApiObject>(
   flags: TopFlags,
 ): Promise<readonly T[]> {
   const served = (await session.discovery.all()).find(({ group, resource }) => group === GROUP && resource === type);
-  if (served === undefined) throw new VerbError('Metrics API not available');
+  if (served === undefined) throw new CommandError('Metrics API not available');
   if (flags.sortBy !== undefined && flags.sortBy !== 'cpu' && flags.sortBy !== 'memory') {
-    throw new VerbError('--sort-by accepts only cpu or memory');
+    throw new CommandError('--sort-by accepts only cpu or memory');
   }
   const resource: Resource<T> = {
     group: GROUP,

@@ -1,15 +1,15 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import {
-  collectWhole,
+  type ConnectionFlags,
+  collectArray,
   type FileFlags,
   type SelectorFlags,
-  type TargetFlags,
+  withConnectionFlags,
   withFiles,
   withSelector,
-  withTarget,
 } from '../../command-line/flags.ts';
 
-export interface WaitFlags extends TargetFlags, FileFlags, SelectorFlags {
+export interface WaitFlags extends ConnectionFlags, FileFlags, SelectorFlags {
   readonly for?: readonly string[];
   readonly timeout: string;
   readonly allNamespaces?: boolean;
@@ -18,14 +18,14 @@ export interface WaitFlags extends TargetFlags, FileFlags, SelectorFlags {
 }
 
 export const waitCommand: CommandDefinition = (parent, context) => {
-  withSelector(withFiles(withTarget(parent.command('wait'))))
+  withSelector(withFiles(withConnectionFlags(parent.command('wait'))))
     .description('Wait until objects are as wished: wherry wait pod/web-1 --for=condition=Ready')
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names of objects of this type')
     .option(
       '--for <condition>',
       "create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE]; may be repeated",
-      collectWhole,
+      collectArray,
     )
     .option('--timeout <duration>', 'how long to wait, for example 2m; 0s looks once, below 0 is a week', '30s')
     .option('-A, --all-namespaces', 'with --all or a selector: in all namespaces')

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { valuesAt, valueText } from '../../printers/json-path.ts';
 
 /** What `wherry wait --for` waits for. */
@@ -9,25 +9,25 @@ export type WaitCondition =
   | { readonly kind: 'condition'; readonly name: string; readonly value: string }
   | { readonly kind: 'jsonpath'; readonly path: string; readonly value: string | undefined };
 
-/** @throws VerbError with kubectl's words */
+/** @throws CommandError with kubectl's words */
 export function parseCondition(text: string): WaitCondition {
   const lower = text.toLowerCase();
   if (lower === 'create' || lower === 'delete') return { kind: lower };
   if (text.startsWith('condition=')) {
     const [name = '', value = 'true', ...more] = text.slice('condition='.length).split('=');
-    if (name === '' || more.length > 0) throw new VerbError(`unrecognized condition: "${text}"`);
+    if (name === '' || more.length > 0) throw new CommandError(`unrecognized condition: "${text}"`);
     return { kind: 'condition', name, value };
   }
   if (text.startsWith('jsonpath=')) return jsonPathCondition(text.slice('jsonpath='.length));
-  throw new VerbError(`unrecognized condition: "${text}"`);
+  throw new CommandError(`unrecognized condition: "${text}"`);
 }
 
 function jsonPathCondition(text: string): WaitCondition {
   const unquoted = text.replace(/^'(.*?)'/s, '$1');
   const braced = /^(\{[\s\S]*\})(?:=([\s\S]*))?$/.exec(unquoted);
   const [path = '', value] = braced === null ? splitPlain(unquoted) : [braced[1], braced[2]];
-  if (path === '') throw new VerbError('jsonpath expression cannot be empty');
-  if (value === '') throw new VerbError('jsonpath wait has to have a value after the "="');
+  if (path === '') throw new CommandError('jsonpath expression cannot be empty');
+  if (value === '') throw new CommandError('jsonpath wait has to have a value after the "="');
   return { kind: 'jsonpath', path, value: value?.replace(/^(['"])(.*)\1$/s, '$2') };
 }
 
@@ -64,10 +64,10 @@ export function isMet(condition: WaitCondition, object: ApiObject | undefined): 
   }
   const values = valuesAt(condition.path, object);
   if (condition.value === undefined) return values.length > 0;
-  if (values.length > 1) throw new VerbError('given jsonpath expression matches more than one value');
+  if (values.length > 1) throw new CommandError('given jsonpath expression matches more than one value');
   const [value] = values;
   if (typeof value === 'object' && value !== null) {
-    throw new VerbError('jsonpath leads to a nested object or list which is not supported');
+    throw new CommandError('jsonpath leads to a nested object or list which is not supported');
   }
   return value !== undefined && valueText(value) === condition.value;
 }

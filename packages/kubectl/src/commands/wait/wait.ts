@@ -3,7 +3,7 @@ import { pollUntil } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { Problems } from '../../command-line/error-reporter.ts';
-import { VerbError } from '../../errors/command-error.ts';
+import { CommandError } from '../../errors/command-error.ts';
 import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
 import { displayName, parseOutput, printObjects } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -20,7 +20,7 @@ export function wait(context: Context, args: readonly string[], flags: WaitFlags
   return withSession(context, flags, async (session) => {
     const isDeletion = conditions.some(({ kind }) => kind === 'delete');
     const targets = await targetsSoon(context, session, args, flags, conditions, untilMs);
-    if (targets.length === 0 && !isDeletion) throw new VerbError('no matching resources found');
+    if (targets.length === 0 && !isDeletion) throw new CommandError('no matching resources found');
     const problems = new Problems(context);
     for (const target of targets) {
       await problems.attempt(async () => {
@@ -88,7 +88,7 @@ async function untilMet(
     if (uid !== undefined && object !== undefined && object.metadata?.uid !== uid) object = undefined;
     if (isMet(condition, object)) return true;
     if (clock.monotonicMs() >= untilMs) {
-      throw new VerbError(`timed out waiting for the condition on ${target.resource.resource}/${target.name}`);
+      throw new CommandError(`timed out waiting for the condition on ${target.resource.resource}/${target.name}`);
     }
     return false;
   });
