@@ -39,6 +39,6 @@ export { CommandError } from './errors/command-error.ts';
 export { errorText, isServerError } from './errors/error-text.ts';
 export { alignColumns } from './printers/columns.ts';
 export { alignTabs } from './printers/tabs.ts';
-export type { Progress } from './terminal/progress.ts';
+export { Progress } from './terminal/progress.ts';
 export { table } from './terminal/table.ts';
 export { processTerminal } from './terminal/terminal.ts';
