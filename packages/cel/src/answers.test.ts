@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shownValue } from './testing.ts';
+import { shownValue } from './testing/variables.ts';
 
 /** What the official kube-apiserver v1.34 makes of the language's own functions. */
 const answers: readonly (readonly [string, string])[] = [

@@ -1,8 +1,6 @@
 // Expressions of Kubernetes (CEL). See DESIGN.md; no I/O.
 
 export { estimateCost } from './cost/estimate.ts';
-export type { Compiled, Environment, Outcome, Program } from './environment.ts';
-export { PER_CALL_LIMIT } from './environment.ts';
 export { patternOf, patternProblem, SEARCH_STEPS_MAX } from './functions/patterns.ts';
 export * from './kubernetes/admission.ts';
 export * from './kubernetes/authorizer.ts';
@@ -11,6 +9,8 @@ export { kubernetesEnvironment } from './kubernetes/environment.ts';
 export { APPLY_CONFIGURATION, JSON_PATCHES } from './kubernetes/mutation.ts';
 export { namespaceValue } from './kubernetes/namespace-value.ts';
 export * from './kubernetes/run.ts';
+export type { Compiled, Environment, Outcome, Program } from './program/environment.ts';
+export { PER_CALL_LIMIT } from './program/environment.ts';
 export type { Declaration, Schema } from './schema/declaration.ts';
 export { declareSchema, sizeMaxAt } from './schema/declaration.ts';
 export { isIdentifier } from './schema/escaping.ts';

@@ -1,7 +1,7 @@
 import { resourceTable } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { strategyFor } from './built-in.ts';
-import { plainStrategy } from './plain.ts';
+import { plainStrategy } from './strategy/define.ts';
 
 /** Kinds for which upstream has no rules of its own either, or whose feature is still to come. */
 const plain = new Set([

@@ -1,6 +1,7 @@
 // Which strategy belongs to which kind.
 import type { ApiObject } from '@wherry/api';
 import * as webhooks from './admissionregistration/webhooks.ts';
+import { apiServiceStrategy } from './apiregistration/api-service.ts';
 import { controllerRevisionStrategy, daemonSetStrategy } from './apps/daemon-set.ts';
 import { deploymentStrategy, replicaSetStrategy } from './apps/deployment.ts';
 import { statefulSetStrategy } from './apps/stateful-set.ts';
@@ -8,37 +9,38 @@ import { autoscalerStrategy } from './autoscaling/strategy.ts';
 import { cronJobStrategy } from './batch/cron-job.ts';
 import { jobStrategy } from './batch/job.ts';
 import { signingRequestStrategy } from './certificates/signing-request.ts';
+import { clusterTrustBundleStrategy } from './certificates/trust-bundle.ts';
 import { leaseCandidateStrategy, leaseStrategy } from './coordination/lease.ts';
 import { componentStatusStrategy } from './core/component-status.ts';
+import { configMapStrategy, secretStrategy } from './core/config-map-secret.ts';
 import { endpointsStrategy } from './core/endpoints.ts';
 import { eventStrategy, strictEventStrategy } from './core/event.ts';
 import { limitRangeStrategy } from './core/limit-range.ts';
 import { namespaceStrategy } from './core/namespace.ts';
 import { nodeStrategy } from './core/node.ts';
-import { persistentVolumeStrategy } from './core/persistent-volume.ts';
-import { persistentVolumeClaimStrategy } from './core/persistent-volume-claim.ts';
 import { podStrategy } from './core/pod/strategy.ts';
 import { podTemplateStrategy, replicationControllerStrategy } from './core/replication-controller.ts';
 import { resourceQuotaStrategy } from './core/resource-quota.ts';
 import { serviceStrategy } from './core/service/strategy.ts';
 import { serviceAccountStrategy } from './core/service-account.ts';
-import { configMapStrategy, secretStrategy } from './core/stored-data.ts';
-import * as devices from './devices/strategy.ts';
+import { persistentVolumeStrategy } from './core/volume/persistent-volume.ts';
+import { persistentVolumeClaimStrategy } from './core/volume/persistent-volume-claim.ts';
+import { customResourceDefinitionStrategy } from './crd/definition/strategy.ts';
 import { endpointSliceStrategy } from './discovery/endpoint-slice.ts';
-import { apiServiceStrategy, customResourceDefinitionStrategy } from './extension/strategy.ts';
 import { flowSchemaStrategy, priorityLevelStrategy } from './flowcontrol/strategy.ts';
 import { ipAddressStrategy, serviceCidrStrategy } from './networking/addresses.ts';
 import { ingressClassStrategy, ingressStrategy } from './networking/ingress.ts';
 import { networkPolicyStrategy } from './networking/network-policy.ts';
 import { runtimeClassStrategy } from './node/runtime-class.ts';
-import { plainStrategy } from './plain.ts';
 import { disruptionBudgetStrategy } from './policy/disruption-budget.ts';
 import * as rbac from './rbac/strategy.ts';
+import * as devices from './resource/strategy.ts';
 import { priorityClassStrategy } from './scheduling/priority-class.ts';
-import * as server from './server/strategy.ts';
 import { csiDriverStrategy, csiNodeStrategy, csiStorageCapacityStrategy } from './storage/csi.ts';
 import { storageClassStrategy, volumeAttachmentStrategy, volumeAttributesClassStrategy } from './storage/strategy.ts';
-import type { Strategy, StrategyFor } from './strategy.ts';
+import { storageVersionMigrationStrategy, storageVersionStrategy } from './storageversion/strategy.ts';
+import { plainStrategy } from './strategy/define.ts';
+import type { Strategy, StrategyFor } from './strategy/strategy.ts';
 
 export const strategyFor: StrategyFor = ({ group, resource }) =>
   strategies.get(keyOf(group, resource)) ?? plainStrategy;
@@ -86,13 +88,13 @@ const strategies = new Map<string, Strategy>([
   entry('batch', 'cronjobs', cronJobStrategy),
   entry('batch', 'jobs', jobStrategy),
   entry('certificates.k8s.io', 'certificatesigningrequests', signingRequestStrategy),
-  entry('certificates.k8s.io', 'clustertrustbundles', server.clusterTrustBundleStrategy),
+  entry('certificates.k8s.io', 'clustertrustbundles', clusterTrustBundleStrategy),
   entry('coordination.k8s.io', 'leasecandidates', leaseCandidateStrategy),
   entry('coordination.k8s.io', 'leases', leaseStrategy),
   entry('discovery.k8s.io', 'endpointslices', endpointSliceStrategy),
   entry('flowcontrol.apiserver.k8s.io', 'flowschemas', flowSchemaStrategy),
   entry('flowcontrol.apiserver.k8s.io', 'prioritylevelconfigurations', priorityLevelStrategy),
-  entry('internal.apiserver.k8s.io', 'storageversions', server.storageVersionStrategy),
+  entry('internal.apiserver.k8s.io', 'storageversions', storageVersionStrategy),
   entry('networking.k8s.io', 'ingressclasses', ingressClassStrategy),
   entry('networking.k8s.io', 'ingresses', ingressStrategy),
   entry('networking.k8s.io', 'ipaddresses', ipAddressStrategy),
@@ -116,7 +118,7 @@ const strategies = new Map<string, Strategy>([
   entry('storage.k8s.io', 'storageclasses', storageClassStrategy),
   entry('storage.k8s.io', 'volumeattachments', volumeAttachmentStrategy),
   entry('storage.k8s.io', 'volumeattributesclasses', volumeAttributesClassStrategy),
-  entry('storagemigration.k8s.io', 'storageversionmigrations', server.storageVersionMigrationStrategy),
+  entry('storagemigration.k8s.io', 'storageversionmigrations', storageVersionMigrationStrategy),
 ]);
 
 function keyOf(group: string, resource: string): string {

@@ -1,14 +1,11 @@
 export { scaleStrategy } from './autoscaling/scale.ts';
 export { strategyFor } from './built-in.ts';
-export { converterOf } from './convert.ts';
-export { kindNode } from './custom/fields.ts';
-export { type CustomForm, customForm } from './custom/form.ts';
-export { readField, type ScaleFields, scaleFieldsOf, withField } from './custom/scale.ts';
-export { Settling, type SettlingMode } from './custom/settle.ts';
-export { customStrategy, selectableFields } from './custom/strategy.ts';
-export { type Structure, structureOf } from './custom/structure.ts';
-export { compareVersions } from './custom/version-order.ts';
-export { sameValue } from './equality.ts';
+export { converterOf } from './conversion/convert.ts';
+export { grantService, serviceNeeds } from './core/service/allocation.ts';
+export { type CustomForm, customForm } from './crd/custom-resource/decoder.ts';
+export { kindNode } from './crd/custom-resource/field-facts.ts';
+export { readField, type ScaleFields, scaleFieldsOf, withField } from './crd/custom-resource/scale.ts';
+export { customStrategy, selectableFields } from './crd/custom-resource/strategy.ts';
 export {
   CLEANUP_FINALIZER,
   type Condition,
@@ -16,9 +13,10 @@ export {
   isTrue,
   nextStatus,
   withCondition,
-} from './extension/conditions.ts';
-export { isOwned } from './finalizers.ts';
-export { boundedFindings, forbidden } from './findings.ts';
+} from './crd/definition/conditions.ts';
+export { compareVersions } from './crd/definition/version-priority.ts';
+export { Settling, type SettlingMode } from './crd/schema/pruning-defaulting.ts';
+export { type Structure, structureOf } from './crd/schema/structural.ts';
 export {
   AUTO_UPDATE,
   mandatoryLevels,
@@ -26,10 +24,12 @@ export {
   suggestedLevels,
   suggestedSchemas,
 } from './flowcontrol/bootstrap-objects.ts';
-export { dns1123Label, dns1123Subdomain } from './names.ts';
-export { plainStrategy } from './plain.ts';
-export { sameQuantity } from './quantities.ts';
-export { bootstrapPolicy } from './rbac-bootstrap.ts';
+export { bootstrapPolicy } from './rbac/bootstrap/policy.ts';
 export { systemPriorityClasses } from './scheduling/priority-class.ts';
-export { grantService, serviceNeeds } from './service-allocation.ts';
-export type { ClusterIpNeed, Column, PortNeed, Strategy, StrategyContext } from './strategy.ts';
+export { plainStrategy } from './strategy/define.ts';
+export type { ClusterIpNeed, Column, PortNeed, Strategy, StrategyContext } from './strategy/strategy.ts';
+export { sameValue } from './validation/equality.ts';
+export { boundedFindings, forbidden } from './validation/errors.ts';
+export { isOwned } from './validation/finalizers.ts';
+export { dns1123Label, dns1123Subdomain } from './validation/names.ts';
+export { sameQuantity } from './validation/quantities.ts';

@@ -13,8 +13,8 @@ import {
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { strategyFor } from './built-in.ts';
-import { converterOf } from './convert.ts';
-import { testContext } from './validation-cases.ts';
+import { converterOf } from './conversion/convert.ts';
+import { testContext } from './testing/validation-cases.ts';
 
 const objectsPerKind = 60;
 const depthMax = 9;

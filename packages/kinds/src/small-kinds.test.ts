@@ -1,11 +1,12 @@
 // Kinds with few rules: PriorityClass, RuntimeClass, Lease, and those whose features are still to come.
 import type { Lease, LeaseCandidate, PriorityClass, RuntimeClass, StorageVersionMigration } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
+import { clusterTrustBundleStrategy } from './certificates/trust-bundle.ts';
 import { leaseCandidateStrategy, leaseStrategy } from './coordination/lease.ts';
 import { runtimeClassStrategy } from './node/runtime-class.ts';
 import { priorityClassStrategy, systemPriorityClasses } from './scheduling/priority-class.ts';
-import { clusterTrustBundleStrategy, storageVersionMigrationStrategy } from './server/strategy.ts';
-import { createRefusals, received, row, updateRefusals } from './validation-cases.ts';
+import { storageVersionMigrationStrategy } from './storageversion/strategy.ts';
+import { createRefusals, received, row, updateRefusals } from './testing/validation-cases.ts';
 
 const metadata = { name: 'x' };
 

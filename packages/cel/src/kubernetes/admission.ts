@@ -1,4 +1,4 @@
-import type { Compiled, Environment } from '../environment.ts';
+import type { Compiled, Environment } from '../program/environment.ts';
 import {
   BOOL,
   DYN,

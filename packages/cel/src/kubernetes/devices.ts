@@ -1,7 +1,7 @@
 import { parseQuantity } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { estimateCost, type SizeMax } from '../cost/estimate.ts';
-import type { Environment, Program } from '../environment.ts';
+import type { Environment, Program } from '../program/environment.ts';
 import { ANY, BOOL, mapOf, objectType, opaque, STRING, type Type, typeName } from '../types/type.ts';
 import { EntryMap, MapValue, type Value } from '../values/value.ts';
 import { kubernetesEnvironment } from './environment.ts';

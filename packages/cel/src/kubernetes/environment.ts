@@ -1,10 +1,10 @@
-import { Environment, type EnvironmentOptions, functionTable } from '../environment.ts';
 import { operators } from '../functions/arithmetic.ts';
 import { conversionFunctions } from '../functions/conversions.ts';
 import { formatFunction } from '../functions/format.ts';
 import { listFunctions } from '../functions/lists.ts';
 import { accessors, optionalFunctions } from '../functions/optionals.ts';
 import { textFunctions } from '../functions/text.ts';
+import { Environment, type EnvironmentOptions, functionTable } from '../program/environment.ts';
 import type { Type } from '../types/type.ts';
 import { authorizerFunctions } from './authorizer.ts';
 import { formatFunctions } from './formats.ts';

@@ -1,4 +1,4 @@
-import type { Compiled } from '../environment.ts';
+import type { Compiled } from '../program/environment.ts';
 import { Failure, MapValue, type Value } from '../values/value.ts';
 
 /** What the expressions of one policy may cost together, and what the conditions before them may, in upstream's units. */

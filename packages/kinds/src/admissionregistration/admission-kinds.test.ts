@@ -9,7 +9,7 @@ import type {
   ValidatingWebhookConfiguration,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, updateRefusals } from '../validation-cases.ts';
+import { createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
 import {
   validatingAdmissionPolicyBindingStrategy,
   validatingAdmissionPolicyStrategy,

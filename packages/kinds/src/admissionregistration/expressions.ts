@@ -8,7 +8,7 @@ import {
   type Variable,
 } from '@wherry/api';
 import { admissionEnvironment, BOOL, compileTo, DYN, type Environment, NULL, STRING, type Type } from '@wherry/cel';
-import { type Findings, invalid } from '../findings.ts';
+import { type Findings, invalid } from '../validation/errors.ts';
 
 /** The types of a policy's variables, as far as they are known. */
 export type VariableTypes = ReadonlyMap<string, Type>;

@@ -1,8 +1,14 @@
 // Which requests a webhook or an admission policy wants to see.
 import type { MatchCondition, MatchResources, NamedRuleWithOperations, RuleWithOperations } from '@wherry/api';
-import { checkLabelSelector, checkName, checkQualifiedName, checkRequired, checkSupported } from '../checks.ts';
-import { duplicate, type Findings, invalid, notSupported, required, tooMany } from '../findings.ts';
-import { pathSegment } from '../names.ts';
+import {
+  checkLabelSelector,
+  checkName,
+  checkQualifiedName,
+  checkRequired,
+  checkSupported,
+} from '../validation/common.ts';
+import { duplicate, type Findings, invalid, notSupported, required, tooMany } from '../validation/errors.ts';
+import { pathSegment } from '../validation/names.ts';
 import { checkConditionExpression } from './expressions.ts';
 
 export const matchPolicies = ['Equivalent', 'Exact'];

@@ -1,6 +1,6 @@
 import type { MutatingAdmissionPolicy, Mutation } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { createRefusals } from '../validation-cases.ts';
+import { createRefusals } from '../testing/validation-cases.ts';
 import { mutatingAdmissionPolicyStrategy } from './webhooks.ts';
 
 const policy = (mutations: readonly Mutation[]): MutatingAdmissionPolicy => ({

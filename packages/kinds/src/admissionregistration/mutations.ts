@@ -1,7 +1,7 @@
 import type { Mutation } from '@wherry/api';
 import { APPLY_CONFIGURATION, JSON_PATCHES } from '@wherry/cel';
-import { checkRequired, checkSupported } from '../checks.ts';
-import { type Findings, invalid, required } from '../findings.ts';
+import { checkRequired, checkSupported } from '../validation/common.ts';
+import { type Findings, invalid, required } from '../validation/errors.ts';
 import { checkMutationExpression, type PolicyExpressions } from './expressions.ts';
 
 /** Each way to change an object has a field of its own, and an expression that makes something else. */

@@ -19,9 +19,9 @@ import {
   checkQualifiedName,
   checkRequired,
   checkSupported,
-} from '../checks.ts';
-import { duplicate, type Findings, forbidden, invalid, required } from '../findings.ts';
-import { dns1035Label, dns1123Subdomain, pathSegment } from '../names.ts';
+} from '../validation/common.ts';
+import { duplicate, type Findings, forbidden, invalid, required } from '../validation/errors.ts';
+import { dns1035Label, dns1123Subdomain, pathSegment } from '../validation/names.ts';
 import {
   checkAnnotationExpression,
   checkMessageExpression,

@@ -11,13 +11,13 @@ import type {
   ValidatingWebhook,
   ValidatingWebhookConfiguration,
 } from '@wherry/api';
-import { ageColumn, count, nameColumn, selectorText, text, unset } from '../cells.ts';
-import { checkLabelSelector, checkOneOf, checkRequired, checkSupported } from '../checks.ts';
-import { duplicate, type Findings, invalid, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import type { Column, Strategy } from '../strategy.ts';
-import { checkReviewVersions, checkWebhookClient, knowsReviews } from '../webhook-clients.ts';
+import { ageColumn, count, nameColumn, selectorText, text, unset } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import type { Column, Strategy } from '../strategy/strategy.ts';
+import { checkLabelSelector, checkOneOf, checkRequired, checkSupported } from '../validation/common.ts';
+import { duplicate, type Findings, invalid, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
+import { checkReviewVersions, checkWebhookClient, knowsReviews } from '../validation/webhook-client-config.ts';
 import { checkMatchConditions, checkRule, matchPolicies } from './match-rules.ts';
 import { checkMutations } from './mutations.ts';
 import { checkBinding, checkPolicy, checkPolicyBinding, checkValidatingPolicy } from './policies.ts';

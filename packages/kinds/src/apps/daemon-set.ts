@@ -1,6 +1,8 @@
 import type { ControllerRevision, DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy, ObjectMeta } from '@wherry/api';
 import { controllerOf, parseGroupVersion } from '@wherry/api';
-import { ageColumn, count, labelsText, nameColumn, none, podColumns, selectorText, text } from '../cells.ts';
+import { templateWarnings } from '../core/pod/warnings.ts';
+import { ageColumn, count, labelsText, nameColumn, none, podColumns, selectorText, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
 import {
   checkAtMostAllPercent,
   checkCountOrPercent,
@@ -10,12 +12,10 @@ import {
   checkNotDecremented,
   countOrPercentNumber,
   isEmptySelector,
-} from '../checks.ts';
-import { templateWarnings } from '../core/pod/warnings.ts';
-import { sameValue } from '../equality.ts';
-import { type Findings, invalid, notSupported, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+} from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { type Findings, invalid, notSupported, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { checkSelectorFixed, checkWorkloadTemplate } from './workload.ts';
 
 /** Counts changes of the template; older tools compare it with the label of the same name on pods. */

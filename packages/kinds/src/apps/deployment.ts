@@ -1,18 +1,18 @@
 import type { Deployment, DeploymentSpec, DeploymentStrategy, ReplicaSet } from '@wherry/api';
-import { ageColumn, count, nameColumn, podColumns, selectorText, text } from '../cells.ts';
+import { workloadWarnings } from '../core/pod/warnings.ts';
+import { ageColumn, count, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
 import {
   checkAtMostAllPercent,
   checkCountOrPercent,
   checkNonNegative,
   checkNotDecremented,
   countOrPercentNumber,
-} from '../checks.ts';
-import { workloadWarnings } from '../core/pod/warnings.ts';
-import { sameValue } from '../equality.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { checkReplicaCounts } from '../replica-status.ts';
+} from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
+import { checkReplicaCounts } from '../validation/replica-status.ts';
 import { checkSelectorFixed, checkWorkloadSelector, checkWorkloadTemplate } from './workload.ts';
 
 export const deploymentStrategy = strategyOf<Deployment>({

@@ -1,5 +1,9 @@
 import type { PodTemplateSpec, StatefulSet, StatefulSetSpec, StatefulSetUpdateStrategy } from '@wherry/api';
-import { ageColumn, nameColumn, podColumns, text } from '../cells.ts';
+import { templateWarnings } from '../core/pod/warnings.ts';
+import { checkClaimSpec } from '../core/volume/claim-spec.ts';
+import { claimWarnings } from '../core/volume/warnings.ts';
+import { ageColumn, nameColumn, podColumns, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
 import {
   checkAtMostAllPercent,
   checkCountOrPercent,
@@ -8,15 +12,11 @@ import {
   checkNotDecremented,
   checkSupported,
   countOrPercentNumber,
-} from '../checks.ts';
-import { checkClaimSpec } from '../core/claim-spec.ts';
-import { claimWarnings } from '../core/pod/volume-warnings.ts';
-import { templateWarnings } from '../core/pod/warnings.ts';
-import { sameValue } from '../equality.ts';
-import { type Findings, forbidden, invalid, required } from '../findings.ts';
-import { asPrefix, dns1123Label } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { checkReplicaCounts } from '../replica-status.ts';
+} from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { type Findings, forbidden, invalid, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Label } from '../validation/names.ts';
+import { checkReplicaCounts } from '../validation/replica-status.ts';
 import { checkWorkloadSelector, checkWorkloadTemplate } from './workload.ts';
 
 const changeable = [

@@ -7,9 +7,9 @@ import {
   labelsMatch,
   type PodTemplateSpec,
 } from '@wherry/api';
-import { checkImmutable, checkLabelSelector, isEmptySelector } from '../checks.ts';
 import { checkPodTemplate } from '../core/pod/validation.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
+import { checkImmutable, checkLabelSelector, isEmptySelector } from '../validation/common.ts';
+import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 
 /** `owner` as upstream calls it in the message: ReplicaSets speak of deployments. */
 export function checkWorkloadSelector(findings: Findings, selector: LabelSelector | undefined, owner: string): void {

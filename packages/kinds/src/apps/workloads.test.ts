@@ -10,7 +10,14 @@ import type {
   StatefulSetSpec,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, row, subresourceRefusals, testContext, updateRefusals } from '../validation-cases.ts';
+import {
+  created,
+  createRefusals,
+  row,
+  subresourceRefusals,
+  testContext,
+  updateRefusals,
+} from '../testing/validation-cases.ts';
 import { controllerRevisionStrategy, daemonSetStrategy } from './daemon-set.ts';
 import { deploymentStrategy, replicaSetStrategy } from './deployment.ts';
 import { statefulSetStrategy } from './stateful-set.ts';

@@ -1,6 +1,6 @@
 import type { HorizontalPodAutoscaler, HorizontalPodAutoscalerSpec, MetricSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, updateRefusals } from '../validation-cases.ts';
+import { createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
 import { autoscalerStrategy } from './strategy.ts';
 
 const cpu: MetricSpec = {

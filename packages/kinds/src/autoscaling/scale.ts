@@ -1,6 +1,6 @@
 import type { Scale } from '@wherry/api';
-import { ageColumn, count, nameColumn } from '../cells.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, count, nameColumn } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
 
 /** Nothing stores a Scale: it is how objects with replicas look under `/scale`. */
 export const scaleStrategy = strategyOf<Scale>({

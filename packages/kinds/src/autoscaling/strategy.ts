@@ -1,9 +1,9 @@
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus } from '@wherry/api';
-import { ageColumn, nameColumn, none, shortList, text, unset } from '../cells.ts';
-import { checkNonNegative } from '../checks.ts';
-import { required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, nameColumn, none, shortList, text, unset } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkNonNegative } from '../validation/common.ts';
+import { required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { checkAutoscaler } from './validation.ts';
 
 const unknown = '<unknown>';

@@ -8,11 +8,11 @@ import type {
   MetricTarget,
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { checkDnsLabel, checkName, checkRequired, checkSupported, notNegative } from '../checks.ts';
-import { checkContainerResourceName } from '../core/resource-names.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
-import { pathSegment } from '../names.ts';
-import { isNegativeQuantity, isPositiveQuantity } from '../quantities.ts';
+import { checkDnsLabel, checkName, checkRequired, checkSupported, notNegative } from '../validation/common.ts';
+import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { pathSegment } from '../validation/names.ts';
+import { isNegativeQuantity, isPositiveQuantity } from '../validation/quantities.ts';
+import { checkContainerResourceName } from '../validation/resource-names.ts';
 
 const metricTypes = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
 const sourceOfType: Readonly<Record<string, Source>> = {

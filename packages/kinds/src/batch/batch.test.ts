@@ -1,6 +1,6 @@
 import type { CronJob, CronJobSpec, Job, JobSpec, JobStatus, PodTemplateSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, row, subresourceRefusals, updateRefusals } from '../validation-cases.ts';
+import { created, createRefusals, row, subresourceRefusals, updateRefusals } from '../testing/validation-cases.ts';
 import { cronJobStrategy } from './cron-job.ts';
 import { jobStrategy } from './job.ts';
 

@@ -1,11 +1,11 @@
 import type { CronJob, CronJobSpec } from '@wherry/api';
 import { parseSchedule, ScheduleError, since, zoneOffset } from '@wherry/formats';
-import { ageColumn, count, nameColumn, none, podColumns, selectorText, text, trueFalse } from '../cells.ts';
-import { checkNonNegative, checkOneOf, checkRequired } from '../checks.ts';
 import { workloadWarnings } from '../core/pod/warnings.ts';
-import { type Findings, invalid, notSupported, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, count, nameColumn, none, podColumns, selectorText, text, trueFalse } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkNonNegative, checkOneOf, checkRequired } from '../validation/common.ts';
+import { type Findings, invalid, notSupported, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { checkJobSpec } from './job-spec.ts';
 
 /** Jobs are named after their CronJob, a dash and the minute, in at most 63 letters. */

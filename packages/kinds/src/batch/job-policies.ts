@@ -5,7 +5,7 @@ import type {
   PodFailurePolicyRule,
   SuccessPolicyRule,
 } from '@wherry/api';
-import { checkNonNegative, checkQualifiedName } from '../checks.ts';
+import { checkNonNegative, checkQualifiedName } from '../validation/common.ts';
 import {
   duplicate,
   type Findings,
@@ -15,7 +15,7 @@ import {
   required,
   tooLong,
   tooMany,
-} from '../findings.ts';
+} from '../validation/errors.ts';
 import { countIndexes } from './indexes.ts';
 
 const actions = ['Count', 'FailIndex', 'FailJob', 'Ignore'];

@@ -1,8 +1,8 @@
 import type { JobSpec } from '@wherry/api';
-import { checkNonNegative, checkSupported } from '../checks.ts';
 import { checkPodTemplate } from '../core/pod/validation.ts';
-import { type Findings, invalid, notSupported, required, tooLong } from '../findings.ts';
-import { checkDomainPath } from '../signer-names.ts';
+import { checkNonNegative, checkSupported } from '../validation/common.ts';
+import { type Findings, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
+import { checkDomainPath } from '../validation/signer-names.ts';
 import { checkFailurePolicy, checkSuccessPolicy } from './job-policies.ts';
 
 const indexedParallelismMax = 100_000;

@@ -1,8 +1,8 @@
 // What the status of a Job may say, and become: other controllers than ours may write it (KEP-4368).
 import { isConditionTrue, type Job, type JobSpec, type JobStatus } from '@wherry/api';
-import { checkNonNegative } from '../checks.ts';
-import { sameValue } from '../equality.ts';
-import { duplicate, type Findings, invalid, invalidWithoutValue, required } from '../findings.ts';
+import { checkNonNegative } from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { duplicate, type Findings, invalid, invalidWithoutValue, required } from '../validation/errors.ts';
 import { countIndexes, firstSharedIndex } from './indexes.ts';
 
 /** Most rules only hold for what the update changes, so that a Job from before a rule can still be finished. */

@@ -1,7 +1,7 @@
 import { isConditionTrue, type Job, type JobSpec, type PodTemplateSpec } from '@wherry/api';
-import { checkImmutable } from '../checks.ts';
-import { sameValue } from '../equality.ts';
-import { type Findings, invalid } from '../findings.ts';
+import { checkImmutable } from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { type Findings, invalid } from '../validation/errors.ts';
 
 const fixedFields = [
   'completionMode',

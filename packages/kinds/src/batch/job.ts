@@ -1,12 +1,12 @@
 import { isConditionTrue, type Job, type JobSpec, labelsMatch } from '@wherry/api';
 import { humanDuration } from '@wherry/formats';
 import { checkTemplateLabels, readSelector } from '../apps/workload.ts';
-import { ageColumn, nameColumn, podColumns, selectorText, text } from '../cells.ts';
-import { checkLabelSelector } from '../checks.ts';
 import { workloadWarnings } from '../core/pod/warnings.ts';
-import { type Findings, invalid, required } from '../findings.ts';
-import { asPrefix, dns1123Label, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkLabelSelector } from '../validation/common.ts';
+import { type Findings, invalid, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Label, dns1123Subdomain } from '../validation/names.ts';
 import { checkJobSpec } from './job-spec.ts';
 import { checkJobStatus } from './job-status.ts';
 import { checkJobUpdate } from './job-update.ts';

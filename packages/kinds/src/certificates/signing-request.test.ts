@@ -1,6 +1,6 @@
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, row, subresourceRefusals, testContext } from '../validation-cases.ts';
+import { created, createRefusals, row, subresourceRefusals, testContext } from '../testing/validation-cases.ts';
 import { signingRequestStrategy } from './signing-request.ts';
 
 const pem = btoa('-----BEGIN CERTIFICATE REQUEST-----\nMIIB\n-----END CERTIFICATE REQUEST-----\n');

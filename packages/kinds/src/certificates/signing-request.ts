@@ -4,13 +4,13 @@ import type {
   CertificateSigningRequestSpec,
 } from '@wherry/api';
 import { humanDuration } from '@wherry/formats';
-import { age, nameColumn, none, text } from '../cells.ts';
-import { checkRequired, checkSupported } from '../checks.ts';
-import { duplicate, type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
-import { asPrefix, pathSegment } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { checkSignerName } from '../signer-names.ts';
-import type { StrategyContext } from '../strategy.ts';
+import { age, nameColumn, none, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import type { StrategyContext } from '../strategy/strategy.ts';
+import { checkRequired, checkSupported } from '../validation/common.ts';
+import { duplicate, type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { asPrefix, pathSegment } from '../validation/names.ts';
+import { checkSignerName } from '../validation/signer-names.ts';
 
 const LEGACY_SIGNER = 'kubernetes.io/legacy-unknown';
 const secondsMin = 600;

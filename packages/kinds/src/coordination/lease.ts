@@ -1,10 +1,10 @@
 import type { Lease, LeaseCandidate } from '@wherry/api';
-import { ageColumn, nameColumn, text } from '../cells.ts';
-import { checkQualifiedName, checkRequired, notNegative } from '../checks.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
-import { asPrefix, configMapKey, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { compareSemantic, isSemanticVersion } from '../semantic-version.ts';
+import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkQualifiedName, checkRequired, notNegative } from '../validation/common.ts';
+import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { asPrefix, configMapKey, dns1123Subdomain } from '../validation/names.ts';
+import { compareSemantic, isSemanticVersion } from '../validation/semantic-version.ts';
 
 const oldestVersion = 'OldestEmulationVersion';
 const noVersion = '0.0.0';

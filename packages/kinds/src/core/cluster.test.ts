@@ -1,7 +1,14 @@
 // Namespaces and Nodes.
 import type { Namespace, Node } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, row, subresourceRefusals, testContext, updateRefusals } from '../validation-cases.ts';
+import {
+  created,
+  createRefusals,
+  row,
+  subresourceRefusals,
+  testContext,
+  updateRefusals,
+} from '../testing/validation-cases.ts';
 import { namespaceStrategy } from './namespace.ts';
 import { nodeStrategy } from './node.ts';
 

@@ -1,6 +1,6 @@
 import type { ComponentStatus } from '@wherry/api';
-import { nameColumn, text } from '../cells.ts';
-import { strategyOf } from '../plain.ts';
+import { nameColumn, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
 
 export const componentStatusStrategy = strategyOf<ComponentStatus>({
   columns: [

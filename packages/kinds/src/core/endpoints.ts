@@ -1,12 +1,18 @@
 import type { EndpointAddress, Endpoints } from '@wherry/api';
 import { formatHostPort } from '@wherry/formats';
-import { ipWarnings } from '../address-texts.ts';
-import { checkIp, checkNonSpecialIp } from '../addresses.ts';
-import { ageColumn, nameColumn, none, shortList, text } from '../cells.ts';
-import { checkDnsLabel, checkDnsSubdomain, checkOneOf, checkPortNumber, checkQualifiedName } from '../checks.ts';
-import { type Findings, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, nameColumn, none, shortList, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import {
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkOneOf,
+  checkPortNumber,
+  checkQualifiedName,
+} from '../validation/common.ts';
+import { type Findings, required } from '../validation/errors.ts';
+import { checkIp, checkNonSpecialIp } from '../validation/ip.ts';
+import { ipWarnings } from '../validation/ip-format.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 
 const protocols = ['SCTP', 'TCP', 'UDP'];
 const shownMax = 3;

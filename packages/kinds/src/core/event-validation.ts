@@ -1,8 +1,8 @@
 import type { Event } from '@wherry/api';
-import { checkImmutable, checkName, checkQualifiedName, checkRequired } from '../checks.ts';
-import { sameValue } from '../equality.ts';
-import { type Findings, invalid, required } from '../findings.ts';
-import { dns1123Subdomain } from '../names.ts';
+import { checkImmutable, checkName, checkQualifiedName, checkRequired } from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { type Findings, invalid, required } from '../validation/errors.ts';
+import { dns1123Subdomain } from '../validation/names.ts';
 
 const lengthsMax = { reportingInstance: 128, action: 128, reason: 128, message: 1024 } as const;
 const immutable = [

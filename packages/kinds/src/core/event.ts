@@ -1,8 +1,8 @@
 import type { Event } from '@wherry/api';
 import { since } from '@wherry/formats';
-import { text, wide } from '../cells.ts';
-import { asPrefix, pathSegment } from '../names.ts';
-import { type Rules, strategyOf } from '../plain.ts';
+import { text, wide } from '../strategy/columns.ts';
+import { type Rules, strategyOf } from '../strategy/define.ts';
+import { asPrefix, pathSegment } from '../validation/names.ts';
 import { checkEvent, checkStrictCreate, checkStrictUpdate } from './event-validation.ts';
 
 type Involved = Event['involvedObject'];

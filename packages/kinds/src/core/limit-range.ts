@@ -1,11 +1,11 @@
 import type { LimitRange, LimitRangeItem } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { checkName } from '../checks.ts';
-import { duplicate, type Findings, forbidden, invalid, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain, qualifiedName } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { compareQuantities, quantityNumber } from '../quantities.ts';
-import { checkContainerResourceName, checkResourceName, isOvercommitAllowed } from './resource-names.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkName } from '../validation/common.ts';
+import { duplicate, type Findings, forbidden, invalid, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain, qualifiedName } from '../validation/names.ts';
+import { compareQuantities, quantityNumber } from '../validation/quantities.ts';
+import { checkContainerResourceName, checkResourceName, isOvercommitAllowed } from '../validation/resource-names.ts';
 
 const standardTypes = new Set(['Pod', 'Container', 'PersistentVolumeClaim']);
 

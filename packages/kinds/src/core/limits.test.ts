@@ -1,7 +1,7 @@
 // ResourceQuotas and LimitRanges.
 import type { LimitRange, LimitRangeItem, ResourceQuota, ResourceQuotaSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, row, updateRefusals } from '../validation-cases.ts';
+import { created, createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
 import { limitRangeStrategy } from './limit-range.ts';
 import { resourceQuotaStrategy } from './resource-quota.ts';
 

@@ -1,9 +1,9 @@
 import type { Namespace } from '@wherry/api';
-import { ageColumn, nameColumn, text } from '../cells.ts';
-import { checkName } from '../checks.ts';
-import { type Findings, invalid } from '../findings.ts';
-import { asPrefix, dns1123Label, qualifiedName } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkName } from '../validation/common.ts';
+import { type Findings, invalid } from '../validation/errors.ts';
+import { asPrefix, dns1123Label, qualifiedName } from '../validation/names.ts';
 
 /** The finalizer behind which everything in the namespace is deleted first. */
 export const namespaceFinalizer = 'kubernetes';

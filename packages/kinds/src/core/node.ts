@@ -1,14 +1,14 @@
 import type { Node } from '@wherry/api';
 import { isIpv6, parseCidr } from '@wherry/formats';
-import { cidrWarnings } from '../address-texts.ts';
-import { checkCidr } from '../addresses.ts';
-import { ageColumn, nameColumn, none, text, wide } from '../cells.ts';
-import { sameValue } from '../equality.ts';
-import { duplicate, type Findings, forbidden, internal, invalid } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { checkTaints } from './pod/scheduling.ts';
-import { checkResourceQuantity } from './resource-names.ts';
+import { ageColumn, nameColumn, none, text, wide } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { sameValue } from '../validation/equality.ts';
+import { duplicate, type Findings, forbidden, internal, invalid } from '../validation/errors.ts';
+import { checkCidr } from '../validation/ip.ts';
+import { cidrWarnings } from '../validation/ip-format.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
+import { checkResourceQuantity } from '../validation/resource-names.ts';
+import { checkTaints } from './scheduling/constraints.ts';
 
 const rolePrefix = 'node-role.kubernetes.io/';
 const onlyOnce = 'except from "" to valid';

@@ -1,11 +1,11 @@
 import type { PodTemplate, ReplicationController, ReplicationControllerSpec } from '@wherry/api';
 import { labelSelectorMatches } from '@wherry/api';
-import { ageColumn, count, labelsText, nameColumn, podColumns, text } from '../cells.ts';
-import { checkNonNegative } from '../checks.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { checkReplicaCounts } from '../replica-status.ts';
+import { ageColumn, count, labelsText, nameColumn, podColumns, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkNonNegative } from '../validation/common.ts';
+import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
+import { checkReplicaCounts } from '../validation/replica-status.ts';
 import { checkPodTemplate } from './pod/validation.ts';
 import { templateWarnings, workloadWarnings } from './pod/warnings.ts';
 

@@ -1,11 +1,15 @@
 import type { ResourceQuota, ResourceQuotaSpec } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { ageColumn, nameColumn, text } from '../cells.ts';
-import { fieldIsImmutable, type StringMap } from '../checks.ts';
-import { type Findings, invalid, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { checkQuotaResourceName, checkResourceQuantity, isStandardQuotaResource } from './resource-names.ts';
+import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { fieldIsImmutable, type StringMap } from '../validation/common.ts';
+import { type Findings, invalid, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
+import {
+  checkQuotaResourceName,
+  checkResourceQuantity,
+  isStandardQuotaResource,
+} from '../validation/resource-names.ts';
 
 const existsOnly =
   "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";

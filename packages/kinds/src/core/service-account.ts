@@ -1,7 +1,7 @@
 import type { ServiceAccount } from '@wherry/api';
-import { ageColumn, nameColumn, text } from '../cells.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 
 const mountableAnnotation = 'kubernetes.io/enforce-mountable-secrets';
 

@@ -1,7 +1,7 @@
 // ServiceAccounts, Endpoints, Events, ReplicationControllers and PodTemplates.
 import type { EndpointSubset, Endpoints, Event, PodTemplate, ReplicationController, ServiceAccount } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, received, row, updateRefusals } from '../validation-cases.ts';
+import { created, createRefusals, received, row, updateRefusals } from '../testing/validation-cases.ts';
 import { componentStatusStrategy } from './component-status.ts';
 import { endpointsStrategy } from './endpoints.ts';
 import { eventStrategy, strictEventStrategy } from './event.ts';

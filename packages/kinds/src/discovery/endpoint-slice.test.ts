@@ -1,6 +1,6 @@
 import type { EndpointSlice } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, testContext, updateRefusals } from '../validation-cases.ts';
+import { createRefusals, row, testContext, updateRefusals } from '../testing/validation-cases.ts';
 import { endpointSliceStrategy } from './endpoint-slice.ts';
 
 function slice(change: Partial<EndpointSlice> = {}): EndpointSlice {

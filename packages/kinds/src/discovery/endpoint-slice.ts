@@ -1,8 +1,7 @@
 import type { EndpointSlice } from '@wherry/api';
 import { isIpv6 } from '@wherry/formats';
-import { formProblem, ipWarnings } from '../address-texts.ts';
-import { checkIp, checkNonSpecialIp } from '../addresses.ts';
-import { ageColumn, nameColumn, text, unset } from '../cells.ts';
+import { ageColumn, nameColumn, text, unset } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
 import {
   checkDnsLabel,
   checkDnsSubdomain,
@@ -12,11 +11,12 @@ import {
   checkQualifiedName,
   checkRequired,
   checkSupported,
-} from '../checks.ts';
-import { sameValue } from '../equality.ts';
-import { duplicate, type Findings, invalid, required, tooMany } from '../findings.ts';
-import { asPrefix, dns1123Subdomain, labelValue, type NameRule } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+} from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { duplicate, type Findings, invalid, required, tooMany } from '../validation/errors.ts';
+import { checkIp, checkNonSpecialIp } from '../validation/ip.ts';
+import { formProblem, ipWarnings } from '../validation/ip-format.ts';
+import { asPrefix, dns1123Subdomain, labelValue, type NameRule } from '../validation/names.ts';
 
 type SliceEndpoint = EndpointSlice['endpoints'][number];
 type SlicePort = NonNullable<EndpointSlice['ports']>[number];

@@ -5,7 +5,7 @@ import type {
   PriorityLevelConfigurationSpec,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row } from '../validation-cases.ts';
+import { createRefusals, row } from '../testing/validation-cases.ts';
 import { mandatoryLevels, mandatorySchemas, suggestedLevels, suggestedSchemas } from './bootstrap-objects.ts';
 import { flowSchemaStrategy, priorityLevelStrategy } from './strategy.ts';
 

@@ -1,7 +1,7 @@
 import type { FlowSchema, PriorityLevelConfiguration } from '@wherry/api';
-import { ageColumn, nameColumn, none, text } from '../cells.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { checkConditionTypes, checkFlowSchema, checkPriorityLevel } from './validation.ts';
 
 export const flowSchemaStrategy = strategyOf<FlowSchema>({

@@ -9,10 +9,10 @@ import type {
   QueuingConfiguration,
   ResourcePolicyRule,
 } from '@wherry/api';
-import { checkDnsSubdomain, checkName, checkRange, checkRequired, checkSupported } from '../checks.ts';
-import { sameValue } from '../equality.ts';
-import { duplicate, type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
-import { dns1123Label } from '../names.ts';
+import { checkDnsSubdomain, checkName, checkRange, checkRequired, checkSupported } from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { duplicate, type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { dns1123Label } from '../validation/names.ts';
 import { mandatoryLevels, mandatorySchemas } from './bootstrap-objects.ts';
 
 type FlowSubject = PolicyRulesWithSubjects['subjects'][number];

@@ -1,13 +1,13 @@
 import type { IPAddress, ServiceCIDR } from '@wherry/api';
 import { isIpv6, parseCidr, parseIp } from '@wherry/formats';
-import { cidrFormProblem, formProblem } from '../address-texts.ts';
-import { checkCidr } from '../addresses.ts';
-import { ageColumn, nameColumn, none, text } from '../cells.ts';
-import { checkName, checkRequired, fieldIsImmutable } from '../checks.ts';
-import { sameValue } from '../equality.ts';
-import { type Findings, invalid, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain, pathSegment } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkName, checkRequired, fieldIsImmutable } from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { type Findings, invalid, required } from '../validation/errors.ts';
+import { checkCidr } from '../validation/ip.ts';
+import { cidrFormProblem, formProblem } from '../validation/ip-format.ts';
+import { asPrefix, dns1123Subdomain, pathSegment } from '../validation/names.ts';
 
 const notAnAddress = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 

@@ -1,6 +1,8 @@
 import type { HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressRule, IngressSpec } from '@wherry/api';
 import { parseIp } from '@wherry/formats';
-import { ageColumn, nameColumn, none, text } from '../cells.ts';
+import { checkIngressPoints, ingressPointsText, ingressPointWarnings } from '../core/service/load-balancer.ts';
+import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
 import {
   checkDnsSubdomain,
   checkImmutable,
@@ -8,9 +10,8 @@ import {
   checkPortNumber,
   checkRequired,
   checkSupported,
-} from '../checks.ts';
-import { checkIngressPoints, ingressPointsText, ingressPointWarnings } from '../core/service/load-balancer.ts';
-import { type Findings, forbidden, invalid, notSupported, required, tooLong } from '../findings.ts';
+} from '../validation/common.ts';
+import { type Findings, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
 import {
   asPrefix,
   dns1035Label,
@@ -19,9 +20,8 @@ import {
   pathSegment,
   portName,
   wildcardSubdomain,
-} from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { checkDomainPath } from '../signer-names.ts';
+} from '../validation/names.ts';
+import { checkDomainPath } from '../validation/signer-names.ts';
 
 const classAnnotation = 'kubernetes.io/ingress.class';
 const pathTypes = ['Exact', 'ImplementationSpecific', 'Prefix'];

@@ -1,12 +1,12 @@
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '@wherry/api';
 import { parseCidr } from '@wherry/formats';
-import { cidrWarnings } from '../address-texts.ts';
-import { isStrictSubset } from '../addresses.ts';
-import { ageColumn, nameColumn, selectorText, text } from '../cells.ts';
-import { checkLabelSelector, checkName, checkPortNumber, checkSupported } from '../checks.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain, portName } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, nameColumn, selectorText, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkLabelSelector, checkName, checkPortNumber, checkSupported } from '../validation/common.ts';
+import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { isStrictSubset } from '../validation/ip.ts';
+import { cidrWarnings } from '../validation/ip-format.ts';
+import { asPrefix, dns1123Subdomain, portName } from '../validation/names.ts';
 
 const protocols = ['TCP', 'UDP', 'SCTP'];
 const policyTypes = ['Ingress', 'Egress'];

@@ -10,7 +10,7 @@ import type {
   ServiceCIDR,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, updateRefusals } from '../validation-cases.ts';
+import { createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
 import { ipAddressStrategy, serviceCidrStrategy } from './addresses.ts';
 import { ingressClassStrategy, ingressStrategy } from './ingress.ts';
 import { networkPolicyStrategy } from './network-policy.ts';

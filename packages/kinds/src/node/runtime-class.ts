@@ -1,12 +1,12 @@
 import type { RuntimeClass } from '@wherry/api';
-import { ageColumn, nameColumn, text } from '../cells.ts';
-import { checkImmutable, checkLabels, checkName } from '../checks.ts';
-import { nodeLabelWarning } from '../core/node-labels.ts';
 import { checkOverhead } from '../core/pod/resources.ts';
-import { checkTolerations } from '../core/pod/scheduling.ts';
-import { duplicate } from '../findings.ts';
-import { asPrefix, dns1123Label, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { checkTolerations } from '../core/scheduling/constraints.ts';
+import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
+import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkImmutable, checkLabels, checkName } from '../validation/common.ts';
+import { duplicate } from '../validation/errors.ts';
+import { asPrefix, dns1123Label, dns1123Subdomain } from '../validation/names.ts';
 
 export const runtimeClassStrategy = strategyOf<RuntimeClass>({
   validateName: asPrefix(dns1123Subdomain),

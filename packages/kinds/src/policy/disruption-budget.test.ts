@@ -1,6 +1,6 @@
 import type { PodDisruptionBudget, PodDisruptionBudgetSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, subresourceRefusals } from '../validation-cases.ts';
+import { createRefusals, row, subresourceRefusals } from '../testing/validation-cases.ts';
 import { disruptionBudgetStrategy } from './disruption-budget.ts';
 
 function budget(spec: PodDisruptionBudgetSpec): PodDisruptionBudget {

@@ -1,16 +1,16 @@
 import type { PodDisruptionBudget } from '@wherry/api';
-import { ageColumn, count, nameColumn, text } from '../cells.ts';
+import { ageColumn, count, nameColumn, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
 import {
   checkAtMostAllPercent,
   checkCountOrPercent,
   checkLabelSelector,
   checkNonNegative,
   checkSupported,
-} from '../checks.ts';
-import { checkConditions } from '../conditions.ts';
-import { invalid } from '../findings.ts';
-import { asPrefix, pathSegment } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+} from '../validation/common.ts';
+import { checkConditions } from '../validation/conditions.ts';
+import { invalid } from '../validation/errors.ts';
+import { asPrefix, pathSegment } from '../validation/names.ts';
 
 const counters = ['disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods'] as const;
 

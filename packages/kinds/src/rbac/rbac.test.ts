@@ -1,6 +1,6 @@
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, Subject } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, updateRefusals } from '../validation-cases.ts';
+import { createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
 import { clusterRoleBindingStrategy, clusterRoleStrategy, roleBindingStrategy, roleStrategy } from './strategy.ts';
 
 const apiVersion = 'rbac.authorization.k8s.io/v1';

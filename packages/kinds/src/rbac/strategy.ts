@@ -1,8 +1,8 @@
 import type { ClusterRole, ClusterRoleBinding, Role, RoleBinding, Subject } from '@wherry/api';
-import { ageColumn, nameColumn, text, wide } from '../cells.ts';
-import { asPrefix, pathSegment } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import type { Column } from '../strategy.ts';
+import { ageColumn, nameColumn, text, wide } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import type { Column } from '../strategy/strategy.ts';
+import { asPrefix, pathSegment } from '../validation/names.ts';
 import { checkBinding, checkClusterRole, checkRoleRefFixed, checkRules } from './validation.ts';
 
 const common = { validateName: asPrefix(pathSegment), allowCreateOnUpdate: true } as const;

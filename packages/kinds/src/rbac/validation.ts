@@ -1,9 +1,15 @@
 import type { ClusterRole, PolicyRule, RoleBinding, RoleRef, Subject } from '@wherry/api';
 import { readSelector } from '../apps/workload.ts';
-import { checkDnsSubdomain, checkLabelSelector, checkName, checkRequired, checkSupported } from '../checks.ts';
-import { sameValue } from '../equality.ts';
-import { type Findings, invalid, notSupported, required } from '../findings.ts';
-import { pathSegment } from '../names.ts';
+import {
+  checkDnsSubdomain,
+  checkLabelSelector,
+  checkName,
+  checkRequired,
+  checkSupported,
+} from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { type Findings, invalid, notSupported, required } from '../validation/errors.ts';
+import { pathSegment } from '../validation/names.ts';
 
 const rbacGroup = 'rbac.authorization.k8s.io';
 

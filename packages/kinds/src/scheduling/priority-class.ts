@@ -1,9 +1,9 @@
 import type { PriorityClass } from '@wherry/api';
-import { ageColumn, count, flag, nameColumn, text } from '../cells.ts';
-import { checkImmutable, checkSupported } from '../checks.ts';
-import { type Findings, forbidden, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { ageColumn, count, flag, nameColumn, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import { checkImmutable, checkSupported } from '../validation/common.ts';
+import { type Findings, forbidden, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 
 const systemPrefix = 'system-';
 const userPriorityMax = 1_000_000_000;

@@ -1,5 +1,7 @@
 import type { CSIDriver, CSINode, CSIStorageCapacity } from '@wherry/api';
-import { ageColumn, count, flag, nameColumn, none, text, unset } from '../cells.ts';
+import { checkCsiDriverName } from '../core/volume/sources.ts';
+import { ageColumn, count, flag, nameColumn, none, text, unset } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
 import {
   checkImmutable,
   checkLabelSelector,
@@ -8,13 +10,11 @@ import {
   checkRequired,
   checkSupported,
   notNegative,
-} from '../checks.ts';
-import { checkCsiDriverName } from '../core/volume-sources.ts';
-import { sameValue } from '../equality.ts';
-import { duplicate, invalid, required } from '../findings.ts';
-import { asPrefix, dns1123Subdomain } from '../names.ts';
-import { strategyOf } from '../plain.ts';
-import { isNegativeQuantity } from '../quantities.ts';
+} from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { duplicate, invalid, required } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
+import { isNegativeQuantity } from '../validation/quantities.ts';
 
 const nodeIdLengthMax = 256;
 const updateSecondsMin = 10;

@@ -8,7 +8,7 @@ import type {
   VolumeAttributesClass,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, received, row, updateRefusals } from '../validation-cases.ts';
+import { createRefusals, received, row, updateRefusals } from '../testing/validation-cases.ts';
 import { csiDriverStrategy, csiNodeStrategy, csiStorageCapacityStrategy } from './csi.ts';
 import { storageClassStrategy, volumeAttachmentStrategy, volumeAttributesClassStrategy } from './strategy.ts';
 

@@ -5,14 +5,20 @@ import type {
   VolumeAttachmentSource,
   VolumeAttributesClass,
 } from '@wherry/api';
-import { ageColumn, flag, nameColumn, text } from '../cells.ts';
-import { checkDnsSubdomain, checkImmutable, checkLabelName, checkRequired, checkSupported } from '../checks.ts';
-import { nodeLabelWarning } from '../core/node-labels.ts';
-import { checkCsiDriverName } from '../core/volume-sources.ts';
-import { sameValue } from '../equality.ts';
-import { duplicate, type Findings, forbidden, invalid, required, tooLong } from '../findings.ts';
-import { asPrefix, dns1123Subdomain, qualifiedName } from '../names.ts';
-import { strategyOf } from '../plain.ts';
+import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
+import { checkCsiDriverName } from '../core/volume/sources.ts';
+import { ageColumn, flag, nameColumn, text } from '../strategy/columns.ts';
+import { strategyOf } from '../strategy/define.ts';
+import {
+  checkDnsSubdomain,
+  checkImmutable,
+  checkLabelName,
+  checkRequired,
+  checkSupported,
+} from '../validation/common.ts';
+import { sameValue } from '../validation/equality.ts';
+import { duplicate, type Findings, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
+import { asPrefix, dns1123Subdomain, qualifiedName } from '../validation/names.ts';
 
 const parametersMax = 512;
 const parametersSizeBytesMax = 256 * 1024;

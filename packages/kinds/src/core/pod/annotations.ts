@@ -1,9 +1,9 @@
 // Annotations of pods that other parts of the system act on.
 import type { AppArmorProfile, ObjectMeta, PodSpec, SeccompProfile } from '@wherry/api';
-import type { StringMap } from '../../checks.ts';
-import { type Findings, forbidden, invalid } from '../../findings.ts';
-import { checkDescendingPath } from './paths.ts';
-import { type AnyContainer, eachContainer, someContainer } from './walk.ts';
+import type { StringMap } from '../../validation/common.ts';
+import { type Findings, forbidden, invalid } from '../../validation/errors.ts';
+import { checkDescendingPath } from '../../validation/paths.ts';
+import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 
 export const mirrorPodAnnotation = 'kubernetes.io/config.mirror';
 export const podDeletionCostAnnotation = 'controller.kubernetes.io/pod-deletion-cost';

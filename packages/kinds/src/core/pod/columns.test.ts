@@ -1,6 +1,6 @@
 import type { ContainerStatus, Pod } from '@wherry/api';
 import { expect, test } from 'vitest';
-import { row, testContext } from '../../validation-cases.ts';
+import { row, testContext } from '../../testing/validation-cases.ts';
 import { podRowConditions } from './columns.ts';
 import { podStrategy } from './strategy.ts';
 

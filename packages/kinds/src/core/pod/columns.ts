@@ -1,8 +1,8 @@
 import type { ContainerStatus, Pod, PodStatus, TableRowCondition } from '@wherry/api';
 import { ownValue, since } from '@wherry/formats';
-import { ageColumn, nameColumn, none, text, wide } from '../../cells.ts';
-import type { Column } from '../../strategy.ts';
-import { isSidecar } from './walk.ts';
+import { ageColumn, nameColumn, none, text, wide } from '../../strategy/columns.ts';
+import type { Column } from '../../strategy/strategy.ts';
+import { isSidecar } from './visit-containers.ts';
 
 /** What the line of a pod says, worked out once for three columns. */
 export interface PodSummary {

@@ -1,14 +1,14 @@
 import type { Container, ContainerPort, EphemeralContainer, PodSpec } from '@wherry/api';
-import { checkDnsLabel, checkName, checkOneOf, checkPortNumber, checkSupported } from '../../checks.ts';
-import { duplicate, type Findings, forbidden, invalid, notFound, required } from '../../findings.ts';
-import { portName } from '../../names.ts';
+import { checkDnsLabel, checkName, checkOneOf, checkPortNumber, checkSupported } from '../../validation/common.ts';
+import { duplicate, type Findings, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
+import { portName } from '../../validation/names.ts';
 import { checkEnvironment, checkEnvironmentFrom } from './environment.ts';
 import { checkVolumeDevices, checkVolumeMounts, type VolumesByName } from './mounts.ts';
 import { checkLifecycle, checkProbes } from './probes.ts';
 import { checkResizePolicy, checkResources } from './resources.ts';
 import { checkRestartPolicy } from './restart.ts';
 import { checkContainerSecurity } from './security.ts';
-import { type AnyContainer, isSidecar } from './walk.ts';
+import { type AnyContainer, isSidecar } from './visit-containers.ts';
 
 /** What containers may refer to in their pod. */
 export interface PodScope {

@@ -1,10 +1,10 @@
 import type { EnvFromSource, EnvVar, EnvVarSource, FileKeySelector, PodSpec } from '@wherry/api';
-import { checkDnsLabel, checkDnsSubdomain, checkName, checkRequired } from '../../checks.ts';
-import { type Findings, invalid, notFound } from '../../findings.ts';
-import { envVarName } from '../../names.ts';
-import { checkKeySelector, checkObjectField, checkResourceField } from './key-selectors.ts';
-import { checkNonReservedPath } from './paths.ts';
-import { type AnyContainer, eachContainer, someContainer } from './walk.ts';
+import { checkDnsLabel, checkDnsSubdomain, checkName, checkRequired } from '../../validation/common.ts';
+import { type Findings, invalid, notFound } from '../../validation/errors.ts';
+import { envVarName } from '../../validation/names.ts';
+import { checkNonReservedPath } from '../../validation/paths.ts';
+import { checkKeySelector, checkObjectField, checkResourceField } from './value-selectors.ts';
+import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 
 const noSource =
   'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`';

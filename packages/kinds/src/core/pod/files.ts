@@ -1,9 +1,9 @@
 // Files that volumes are made of: which key or field goes to which path, with which mode.
 import type { DownwardAPIVolumeFile, KeyToPath } from '@wherry/api';
-import { checkRequired } from '../../checks.ts';
-import { type Findings, invalid, required } from '../../findings.ts';
-import { checkObjectField, checkResourceField } from './key-selectors.ts';
-import { checkNonReservedPath } from './paths.ts';
+import { checkRequired } from '../../validation/common.ts';
+import { type Findings, invalid, required } from '../../validation/errors.ts';
+import { checkNonReservedPath } from '../../validation/paths.ts';
+import { checkObjectField, checkResourceField } from './value-selectors.ts';
 
 const fileModeMax = 0o777;
 const fileModeMessage = 'must be a number between 0 and 0777 (octal), both inclusive';

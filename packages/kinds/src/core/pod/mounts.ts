@@ -1,8 +1,8 @@
 import type { Volume, VolumeDevice, VolumeMount } from '@wherry/api';
-import { checkRequired, checkSupported } from '../../checks.ts';
-import { type Findings, forbidden, invalid, notFound } from '../../findings.ts';
-import { checkDescendingPath, hasBackstep } from './paths.ts';
-import type { AnyContainer } from './walk.ts';
+import { checkRequired, checkSupported } from '../../validation/common.ts';
+import { type Findings, forbidden, invalid, notFound } from '../../validation/errors.ts';
+import { checkDescendingPath, hasBackstep } from '../../validation/paths.ts';
+import type { AnyContainer } from './visit-containers.ts';
 
 export type VolumesByName = ReadonlyMap<string, Volume>;
 

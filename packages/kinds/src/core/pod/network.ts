@@ -1,8 +1,8 @@
 import type { HostAlias, PodSpec } from '@wherry/api';
-import { checkIp } from '../../addresses.ts';
-import { checkDnsLabel, checkDnsSubdomain, checkName } from '../../checks.ts';
-import { type Findings, forbidden, invalid, required } from '../../findings.ts';
-import { searchDomain } from '../../names.ts';
+import { checkDnsLabel, checkDnsSubdomain, checkName } from '../../validation/common.ts';
+import { type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
+import { checkIp } from '../../validation/ip.ts';
+import { searchDomain } from '../../validation/names.ts';
 
 const nameserversMax = 3;
 const searchesMax = 32;

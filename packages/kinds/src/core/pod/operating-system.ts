@@ -1,8 +1,8 @@
 // What depends on the operating system a pod is for.
 import type { PodSpec, SecurityContext } from '@wherry/api';
-import { checkDnsSubdomain, checkRequired } from '../../checks.ts';
-import { type Findings, forbidden, invalid, notSupported } from '../../findings.ts';
-import { type AnyContainer, eachContainer, someContainer } from './walk.ts';
+import { checkDnsSubdomain, checkRequired } from '../../validation/common.ts';
+import { type Findings, forbidden, invalid, notSupported } from '../../validation/errors.ts';
+import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 
 type WindowsOptions = NonNullable<SecurityContext['windowsOptions']>;
 

@@ -1,9 +1,9 @@
 // Requests and limits of a pod as a whole (KEP-2837).
 import { containerTotals, type PodSpec } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { type Findings, forbidden, invalid, notSupported } from '../../findings.ts';
-import { compareQuantities } from '../../quantities.ts';
-import { checkResourceName, isHugePages } from '../resource-names.ts';
+import { type Findings, forbidden, invalid, notSupported } from '../../validation/errors.ts';
+import { compareQuantities } from '../../validation/quantities.ts';
+import { checkResourceName, isHugePages } from '../../validation/resource-names.ts';
 import { checkResources } from './resources.ts';
 
 const podLevelResources = ['cpu', 'hugepages-', 'memory'];

@@ -1,6 +1,6 @@
 import type { ContainerPort, PodSpec } from '@wherry/api';
-import { earlierItems } from './earlier-items.ts';
-import { eachContainer } from './walk.ts';
+import { earlierItems } from '../../validation/pairwise.ts';
+import { eachContainer } from './visit-containers.ts';
 
 interface Place {
   readonly port: ContainerPort;

@@ -1,7 +1,13 @@
 import type { HTTPGetAction, Lifecycle, LifecycleHandler, PodSpec, Probe, SleepAction } from '@wherry/api';
-import { checkName, checkNonNegative, checkPortNumberOrName, checkRequired, checkSupported } from '../../checks.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../../findings.ts';
-import { httpHeaderName } from '../../names.ts';
+import {
+  checkName,
+  checkNonNegative,
+  checkPortNumberOrName,
+  checkRequired,
+  checkSupported,
+} from '../../validation/common.ts';
+import { type Findings, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
+import { httpHeaderName } from '../../validation/names.ts';
 
 export interface Probes {
   readonly livenessProbe?: Probe;

@@ -5,11 +5,11 @@ import type {
   ServiceAccountTokenProjection,
   VolumeProjection,
 } from '@wherry/api';
-import { checkLabelSelector, checkRequired, checkSupported } from '../../checks.ts';
-import { type Findings, forbidden, invalid, required } from '../../findings.ts';
-import { checkSignerName, trustBundleName } from '../../signer-names.ts';
+import { checkLabelSelector, checkRequired, checkSupported } from '../../validation/common.ts';
+import { type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
+import { checkNonReservedPath } from '../../validation/paths.ts';
+import { checkSignerName, trustBundleName } from '../../validation/signer-names.ts';
 import { checkDownwardFile, checkKeysToPaths, checkMode } from './files.ts';
-import { checkNonReservedPath } from './paths.ts';
 
 const tokenSecondsMin = 600;
 const tokenSecondsMax = 2 ** 32;

@@ -1,5 +1,5 @@
 import type { Pod, PodSpec, ResourceRequirements } from '@wherry/api';
-import { compareQuantities, isPositiveQuantity } from '../../quantities.ts';
+import { compareQuantities, isPositiveQuantity } from '../../validation/quantities.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 

@@ -1,15 +1,15 @@
 import type { ContainerResizePolicy, PodResourceClaim, ResourceRequirements } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { checkDnsLabel, checkDnsSubdomain, checkSupported, type StringMap } from '../../checks.ts';
-import { duplicate, type Findings, forbidden, invalid, notFound, required } from '../../findings.ts';
-import { compareQuantities, isMultipleOf } from '../../quantities.ts';
+import { checkDnsLabel, checkDnsSubdomain, checkSupported, type StringMap } from '../../validation/common.ts';
+import { duplicate, type Findings, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
+import { compareQuantities, isMultipleOf } from '../../validation/quantities.ts';
 import {
   checkContainerResourceName,
   checkResourceQuantity,
   isHugePages,
   isNativeResource,
   isOvercommitAllowed,
-} from '../resource-names.ts';
+} from '../../validation/resource-names.ts';
 
 const resizableResources = ['cpu', 'memory'];
 const restartChoices = ['NotRequired', 'RestartContainer'];

@@ -1,6 +1,6 @@
 import type { Container, ContainerRestartRule } from '@wherry/api';
-import { checkSupported } from '../../checks.ts';
-import { type Findings, forbidden, required, tooMany } from '../../findings.ts';
+import { checkSupported } from '../../validation/common.ts';
+import { type Findings, forbidden, required, tooMany } from '../../validation/errors.ts';
 
 const policies = ['Always', 'Never', 'OnFailure'];
 const rulesMax = 20;

@@ -1,7 +1,7 @@
 // What upstream answers for pods that are wrong in rarer ways: texts, fields and their order.
 import type { Container, EnvVarSource, Pod, PodSpec, ProjectedVolumeSource, Volume } from '@wherry/api';
 import { describe, expect, it, test } from 'vitest';
-import { created, createRefusals, subresourceRefusals, updateRefusals } from '../../validation-cases.ts';
+import { created, createRefusals, subresourceRefusals, updateRefusals } from '../../testing/validation-cases.ts';
 import { podStrategy } from './strategy.ts';
 
 const container: Container = { name: 'app', image: 'registry.example/app:1' };

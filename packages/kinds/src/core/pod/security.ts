@@ -1,8 +1,8 @@
 import type { AppArmorProfile, PodSpec, SeccompProfile, SecurityContext, Sysctl } from '@wherry/api';
-import { checkRange, checkRequired, checkSupported } from '../../checks.ts';
-import { duplicate, type Findings, forbidden, invalid, required, tooLong } from '../../findings.ts';
+import { checkRange, checkRequired, checkSupported } from '../../validation/common.ts';
+import { duplicate, type Findings, forbidden, invalid, required, tooLong } from '../../validation/errors.ts';
+import { checkDescendingPath } from '../../validation/paths.ts';
 import { checkWindowsOptions } from './operating-system.ts';
-import { checkDescendingPath } from './paths.ts';
 
 const identityMax = 2_147_483_647;
 const profileTypes = ['Localhost', 'RuntimeDefault', 'Unconfined'];

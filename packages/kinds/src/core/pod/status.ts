@@ -1,11 +1,17 @@
 import type { ContainerStatus, Pod, PodCondition, PodSpec, PodStatus, ResourceRequirements } from '@wherry/api';
 import { isIpv6, ownValue, parseIp } from '@wherry/formats';
-import { ipWarnings } from '../../address-texts.ts';
-import { checkIp } from '../../addresses.ts';
-import { checkDnsSubdomain, checkImmutable, checkQualifiedName, checkRange, checkSupported } from '../../checks.ts';
-import { duplicate, type Findings, forbidden, internal, invalid } from '../../findings.ts';
+import {
+  checkDnsSubdomain,
+  checkImmutable,
+  checkQualifiedName,
+  checkRange,
+  checkSupported,
+} from '../../validation/common.ts';
+import { duplicate, type Findings, forbidden, internal, invalid } from '../../validation/errors.ts';
+import { checkIp } from '../../validation/ip.ts';
+import { ipWarnings } from '../../validation/ip-format.ts';
 import { checkAnnotationUpdates } from './update.ts';
-import { isSidecar } from './walk.ts';
+import { isSidecar } from './visit-containers.ts';
 
 const systemConditions = new Set(['PodScheduled', 'Ready', 'Initialized']);
 const identityMax = 2_147_483_647;

@@ -1,6 +1,6 @@
 import type { Pod, PodSpec, ResourceRequirements } from '@wherry/api';
 import { describe, expect, it, test } from 'vitest';
-import { created, testContext } from '../../validation-cases.ts';
+import { created, testContext } from '../../testing/validation-cases.ts';
 import { podQosClass } from './qos.ts';
 import { podGraceSeconds, podStrategy } from './strategy.ts';
 

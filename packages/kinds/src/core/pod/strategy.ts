@@ -10,11 +10,11 @@ import type {
   PodStatus,
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import type { StringMap } from '../../checks.ts';
-import { sameValue } from '../../equality.ts';
-import { asPrefix, dns1123Subdomain } from '../../names.ts';
-import { strategyOf } from '../../plain.ts';
-import type { StrategyContext } from '../../strategy.ts';
+import { strategyOf } from '../../strategy/define.ts';
+import type { StrategyContext } from '../../strategy/strategy.ts';
+import type { StringMap } from '../../validation/common.ts';
+import { sameValue } from '../../validation/equality.ts';
+import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
 import { appArmorAnnotationPrefix, appArmorOfAnnotation } from './annotations.ts';
 import { podColumnList, podRowConditions } from './columns.ts';
 import { podQosClass } from './qos.ts';

@@ -1,13 +1,13 @@
 import type { Container, EphemeralContainer, Pod } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { describeDifference, sameValue } from '../../equality.ts';
-import { type Findings, forbidden, invalid } from '../../findings.ts';
-import type { UpdateRules } from '../../plain.ts';
+import type { UpdateRules } from '../../strategy/define.ts';
+import { describeDifference, sameValue } from '../../validation/equality.ts';
+import { type Findings, forbidden, invalid } from '../../validation/errors.ts';
 import { mirrorPodAnnotation } from './annotations.ts';
 import { podQosClass } from './qos.ts';
 import { checkAnnotationUpdates } from './update.ts';
 import { checkPod } from './validation.ts';
-import { isSidecar } from './walk.ts';
+import { isSidecar } from './visit-containers.ts';
 
 const none: readonly EphemeralContainer[] = [];
 

@@ -1,6 +1,6 @@
 import type { Container, Pod, PodSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, subresourceRefusals, updateRefusals } from '../../validation-cases.ts';
+import { created, subresourceRefusals, updateRefusals } from '../../testing/validation-cases.ts';
 import { podStrategy } from './strategy.ts';
 
 const container: Container = { name: 'app', image: 'registry.example/app:1' };

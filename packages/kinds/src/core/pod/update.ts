@@ -1,9 +1,9 @@
 import type { Container, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '@wherry/api';
-import { inclusiveRange, type StringMap } from '../../checks.ts';
-import { describeDifference, sameValue } from '../../equality.ts';
-import { type Findings, forbidden, invalid, required } from '../../findings.ts';
+import { inclusiveRange, type StringMap } from '../../validation/common.ts';
+import { describeDifference, sameValue } from '../../validation/equality.ts';
+import { type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
+import { checkTolerations } from '../scheduling/constraints.ts';
 import { appArmorAnnotationPrefix, checkPodAnnotations, mirrorPodAnnotation } from './annotations.ts';
-import { checkTolerations } from './scheduling.ts';
 import { checkPod } from './validation.ts';
 
 const int32Max = 2_147_483_647;

@@ -1,6 +1,6 @@
 import type { Container, Pod, PodSpec, Volume } from '@wherry/api';
 import { describe, expect, it, test } from 'vitest';
-import { created, createRefusals, updateRefusals } from '../../validation-cases.ts';
+import { created, createRefusals, updateRefusals } from '../../testing/validation-cases.ts';
 import { podStrategy } from './strategy.ts';
 
 const container: Container = { name: 'app', image: 'registry.example/app:1' };

@@ -1,7 +1,8 @@
 import type { Container, Pod, PodSpec, PodTemplateSpec } from '@wherry/api';
-import { checkAnnotations, checkDnsSubdomain, checkLabels, checkOneOf, checkRange } from '../../checks.ts';
-import { type Findings, forbidden, invalid, required } from '../../findings.ts';
-import { checkAffinity } from './affinity.ts';
+import { checkAnnotations, checkDnsSubdomain, checkLabels, checkOneOf, checkRange } from '../../validation/common.ts';
+import { type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
+import { checkAffinity } from '../scheduling/affinity.ts';
+import { checkGates, checkTolerations, checkTopologySpread } from '../scheduling/constraints.ts';
 import { checkPodAnnotations, checkProfilesAgree } from './annotations.ts';
 import { checkContainers, checkEphemeralContainers, checkInitContainers, type PodScope } from './containers.ts';
 import { checkFileKeyVolumes } from './environment.ts';
@@ -9,7 +10,6 @@ import { checkDns, checkHostAliases, checkHostNetworkPorts, checkNames } from '.
 import { checkHostProcesses, checkOperatingSystem } from './operating-system.ts';
 import { checkPodLevelResources } from './pod-resources.ts';
 import { checkOverhead, checkPodClaims } from './resources.ts';
-import { checkGates, checkTolerations, checkTopologySpread } from './scheduling.ts';
 import { checkPodSecurity, checkUserNamespace } from './security.ts';
 import { checkVolumes } from './volumes.ts';
 

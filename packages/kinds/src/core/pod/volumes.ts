@@ -6,11 +6,12 @@ import type {
   SecretVolumeSource,
   Volume,
 } from '@wherry/api';
-import { checkDnsLabel, checkRequired, checkSupported } from '../../checks.ts';
-import { duplicate, type Findings, forbidden, invalid, required } from '../../findings.ts';
-import { dns1123Subdomain } from '../../names.ts';
-import { isNegativeQuantity } from '../../quantities.ts';
-import { checkClaimTemplate } from '../claim-spec.ts';
+import { checkDnsLabel, checkRequired, checkSupported } from '../../validation/common.ts';
+import { duplicate, type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
+import { dns1123Subdomain } from '../../validation/names.ts';
+import { checkDescendingPath } from '../../validation/paths.ts';
+import { isNegativeQuantity } from '../../validation/quantities.ts';
+import { checkClaimTemplate } from '../volume/claim-spec.ts';
 import {
   checkFibreChannel,
   checkFlocker,
@@ -20,10 +21,9 @@ import {
   checkNfs,
   checkOtherSource,
   type OtherSource,
-} from '../volume-sources.ts';
+} from '../volume/sources.ts';
 import { checkDownwardFile, checkKeysToPaths, checkMode } from './files.ts';
 import type { VolumesByName } from './mounts.ts';
-import { checkDescendingPath } from './paths.ts';
 import { checkProjected } from './projected.ts';
 
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];

@@ -1,10 +1,11 @@
 // Texts for Warning headers: things that work but are about to go, or hardly ever mean what they say.
 import type { EnvVar, ObjectMeta, Pod, PodAffinity, PodSpec, PodTemplateSpec } from '@wherry/api';
-import { ipWarnings } from '../../address-texts.ts';
-import type { StringMap } from '../../checks.ts';
-import { dns1123Label, labelValue } from '../../names.ts';
-import { isWholeQuantity } from '../../quantities.ts';
-import { nodeLabelWarning } from '../node-labels.ts';
+import type { StringMap } from '../../validation/common.ts';
+import { ipWarnings } from '../../validation/ip-format.ts';
+import { dns1123Label, labelValue } from '../../validation/names.ts';
+import { isWholeQuantity } from '../../validation/quantities.ts';
+import { nodeLabelWarning } from '../scheduling/node-labels.ts';
+import { volumeWarnings } from '../volume/warnings.ts';
 import {
   appArmorAnnotationPrefix,
   isProfileAnnotation,
@@ -12,8 +13,7 @@ import {
   seccompPodAnnotation,
 } from './annotations.ts';
 import { portWarnings } from './port-warnings.ts';
-import { volumeWarnings } from './volume-warnings.ts';
-import { type AnyContainer, eachContainer } from './walk.ts';
+import { type AnyContainer, eachContainer } from './visit-containers.ts';
 
 const deadAnnotations: Readonly<Record<string, string>> = {
   'scheduler.alpha.kubernetes.io/critical-pod': 'non-functional in v1.16+; use the "priorityClassName" field instead',

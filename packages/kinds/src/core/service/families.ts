@@ -1,9 +1,9 @@
 // Which IP families a Service has, and how many addresses: what its client asks for, by what the cluster has.
 import type { ServiceSpec } from '@wherry/api';
 import { type IpFamily, isIpv6 } from '@wherry/formats';
-import { sameValue } from '../../equality.ts';
-import { type Findings, invalid } from '../../findings.ts';
-import { addressFindings } from './addresses.ts';
+import { sameValue } from '../../validation/equality.ts';
+import { type Findings, invalid } from '../../validation/errors.ts';
+import { addressFindings } from './cluster-ips.ts';
 import { isHeadless, needsClusterIp } from './types.ts';
 
 export type Settled =

@@ -1,10 +1,10 @@
 // The load balancer part of a status, which Services and Ingresses share.
 
 import { parseIp } from '@wherry/formats';
-import { ipWarnings } from '../../address-texts.ts';
-import { checkIp } from '../../addresses.ts';
-import { checkDnsSubdomain, checkSupported } from '../../checks.ts';
-import { type Findings, forbidden, invalid, required } from '../../findings.ts';
+import { checkDnsSubdomain, checkSupported } from '../../validation/common.ts';
+import { type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
+import { checkIp } from '../../validation/ip.ts';
+import { ipWarnings } from '../../validation/ip-format.ts';
 
 interface IngressPoint {
   readonly ip?: string;

@@ -1,7 +1,7 @@
 // What a Service keeps, loses and is given when it is written, before anything is allocated.
 import type { Service, ServicePort, ServiceSpec } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
-import { sameValue } from '../../equality.ts';
+import { sameValue } from '../../validation/equality.ts';
 import { settleFamilies } from './families.ts';
 import {
   isExternallyAccessible,

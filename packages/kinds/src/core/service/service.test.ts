@@ -1,7 +1,7 @@
 import type { Service, ServicePort, ServiceSpec } from '@wherry/api';
 import { describe, expect, it, test } from 'vitest';
-import { grantService, serviceNeeds } from '../../service-allocation.ts';
-import { created, createRefusals, row, testContext, updateRefusals } from '../../validation-cases.ts';
+import { created, createRefusals, row, testContext, updateRefusals } from '../../testing/validation-cases.ts';
+import { grantService, serviceNeeds } from './allocation.ts';
 import { serviceStrategy } from './strategy.ts';
 
 const http = { name: 'http', port: 80, protocol: 'TCP', targetPort: 8080 };

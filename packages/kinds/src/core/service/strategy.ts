@@ -1,10 +1,10 @@
 import type { Service, ServicePort } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
-import { ageColumn, labelsText, nameColumn, none, text, wide } from '../../cells.ts';
-import { type Findings, forbidden } from '../../findings.ts';
-import { asPrefix, dns1035Label } from '../../names.ts';
-import { strategyOf } from '../../plain.ts';
-import { checkServiceUpdate } from './addresses.ts';
+import { ageColumn, labelsText, nameColumn, none, text, wide } from '../../strategy/columns.ts';
+import { strategyOf } from '../../strategy/define.ts';
+import { type Findings, forbidden } from '../../validation/errors.ts';
+import { asPrefix, dns1035Label } from '../../validation/names.ts';
+import { checkServiceUpdate } from './cluster-ips.ts';
 import { settleFamilies } from './families.ts';
 import { checkIngressPoints, ingressPointsText, ingressPointWarnings } from './load-balancer.ts';
 import { prepareNewService, prepareServiceUpdate } from './prepare.ts';

@@ -1,5 +1,4 @@
 import type { Service, ServicePort, ServiceSpec } from '@wherry/api';
-import { checkCidr, checkIp, checkNonSpecialIp } from '../../addresses.ts';
 import {
   checkDnsLabel,
   checkDnsSubdomain,
@@ -11,8 +10,9 @@ import {
   checkRequired,
   checkSupported,
   type StringMap,
-} from '../../checks.ts';
-import { duplicate, type Findings, forbidden, invalid, required } from '../../findings.ts';
+} from '../../validation/common.ts';
+import { duplicate, type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
+import { checkCidr, checkIp, checkNonSpecialIp } from '../../validation/ip.ts';
 import { isExternallyAccessible, isHeadless, needsHealthCheckPort, specOf } from './types.ts';
 
 const types = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];

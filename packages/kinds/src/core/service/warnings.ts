@@ -1,5 +1,5 @@
 import type { Service } from '@wherry/api';
-import { cidrWarnings, ipWarnings } from '../../address-texts.ts';
+import { cidrWarnings, ipWarnings } from '../../validation/ip-format.ts';
 import { isHeadless, specOf } from './types.ts';
 import { topologyHintsAnnotation } from './validation.ts';
 

@@ -1,0 +1,111 @@
+import type { PersistentVolumeClaimSpec, Volume, VolumeProjection } from '@wherry/api';
+import { earlierItems } from '../../validation/pairwise.ts';
+import { isWholeQuantity } from '../../validation/quantities.ts';
+
+/** Kinds of volumes that nobody serves any more, or soon will not. */
+const deadVolumeKinds = {
+  photonPersistentDisk: 'deprecated in v1.11, non-functional in v1.16+',
+  gitRepo: 'deprecated in v1.11, and disabled by default in v1.33+',
+  scaleIO: 'deprecated in v1.16, non-functional in v1.22+',
+  flocker: 'deprecated in v1.22, non-functional in v1.25+',
+  storageos: 'deprecated in v1.22, non-functional in v1.25+',
+  quobyte: 'deprecated in v1.22, non-functional in v1.25+',
+  glusterfs: 'deprecated in v1.25, non-functional in v1.26+',
+  cephfs: 'deprecated in v1.28, non-functional in v1.31+',
+  rbd: 'deprecated in v1.28, non-functional in v1.31+',
+} as const;
+
+const deadKinds = Object.keys(deadVolumeKinds) as (keyof typeof deadVolumeKinds)[];
+
+/** Of a pod's volume, or of the specification of a persistent one. */
+export function deadSourceWarnings(
+  source: Readonly<Partial<Record<keyof typeof deadVolumeKinds, unknown>>>,
+  path: string,
+): readonly string[] {
+  const used = deadKinds.filter((kind) => source[kind] !== undefined);
+  return used.map((kind) => `${path}.${kind === 'storageos' ? 'storageOS' : kind}: ${deadVolumeKinds[kind]}`);
+}
+
+export function volumeWarnings(volumes: readonly Volume[], path: string): readonly string[] {
+  const warnings: string[] = [];
+  for (const [index, volume] of volumes.entries()) {
+    warnings.push(...deadSourceWarnings(volume, `${path}[${index}]`));
+    const template = volume.ephemeral?.volumeClaimTemplate;
+    if (template !== undefined) {
+      warnings.push(...claimWarnings(template.spec, `${path}[${index}].ephemeral.volumeClaimTemplate.spec`));
+    }
+  }
+  for (const volume of volumes) warnings.push(...overlapWarnings(volume));
+  return warnings;
+}
+
+export function claimWarnings(spec: PersistentVolumeClaimSpec | undefined, path: string): readonly string[] {
+  return (['requests', 'limits'] as const).flatMap((which) => {
+    const storage = spec?.resources?.[which]?.['storage'];
+    if (storage === undefined || isWholeQuantity(storage)) return [];
+    return [`${path}.resources.${which}[storage]: fractional byte value "${storage}" is invalid, must be an integer`];
+  });
+}
+
+interface File {
+  readonly path: string;
+  /** Which source of a projected volume it comes from; '' elsewhere. */
+  readonly source: string;
+}
+
+/** Files of one volume that take each other's place, or need a folder where another one is. */
+function overlapWarnings(volume: Volume): readonly string[] {
+  const { configMap, downwardAPI, projected, secret } = volume;
+  const found: string[] = [];
+  const report = (what: string, overlaps: readonly string[]): void => {
+    for (const overlap of overlaps) found.push(`volume "${volume.name}" (${what}): overlapping paths: ${overlap}`);
+  };
+  if (configMap !== undefined) report(`ConfigMap "${configMap.name ?? ''}"`, overlapsOf(filesOf(configMap.items, '')));
+  if (secret !== undefined) report(`Secret "${secret.secretName ?? ''}"`, overlapsOf(filesOf(secret.items, '')));
+  if (downwardAPI !== undefined) report('DownwardAPI', overlapsOf(filesOf(downwardAPI.items, '')));
+  if (projected === undefined) return found;
+  const files: File[] = [];
+  for (const source of projected.sources ?? []) {
+    if (Object.keys(source).length === 0) {
+      found.push(`volume "${volume.name}" (Projected) has no sources provided`);
+      continue;
+    }
+    files.push(...projectedFiles(source));
+  }
+  report('Projected', overlapsOf(files));
+  return found;
+}
+
+function projectedFiles(source: VolumeProjection): readonly File[] {
+  const { clusterTrustBundle, configMap, downwardAPI, secret, serviceAccountToken } = source;
+  if (configMap !== undefined) return filesOf(configMap.items, `ConfigMap "${configMap.name ?? ''}"`);
+  if (secret !== undefined) return filesOf(secret.items, `Secret "${secret.name ?? ''}"`);
+  if (downwardAPI !== undefined) return filesOf(downwardAPI.items, 'DownwardAPI');
+  if (serviceAccountToken !== undefined) return filesOf([serviceAccountToken], 'ServiceAccountToken');
+  if (clusterTrustBundle === undefined) return [];
+  const { name, signerName } = clusterTrustBundle;
+  return filesOf([clusterTrustBundle], `ClusterTrustBundle "${name ?? signerName ?? ''}"`);
+}
+
+function filesOf(items: readonly { readonly path: string }[] | undefined, source: string): readonly File[] {
+  return (items ?? [])
+    .map(({ path }) => ({ path: path.replace(/(?<!\/)\/+$/, ''), source }))
+    .filter(({ path }) => path !== '');
+}
+
+function overlapsOf(files: readonly File[]): readonly string[] {
+  if (files.length < 2) return [];
+  const overlaps: string[] = [];
+  for (const [index, file] of files.entries()) {
+    for (const other of earlierItems(files, index, overlaps)) {
+      const isSame = file.path === other.path;
+      if (!isSame && !file.path.startsWith(`${other.path}/`) && !other.path.startsWith(`${file.path}/`)) continue;
+      overlaps.push(`${fileText(file)} with ${fileText(other)}`);
+    }
+  }
+  return overlaps;
+}
+
+function fileText({ path, source }: File): string {
+  return source === '' ? `"${path}"` : `"${path}" (${source})`;
+}

@@ -1,0 +1,77 @@
+// The cells that a definition asks for, from paths into the objects.
+import {
+  type ApiObject,
+  type CustomResourceColumnDefinition,
+  type JsonPath,
+  JsonPathLimitError,
+  JsonPathSyntaxError,
+  parseJsonPath,
+  valuesAtPath,
+} from '@wherry/api';
+import { isJsonNumber, since } from '@wherry/formats';
+import { nameColumn } from '../../strategy/columns.ts';
+import type { CellValue, Column } from '../../strategy/strategy.ts';
+
+const age: CustomResourceColumnDefinition = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' };
+
+/** With a column that cannot be read none is shown but the name, as upstream. */
+export function customColumns(definitions: readonly CustomResourceColumnDefinition[] = [age]): readonly Column[] {
+  try {
+    return [nameColumn, ...definitions.map(customColumn)];
+  } catch (error) {
+    if (error instanceof JsonPathSyntaxError) return [nameColumn];
+    throw error;
+  }
+}
+
+function customColumn(definition: CustomResourceColumnDefinition): Column {
+  const { name, type, format = '', description = '', jsonPath, priority = 0 } = definition;
+  const path = parseJsonPath(jsonPath);
+  return {
+    name,
+    type: type as Column['type'],
+    format,
+    description: description || `Custom resource definition column (in JSONPath format): ${jsonPath}`,
+    priority,
+    cell: (object, nowMs) => cellOf(type, path, object, nowMs),
+  };
+}
+
+function cellOf(type: string, path: JsonPath, object: ApiObject, nowMs: number): CellValue {
+  const value = firstValue(path, object);
+  if (value === undefined) return null;
+  switch (type) {
+    case 'integer':
+      if (typeof value === 'bigint') return value;
+      return typeof value === 'number' ? Math.trunc(value) : null;
+    case 'number':
+      return isJsonNumber(value) ? Number(value) : null;
+    case 'boolean':
+      return typeof value === 'boolean' ? value : null;
+    case 'date':
+      return typeof value === 'string' ? dateCell(value, nowMs) : null;
+    default:
+      return textOf(value);
+  }
+}
+
+/** A cell whose path visits more values stays empty: the table has one for every object. */
+const VISITS_MAX = 100_000;
+
+function firstValue(path: JsonPath, object: ApiObject): unknown {
+  try {
+    return valuesAtPath(path, object, VISITS_MAX)[0];
+  } catch (error) {
+    if (error instanceof JsonPathLimitError) return undefined;
+    throw error;
+  }
+}
+
+function dateCell(value: string, nowMs: number): string {
+  return value !== '' && Number.isNaN(Date.parse(value)) ? '<invalid>' : since(value, nowMs);
+}
+
+function textOf(value: unknown): string {
+  if (value === null) return '';
+  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+}

@@ -1,0 +1,94 @@
+// The facts about a custom kind, in the form of those about built-in ones: who may own which field is read from them.
+import type { Field, JSONSchemaProps, ObjectNode, SchemaNode } from '@wherry/api';
+import { isJsonNumber } from '@wherry/formats';
+import { metadataNode } from '../schema/pruning-defaulting.ts';
+
+/** @param definition a name for error texts */
+export function kindNode(schema: JSONSchemaProps, definition: string): ObjectNode {
+  const own = new Map<string, Field>([
+    ['apiVersion', fieldOf('apiVersion', { type: 'string' })],
+    ['kind', fieldOf('kind', { type: 'string' })],
+    ['metadata', fieldOf('metadata', metadataNode)],
+  ]);
+  return objectNode({ ...schema, type: 'object' }, definition, own);
+}
+
+function objectNode(schema: JSONSchemaProps, definition: string, own: ReadonlyMap<string, Field>): ObjectNode {
+  const fields = new Map<string, Field>();
+  for (const [name, property] of Object.entries(schema.properties ?? {})) fields.set(name, schemaField(name, property));
+  for (const [name, field] of own) fields.set(name, field);
+  return {
+    type: 'object',
+    definition,
+    isOpen: schema['x-kubernetes-preserve-unknown-fields'] === true,
+    ...mapType(schema),
+    fields,
+    alwaysWritten: [],
+  };
+}
+
+function schemaField(name: string, schema: JSONSchemaProps): Field {
+  const listType = schema['x-kubernetes-list-type'];
+  const { default: preset } = schema;
+  const isScalar = typeof preset === 'string' || isJsonNumber(preset) || typeof preset === 'boolean';
+  return {
+    ...fieldOf(name, schemaNode(schema, name)),
+    ...(listType === 'atomic' || listType === 'set' || listType === 'map' ? { listType } : {}),
+    listMapKeys: schema['x-kubernetes-list-map-keys'] ?? [],
+    ...mapType(schema),
+    ...(isScalar ? { default: preset } : {}),
+  };
+}
+
+function fieldOf(name: string, node: SchemaNode): Field {
+  return {
+    name,
+    node,
+    required: false,
+    enum: [],
+    listMapKeys: [],
+    patchStrategy: [],
+    always: false,
+    written: false,
+    omitsZero: false,
+  };
+}
+
+function mapType(schema: JSONSchemaProps): { readonly mapType?: 'atomic' | 'granular' } {
+  const type = schema['x-kubernetes-map-type'];
+  return type === 'atomic' || type === 'granular' ? { mapType: type } : {};
+}
+
+function schemaNode(schema: JSONSchemaProps, name: string): SchemaNode {
+  if (schema['x-kubernetes-int-or-string'] === true) return { type: 'intOrString' };
+  switch (schema.type) {
+    case 'string':
+    case 'boolean':
+    case 'number':
+      return { type: schema.type };
+    case 'integer':
+      return { type: 'integer', format: 'int64' };
+    case 'array': {
+      const { items } = schema;
+      const isOne = items !== undefined && !Array.isArray(items);
+      return { type: 'array', items: isOne ? schemaNode(items as JSONSchemaProps, name) : { type: 'any' } };
+    }
+    case 'object':
+      return structNode(schema, name);
+    default:
+      return { type: 'any' };
+  }
+}
+
+function structNode(schema: JSONSchemaProps, name: string): SchemaNode {
+  const { additionalProperties, properties } = schema;
+  if (typeof additionalProperties === 'object') {
+    return { type: 'map', values: schemaNode(additionalProperties, name) };
+  }
+  if (schema['x-kubernetes-embedded-resource'] === true) {
+    const own = ['apiVersion', 'kind'].map((field) => [field, fieldOf(field, { type: 'string' })] as const);
+    return objectNode(schema, name, new Map([...own, ['metadata', fieldOf('metadata', metadataNode)]]));
+  }
+  if (properties === undefined && schema['x-kubernetes-preserve-unknown-fields'] === true) return { type: 'any' };
+  return objectNode(schema, name, new Map());
+}
