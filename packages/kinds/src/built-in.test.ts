@@ -1,7 +1,7 @@
 import { resourceTable } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { strategyFor } from './built-in.ts';
-import { plainStrategy } from './strategy/define.ts';
+import { defaultStrategy } from './strategy/define.ts';
 
 /** Kinds for which upstream has no rules of its own either, or whose feature is still to come. */
 const plain = new Set([
@@ -21,7 +21,7 @@ describe.each(
   const strategy = strategyFor(resource);
 
   it('has a strategy of its own unless it needs none', () => {
-    expect(strategy === plainStrategy).toBe(plain.has(resource.resource));
+    expect(strategy === defaultStrategy).toBe(plain.has(resource.resource));
   });
 
   it('has rules for its subresources', () => {

@@ -39,11 +39,11 @@ import { priorityClassStrategy } from './scheduling/priority-class.ts';
 import { csiDriverStrategy, csiNodeStrategy, csiStorageCapacityStrategy } from './storage/csi.ts';
 import { storageClassStrategy, volumeAttachmentStrategy, volumeAttributesClassStrategy } from './storage/strategy.ts';
 import { storageVersionMigrationStrategy, storageVersionStrategy } from './storageversion/strategy.ts';
-import { plainStrategy } from './strategy/define.ts';
+import { defaultStrategy } from './strategy/define.ts';
 import type { Strategy, StrategyFor } from './strategy/strategy.ts';
 
 export const strategyFor: StrategyFor = ({ group, resource }) =>
-  strategies.get(keyOf(group, resource)) ?? plainStrategy;
+  strategies.get(keyOf(group, resource)) ?? defaultStrategy;
 
 const strategies = new Map<string, Strategy>([
   entry('', 'configmaps', configMapStrategy),

@@ -13,7 +13,7 @@ import {
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { strategyFor } from './built-in.ts';
-import { converterOf } from './conversion/convert.ts';
+import { converterBetween } from './conversion/convert.ts';
 import { testContext } from './testing/validation-cases.ts';
 
 const objectsPerKind = 60;
@@ -94,7 +94,7 @@ function receivedOf(resource: Resource, node: ObjectNode, random: Random): ApiOb
   const typed = { ...object, apiVersion, kind: resource.kind } as ApiObject;
   const complete = applyDefaults(resource.group, resource.version, resource.kind, typed);
   const stored = resourceTable.find((each) => each.group === resource.group && each.resource === resource.resource);
-  return (stored === undefined ? undefined : converterOf(resource, stored)?.(complete)) ?? complete;
+  return (stored === undefined ? undefined : converterBetween(resource, stored)?.(complete)) ?? complete;
 }
 
 const served = resourceTable.filter(({ verbs }) => verbs.includes('create') && verbs.includes('list'));

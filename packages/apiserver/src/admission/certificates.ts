@@ -1,5 +1,5 @@
 import { type CertificateSigningRequest, type ClusterTrustBundle, forbidden, type StatusError } from '@wherry/api';
-import { sameValue } from '@wherry/kinds';
+import { semanticEqual } from '@wherry/kinds';
 import { type Authorizer, resourceQuestion } from '../auth/attributes.ts';
 import { requestedSubject } from './certificate-request.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './chain.ts';
@@ -43,7 +43,7 @@ export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
       const signer = old.spec.signerName;
       const isUnchanged =
         next.status?.certificate === old.status?.certificate &&
-        sameValue(next.status?.conditions ?? [], old.status?.conditions ?? []);
+        semanticEqual(next.status?.conditions ?? [], old.status?.conditions ?? []);
       if (!isUnchanged && !mayFor(attributes, 'sign', signer, authorizer)) {
         throw refuse(attributes, `user not permitted to sign requests with signerName ${JSON.stringify(signer)}`);
       }

@@ -1,9 +1,9 @@
 import type { ApiObject } from '@wherry/api';
-import { sameValue } from '@wherry/kinds';
+import { semanticEqual } from '@wherry/kinds';
 
 /** Whether an update writes only what the garbage collector must be able to write, whatever else its object means. */
 export function changesOnlyCollection(next: ApiObject | undefined, old: ApiObject | undefined): boolean {
-  return old !== undefined && sameValue(collectable(old), collectable(next));
+  return old !== undefined && semanticEqual(collectable(old), collectable(next));
 }
 
 function collectable(object: ApiObject | undefined): object {

@@ -10,7 +10,7 @@ import {
   resources,
   type StatusError,
 } from '@wherry/api';
-import { sameValue } from '@wherry/kinds';
+import { semanticEqual } from '@wherry/kinds';
 import type { Authorizer } from '../auth/attributes.ts';
 import { nodeOf } from '../auth/identity.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -128,13 +128,13 @@ function checkPodStatus(attributes: AdmissionAttributes, node: string): void {
       `node ${quote(node)} can only update pod status for pods with spec.nodeName set to itself`,
     );
   }
-  if (!sameValue(old.metadata?.labels ?? {}, next.metadata?.labels ?? {})) {
+  if (!semanticEqual(old.metadata?.labels ?? {}, next.metadata?.labels ?? {})) {
     throw refuse(attributes, `node ${quote(node)} cannot update labels through pod status`);
   }
-  if (!sameValue(old.status?.resourceClaimStatuses ?? [], next.status?.resourceClaimStatuses ?? [])) {
+  if (!semanticEqual(old.status?.resourceClaimStatuses ?? [], next.status?.resourceClaimStatuses ?? [])) {
     throw refuse(attributes, `node ${quote(node)} cannot update resource claim statues`);
   }
-  if (!sameValue(old.status?.extendedResourceClaimStatus, next.status?.extendedResourceClaimStatus)) {
+  if (!semanticEqual(old.status?.extendedResourceClaimStatus, next.status?.extendedResourceClaimStatus)) {
     throw refuse(attributes, `node ${quote(node)} cannot update extended resource claim status`);
   }
 }
@@ -160,14 +160,14 @@ function checkNode(attributes: AdmissionAttributes, node: string): void {
     return;
   }
   const source = next.spec?.configSource;
-  if (source !== undefined && !sameValue(source, old?.spec?.configSource)) {
+  if (source !== undefined && !semanticEqual(source, old?.spec?.configSource)) {
     throw refuse(attributes, `node ${quote(node)} is not allowed to update configSource to a new non-nil configSource`);
   }
-  if (!sameValue(old?.spec?.taints ?? [], next.spec?.taints ?? [])) {
+  if (!semanticEqual(old?.spec?.taints ?? [], next.spec?.taints ?? [])) {
     throw refuse(attributes, `node ${quote(node)} is not allowed to modify taints`);
   }
   // An owner that is gone takes the node with it, which a node may not delete.
-  if (!sameValue(old?.metadata?.ownerReferences ?? [], next.metadata?.ownerReferences ?? [])) {
+  if (!semanticEqual(old?.metadata?.ownerReferences ?? [], next.metadata?.ownerReferences ?? [])) {
     throw refuse(attributes, `node ${quote(node)} is not allowed to modify ownerReferences`);
   }
   if (labels.length > 0) {
@@ -181,7 +181,7 @@ function checkClaim(attributes: AdmissionAttributes, node: string): void {
   if (subresource !== 'status') {
     throw refuse(attributes, 'may only update PVC status');
   }
-  if (operation !== 'UPDATE' || !sameValue(bareClaim(attributes.old), bareClaim(attributes.object))) {
+  if (operation !== 'UPDATE' || !semanticEqual(bareClaim(attributes.old), bareClaim(attributes.object))) {
     throw refuse(
       attributes,
       `node ${quote(node)} is not allowed to update fields other than status.quantity and status.conditions`,

@@ -1,6 +1,6 @@
 import { forbidden, type Pod, type RuntimeClass, resources, type StatusError, type Toleration } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { sameQuantity, sameValue } from '@wherry/kinds';
+import { sameQuantity, semanticEqual } from '@wherry/kinds';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, calledName } from './chain.ts';
 
@@ -108,7 +108,7 @@ export function mergedTolerations(first: readonly Toleration[], second: readonly
     const isKnown = merged.some((other) => includes(other, toleration));
     const isPartOfLater = all
       .slice(index + 1)
-      .some((other) => !sameValue(other, toleration) && includes(other, toleration));
+      .some((other) => !semanticEqual(other, toleration) && includes(other, toleration));
     if (!isKnown && !isPartOfLater) {
       merged.push(toleration);
     }
@@ -117,7 +117,7 @@ export function mergedTolerations(first: readonly Toleration[], second: readonly
 }
 
 function includes(larger: Toleration, smaller: Toleration): boolean {
-  if (sameValue(larger, smaller)) {
+  if (semanticEqual(larger, smaller)) {
     return true;
   }
   const { key = '', operator = '', effect = '', value = '', tolerationSeconds } = larger;

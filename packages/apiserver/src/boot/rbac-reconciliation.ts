@@ -1,6 +1,6 @@
 // What a start makes of the roles and bindings that it finds: upstream's rules (component-helpers' reconciliation).
 import type { ClusterRole, LabelSelector, ObjectMeta, Role, RoleBinding, Subject } from '@wherry/api';
-import { sameValue } from '@wherry/kinds';
+import { semanticEqual } from '@wherry/kinds';
 import { uncovered } from '../auth/rbac-rules.ts';
 
 const AUTO_UPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
@@ -20,7 +20,7 @@ export function reconciledRole(present: ClusterRole | Role, wanted: ClusterRole 
     ...(rules === undefined ? {} : { rules }),
     ...(selectors === undefined ? {} : { aggregationRule: { clusterRoleSelectors: selectors } }),
   };
-  return sameValue(next, present) ? undefined : next;
+  return semanticEqual(next, present) ? undefined : next;
 }
 
 /** A binding to another role than ours is made anew: a roleRef cannot be changed. */
@@ -31,13 +31,13 @@ export function reconciledBinding<T extends Pick<RoleBinding, 'metadata' | 'role
   if (isProtected(present)) {
     return undefined;
   }
-  if (!sameValue(present.roleRef, wanted.roleRef)) {
+  if (!semanticEqual(present.roleRef, wanted.roleRef)) {
     return 'recreate';
   }
   const subjects = present.subjects ?? [];
   const missing = (wanted.subjects ?? []).filter((subject) => !subjects.some((other) => isSame(subject, other)));
   const metadata = withMissing(present.metadata, wanted.metadata);
-  return missing.length === 0 && sameValue(metadata, present.metadata)
+  return missing.length === 0 && semanticEqual(metadata, present.metadata)
     ? undefined
     : { ...present, metadata, ...(missing.length === 0 ? {} : { subjects: [...subjects, ...missing] }) };
 }
@@ -65,7 +65,7 @@ function collected(
   }
   const selectors = present?.clusterRoleSelectors ?? [];
   const missing = (wanted.clusterRoleSelectors ?? []).filter(
-    (selector) => !selectors.some((other) => sameValue(selector, other)),
+    (selector) => !selectors.some((other) => semanticEqual(selector, other)),
   );
   return [...selectors, ...missing];
 }

@@ -1,5 +1,5 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import { converterOf } from '@wherry/kinds';
+import { converterBetween } from '@wherry/kinds';
 
 /** Between a served version and the stored one, both ways and without loss. */
 export interface Conversion {
@@ -11,7 +11,7 @@ type Version = Pick<Resource, 'group' | 'version' | 'resource'>;
 
 /** Undefined when both are the same. */
 export function conversionBetween(served: Version, stored: Version): Conversion | undefined {
-  const toStored = converterOf(served, stored);
-  const fromStored = converterOf(stored, served);
+  const toStored = converterBetween(served, stored);
+  const fromStored = converterBetween(stored, served);
   return toStored === undefined || fromStored === undefined ? undefined : { toStored, fromStored };
 }

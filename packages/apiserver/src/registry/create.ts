@@ -11,7 +11,7 @@ import {
 } from '@wherry/api';
 import { randomSuffix } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { boundedFindings } from '@wherry/kinds';
+import { withErrorLimit } from '@wherry/kinds';
 import type { UserInfo } from '../auth/identity.ts';
 import type { Entry } from '../cache/entry.ts';
 import type { ApiResponse } from '../http/exchange.ts';
@@ -172,7 +172,7 @@ async function validated(
   const ready = strategy.prepareForCreate({ ...admitted, metadata }, context);
   const errors = [
     ...metadataErrors({ ...stored, strategy }, ready.metadata ?? {}),
-    ...boundedFindings(() => strategy.validate(ready, context)),
+    ...withErrorLimit(() => strategy.validate(ready, context)),
   ];
   if (errors.length > 0) {
     throw invalid(stored, name, errors);
@@ -199,8 +199,8 @@ function withoutDeletion(object: ApiObject): ApiObject {
 
 /** The status that a new object begins with, in the version that it has by now. */
 function withoutStatus(object: ApiObject, { kind, stored }: Creation): ApiObject {
-  const { statusFrom = 'nobody' } = kind.strategy;
-  if (statusFrom !== 'nobody' || !kind.hasStatus) return object;
+  const { acceptsStatus = 'never' } = kind.strategy;
+  if (acceptsStatus !== 'never' || !kind.hasStatus) return object;
   const { node } = stored.versions.get(object.apiVersion ?? '') ?? kind;
   return withEmptyStatus(object, node);
 }

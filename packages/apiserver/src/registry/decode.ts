@@ -16,7 +16,7 @@ import {
 } from '@wherry/api';
 import { YAML_STRICT_ERRORS } from '@wherry/client';
 import { isList, isObject, type Json, type JsonObject } from '@wherry/formats';
-import type { CustomForm } from '@wherry/kinds';
+import type { CustomResourceDecoder } from '@wherry/kinds';
 import { BODY_BYTES_MAX, bodyType, parseBody, unrecognized } from '../http/body.ts';
 import type { ApiRequest } from '../http/exchange.ts';
 import { messageOfKind } from '../http/protobuf/messages.ts';
@@ -32,7 +32,7 @@ export interface Expected {
   /** Another apiVersion in which the same is said, that old clients still use. */
   readonly formerVersion?: string;
   /** Of kinds that no Go type stands behind. */
-  readonly form?: CustomForm | undefined;
+  readonly form?: CustomResourceDecoder | undefined;
 }
 
 export function expectedOf({ resource: { group, version, kind }, node, custom }: ServedKind): Expected {
@@ -126,7 +126,7 @@ function listItemsOf(value: Json | undefined): number {
 /** Of custom kinds upstream knows only later what is unknown. */
 function allProblems(
   unknownFields: readonly string[],
-  form: CustomForm | undefined,
+  form: CustomResourceDecoder | undefined,
   strictProblems: (unknownFields: readonly string[]) => readonly string[],
 ): readonly string[] {
   return form === undefined ? strictProblems(unknownFields) : [...strictProblems([]), ...unknownFields];

@@ -1,9 +1,9 @@
 import { fieldErrorText, type ObjectMeta } from '@wherry/api';
-import { plainStrategy } from '@wherry/kinds';
+import { defaultStrategy } from '@wherry/kinds';
 import { describe, expect, test } from 'vitest';
 import { metadataErrors, metadataUpdateErrors } from './metadata.ts';
 
-const kind = { namespaced: true, strategy: plainStrategy };
+const kind = { namespaced: true, strategy: defaultStrategy };
 const good: ObjectMeta = { name: 'web', namespace: 'default', uid: 'u' };
 const owner = { apiVersion: 'v1', kind: 'Pod', name: 'a', uid: 'a', controller: true };
 const name = 'must consist of alphanumeric characters';

@@ -10,7 +10,7 @@ import {
   quote,
   required,
 } from '@wherry/api';
-import { isOwned } from '@wherry/kinds';
+import { isQualifiedFinalizer } from '@wherry/kinds';
 import type { StoredKind } from './served-kind.ts';
 
 /** All annotations of an object together. */
@@ -57,7 +57,7 @@ function contentErrors({ strategy }: Pick<StoredKind, 'strategy'>, metadata: Obj
     ...labelErrors(metadata),
     ...annotationErrors(metadata),
     ...ownerErrors(metadata),
-    ...finalizerErrors(metadata, strategy.anyFinalizer === true),
+    ...finalizerErrors(metadata, strategy.allowUnqualifiedFinalizers === true),
   ];
 }
 
@@ -143,7 +143,7 @@ function finalizerErrors(metadata: ObjectMeta, isAnyGood: boolean): readonly Fie
     );
   }
   for (const [index, finalizer] of finalizers.entries()) {
-    if (isAnyGood || isOwned(finalizer)) continue;
+    if (isAnyGood || isQualifiedFinalizer(finalizer)) continue;
     const detail = 'name is neither a standard finalizer name nor is it fully qualified';
     errors.push(invalidValue(`metadata.finalizers[${index}]`, finalizer, detail));
   }

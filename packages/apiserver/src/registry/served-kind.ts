@@ -9,8 +9,8 @@ import {
   resourceTable,
   type ServedResource,
 } from '@wherry/api';
-import type { CustomForm, ScaleFields, Strategy } from '@wherry/kinds';
-import { compareVersions, strategyFor } from '@wherry/kinds';
+import type { CustomResourceDecoder, ScaleFields, Strategy } from '@wherry/kinds';
+import { compareVersionPriority, strategyFor } from '@wherry/kinds';
 import { encodingOf } from '../cache/encoding.ts';
 import type { Attributes } from '../cache/entry.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -39,7 +39,7 @@ export interface ServedKind {
 
 /** What only a kind has that a CustomResourceDefinition made. */
 export interface CustomVersion {
-  readonly form: CustomForm;
+  readonly form: CustomResourceDecoder;
   /** As the definition has it. */
   readonly schema: JSONSchemaProps | undefined;
   /** Its definition is being deleted: no more objects may be made. */
@@ -239,7 +239,7 @@ function byPlace(left: ServedResource, right: ServedResource): number {
   const byText = (one: string, other: string): number => (one < other ? -1 : Number(one !== other));
   return (
     byText(left.group, right.group) ||
-    compareVersions(left.version, right.version) ||
+    compareVersionPriority(left.version, right.version) ||
     byText(left.resource, right.resource)
   );
 }

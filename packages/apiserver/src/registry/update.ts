@@ -1,6 +1,6 @@
 import { type ApiObject, applyDefaults, conflict, type FieldError, invalid, type ObjectMeta } from '@wherry/api';
 import { type Json, jsonEqual } from '@wherry/formats';
-import { boundedFindings } from '@wherry/kinds';
+import { withErrorLimit } from '@wherry/kinds';
 import type { Entry } from '../cache/entry.ts';
 import type { ApiResponse } from '../http/exchange.ts';
 import { type StoredRequest, strategyContext } from './context.ts';
@@ -155,7 +155,7 @@ async function decide(
   const ready = withGeneration(rules?.prepareForUpdate(admitted, old, context) ?? admitted, old, from);
   const errors: readonly FieldError[] = [
     ...metadataUpdateErrors(kind, ready.metadata ?? {}, old.metadata ?? {}),
-    ...boundedFindings(() => rules?.validateUpdate(ready, old, context) ?? []),
+    ...withErrorLimit(() => rules?.validateUpdate(ready, old, context) ?? []),
   ];
   if (errors.length > 0) {
     throw invalid(stored, info.name, errors);
@@ -210,7 +210,7 @@ function merge(next: ApiObject, old: ApiObject, from: StoredRequest): ApiObject 
     return status === undefined ? merged : ({ ...merged, status } as ApiObject);
   }
   const { hasStatus, strategy } = from.kind;
-  if (!hasStatus || from.info.subresource !== '' || strategy.statusFrom === 'anybody') {
+  if (!hasStatus || from.info.subresource !== '' || strategy.acceptsStatus === 'always') {
     return next;
   }
   const { status: _dropped, ...rest } = next as ApiObject & { status?: unknown };

@@ -37,7 +37,7 @@ export const validatingWebhookStrategy = webhookStrategy<ValidatingWebhookConfig
 
 export const validatingAdmissionPolicyStrategy = strategyOf<ValidatingAdmissionPolicy>({
   validateName: asPrefix(dns1123Subdomain),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
   check: checkValidatingPolicy,
@@ -59,7 +59,7 @@ export const validatingAdmissionPolicyStrategy = strategyOf<ValidatingAdmissionP
 
 export const validatingAdmissionPolicyBindingStrategy = strategyOf<ValidatingAdmissionPolicyBinding>({
   validateName: asPrefix(dns1123Subdomain),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
   check: (findings, { spec }) => checkPolicyBinding(findings, spec ?? {}),
@@ -68,7 +68,7 @@ export const validatingAdmissionPolicyBindingStrategy = strategyOf<ValidatingAdm
 
 export const mutatingAdmissionPolicyStrategy = strategyOf<MutatingAdmissionPolicy>({
   validateName: asPrefix(dns1123Subdomain),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
   check: (findings, { spec = {} }) => {
@@ -92,7 +92,7 @@ export const mutatingAdmissionPolicyStrategy = strategyOf<MutatingAdmissionPolic
 
 export const mutatingAdmissionPolicyBindingStrategy = strategyOf<MutatingAdmissionPolicyBinding>({
   validateName: asPrefix(dns1123Subdomain),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
   check: (findings, { spec }) => checkBinding(findings, spec ?? {}),
@@ -102,7 +102,7 @@ export const mutatingAdmissionPolicyBindingStrategy = strategyOf<MutatingAdmissi
 function webhookStrategy<T extends MutatingWebhookConfiguration | ValidatingWebhookConfiguration>(): Strategy<T> {
   return strategyOf<T>({
     validateName: asPrefix(dns1123Subdomain),
-    anyFinalizer: true,
+    allowUnqualifiedFinalizers: true,
     generation: true,
     allowUnconditionalUpdate: false,
     checkCreate: (findings, { webhooks }) => checkWebhooks(findings, webhooks ?? [], allRules),

@@ -8,7 +8,7 @@ import { checkPort } from '../validation/webhook-client-config.ts';
 
 export const apiServiceStrategy = strategyOf<APIService>({
   validateName: asPrefix(pathSegment),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   allowUnconditionalUpdate: false,
   check: checkApiService,
   statusKeepsMetadata: true,

@@ -13,7 +13,7 @@ import {
   countOrPercentNumber,
   isEmptySelector,
 } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { type Findings, invalid, notSupported, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { checkSelectorFixed, checkWorkloadTemplate } from './workload.ts';
@@ -39,7 +39,7 @@ export const daemonSetStrategy = strategyOf<DaemonSet>({
   checksOnUpdate: 'changes first',
   prepareForCreate: (set) => withTemplateGeneration(set, Math.max(1, templateGeneration(set.metadata))),
   prepareForUpdate: (next, old) => {
-    const changed = !sameValue(next.spec?.template, old.spec?.template);
+    const changed = !semanticEqual(next.spec?.template, old.spec?.template);
     return withTemplateGeneration(next, templateGeneration(old.metadata) + (changed ? 1 : 0));
   },
   check: (findings, set) => {

@@ -9,7 +9,7 @@ import {
   checkNotDecremented,
   countOrPercentNumber,
 } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { checkReplicaCounts } from '../validation/replica-status.ts';
@@ -25,7 +25,7 @@ export const deploymentStrategy = strategyOf<Deployment>({
   checkUpdate: (findings, next, old) => checkSelectorFixed(findings, next.spec, old.spec),
   // Annotations steer a rollout as much as the specification does, and so count as a change of it.
   prepareForUpdate: (next, old) => {
-    if (sameValue(next.metadata?.annotations, old.metadata?.annotations, 'annotations')) return next;
+    if (semanticEqual(next.metadata?.annotations, old.metadata?.annotations, 'annotations')) return next;
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
   // A status is not the way to relabel a Deployment.

@@ -13,7 +13,7 @@ import {
   checkSupported,
   countOrPercentNumber,
 } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { type Findings, forbidden, invalid, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Label } from '../validation/names.ts';
 import { checkReplicaCounts } from '../validation/replica-status.ts';
@@ -37,7 +37,7 @@ export const statefulSetStrategy = strategyOf<StatefulSet>({
   checkCreate: (findings, { spec }) => checkStatefulSetSpec(findings, spec, true),
   checkUpdate: (findings, next, old) => {
     checkStatefulSetSpec(findings, next.spec, false);
-    if (sameValue(fixedPart(next.spec), fixedPart(old.spec))) return;
+    if (semanticEqual(fixedPart(next.spec), fixedPart(old.spec))) return;
     const names = changeable.map((field) => `'${field}'`);
     const list = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
     findings.push(forbidden('spec', `updates to statefulset spec for fields other than ${list} are forbidden`));

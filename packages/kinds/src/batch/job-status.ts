@@ -1,7 +1,7 @@
 // What the status of a Job may say, and become: other controllers than ours may write it (KEP-4368).
 import { isConditionTrue, type Job, type JobSpec, type JobStatus } from '@wherry/api';
 import { checkNonNegative } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type Findings, invalid, invalidWithoutValue, required } from '../validation/errors.ts';
 import { countIndexes, firstSharedIndex } from './indexes.ts';
 
@@ -13,7 +13,7 @@ export function checkJobStatus(findings: Findings, next: Job, old: Job): void {
   const is = (type: string): boolean => isConditionTrue(status.conditions, type);
   const was = (type: string): boolean => isConditionTrue(before.conditions, type);
   const changes: Changes = {
-    of: (...fields) => fields.some((field) => !sameValue(status[field], before[field])),
+    of: (...fields) => fields.some((field) => !semanticEqual(status[field], before[field])),
     to: (...types) => types.some((type) => is(type) !== was(type)),
   };
   checkCounters(findings, status);

@@ -1,6 +1,6 @@
 import { isConditionTrue, type Job, type JobSpec, type PodTemplateSpec } from '@wherry/api';
 import { checkImmutable } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { type Findings, invalid } from '../validation/errors.ts';
 
 const fixedFields = [
@@ -39,7 +39,7 @@ function templateToCompare(next: JobSpec, old: Job): PodTemplateSpec {
     old.spec?.suspend === true &&
     old.status?.startTime === undefined &&
     !isConditionTrue(old.status?.conditions, 'Complete');
-  if (!isOpen || before === undefined || sameValue(template, before)) return template;
+  if (!isOpen || before === undefined || semanticEqual(template, before)) return template;
   const {
     affinity,
     nodeSelector: _selector,

@@ -7,18 +7,18 @@ import type {
   MetricSpec,
 } from '@wherry/api';
 import { describe, expect, it, test } from 'vitest';
-import { converterOf } from './convert.ts';
+import { converterBetween } from './convert.ts';
 
 const autoscalers = { group: 'autoscaling', resource: 'horizontalpodautoscalers' };
 const old = { ...autoscalers, version: 'v1' };
 const stored = { ...autoscalers, version: 'v2' };
 
 function convert<T extends ApiObject>(object: ApiObject, from: typeof old, to: typeof old): T {
-  return (converterOf(from, to)?.(object) ?? object) as T;
+  return (converterBetween(from, to)?.(object) ?? object) as T;
 }
 
 test('one version needs no conversion', () => {
-  expect(converterOf(stored, stored)).toBeUndefined();
+  expect(converterBetween(stored, stored)).toBeUndefined();
 });
 
 test('versions that differ only in name are renamed', () => {

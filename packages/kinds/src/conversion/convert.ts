@@ -16,7 +16,7 @@ type Versioned = Pick<Resource, 'group' | 'version' | 'resource'>;
 type Convert = (object: ApiObject) => ApiObject;
 
 /** Makes objects of version `to` from those of version `from`; undefined where both versions are one. */
-export function converterOf(from: Versioned, to: Versioned): Convert | undefined {
+export function converterBetween(from: Versioned, to: Versioned): Convert | undefined {
   if (from.group === to.group && from.version === to.version) return undefined;
   const apiVersion = groupVersion(to);
   // Versions that upstream only promoted have the same fields, and only say so.

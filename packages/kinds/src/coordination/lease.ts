@@ -11,7 +11,7 @@ const noVersion = '0.0.0';
 
 export const leaseStrategy = strategyOf<Lease>({
   validateName: asPrefix(dns1123Subdomain),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   allowCreateOnUpdate: true,
   allowUnconditionalUpdate: false,
   check: (findings, { spec }) => {
@@ -33,7 +33,7 @@ export const leaseStrategy = strategyOf<Lease>({
 
 export const leaseCandidateStrategy = strategyOf<LeaseCandidate>({
   validateName: configMapKey,
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   allowCreateOnUpdate: true,
   allowUnconditionalUpdate: false,
   check: (findings, { spec }) => {

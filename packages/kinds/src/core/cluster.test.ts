@@ -69,7 +69,7 @@ describe('a Namespace', () => {
 
 describe('a Node', () => {
   it('keeps the status it registers with, and both forms of its pod CIDR', () => {
-    expect(nodeStrategy.statusFrom).toBe('creator');
+    expect(nodeStrategy.acceptsStatus).toBe('on create');
     expect(created(nodeStrategy, { ...node, spec: { podCIDR: '10.244.0.0/24' } }).spec?.podCIDRs).toEqual([
       '10.244.0.0/24',
     ]);

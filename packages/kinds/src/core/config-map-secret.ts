@@ -4,7 +4,7 @@ import { jsonSyntaxProblem } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { strategyOf } from '../strategy/define.ts';
 import { checkImmutable, checkName, type StringMap } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { type Findings, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
 import { asPrefix, configMapKey, dns1123Subdomain } from '../validation/names.ts';
 
@@ -145,7 +145,7 @@ function checkFrozen(
   if (old.immutable !== true) return;
   if (next.immutable !== true) findings.push(forbidden('immutable', frozen));
   for (const field of fields) {
-    if (!sameValue(next[field], old[field], 'annotations')) findings.push(forbidden(field, frozen));
+    if (!semanticEqual(next[field], old[field], 'annotations')) findings.push(forbidden(field, frozen));
   }
 }
 

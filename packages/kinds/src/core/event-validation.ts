@@ -1,6 +1,6 @@
 import type { Event } from '@wherry/api';
 import { checkImmutable, checkName, checkQualifiedName, checkRequired } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { type Findings, invalid, required } from '../validation/errors.ts';
 import { dns1123Subdomain } from '../validation/names.ts';
 
@@ -69,7 +69,7 @@ export function checkStrictCreate(findings: Findings, event: Event): void {
 }
 
 export function checkStrictUpdate(findings: Findings, next: Event, old: Event): void {
-  if (!sameValue(next.series, old.series)) checkSeries(findings, next);
+  if (!semanticEqual(next.series, old.series)) checkSeries(findings, next);
   for (const field of immutable) checkImmutable(findings, next[field] ?? '', old[field] ?? '', field);
   checkImmutable(findings, next.related ?? null, old.related ?? null, 'related');
   checkImmutable(findings, next.reportingComponent ?? '', old.reportingComponent ?? '', 'reportingController');

@@ -48,7 +48,7 @@ const rules: Rules<Event> = {
 export const eventStrategy = strategyOf<Event>({
   ...rules,
   validateName: asPrefix(pathSegment),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
 });
 
 /** Of events.k8s.io/v1: the same objects, with more rules. */

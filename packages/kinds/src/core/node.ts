@@ -2,7 +2,7 @@ import type { Node } from '@wherry/api';
 import { isIpv6, parseCidr } from '@wherry/formats';
 import { ageColumn, nameColumn, none, text, wide } from '../strategy/columns.ts';
 import { strategyOf } from '../strategy/define.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type Findings, forbidden, internal, invalid } from '../validation/errors.ts';
 import { checkCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
@@ -16,7 +16,7 @@ const onlyOnce = 'except from "" to valid';
 export const nodeStrategy = strategyOf<Node>({
   validateName: asPrefix(dns1123Subdomain),
   // A kubelet registers with what it knows of itself, in one request.
-  statusFrom: 'creator',
+  acceptsStatus: 'on create',
   prepareForCreate: withoutDynamicConfiguration,
   prepareForUpdate: withoutDynamicConfiguration,
   checkCreate: (findings, node) => {
@@ -87,7 +87,7 @@ function checkNodeUpdate(findings: Findings, next: Node, old: Node): void {
   }
   checkPodCidrs(findings, next.spec?.podCIDRs ?? []);
   const oldCidrs = old.spec?.podCIDRs ?? [];
-  if (oldCidrs.length > 0 && !sameValue(next.spec?.podCIDRs, oldCidrs)) {
+  if (oldCidrs.length > 0 && !semanticEqual(next.spec?.podCIDRs, oldCidrs)) {
     findings.push(forbidden('spec.podCIDRs', `node updates may not change podCIDR ${onlyOnce}`));
   }
   const oldProvider = old.spec?.providerID ?? '';

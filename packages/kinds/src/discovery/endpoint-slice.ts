@@ -12,7 +12,7 @@ import {
   checkRequired,
   checkSupported,
 } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type Findings, invalid, required, tooMany } from '../validation/errors.ts';
 import { checkIp, checkNonSpecialIp } from '../validation/ip.ts';
 import { formProblem, ipWarnings } from '../validation/ip-format.ts';
@@ -37,8 +37,8 @@ export const endpointSliceStrategy = strategyOf<EndpointSlice>({
   warnings: sliceWarnings,
   // Whom a slice belongs to is written in its labels, and so they count as a change of it.
   prepareForUpdate: (wanted, old) => {
-    const next = sameValue(wanted.endpoints, old.endpoints) ? wanted : withoutTopology(wanted);
-    if (sameValue(next.metadata?.labels, old.metadata?.labels, 'labels')) return next;
+    const next = semanticEqual(wanted.endpoints, old.endpoints) ? wanted : withoutTopology(wanted);
+    if (semanticEqual(next.metadata?.labels, old.metadata?.labels, 'labels')) return next;
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
   checkUpdate: (findings, next, old) => {
@@ -76,7 +76,7 @@ function checkSlice(findings: Findings, slice: EndpointSlice, old?: EndpointSlic
   else checkPorts(findings, ports);
   const endpoints = slice.endpoints ?? [];
   // What was good enough for earlier rules stays so until it changes.
-  if (old !== undefined && sameValue(endpoints, old.endpoints)) return;
+  if (old !== undefined && semanticEqual(endpoints, old.endpoints)) return;
   if (endpoints.length > endpointsMax) findings.push(tooMany('endpoints', endpoints.length, endpointsMax));
   else {
     for (const [index, endpoint] of endpoints.entries()) {

@@ -10,7 +10,7 @@ import type {
   ResourcePolicyRule,
 } from '@wherry/api';
 import { checkDnsSubdomain, checkName, checkRange, checkRequired, checkSupported } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { dns1123Label } from '../validation/names.ts';
 import { mandatoryLevels, mandatorySchemas } from './bootstrap-objects.ts';
@@ -46,7 +46,7 @@ export function checkFlowSchema(findings: Findings, spec: FlowSchemaSpec | undef
   }
   for (const [index, rule] of (spec?.rules ?? []).entries()) checkRules(findings, rule, `spec.rules[${index}]`);
   const fixed = mandatorySchemas.find(({ metadata }) => metadata?.name === name);
-  if (fixed !== undefined && !sameValue(spec, fixed.spec)) {
+  if (fixed !== undefined && !semanticEqual(spec, fixed.spec)) {
     findings.push(invalid('spec', spec, `spec of '${name}' must equal the fixed value`));
   }
 }
@@ -74,7 +74,7 @@ export function checkPriorityLevel(
   const fixed = mandatoryLevels.find(({ metadata }) => metadata?.name === name)?.spec;
   if (fixed === undefined) return;
   // How much of the server may be lent from what never waits is the administrator's to say.
-  const isSame = name === exempt ? sameValue({ ...spec, exempt: fixed.exempt }, fixed) : sameValue(spec, fixed);
+  const isSame = name === exempt ? semanticEqual({ ...spec, exempt: fixed.exempt }, fixed) : semanticEqual(spec, fixed);
   if (isSame) return;
   const exception = name === exempt ? ' except the spec.exempt field' : '';
   findings.push(invalid('spec', spec, `spec of '${name}'${exception} must equal the fixed value`));

@@ -3,7 +3,7 @@ import { isIpv6, parseCidr, parseIp } from '@wherry/formats';
 import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
 import { strategyOf } from '../strategy/define.ts';
 import { checkName, checkRequired, fieldIsImmutable } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { type Findings, invalid, required } from '../validation/errors.ts';
 import { checkCidr } from '../validation/ip.ts';
 import { cidrFormProblem, formProblem } from '../validation/ip-format.ts';
@@ -35,7 +35,7 @@ export const ipAddressStrategy = strategyOf<IPAddress>({
     if (generateName && parseIp(generateName) === undefined) {
       findings.push(invalid('metadata.generateName', generateName, notAnAddress));
     }
-    if (!sameValue(next.spec?.parentRef, old.spec?.parentRef)) {
+    if (!semanticEqual(next.spec?.parentRef, old.spec?.parentRef)) {
       findings.push(invalid('spec.parentRef', next.spec?.parentRef, fieldIsImmutable));
     }
   },
@@ -55,7 +55,7 @@ export const ipAddressStrategy = strategyOf<IPAddress>({
 
 export const serviceCidrStrategy = strategyOf<ServiceCIDR>({
   validateName: asPrefix(dns1123Subdomain),
-  statusFrom: 'anybody',
+  acceptsStatus: 'always',
   check: (findings, { spec }) => checkCidrs(findings, spec?.cidrs ?? []),
   checksOnUpdate: 'changes only',
   statusKeepsMetadata: true,

@@ -10,7 +10,7 @@ import { asPrefix, dns1123Label, dns1123Subdomain } from '../validation/names.ts
 
 export const runtimeClassStrategy = strategyOf<RuntimeClass>({
   validateName: asPrefix(dns1123Subdomain),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   allowUnconditionalUpdate: false,
   check: (findings, runtimeClass) => {
     checkName(findings, dns1123Label, runtimeClass.handler, 'handler');

@@ -16,7 +16,7 @@ const counters = ['disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'exp
 
 export const disruptionBudgetStrategy = strategyOf<PodDisruptionBudget>({
   validateName: asPrefix(pathSegment),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
   check: (findings, { spec }) => {

@@ -7,7 +7,7 @@ import {
   checkRequired,
   checkSupported,
 } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { type Findings, invalid, notSupported, required } from '../validation/errors.ts';
 import { pathSegment } from '../validation/names.ts';
 
@@ -50,7 +50,7 @@ export function checkBinding(
 
 /** Whoever may add subjects to a binding must not be able to change what it grants. */
 export function checkRoleRefFixed(findings: Findings, next: RoleRef, old: RoleRef): void {
-  if (!sameValue(next, old)) findings.push(invalid('roleRef', next, 'cannot change roleRef'));
+  if (!semanticEqual(next, old)) findings.push(invalid('roleRef', next, 'cannot change roleRef'));
 }
 
 function checkRule(findings: Findings, rule: PolicyRule, isNamespaced: boolean, path: string): void {

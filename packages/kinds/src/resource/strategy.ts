@@ -6,7 +6,7 @@ import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { strategyOf } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
 import { checkImmutable, checkQualifiedName } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { invalid } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { checkConfiguration, checkDeviceClaim, checkSelectors, configsMax } from './claim-spec.ts';
@@ -36,7 +36,7 @@ export const resourceClaimStrategy = strategyOf<ResourceClaim>({
   statusKeepsMetadata: true,
   check: (findings, { spec }) => checkDeviceClaim(findings, spec.devices, 'spec.devices'),
   checkUpdate: (findings, next, old) => {
-    if (!sameValue(next.spec, old.spec)) findings.push(invalid('spec', next.spec, 'field is immutable'));
+    if (!semanticEqual(next.spec, old.spec)) findings.push(invalid('spec', next.spec, 'field is immutable'));
   },
   checkStatus: checkClaimStatus,
   columns: [nameColumn, text('State', claimState), ageColumn],

@@ -11,7 +11,7 @@ import {
   checkSupported,
   notNegative,
 } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, invalid, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { isNegativeQuantity } from '../validation/quantities.ts';
@@ -108,7 +108,7 @@ export const csiNodeStrategy = strategyOf<CSINode>({
       if (now === undefined) continue;
       const { allocatable: _allocatable, ...fixed } = now;
       const { allocatable: _oldAllocatable, ...oldFixed } = driver;
-      if (!sameValue(fixed, oldFixed)) findings.push(invalid('spec.drivers', fixed, 'field is immutable'));
+      if (!semanticEqual(fixed, oldFixed)) findings.push(invalid('spec.drivers', fixed, 'field is immutable'));
     }
   },
   columns: [nameColumn, count('Drivers', ({ spec }) => (spec.drivers ?? []).length), ageColumn],

@@ -16,7 +16,7 @@ import {
   checkRequired,
   checkSupported,
 } from '../validation/common.ts';
-import { sameValue } from '../validation/equality.ts';
+import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type Findings, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain, qualifiedName } from '../validation/names.ts';
 
@@ -46,7 +46,7 @@ export const storageClassStrategy = strategyOf<StorageClass>({
   },
   checkUpdate: (findings, next, old) => {
     for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
-      if (!sameValue(next[field], old[field], field)) {
+      if (!semanticEqual(next[field], old[field], field)) {
         findings.push(forbidden(field, `updates to ${field} are forbidden.`));
       }
     }
@@ -83,7 +83,7 @@ export const volumeAttributesClassStrategy = strategyOf<VolumeAttributesClass>({
     if (next.driverName !== old.driverName) {
       findings.push(forbidden('driverName', 'updates to driverName are forbidden.'));
     }
-    if (!sameValue(next.parameters, old.parameters, 'parameters')) {
+    if (!semanticEqual(next.parameters, old.parameters, 'parameters')) {
       findings.push(forbidden('parameters', 'updates to parameters are forbidden.'));
     }
   },
@@ -113,7 +113,7 @@ export const volumeAttachmentStrategy = strategyOf<VolumeAttachment>({
     }
   },
   checkUpdate: (findings, next, old) => {
-    if (!sameValue(next.spec, old.spec)) findings.push(invalid('spec', next.spec, 'field is immutable'));
+    if (!semanticEqual(next.spec, old.spec)) findings.push(invalid('spec', next.spec, 'field is immutable'));
   },
   columns: [
     nameColumn,

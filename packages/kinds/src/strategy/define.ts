@@ -83,7 +83,7 @@ export function strategyOf<T extends ApiObject>(rules: Rules<T>): Strategy<T> {
 }
 
 /** For kinds of which only the metadata means anything to the server. */
-export const plainStrategy: Strategy = strategyOf<ApiObject>({});
+export const defaultStrategy: Strategy = strategyOf<ApiObject>({});
 
 function updateStrategyOf<T extends ApiObject>(rules: UpdateRules<T>): UpdateStrategy<T> {
   return {

@@ -17,9 +17,9 @@ import type { IpFamily } from '@wherry/formats';
  * What the registry has done before it calls a strategy, so that no strategy repeats it:
  * - create: decoded and schema-checked the body, applied defaults (`applyDefaults` of @wherry/api), run admission,
  *   set `metadata` (name from generateName, namespace, uid, creationTimestamp; generation 1 when `generation`),
- *   dropped `status` where the kind has a status subresource and `statusFrom` is 'nobody'.
+ *   dropped `status` where the kind has a status subresource and `acceptsStatus` is 'never'.
  * - update: the same decode and defaults; immutable metadata carried over from the old object; `status` put back
- *   from the old object where the kind has a status subresource and `statusFrom` is not 'anybody'.
+ *   from the old object where the kind has a status subresource and `acceptsStatus` is not 'always'.
  * - subresource update: everything but `metadata` and `status` put back from the old object ('status' only).
  * After `prepareForUpdate` the registry compares everything outside metadata and status and raises
  * `metadata.generation`; when nothing at all changed it writes nothing.
@@ -30,14 +30,14 @@ export interface Strategy<T extends ApiObject = ApiObject> {
   /** Messages for a bad name, none when good. `isPrefix`: a generateName prefix. Default: DNS-1123 subdomain. */
   readonly validateName?: (name: string, isPrefix: boolean) => readonly string[];
   /** Finalizers may be names without a domain: upstream looks less closely at the metadata of some kinds. */
-  readonly anyFinalizer?: boolean;
+  readonly allowUnqualifiedFinalizers?: boolean;
   /**
    * metadata.generation counts changes outside metadata and status, and begins with 1 where changes are not all that it
    * counts. @default false
    */
   readonly generation?: boolean | 'changes only';
-  /** Whose `status` counts when it comes with the rest of the object, not through its subresource. @default 'nobody' */
-  readonly statusFrom?: 'nobody' | 'creator' | 'anybody';
+  /** Whose `status` counts when it comes with the rest of the object, not through its subresource. @default 'never' */
+  readonly acceptsStatus?: 'never' | 'on create' | 'always';
   /** PUT of a missing object creates it. @default false */
   readonly allowCreateOnUpdate?: boolean;
   /** PUT without resourceVersion is accepted. @default true */

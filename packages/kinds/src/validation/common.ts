@@ -1,6 +1,6 @@
 // Checks that many kinds share. Each appends what it finds; none changes or copies what it reads.
 import { type LabelSelector, labelSelectorErrors } from '@wherry/api';
-import { sameValue } from './equality.ts';
+import { semanticEqual } from './equality.ts';
 import { type Findings, invalid, notSupported, required, tooLong } from './errors.ts';
 import {
   dns1123Label,
@@ -93,7 +93,7 @@ export function checkRange(
 /** `field` is the field's own name where it decides how values compare (a quantity, a zero that means absent). */
 export function checkImmutable(findings: Findings, next: unknown, old: unknown, path: string): boolean {
   const field = path.slice(path.lastIndexOf('.') + 1);
-  if (sameValue(next, old, field)) return true;
+  if (semanticEqual(next, old, field)) return true;
   findings.push(invalid(path, next, fieldIsImmutable));
   return false;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeDifference, sameValue } from './equality.ts';
+import { describeDifference, semanticEqual } from './equality.ts';
 
 test.each([
   [{ a: 1 }, { a: 1 }, true],
@@ -18,8 +18,8 @@ test.each([
   [{ requests: [{ capacity: {} }] }, { requests: [{}] }, false],
   [[1, 2], [2, 1], false],
 ])('%j and %j: %s', (left, right, expected) => {
-  expect(sameValue(left, right)).toBe(expected);
-  expect(sameValue(right, left)).toBe(expected);
+  expect(semanticEqual(left, right)).toBe(expected);
+  expect(semanticEqual(right, left)).toBe(expected);
 });
 
 test('differences by path', () => {

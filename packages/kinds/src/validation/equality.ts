@@ -6,7 +6,7 @@ import { sameQuantity } from './quantities.ts';
  * and fields that Go keeps by value (so that a zero cannot be told from "not set") treat their zero as absent.
  * That is what decides whether an update changed an immutable field.
  */
-export function sameValue(left: unknown, right: unknown, field = ''): boolean {
+export function semanticEqual(left: unknown, right: unknown, field = ''): boolean {
   if (left === right) return true;
   if (isAbsent(left, field)) return isAbsent(right, field);
   if (isAbsent(right, field)) return false;
@@ -78,7 +78,7 @@ function isAbsent(value: unknown, field: string): boolean {
 function sameList(left: readonly unknown[], right: readonly unknown[], field: string): boolean {
   if (left.length !== right.length) return false;
   for (let i = 0; i < left.length; i++) {
-    if (!sameValue(left[i], right[i], field)) return false;
+    if (!semanticEqual(left[i], right[i], field)) return false;
   }
   return true;
 }
@@ -96,7 +96,7 @@ function sameRecord(
     return isPod && key === 'resources' ? 'podResources' : key;
   };
   for (const key in left) {
-    if (!sameValue(left[key], ownValue(right, key), fieldOf(key, left[key]))) return false;
+    if (!semanticEqual(left[key], ownValue(right, key), fieldOf(key, left[key]))) return false;
   }
   for (const key in right) {
     if (!Object.hasOwn(left, key) && !isAbsent(right[key], fieldOf(key, right[key]))) return false;
@@ -105,7 +105,7 @@ function sameRecord(
 }
 
 function collectDifference(left: unknown, right: unknown, field: string, path: string, lines: string[]): void {
-  if (sameValue(left, right, field)) return;
+  if (semanticEqual(left, right, field)) return;
   if (isObject(left) && isObject(right)) {
     const keys = new Set([...Object.keys(left), ...Object.keys(right)]);
     for (const key of keys)

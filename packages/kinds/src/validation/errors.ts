@@ -24,7 +24,7 @@ let running: { readonly findings: Findings; textLength: number } | undefined;
 class TooManyFindings extends Error {}
 
 /** Runs a validation, and ends it once it has found more than an answer can hold. */
-export function boundedFindings(validate: () => readonly FieldError[]): readonly FieldError[] {
+export function withErrorLimit(validate: () => readonly FieldError[]): readonly FieldError[] {
   const findings: Findings = [];
   running = { findings, textLength: 0 };
   try {

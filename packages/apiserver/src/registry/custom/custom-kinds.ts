@@ -2,7 +2,7 @@
 // wait here, and what is true of them is looked up when their turn comes.
 import { type CustomResourceDefinition, type GroupResource, resources } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import { isServed, isTrue } from '@wherry/kinds';
+import { isCrdConditionTrue, isCrdServed } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ResourceCache } from '../../cache/resource-cache.ts';
 import type { WatchCache } from '../../cache/watch-cache.ts';
@@ -116,7 +116,7 @@ export class CustomKinds {
   async #install(name: string, definition: CustomResourceDefinition | undefined, signal: AbortSignal): Promise<void> {
     const { kinds, watchCache, reader } = this.#options;
     const old = this.#installed.get(name);
-    if (definition === undefined || !isServed(definition) || kinds.isBuiltIn(place(definition))) {
+    if (definition === undefined || !isCrdServed(definition) || kinds.isBuiltIn(place(definition))) {
       if (old !== undefined) this.#remove(name, old);
       return;
     }
@@ -147,5 +147,5 @@ function place({ spec }: CustomResourceDefinition): GroupResource {
 /** All that what is served depends on: conditions come and go without consequence but for the end. */
 function sourceOf(definition: CustomResourceDefinition): string {
   const { spec, status, metadata } = definition;
-  return JSON.stringify([metadata?.uid, spec, status?.acceptedNames, isTrue(definition, 'Terminating')]);
+  return JSON.stringify([metadata?.uid, spec, status?.acceptedNames, isCrdConditionTrue(definition, 'Terminating')]);
 }

@@ -8,15 +8,15 @@ import {
 } from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
 import {
-  compareVersions,
-  customForm,
-  customStrategy,
-  isTrue,
-  kindNode,
-  Settling,
-  scaleFieldsOf,
+  compareVersionPriority,
+  customResourceDecoder,
+  customResourceFacts,
+  customResourceStrategy,
+  isCrdConditionTrue,
+  parseScaleFields,
+  SchemaCoercer,
   selectableFields,
-  structureOf,
+  toStructuralSchema,
 } from '@wherry/kinds';
 import { encodingOf } from '../../cache/encoding.ts';
 import type { CachedResource, ResourceCache } from '../../cache/resource-cache.ts';
@@ -51,7 +51,7 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
     (version): VersionParts => ({
       version,
       encoding: encodingOf(names.kind, groupVersion({ group, version: version.name })),
-      structure: structureOf(version.schema?.openAPIV3Schema ?? {}),
+      structure: toStructuralSchema(version.schema?.openAPIV3Schema ?? {}),
     }),
   );
   const storage = all.find(({ version }) => version.storage);
@@ -59,7 +59,7 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
     throw new Error(`No version of ${names.plural}.${group} is stored`);
   }
   const storedVersion = storage.encoding.apiVersion;
-  const strategy = customStrategy(storage.version, storage.structure);
+  const strategy = customResourceStrategy(storage.version, storage.structure);
   const fieldSelectors = Object.assign({}, ...spec.versions.map(selectableFields));
   const versionOf = ({ apiVersion }: ApiObject) => all.find(({ encoding }) => encoding.apiVersion === apiVersion);
   const cached: CachedResource = {
@@ -104,17 +104,17 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
         const kind: ServedKind = {
           resource,
           apiVersion: groupVersion(resource),
-          node: kindNode(version.schema?.openAPIV3Schema ?? {}, `${group}.${version.name}.${names.kind}`),
+          node: customResourceFacts(version.schema?.openAPIV3Schema ?? {}, `${group}.${version.name}.${names.kind}`),
           stored,
           conversion: undefined,
           hasStatus: version.subresources?.status !== undefined,
-          strategy: version === storage.version ? strategy : customStrategy(version, structure),
+          strategy: version === storage.version ? strategy : customResourceStrategy(version, structure),
           custom: {
-            form: customForm(structure),
+            form: customResourceDecoder(structure),
             schema: version.schema?.openAPIV3Schema,
-            isEnding: isTrue(definition, 'Terminating'),
+            isEnding: isCrdConditionTrue(definition, 'Terminating'),
             deprecation: deprecationOf(definition, version),
-            scale: scaleFieldsOf(version),
+            scale: parseScaleFields(version),
             recoding:
               convert === undefined
                 ? recodingOf(version, structure, storage)
@@ -129,15 +129,15 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
 }
 
 function byPreference(left: VersionParts, right: VersionParts): number {
-  return compareVersions(left.version.name, right.version.name);
+  return compareVersionPriority(left.version.name, right.version.name);
 }
 
 /** An object as it would be stored today. */
 function renewed({ structure, encoding: { apiVersion } }: CodedVersion, object: ApiObject): ApiObject {
-  const settling = new Settling();
-  const settled = settling.root(structure, object as unknown as JsonObject as Record<string, never>);
+  const coercer = new SchemaCoercer();
+  const settled = coercer.root(structure, object as unknown as JsonObject as Record<string, never>);
   const { generation } = object.metadata ?? {};
-  const isSame = !settling.changed && object.apiVersion === apiVersion && generation !== undefined;
+  const isSame = !coercer.changed && object.apiVersion === apiVersion && generation !== undefined;
   if (isSame) return object;
   return { ...settled, apiVersion, metadata: { ...object.metadata, generation: generation ?? 1 } } as ApiObject;
 }
@@ -186,9 +186,9 @@ function deprecationOf(
   if (deprecated !== true) return undefined;
   if (deprecationWarning !== undefined) return deprecationWarning;
   const [better] = versions
-    .filter((other) => other.served && other.deprecated !== true && compareVersions(other.name, name) < 0)
+    .filter((other) => other.served && other.deprecated !== true && compareVersionPriority(other.name, name) < 0)
     .map((other) => other.name)
-    .sort(compareVersions);
+    .sort(compareVersionPriority);
   const instead = better === undefined ? '' : `; use ${group}/${better} ${names.kind}`;
   return `${group}/${name} ${names.kind} is deprecated${instead}`;
 }

@@ -2,7 +2,13 @@
 import { type CustomResourceDefinition, isNotFound, resources, StatusError } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { CLEANUP_FINALIZER, type Condition, isTrue, nextStatus, withCondition } from '@wherry/kinds';
+import {
+  CLEANUP_FINALIZER,
+  type CrdCondition,
+  isCrdConditionTrue,
+  nextCrdStatus,
+  withCrdCondition,
+} from '@wherry/kinds';
 import { Wakes } from '../../aggregation/upkeep.ts';
 import type { Apiserver } from '../../boot/assemble.ts';
 import { changeExisting } from '../../boot/own-writes.ts';
@@ -67,9 +73,9 @@ async function keep(
   if (deletionTimestamp !== undefined) {
     return finalizers.includes(CLEANUP_FINALIZER) ? clear(server, definition, now) : true;
   }
-  if (nextStatus(definition, others, now) !== undefined) {
+  if (nextCrdStatus(definition, others, now) !== undefined) {
     await change(server, definition, (current) => {
-      const status = nextStatus(current, others, now);
+      const status = nextCrdStatus(current, others, now);
       return status === undefined ? undefined : { ...current, status };
     });
   }
@@ -80,10 +86,10 @@ async function clear(server: Apiserver, definition: CustomResourceDefinition, no
   const { spec, status } = definition;
   const resource = status?.acceptedNames?.plural ?? '';
   const storage = spec.versions.find((version) => version.storage)?.name ?? '';
-  let condition: Condition;
+  let condition: CrdCondition;
   if (server.kinds.isBuiltIn({ group: spec.group, resource: spec.names.plural })) {
     condition = ended('OverlappingBuiltInResource', 'instances overlap with built-in resources in storage');
-  } else if (!isTrue(definition, 'Established')) {
+  } else if (!isCrdConditionTrue(definition, 'Established')) {
     condition = ended('NeverEstablished', 'resource was never established');
   } else {
     await server.registry.store.fresh();
@@ -94,14 +100,14 @@ async function clear(server: Apiserver, definition: CustomResourceDefinition, no
     if (failure === undefined && stored !== undefined && stored.cache.count > 0) return false;
   }
   await change(server, definition, (current) => {
-    const conditions = withCondition(current.status?.conditions ?? [], condition, now);
+    const conditions = withCrdCondition(current.status?.conditions ?? [], condition, now);
     const next = { ...current, status: { ...current.status, conditions } };
     return condition.status === 'True' ? next : withoutFinalizer(next);
   });
   return condition.status === 'False';
 }
 
-function ended(reason: string, message: string): Condition {
+function ended(reason: string, message: string): CrdCondition {
   return { type: 'Terminating', status: 'False', reason, message };
 }
 
@@ -113,7 +119,7 @@ function storedKind({ kinds }: Apiserver, group: string, resource: string, stora
 }
 
 /** Undefined: all are deleted, though some may have to wait for their finalizers. */
-async function removeAll({ registry }: Apiserver, stored: StoredKind): Promise<Condition | undefined> {
+async function removeAll({ registry }: Apiserver, stored: StoredKind): Promise<CrdCondition | undefined> {
   const left = [...stored.cache.entries()].filter((entry) => entry.object().metadata?.deletionTimestamp === undefined);
   const problems = new Set<string>();
   const from = { registry, stored };

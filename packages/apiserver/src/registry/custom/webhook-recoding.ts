@@ -1,8 +1,8 @@
 // Between the versions of a custom kind whose objects a webhook converts. What it made of an entry is kept with the entry.
 import type { ApiObject } from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
-import type { Structure } from '@wherry/kinds';
-import { Settling, type SettlingMode } from '@wherry/kinds';
+import type { StructuralSchema } from '@wherry/kinds';
+import { type CoercionMode, SchemaCoercer } from '@wherry/kinds';
 import type { Encoding } from '../../cache/encoding.ts';
 import type { Entry } from '../../cache/entry.ts';
 import type { Recoding } from '../recoding.ts';
@@ -13,7 +13,7 @@ const OBJECTS_PER_REVIEW = 200;
 
 export interface CodedVersion {
   readonly encoding: Encoding;
-  readonly structure: Structure;
+  readonly structure: StructuralSchema;
 }
 
 export function webhookRecoding(served: CodedVersion, storage: CodedVersion, convert: Convert): Recoding {
@@ -59,7 +59,7 @@ export function webhookRecoding(served: CodedVersion, storage: CodedVersion, con
     },
     show: (object) => one(served, object, convert),
     // What is read from the store has the defaults of the stored version.
-    write: (object) => one(storage, object, convert, 'settle'),
+    write: (object) => one(storage, object, convert, 'prune and default'),
   };
 }
 
@@ -67,7 +67,7 @@ async function one(
   version: CodedVersion,
   object: ApiObject,
   convert: Convert,
-  mode?: SettlingMode,
+  mode?: CoercionMode,
 ): Promise<ApiObject> {
   if (object.apiVersion === version.encoding.apiVersion) return object;
   const [converted] = await inVersion(version, [object], convert, mode);
@@ -78,11 +78,11 @@ async function inVersion(
   { encoding, structure }: CodedVersion,
   objects: readonly ApiObject[],
   convert: Convert,
-  mode: SettlingMode = 'prune',
+  mode: CoercionMode = 'prune',
 ): Promise<readonly ApiObject[]> {
   const converted = await convert(objects, encoding.apiVersion);
   return converted.map(({ metadata, ...rest }) => {
-    const pruned = new Settling(mode).root(structure, rest as JsonObject as Record<string, never>);
+    const pruned = new SchemaCoercer(mode).root(structure, rest as JsonObject as Record<string, never>);
     return { ...pruned, ...(metadata === undefined ? {} : { metadata }) } as ApiObject;
   });
 }

@@ -13,7 +13,7 @@ import { ownValue } from '@wherry/formats';
 import { strategyOf } from '../../strategy/define.ts';
 import type { StrategyContext } from '../../strategy/strategy.ts';
 import type { StringMap } from '../../validation/common.ts';
-import { sameValue } from '../../validation/equality.ts';
+import { semanticEqual } from '../../validation/equality.ts';
 import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
 import { appArmorAnnotationPrefix, appArmorOfAnnotation } from './annotations.ts';
 import { podColumnList, podRowConditions } from './columns.ts';
@@ -128,7 +128,8 @@ function withAppArmor(spec: PodSpec, metadata: ObjectMeta | undefined): PodSpec 
   if (!isUsed || spec.os?.name === 'windows') return spec;
   const fill = (container: Container): Container => {
     const appArmorProfile = appArmorOfAnnotation(annotations, container);
-    const isNews = appArmorProfile !== undefined && !sameValue(appArmorProfile, spec.securityContext?.appArmorProfile);
+    const isNews =
+      appArmorProfile !== undefined && !semanticEqual(appArmorProfile, spec.securityContext?.appArmorProfile);
     if (!isNews || container.securityContext?.appArmorProfile !== undefined) return container;
     return { ...container, securityContext: { ...container.securityContext, appArmorProfile } };
   };

@@ -1,7 +1,7 @@
 import type { Container, EphemeralContainer, Pod } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import type { UpdateRules } from '../../strategy/define.ts';
-import { describeDifference, sameValue } from '../../validation/equality.ts';
+import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type Findings, forbidden, invalid } from '../../validation/errors.ts';
 import { mirrorPodAnnotation } from './annotations.ts';
 import { podQosClass } from './qos.ts';
@@ -27,7 +27,7 @@ export const ephemeralContainersRules: UpdateRules<Pod> = {
       const at = 'spec.ephemeralContainers';
       if (kept === undefined) {
         findings.push(forbidden(at, `existing ephemeral containers "${before.name}" may not be removed\n`));
-      } else if (!sameValue(kept, before)) {
+      } else if (!semanticEqual(kept, before)) {
         const difference = describeDifference(before, kept);
         const detail = `existing ephemeral containers "${before.name}" may not be changed\n${difference}`;
         findings.push(forbidden(at, detail));
@@ -59,7 +59,7 @@ export const resizeRules: UpdateRules<Pod> = {
     const containers = checkResized(findings, next, old, 'containers');
     if (findings.length > 0) return;
     const rest = { ...next.spec, containers, ...(sidecars.length === 0 ? {} : { initContainers: sidecars }) };
-    if (!sameValue(rest, old.spec)) findings.push(forbidden('spec', 'only cpu and memory resources are mutable'));
+    if (!semanticEqual(rest, old.spec)) findings.push(forbidden('spec', 'only cpu and memory resources are mutable'));
   },
 };
 
@@ -80,7 +80,7 @@ function checkResized(findings: Findings, next: Pod, old: Pod, field: 'container
     const isPlainInit = field === 'initContainers' && !isSidecar(container);
     if (!isPlainInit) checkNothingRemoved(findings, container, was, `spec.${field}[${index}].resources`);
     const rest = isPlainInit ? container : withOldComputeResources(container, was);
-    if (!sameValue(rest, was)) findings.push(forbidden('spec', fixedText(field, isPlainInit)));
+    if (!semanticEqual(rest, was)) findings.push(forbidden('spec', fixedText(field, isPlainInit)));
     return rest;
   });
 }

@@ -1,6 +1,6 @@
 import type { Container, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '@wherry/api';
 import { inclusiveRange, type StringMap } from '../../validation/common.ts';
-import { describeDifference, sameValue } from '../../validation/equality.ts';
+import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
 import { checkTolerations } from '../scheduling/constraints.ts';
 import { appArmorAnnotationPrefix, checkPodAnnotations, mirrorPodAnnotation } from './annotations.ts';
@@ -27,9 +27,9 @@ export function checkPodUpdate(findings: Findings, next: Pod, old: Pod): void {
   if (!checkDeadline(findings, spec, oldSpec)) return;
   checkOnlyAddedTolerations(findings, spec.tolerations, oldSpec.tolerations);
   checkOnlyRemovedGates(findings, spec, oldSpec);
-  if (sameValue(spec, oldSpec)) return;
+  if (semanticEqual(spec, oldSpec)) return;
   const rest = withUpdatableOf(findings, spec, oldSpec);
-  if (sameValue(rest, oldSpec)) return;
+  if (semanticEqual(rest, oldSpec)) return;
   const difference = describeDifference(oldSpec, rest);
   findings.push(forbidden('spec', `pod updates may not change fields other than ${updatableFields}\n${difference}`));
 }
@@ -105,7 +105,7 @@ function checkOnlyAddedTolerations(
     next.some((other) => {
       const { tolerationSeconds: _seconds, ...rest } = other;
       const { tolerationSeconds: _oldSeconds, ...oldRest } = toleration;
-      return sameValue(rest, oldRest);
+      return semanticEqual(rest, oldRest);
     });
   if (!old.every(isKept)) {
     const detail = 'existing toleration can not be modified except its tolerationSeconds';
@@ -154,14 +154,14 @@ function withImagesOf(containers: readonly Container[], old: readonly Container[
 /** While gates hold a pod back, where it may run can still be narrowed. */
 function withPlacementOf(findings: Findings, spec: PodSpec, old: PodSpec): PodSpec {
   let rest = spec;
-  if (!sameValue(spec.nodeSelector, old.nodeSelector, 'nodeSelector')) {
+  if (!semanticEqual(spec.nodeSelector, old.nodeSelector, 'nodeSelector')) {
     checkNarrowedSelector(findings, spec.nodeSelector, old.nodeSelector);
     const { nodeSelector: _selector, ...others } = rest;
     rest = old.nodeSelector === undefined ? others : { ...others, nodeSelector: old.nodeSelector };
   }
   const next = spec.affinity?.nodeAffinity;
   const before = old.affinity?.nodeAffinity;
-  if (sameValue(next, before)) return rest;
+  if (semanticEqual(next, before)) return rest;
   checkNarrowedAffinity(findings, next, before);
   const { nodeAffinity: _affinity, ...affinity } = rest.affinity ?? {};
   const kept = before === undefined ? affinity : { ...affinity, nodeAffinity: before };
@@ -204,7 +204,7 @@ function onlyAdds(next: NodeSelectorTerm, old: NodeSelectorTerm): boolean {
   // An empty term matches nothing: adding to it would widen it.
   if (oldExpressions.length + oldFields.length === 0) return expressions.length + fields.length === 0;
   return (
-    sameValue(expressions.slice(0, oldExpressions.length), oldExpressions) &&
-    sameValue(fields.slice(0, oldFields.length), oldFields)
+    semanticEqual(expressions.slice(0, oldExpressions.length), oldExpressions) &&
+    semanticEqual(fields.slice(0, oldFields.length), oldFields)
   );
 }

@@ -1,7 +1,7 @@
 // Which IP families a Service has, and how many addresses: what its client asks for, by what the cluster has.
 import type { ServiceSpec } from '@wherry/api';
 import { type IpFamily, isIpv6 } from '@wherry/formats';
-import { sameValue } from '../../validation/equality.ts';
+import { semanticEqual } from '../../validation/equality.ts';
 import { type Findings, invalid } from '../../validation/errors.ts';
 import { addressFindings } from './cluster-ips.ts';
 import { isHeadless, needsClusterIp } from './types.ts';
@@ -53,8 +53,8 @@ function isLeftAsItIs(spec: ServiceSpec, before: ServiceSpec): boolean {
     spec.ipFamilyPolicy === 'PreferDualStack' &&
     [spec.ipFamilyPolicy, undefined].includes(before.ipFamilyPolicy) &&
     spec.type === before.type &&
-    sameValue(spec.clusterIPs, before.clusterIPs) &&
-    sameValue(spec.ipFamilies, before.ipFamilies)
+    semanticEqual(spec.clusterIPs, before.clusterIPs) &&
+    semanticEqual(spec.ipFamilies, before.ipFamilies)
   );
 }
 
@@ -74,8 +74,8 @@ function given(spec: ServiceSpec, before: ServiceSpec | undefined, policy: strin
     if (isReduced(ipFamilies, old.ipFamilies)) refuse("must be 'SingleStack' to release the secondary IP family");
     return { clusterIPs, ipFamilies };
   }
-  if (before !== undefined && sameValue(clusterIPs, old.clusterIPs)) clusterIPs = clusterIPs.slice(0, 1);
-  if (before !== undefined && sameValue(ipFamilies, old.ipFamilies)) ipFamilies = ipFamilies.slice(0, 1);
+  if (before !== undefined && semanticEqual(clusterIPs, old.clusterIPs)) clusterIPs = clusterIPs.slice(0, 1);
+  if (before !== undefined && semanticEqual(ipFamilies, old.ipFamilies)) ipFamilies = ipFamilies.slice(0, 1);
   const several = (what: string) =>
     `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${what} are specified`;
   if (clusterIPs.length === 2) refuse(several('cluster IPs'));

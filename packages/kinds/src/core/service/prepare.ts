@@ -1,7 +1,7 @@
 // What a Service keeps, loses and is given when it is written, before anything is allocated.
 import type { Service, ServicePort, ServiceSpec } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
-import { sameValue } from '../../validation/equality.ts';
+import { semanticEqual } from '../../validation/equality.ts';
 import { settleFamilies } from './families.ts';
 import {
   isExternallyAccessible,
@@ -46,7 +46,7 @@ function withAddressesOf(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
   const clusterIP = isKept && first === '' ? old.first : first;
   let clusterIPs = isKept && all.length === 0 ? old.all : all;
   // An old client changes the first and sends back what it read of the others.
-  if (clusterIP !== old.first && sameValue(clusterIPs, old.all)) clusterIPs = clusterIP === '' ? [] : [clusterIP];
+  if (clusterIP !== old.first && semanticEqual(clusterIPs, old.all)) clusterIPs = clusterIP === '' ? [] : [clusterIP];
   return {
     ...rest,
     ...(clusterIP === '' ? {} : { clusterIP }),
@@ -73,7 +73,7 @@ function withNodePortsOf(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
 function withoutOtherTypesFields(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
   const drop = new Set<keyof ServiceSpec>();
   const dropSame = (...fields: (keyof ServiceSpec)[]): void => {
-    for (const field of fields) if (sameValue(spec[field], before[field])) drop.add(field);
+    for (const field of fields) if (semanticEqual(spec[field], before[field])) drop.add(field);
   };
   if (needsClusterIp(before) && !needsClusterIp(spec)) {
     dropSame('clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy');

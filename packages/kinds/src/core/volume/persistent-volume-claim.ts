@@ -7,7 +7,7 @@ import {
 import { ageColumn, nameColumn, text, unset, wide } from '../../strategy/columns.ts';
 import { strategyOf } from '../../strategy/define.ts';
 import { checkImmutable, checkName, fieldIsImmutable, type StringMap } from '../../validation/common.ts';
-import { describeDifference, sameValue } from '../../validation/equality.ts';
+import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type Findings, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import { asPrefix, dns1123Subdomain, qualifiedName } from '../../validation/names.ts';
 import { compareQuantities, isNegativeQuantity } from '../../validation/quantities.ts';
@@ -105,7 +105,7 @@ function checkClaimUpdate(findings: Findings, next: PersistentVolumeClaim, old: 
   }
   const isFilledIn = before.storageClassName === undefined && (isMoved || oldAnnotated === undefined);
   const fixed = withChangeableOf(spec, before, isFilledIn, next.status?.phase === 'Bound');
-  if (!sameValue(fixed, before)) {
+  if (!semanticEqual(fixed, before)) {
     const difference = describeDifference(before, fixed);
     const detail =
       'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';

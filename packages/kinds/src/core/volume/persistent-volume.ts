@@ -17,7 +17,7 @@ import {
   fieldIsImmutable,
   notPositive,
 } from '../../validation/common.ts';
-import { describeDifference, sameValue } from '../../validation/equality.ts';
+import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type Findings, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
 import { checkNoBacksteps } from '../../validation/paths.ts';
@@ -257,13 +257,13 @@ function checkVolumeUpdate(findings: Findings, next: PersistentVolumeSpec, old: 
         return [[field, rest]];
       }),
     );
-  if (!sameValue(sourceOf(next), sourceOf(old))) {
+  if (!semanticEqual(sourceOf(next), sourceOf(old))) {
     const difference = describeDifference(sourceOf(old), sourceOf(next));
     const detail = `spec.persistentvolumesource is immutable after creation\n${difference}`;
     findings.push(forbidden('spec.persistentvolumesource', detail));
   }
   checkImmutable(findings, next.volumeMode, old.volumeMode, 'volumeMode');
-  if (old.nodeAffinity !== undefined && !sameValue(next.nodeAffinity, withStableKeys(old.nodeAffinity, next))) {
+  if (old.nodeAffinity !== undefined && !semanticEqual(next.nodeAffinity, withStableKeys(old.nodeAffinity, next))) {
     const detail = `${fieldIsImmutable}, except for updating from beta label to GA`;
     findings.push(invalid('nodeAffinity', next.nodeAffinity, detail));
   }

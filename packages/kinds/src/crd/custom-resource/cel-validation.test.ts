@@ -2,8 +2,8 @@
 import { type ApiObject, fieldErrorText, type JSONSchemaProps } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { testContext } from '../../testing/validation-cases.ts';
-import { structureOf } from '../schema/structural.ts';
-import { customStrategy } from './strategy.ts';
+import { toStructuralSchema } from '../schema/structural.ts';
+import { customResourceStrategy } from './strategy.ts';
 
 const integer: JSONSchemaProps = { type: 'integer' };
 const text: JSONSchemaProps = { type: 'string' };
@@ -46,7 +46,7 @@ const root = ruled({ type: 'object', properties: { spec } }, { rule: 'self.metad
 
 const strategyFor = (schema: JSONSchemaProps) => {
   const version = { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: schema } };
-  return customStrategy(version, structureOf(schema));
+  return customResourceStrategy(version, toStructuralSchema(schema));
 };
 const thing = (fields: object, name = 'a'): ApiObject =>
   ({ apiVersion: 'a.example/v1', kind: 'Thing', metadata: { name }, spec: fields }) as ApiObject;

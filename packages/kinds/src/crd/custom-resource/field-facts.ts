@@ -4,7 +4,7 @@ import { isJsonNumber } from '@wherry/formats';
 import { metadataNode } from '../schema/pruning-defaulting.ts';
 
 /** @param definition a name for error texts */
-export function kindNode(schema: JSONSchemaProps, definition: string): ObjectNode {
+export function customResourceFacts(schema: JSONSchemaProps, definition: string): ObjectNode {
   const own = new Map<string, Field>([
     ['apiVersion', fieldOf('apiVersion', { type: 'string' })],
     ['kind', fieldOf('kind', { type: 'string' })],

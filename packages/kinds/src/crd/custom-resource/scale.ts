@@ -15,7 +15,7 @@ export interface ScaleFields {
   readonly selector: ScaleField | undefined;
 }
 
-export function scaleFieldsOf({ subresources }: CustomResourceDefinitionVersion): ScaleFields | undefined {
+export function parseScaleFields({ subresources }: CustomResourceDefinitionVersion): ScaleFields | undefined {
   const scale = subresources?.scale;
   if (scale === undefined) return undefined;
   const { specReplicasPath, statusReplicasPath, labelSelectorPath = '' } = scale;

@@ -9,16 +9,19 @@ import {
 } from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
 import type { Strategy, UpdateStrategy } from '../../strategy/strategy.ts';
-import { isOwned } from '../../validation/finalizers.ts';
+import { isQualifiedFinalizer } from '../../validation/finalizers.ts';
 import { checkRules, type RuledPlace, ruledPlace, rulesNotChecked } from '../schema/cel-validation.ts';
 import { checkEmbedded, checkRepeated } from '../schema/extension-validation.ts';
-import type { Structure } from '../schema/structural.ts';
+import type { StructuralSchema } from '../schema/structural.ts';
 import { checkValue } from '../schema/value-validation.ts';
 import { customColumns } from './columns.ts';
-import { checkReplicas, type ScaleFields, scaleFieldsOf } from './scale.ts';
+import { checkReplicas, parseScaleFields, type ScaleFields } from './scale.ts';
 
-export function customStrategy(version: CustomResourceDefinitionVersion, structure: Structure): Strategy {
-  const scale = scaleFieldsOf(version);
+export function customResourceStrategy(
+  version: CustomResourceDefinitionVersion,
+  structure: StructuralSchema,
+): Strategy {
+  const scale = parseScaleFields(version);
   const rules = rulesOf(structure);
   const check = (object: ApiObject, old?: ApiObject): FieldError[] => {
     const findings: FieldError[] = [];
@@ -32,7 +35,7 @@ export function customStrategy(version: CustomResourceDefinitionVersion, structu
   };
   return {
     generation: true,
-    anyFinalizer: true,
+    allowUnqualifiedFinalizers: true,
     allowUnconditionalUpdate: false,
     prepareForCreate: (object) => object,
     prepareForUpdate: (next) => next,
@@ -58,7 +61,9 @@ export function customStrategy(version: CustomResourceDefinitionVersion, structu
 
 function finalizerWarnings({ metadata }: ApiObject, old: ApiObject | undefined): readonly string[] {
   const known = old?.metadata?.finalizers ?? [];
-  const added = (metadata?.finalizers ?? []).filter((finalizer) => !known.includes(finalizer) && !isOwned(finalizer));
+  const added = (metadata?.finalizers ?? []).filter(
+    (finalizer) => !known.includes(finalizer) && !isQualifiedFinalizer(finalizer),
+  );
   const advice = 'prefer a domain-qualified finalizer name to avoid accidental conflicts with other finalizer writers';
   return added.map((finalizer) => `metadata.finalizers: ${JSON.stringify(finalizer)}: ${advice}`);
 }
@@ -69,7 +74,7 @@ interface Rules {
   warningsOf(object: ApiObject): readonly string[];
 }
 
-function rulesOf({ schema }: Structure): Rules {
+function rulesOf({ schema }: StructuralSchema): Rules {
   // Many definitions are there, few of their objects are written: expressions are compiled when the first one is.
   let compiled: { readonly place: RuledPlace | undefined } | undefined;
   const warned = new WeakMap<ApiObject, readonly string[]>();
@@ -90,7 +95,7 @@ function rulesOf({ schema }: Structure): Rules {
   };
 }
 
-function statusStrategy(scale: ScaleFields | undefined, structure: Structure, rules: Rules): UpdateStrategy {
+function statusStrategy(scale: ScaleFields | undefined, structure: StructuralSchema, rules: Rules): UpdateStrategy {
   const status = structure.properties.get('status');
   return {
     // A write of the status changes nothing else, not even labels.
@@ -119,7 +124,7 @@ function statusStrategy(scale: ScaleFields | undefined, structure: Structure, ru
   };
 }
 
-function checkIfNew(findings: FieldError[], structure: Structure, next: ApiObject, old: ApiObject): void {
+function checkIfNew(findings: FieldError[], structure: StructuralSchema, next: ApiObject, old: ApiObject): void {
   const found: FieldError[] = [];
   checkRepeated(found, structure, asJson(next));
   if (found.length === 0) return;

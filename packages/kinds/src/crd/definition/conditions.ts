@@ -5,20 +5,20 @@ import type {
   CustomResourceDefinitionNames,
   CustomResourceDefinitionStatus,
 } from '@wherry/api';
-import { sameValue } from '../../validation/equality.ts';
+import { semanticEqual } from '../../validation/equality.ts';
 
 /** Keeps a definition until its objects are gone. */
 export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io';
 
-export type Condition = Omit<CustomResourceDefinitionCondition, 'lastTransitionTime'>;
+export type CrdCondition = Omit<CustomResourceDefinitionCondition, 'lastTransitionTime'>;
 
-export function isTrue({ status }: CustomResourceDefinition, type: string): boolean {
+export function isCrdConditionTrue({ status }: CustomResourceDefinition, type: string): boolean {
   return status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') === true;
 }
 
 /** Its objects can be asked for. */
-export function isServed(definition: CustomResourceDefinition): boolean {
-  return isTrue(definition, 'NamesAccepted') || isTrue(definition, 'Established');
+export function isCrdServed(definition: CustomResourceDefinition): boolean {
+  return isCrdConditionTrue(definition, 'NamesAccepted') || isCrdConditionTrue(definition, 'Established');
 }
 
 /**
@@ -26,17 +26,17 @@ export function isServed(definition: CustomResourceDefinition): boolean {
  * @param others all other definitions of its group
  * @param now RFC 3339
  */
-export function nextStatus(
+export function nextCrdStatus(
   definition: CustomResourceDefinition,
   others: readonly CustomResourceDefinition[],
   now: string,
 ): CustomResourceDefinitionStatus | undefined {
   const { spec, status } = definition;
   const { names, conflict } = acceptNames(spec.names, status?.acceptedNames ?? noNames, others);
-  const established = isTrue(definition, 'Established');
+  const established = isCrdConditionTrue(definition, 'Established');
   let conditions = status?.conditions ?? [];
-  const set = (condition: Condition): void => {
-    conditions = withCondition(conditions, condition, now);
+  const set = (condition: CrdCondition): void => {
+    conditions = withCrdCondition(conditions, condition, now);
   };
   set(conflict ?? { type: 'NamesAccepted', status: 'True', reason: 'NoConflicts', message: 'no conflicts found' });
   if (!established) {
@@ -54,20 +54,20 @@ export function nextStatus(
   const approval = approvalOf(definition);
   if (approval !== undefined) set(approval);
   const next = { ...status, acceptedNames: names, conditions, storedVersions: status?.storedVersions ?? [] };
-  return status !== undefined && sameValue(next, status) ? undefined : next;
+  return status !== undefined && semanticEqual(next, status) ? undefined : next;
 }
 
 /** The list with a condition; the time is that of its last change of status. */
-export function withCondition(
+export function withCrdCondition(
   conditions: readonly CustomResourceDefinitionCondition[],
-  next: Condition,
+  next: CrdCondition,
   now: string,
 ): readonly CustomResourceDefinitionCondition[] {
   const old = conditions.find(({ type }) => type === next.type);
   const lastTransitionTime = old?.status === next.status ? (old.lastTransitionTime ?? now) : now;
   const made = { ...next, lastTransitionTime };
   if (old === undefined) return [...conditions, made];
-  return sameValue(old, made) ? conditions : conditions.map((condition) => (condition === old ? made : condition));
+  return semanticEqual(old, made) ? conditions : conditions.map((condition) => (condition === old ? made : condition));
 }
 
 const noNames: CustomResourceDefinitionNames = { plural: '', kind: '' };
@@ -77,14 +77,14 @@ function acceptNames(
   wanted: CustomResourceDefinitionNames,
   accepted: CustomResourceDefinitionNames,
   others: readonly CustomResourceDefinition[],
-): { readonly names: CustomResourceDefinitionNames; readonly conflict: Condition | undefined } {
+): { readonly names: CustomResourceDefinitionNames; readonly conflict: CrdCondition | undefined } {
   const taken = others.map(({ status }) => status?.acceptedNames ?? noNames);
   const resources = new Set(
     taken.flatMap(({ plural, singular, shortNames = [] }) => [plural, singular, ...shortNames]),
   );
   const kinds = new Set(taken.flatMap(({ kind, listKind }) => [kind, listKind]));
   const names: Record<string, unknown> = { ...accepted };
-  let conflict: Condition | undefined;
+  let conflict: CrdCondition | undefined;
   const refuse = (reason: string, message: string): void => {
     conflict = { type: 'NamesAccepted', status: 'False', reason, message };
   };
@@ -113,7 +113,7 @@ function inUse(name: string | undefined): string {
 export const APPROVAL_ANNOTATION = 'api-approved.kubernetes.io';
 
 /** Whether the Kubernetes project agrees with what is defined in its groups. */
-export function approvalOf({ metadata, spec }: CustomResourceDefinition): Condition | undefined {
+export function approvalOf({ metadata, spec }: CustomResourceDefinition): CrdCondition | undefined {
   if (!isProtectedGroup(spec.group)) return undefined;
   const type = 'KubernetesAPIApprovalPolicyConformant';
   const value = metadata?.annotations?.[APPROVAL_ANNOTATION] ?? '';

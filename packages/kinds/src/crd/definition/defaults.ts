@@ -5,8 +5,8 @@ import { jsonEqual, privateCopy } from '@wherry/formats';
 import { type Findings, invalid } from '../../validation/errors.ts';
 import { checkRules, ruledPlace } from '../schema/cel-validation.ts';
 import { checkEmbedded } from '../schema/extension-validation.ts';
-import { Settling } from '../schema/pruning-defaulting.ts';
-import { structureOf } from '../schema/structural.ts';
+import { SchemaCoercer } from '../schema/pruning-defaulting.ts';
+import { toStructuralSchema } from '../schema/structural.ts';
 import { checkValue } from '../schema/value-validation.ts';
 
 export function checkDefaults(findings: Findings, schema: JSONSchemaProps, path: string): void {
@@ -19,9 +19,9 @@ export function checkDefaults(findings: Findings, schema: JSONSchemaProps, path:
 }
 
 function checkDefault(findings: Findings, schema: JSONSchemaProps, preset: Json, path: string): void {
-  const structure = structureOf(schema);
-  const settling = new Settling('prune');
-  if (!jsonEqual(settling.value(structure, privateCopy(preset)), preset)) {
+  const structure = toStructuralSchema(schema);
+  const coercer = new SchemaCoercer('prune');
+  if (!jsonEqual(coercer.value(structure, privateCopy(preset)), preset)) {
     findings.push(invalid(path, preset, 'must not have unknown fields'));
   }
   const before = findings.length;

@@ -1,13 +1,13 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionStatus } from '@wherry/api';
 import { strategyOf } from '../../strategy/define.ts';
 import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
-import { CLEANUP_FINALIZER, withCondition } from './conditions.ts';
+import { CLEANUP_FINALIZER, withCrdCondition } from './conditions.ts';
 import { unknownFormats } from './format-warnings.ts';
 import { checkDefinitionUpdate, checkNames, checkNewDefinition } from './validation.ts';
 
 export const customResourceDefinitionStrategy = strategyOf<CustomResourceDefinition>({
   validateName: asPrefix(dns1123Subdomain),
-  anyFinalizer: true,
+  allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
   prepareForCreate: (definition) => withStoredVersion({ ...definition, status: newStatus }),
@@ -38,7 +38,7 @@ function withStoredVersion(definition: CustomResourceDefinition): CustomResource
 function markForCleanup(definition: CustomResourceDefinition, now: string): CustomResourceDefinition {
   const { metadata, status = newStatus } = definition;
   const { finalizers = [] } = metadata ?? {};
-  const conditions = withCondition(
+  const conditions = withCrdCondition(
     status.conditions ?? [],
     {
       type: 'Terminating',

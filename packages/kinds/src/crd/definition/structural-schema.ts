@@ -3,7 +3,7 @@
 import type { JSONSchemaProps } from '@wherry/api';
 import { patternProblem } from '@wherry/cel';
 import { ownValue } from '@wherry/formats';
-import { sameValue } from '../../validation/equality.ts';
+import { semanticEqual } from '../../validation/equality.ts';
 import { type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
 import { checkExpressions } from './cel-rules.ts';
 import { checkDefaults } from './defaults.ts';
@@ -116,12 +116,12 @@ const numberOrText: readonly Schema[] = [{ type: 'integer' }, { type: 'string' }
 function checkConditions(findings: Findings, schema: Schema, path: string, structure: Schema): void {
   const { allOf = [], anyOf = [], oneOf = [], not, pattern } = schema;
   // Two ways to write what x-kubernetes-int-or-string means.
-  if (!sameValue(anyOf, numberOrText)) {
+  if (!semanticEqual(anyOf, numberOrText)) {
     for (const [index, one] of anyOf.entries()) checkCondition(findings, one, `${path}.anyOf[${index}]`, structure);
   }
   for (const [index, one] of allOf.entries()) {
     const { anyOf: alternatives, ...rest } = one;
-    const isEither = index === 0 && sameValue(alternatives, numberOrText);
+    const isEither = index === 0 && semanticEqual(alternatives, numberOrText);
     checkCondition(findings, isEither ? rest : one, `${path}.allOf[${index}]`, structure);
   }
   for (const [index, one] of oneOf.entries()) checkCondition(findings, one, `${path}.oneOf[${index}]`, structure);

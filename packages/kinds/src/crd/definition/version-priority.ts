@@ -2,7 +2,7 @@ const kubernetesVersion = /^v(\d+)(?:(alpha|beta)(\d+))?$/;
 const stages = ['alpha', 'beta', undefined];
 
 /** Sorts versions as clients prefer them: v10, v2, v1, v11beta2, v3beta1, v12alpha1, and then whatever else, by name. */
-export function compareVersions(left: string, right: string): number {
+export function compareVersionPriority(left: string, right: string): number {
   const [a, b] = [kubernetesVersion.exec(left), kubernetesVersion.exec(right)];
   if (a === null || b === null) return a === b ? (left < right ? -1 : Number(left !== right)) : a === null ? 1 : -1;
   const parts = ([, major, stage, minor]: RegExpExecArray): readonly number[] => [

@@ -9,7 +9,7 @@ import type {
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { checkRequired } from '../../validation/common.ts';
-import { sameValue } from '../../validation/equality.ts';
+import { semanticEqual } from '../../validation/equality.ts';
 import { duplicate, type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
 import { schemaSizeProblem } from './schema-size.ts';
 import { checkSchema, isList } from './structural-schema.ts';
@@ -100,7 +100,8 @@ interface Place<K extends keyof Version> {
 
 function placesOf<K extends keyof Version>(versions: readonly Version[], field: K, shared: string = field): Place<K>[] {
   const [first] = versions;
-  const isShared = first?.[field] !== undefined && versions.every((version) => sameValue(version[field], first[field]));
+  const isShared =
+    first?.[field] !== undefined && versions.every((version) => semanticEqual(version[field], first[field]));
   return isShared
     ? [{ value: first[field], path: `spec.${shared}`, version: first }]
     : versions.map((version, index) => ({ value: version[field], path: `spec.versions[${index}].${field}`, version }));

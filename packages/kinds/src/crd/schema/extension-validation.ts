@@ -8,10 +8,10 @@ import {
   required,
 } from '@wherry/api';
 import { isObject, type Json, type JsonObject } from '@wherry/formats';
-import type { Structure } from './structural.ts';
+import type { StructuralSchema } from './structural.ts';
 
 /** @param path of the value; '' for a whole object */
-export function checkRepeated(findings: FieldError[], structure: Structure, value: Json, path = ''): void {
+export function checkRepeated(findings: FieldError[], structure: StructuralSchema, value: Json, path = ''): void {
   walk(structure, value, path, (one, part, at) => {
     if (!Array.isArray(part)) return;
     const type = one.schema['x-kubernetes-list-type'];
@@ -21,7 +21,7 @@ export function checkRepeated(findings: FieldError[], structure: Structure, valu
   });
 }
 
-function checkKeys(findings: FieldError[], { schema }: Structure, list: readonly Json[], path: string): void {
+function checkKeys(findings: FieldError[], { schema }: StructuralSchema, list: readonly Json[], path: string): void {
   const stranger = list.findIndex((item) => item !== null && !isObject(item));
   if (stranger !== -1) {
     const detail = 'must be an object for an array of list-type map';
@@ -58,7 +58,7 @@ function canonicalText(value: Json): string {
   );
 }
 
-export function checkEmbedded(findings: FieldError[], structure: Structure, value: Json, path = ''): void {
+export function checkEmbedded(findings: FieldError[], structure: StructuralSchema, value: Json, path = ''): void {
   walk(structure, value, path, (one, part, at) => {
     if (one.isEmbedded && isObject(part)) checkType(findings, part, at);
   });
@@ -80,9 +80,9 @@ function checkType(findings: FieldError[], { apiVersion, kind }: JsonObject, pat
   }
 }
 
-type Visit = (structure: Structure, value: Json, path: string) => void;
+type Visit = (structure: StructuralSchema, value: Json, path: string) => void;
 
-function walk(structure: Structure, value: Json, path: string, visit: Visit): void {
+function walk(structure: StructuralSchema, value: Json, path: string, visit: Visit): void {
   if (typeof value !== 'object' || value === null || !structure.isRuled) return;
   visit(structure, value, path);
   if (Array.isArray(value)) {

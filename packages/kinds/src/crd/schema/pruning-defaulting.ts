@@ -1,7 +1,7 @@
 // Makes a value fit the form of its schema: what is unknown goes, what is missing gets its default.
 import { decodeObject, facts, type ObjectNode } from '@wherry/api';
 import { type Json, jsonEqual, privateCopy, setOwn } from '@wherry/formats';
-import type { Structure } from './structural.ts';
+import type { StructuralSchema } from './structural.ts';
 
 type Bag = Record<string, Json>;
 /** A field, a place in a list, or a key of a map. */
@@ -20,10 +20,10 @@ export const metadataNode = ((): ObjectNode => {
 const DEFAULTS_BYTES_MAX = 3 * 1024 * 1024;
 
 /** `prune`: what is missing stays so. */
-export type SettlingMode = 'settle' | 'prune';
+export type CoercionMode = 'prune and default' | 'prune';
 
 /** One walk through an object. Changes it in place; only parts that lose fields are made anew. */
-export class Settling {
+export class SchemaCoercer {
   /** Fields that the schema does not have, as paths. */
   readonly unknown: string[] = [];
   /** The same, of the metadata of embedded objects. */
@@ -36,17 +36,17 @@ export class Settling {
   #fills: boolean;
   #defaultsBytes = 0;
 
-  constructor(mode: SettlingMode = 'settle') {
-    this.#fills = mode === 'settle';
+  constructor(mode: CoercionMode = 'prune and default') {
+    this.#fills = mode === 'prune and default';
   }
 
   /** @param object as a whole: its own apiVersion, kind and metadata are left alone */
-  root(structure: Structure, object: Bag): Bag {
+  root(structure: StructuralSchema, object: Bag): Bag {
     return this.#object(structure, object, true);
   }
 
   /** @param value any part of an object */
-  value(structure: Structure, value: Json): Json {
+  value(structure: StructuralSchema, value: Json): Json {
     if (typeof value !== 'object' || value === null) return value;
     if (!Array.isArray(value)) return this.#object(structure, value as Bag, structure.isEmbedded);
     const { items } = structure;
@@ -63,7 +63,7 @@ export class Settling {
     return list;
   }
 
-  #object(structure: Structure, object: Bag, isWhole: boolean): Bag {
+  #object(structure: StructuralSchema, object: Bag, isWhole: boolean): Bag {
     const { properties, values, keepsUnknown, presets } = structure;
     let dropped: Set<string> | undefined;
     for (const name in object) {
@@ -87,7 +87,7 @@ export class Settling {
     for (const [name, preset] of this.#fills ? presets : []) {
       if (Object.hasOwn(kept, name)) continue;
       this.changed = true;
-      const below = properties.get(name) as Structure;
+      const below = properties.get(name) as StructuralSchema;
       setOwn(kept, name, this.#defaulted(below, preset, name));
     }
     if (isWhole && this.#path.length > 0) this.#embedded(kept);
@@ -95,14 +95,14 @@ export class Settling {
   }
 
   /** What takes the place of a null that may not be; undefined: nothing does. */
-  #instead(structure: Structure): Json | undefined {
+  #instead(structure: StructuralSchema): Json | undefined {
     if (structure.isNullable) return null;
     if (structure.preset === undefined || !this.#fills) return undefined;
     this.changed = true;
     return this.#defaulted(structure, structure.preset, '');
   }
 
-  #defaulted(structure: Structure, preset: Json, name: string): Json {
+  #defaulted(structure: StructuralSchema, preset: Json, name: string): Json {
     this.#defaultsBytes += name.length + JSON.stringify(preset).length + '"":,'.length;
     if (this.#defaultsBytes > DEFAULTS_BYTES_MAX) {
       this.error ??= `the defaults of its schema add more than ${DEFAULTS_BYTES_MAX} bytes`;

@@ -2,14 +2,14 @@
 import type { JSONSchemaProps } from '@wherry/api';
 import type { Json } from '@wherry/formats';
 
-export interface Structure {
+export interface StructuralSchema {
   readonly schema: JSONSchemaProps;
-  readonly properties: ReadonlyMap<string, Structure>;
+  readonly properties: ReadonlyMap<string, StructuralSchema>;
   /** Those of `properties` that have a default. */
   readonly presets: readonly (readonly [name: string, value: Json])[];
   /** Of the values of a map; undefined: there are no keys but `properties`. */
-  readonly values: Structure | undefined;
-  readonly items: Structure | undefined;
+  readonly values: StructuralSchema | undefined;
+  readonly items: StructuralSchema | undefined;
   /** Taken where a null is given that may not be. */
   readonly preset: Json | undefined;
   readonly isNullable: boolean;
@@ -25,21 +25,23 @@ export interface Structure {
 }
 
 export interface Alternatives {
-  readonly anyOf: readonly Structure[];
-  readonly oneOf: readonly Structure[];
-  readonly allOf: readonly Structure[];
-  readonly not: Structure | undefined;
+  readonly anyOf: readonly StructuralSchema[];
+  readonly oneOf: readonly StructuralSchema[];
+  readonly allOf: readonly StructuralSchema[];
+  readonly not: StructuralSchema | undefined;
 }
 
-export function structureOf(schema: JSONSchemaProps): Structure {
-  const properties = new Map(Object.entries(schema.properties ?? {}).map(([name, one]) => [name, structureOf(one)]));
+export function toStructuralSchema(schema: JSONSchemaProps): StructuralSchema {
+  const properties = new Map(
+    Object.entries(schema.properties ?? {}).map(([name, one]) => [name, toStructuralSchema(one)]),
+  );
   const { additionalProperties, items: given } = schema;
-  const items = given === undefined || isList(given) ? undefined : structureOf(given);
+  const items = given === undefined || isList(given) ? undefined : toStructuralSchema(given);
   const values =
     typeof additionalProperties === 'object'
-      ? structureOf(additionalProperties)
+      ? toStructuralSchema(additionalProperties)
       : additionalProperties === true
-        ? structureOf({})
+        ? toStructuralSchema({})
         : undefined;
   const isEmbedded = schema['x-kubernetes-embedded-resource'] === true;
   const listType = schema['x-kubernetes-list-type'];
@@ -68,10 +70,10 @@ function typesOf({ type = '', 'x-kubernetes-int-or-string': isEither }: JSONSche
 function alternativesOf({ anyOf = [], oneOf = [], allOf = [], not }: JSONSchemaProps): Alternatives | undefined {
   if (anyOf.length + oneOf.length + allOf.length === 0 && not === undefined) return undefined;
   return {
-    anyOf: anyOf.map(structureOf),
-    oneOf: oneOf.map(structureOf),
-    allOf: allOf.map(structureOf),
-    not: not === undefined ? undefined : structureOf(not),
+    anyOf: anyOf.map(toStructuralSchema),
+    oneOf: oneOf.map(toStructuralSchema),
+    allOf: allOf.map(toStructuralSchema),
+    not: not === undefined ? undefined : toStructuralSchema(not),
   };
 }
 

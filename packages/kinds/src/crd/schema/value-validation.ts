@@ -13,7 +13,7 @@ import { patternOf, SEARCH_STEPS_MAX } from '@wherry/cel';
 import { isInt64, isJsonNumber, type Json, type JsonObject, jsonEqual } from '@wherry/formats';
 import { formatOf } from './formats.ts';
 import { oldField, oldItems } from './ratcheting.ts';
-import type { Structure } from './structural.ts';
+import type { StructuralSchema } from './structural.ts';
 
 /** With so many findings the rest of a value is not looked at. */
 const FINDINGS_MAX = 100;
@@ -34,7 +34,13 @@ interface Verdict {
  * @param base path of the value; '' for a whole object
  * @param old what it was before an update: parts that were wrong before may stay as they are
  */
-export function checkValue(findings: FieldError[], structure: Structure, value: Json, base = '', old?: Json): void {
+export function checkValue(
+  findings: FieldError[],
+  structure: StructuralSchema,
+  value: Json,
+  base = '',
+  old?: Json,
+): void {
   let verdict: Verdict = { findings: [], matches: 0 };
   try {
     new ValueCheck(base).check(structure, value, verdict);
@@ -59,7 +65,7 @@ class ValueCheck {
     this.#base = base;
   }
 
-  check(structure: Structure, value: Json, verdict: Verdict, old?: Json): void {
+  check(structure: StructuralSchema, value: Json, verdict: Verdict, old?: Json): void {
     const { schema } = structure;
     const known = verdict.findings.length;
     if (known >= FINDINGS_MAX) return;
@@ -128,7 +134,7 @@ class ValueCheck {
     this.#add(verdict, invalidValue(this.#base || '<nil>', '', `"${this.#inner}" ${text}`));
   }
 
-  #checkType({ schema, isNullable, types }: Structure, value: Json, verdict: Verdict): void {
+  #checkType({ schema, isNullable, types }: StructuralSchema, value: Json, verdict: Verdict): void {
     if (types.length === 0) return;
     const type = typeOf(value);
     const fits =
@@ -148,7 +154,7 @@ class ValueCheck {
     } else this.#wrongType(verdict, types.join(','), type);
   }
 
-  #checkText({ schema }: Structure, value: string, verdict: Verdict): void {
+  #checkText({ schema }: StructuralSchema, value: string, verdict: Verdict): void {
     const { maxLength, minLength, format, pattern } = schema;
     if (maxLength !== undefined && lengthExceeds(value, Number(maxLength))) {
       this.#add(verdict, tooLong(this.#path, Number(maxLength)));
@@ -161,7 +167,7 @@ class ValueCheck {
     this.#wrongType(verdict, format, value);
   }
 
-  #checkNumber({ schema }: Structure, value: number | bigint, verdict: Verdict): void {
+  #checkNumber({ schema }: StructuralSchema, value: number | bigint, verdict: Verdict): void {
     const { exclusiveMaximum, exclusiveMinimum } = schema;
     // These are float64, whatever digits their JSON has.
     const multipleOf = schema.multipleOf && Number(schema.multipleOf);
@@ -183,7 +189,7 @@ class ValueCheck {
     verdict.matches += 1;
   }
 
-  #checkList({ schema, items }: Structure, value: readonly Json[], verdict: Verdict, old?: Json): void {
+  #checkList({ schema, items }: StructuralSchema, value: readonly Json[], verdict: Verdict, old?: Json): void {
     const { minItems, maxItems } = schema;
     if (items !== undefined) {
       const before = old === undefined ? undefined : oldItems(schema, old);
@@ -207,7 +213,12 @@ class ValueCheck {
     this.#add(verdict, notSupported(this.#path, value, texts));
   }
 
-  #checkObject({ schema, properties, values }: Structure, value: JsonObject, verdict: Verdict, old?: Json): void {
+  #checkObject(
+    { schema, properties, values }: StructuralSchema,
+    value: JsonObject,
+    verdict: Verdict,
+    old?: Json,
+  ): void {
     const { minProperties, maxProperties, required: needed } = schema;
     if (minProperties !== undefined || maxProperties !== undefined) {
       const size = Object.keys(value).length;
@@ -233,7 +244,7 @@ class ValueCheck {
     }
   }
 
-  #checkAlternatives({ alternatives }: Structure, value: Json, verdict: Verdict): void {
+  #checkAlternatives({ alternatives }: StructuralSchema, value: Json, verdict: Verdict): void {
     const { anyOf, oneOf, allOf, not } = alternatives ?? noAlternatives;
     if (anyOf.length > 0) {
       const verdicts = anyOf.map((one) => this.#verdictOf(one, value));
@@ -265,7 +276,7 @@ class ValueCheck {
     }
   }
 
-  #verdictOf(structure: Structure, value: Json): Verdict {
+  #verdictOf(structure: StructuralSchema, value: Json): Verdict {
     this.#charge(3);
     const verdict: Verdict = { findings: [], matches: 0 };
     this.check(structure, value, verdict);
