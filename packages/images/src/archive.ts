@@ -2,22 +2,22 @@ import { createHash } from 'node:crypto';
 import type { Architecture } from './pause/program.ts';
 import { type LayerEntry, tarPieces } from './tar.ts';
 
-/** An image made from files on this machine. */
+/** An image built from local files. */
 export interface ImageSource {
   /** For example "wherry/echo:1". */
   readonly reference: string;
-  /** Changes whenever the contents do. Kept as a label, so that an image that is there already is not built again. */
+  /** Changes whenever the contents do. Stored as a label, so that an up-to-date image is not rebuilt. */
   readonly contentKey: string;
-  /** Of the programs in it; absent when they fit any engine, or were made for this one. */
+  /** Architecture of the executables in the image. Absent when it has none, or they were built for this engine. */
   readonly architecture?: Architecture;
   readonly config: ImageConfig;
-  /** Lowest first. Called only when the image must be built. Images that share a layer object share its bytes. */
+  /** Base layer first. Called only when the image must be built. Images that share a layer object share its bytes. */
   readonly layers: () => Promise<readonly Layer[]>;
 }
 
 export type Layer = readonly LayerEntry[];
 
-/** The image configuration's own names, as in the OCI image specification. */
+/** Field names are those of the OCI image specification. */
 export interface ImageConfig {
   readonly Entrypoint?: readonly string[];
   readonly Cmd?: readonly string[];
@@ -31,7 +31,7 @@ export interface ImageConfig {
 
 export const contentLabel = 'io.wherry.content';
 
-/** The images as one archive in the layout of `docker save`, in pieces. */
+/** Packs the images into one archive in the `docker save` layout, returned as chunks. */
 export async function imageArchive(
   sources: readonly ImageSource[],
   architecture: Architecture,

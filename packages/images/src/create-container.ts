@@ -13,7 +13,7 @@ interface CreateQuery {
   readonly Image?: string | undefined;
 }
 
-/** `Image` is never set: it makes the type fit dockerode's, which does not know the other two. */
+/** `Image` is never set. It makes the type assignable to dockerode's, which does not declare `_query` and `_body`. */
 interface CreateRequest {
   readonly _query: object;
   readonly _body: object;

@@ -3,7 +3,7 @@ import { contentLabel, type ImageSource, imageArchive } from './archive.ts';
 import type { Architecture } from './pause/program.ts';
 import { ProgressError, readProgress } from './progress.ts';
 
-/** The part of a Docker client that images need; a dockerode `Docker` is one. */
+/** The subset of dockerode's `Docker` that loading images needs. */
 export interface ImageEngine {
   getImage(reference: string): {
     inspect(): Promise<{ readonly Config?: { readonly Labels?: Record<string, string> | null } | null }>;
@@ -14,10 +14,9 @@ export interface ImageEngine {
 }
 
 /**
- * Loads those of the images that the engine lacks or has with other contents, and returns their references. No
- * registry is asked. The engine's own architecture is used, which on a laptop need not be this process's.
- * @throws when the engine refuses the archive or cannot unpack it, with the engine's words; when an image has programs
- *   for another architecture than the engine's
+ * Loads the images that are missing from the engine or out of date, and returns their references. No registry is
+ * contacted. Images are built for the engine's architecture, which may differ from that of this process.
+ * @throws when the engine rejects or cannot unpack the archive, or an image is for another architecture
  */
 export async function ensureImages(engine: ImageEngine, sources: readonly ImageSource[]): Promise<readonly string[]> {
   const present = await Promise.all(sources.map((source) => isPresent(engine, source)));
@@ -34,7 +33,7 @@ export async function ensureImages(engine: ImageEngine, sources: readonly ImageS
     await readProgress(await engine.loadImage(Readable.from(pieces, { objectMode: false })));
   } catch (cause) {
     if (!(cause instanceof ProgressError)) throw cause;
-    // They have their label already, and the next call would take them for present.
+    // Remove images that failed to unpack: they carry the content label, so the next call would skip them.
     const removals = await Promise.allSettled(cause.notUnpacked.map((name) => engine.getImage(name).remove()));
     const left = cause.notUnpacked.filter((_, index) => removals[index]?.status === 'rejected');
     const advice = left.length === 0 ? '' : ` (run "docker rmi --force ${left.join(' ')}" before trying again)`;

@@ -1,8 +1,9 @@
-// The answers of pull, load, import and build. The engine sends status 200 first and reports failures inside the stream.
+// Reads Docker's responses to pull, load, import and build. It sends status 200 first and reports failures in the
+// stream.
 
-/** One JSON line of such a stream. */
+/** One JSON line of a progress stream. */
 export interface ProgressMessage {
-  /** Text to print, as "Loaded image: …" or a build's output. */
+  /** Text to print, such as "Loaded image: …" or build output. */
   readonly stream?: string;
   readonly status?: string;
   /** The layer that `status` is about. */
@@ -15,7 +16,7 @@ export interface ProgressMessage {
 
 /** The engine reported a failure. The message is the engine's own. */
 export class ProgressError extends Error {
-  /** Images that the engine has stored and tagged, and cannot run. */
+  /** Images that the engine stored and tagged but could not unpack. */
   readonly notUnpacked: readonly string[];
 
   constructor(message: string, notUnpacked: readonly string[] = []) {
@@ -26,30 +27,30 @@ export class ProgressError extends Error {
 }
 
 const LINE_CHARACTERS_MAX = 1 << 20;
-/** Of a line that is not JSON, this much is shown. */
+/** How much of a line that is not JSON appears in the error. */
 const SHOWN_CHARACTERS_MAX = 200;
-/** How the containerd image store reports that a loaded image cannot be unpacked: as ordinary output. */
+/** The containerd image store reports an unpack failure as ordinary output, in this form. */
 const unpackFailure = /^Error unpacking image (\S+): /;
 
 /**
  * Reads a progress stream to its end.
- * @param onMessage called for each message that is no failure
- * @throws ProgressError when the engine reports a failure or the stream is no progress stream; the stream's own error
- *   when the connection breaks
+ * @param onMessage called for each message that is not a failure
+ * @throws ProgressError when the engine reports a failure or sends something other than progress messages; the stream's
+ * own error when the connection breaks
  */
 export async function readProgress(
   stream: AsyncIterable<string | Uint8Array>,
   onMessage: (message: ProgressMessage) => void = () => undefined,
 ): Promise<void> {
   const notUnpacked = new Map<string, string>();
-  for await (const line of linesOf(stream)) {
+  for await (const line of readLines(stream)) {
     if (line.trim() === '') continue;
     const message = parse(line);
     if (message.errorDetail !== undefined || message.error) {
       throw new ProgressError(message.errorDetail?.message || message.error || 'the engine gives no reason');
     }
     const image = unpackFailure.exec(message.stream ?? '')?.[1];
-    // Other images of the archive may follow.
+    // Keep reading: other images in the archive may follow.
     if (image === undefined) onMessage(message);
     else notUnpacked.set(image, message.stream?.trim() ?? '');
   }
@@ -64,7 +65,7 @@ function parse(line: string): ProgressMessage {
   }
 }
 
-async function* linesOf(stream: AsyncIterable<string | Uint8Array>): AsyncGenerator<string> {
+async function* readLines(stream: AsyncIterable<string | Uint8Array>): AsyncGenerator<string> {
   const decoder = new TextDecoder();
   let pending = '';
   for await (const piece of stream) {

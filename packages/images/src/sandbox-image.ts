@@ -3,8 +3,8 @@ import { pauseElf } from './pause/elf.ts';
 import type { Architecture } from './pause/program.ts';
 
 /**
- * The image of sandboxes and of the containers that hold a virtual node's network: one static executable that waits.
- * It plays the part of upstream's registry.k8s.io/pause, without a registry.
+ * The image of pod sandboxes and of the containers that hold a virtual node's network namespace. It replaces upstream's
+ * pause image and needs no registry.
  */
 export function sandboxImage(architecture: Architecture): ImageSource {
   return {

@@ -3,55 +3,56 @@ import type { Fault } from '@wherry/daemon';
 import type { Containers } from './checks/container-observer.ts';
 import type { StoreHash } from './checks/store-hashes.ts';
 
-/** A process of the cluster, as the lab sees it. */
+/** A daemon of the cluster. */
 export interface Member {
   /** For example `store-2`, `kubelet-node-1`. */
   readonly name: string;
   /** For example `store`, `scheduler`. */
   readonly kind: string;
-  /** The node that it serves. */
+  /** The node that it runs on, for kubelets and proxies. */
   readonly node?: string;
-  /** `host:port` of its doors. */
+  /** `host:port` of each listener. */
   readonly addresses: readonly string[];
   readonly state: 'running' | 'paused' | 'gone';
-  /** Among its kind, where there is one. */
+  /** Whether it is the leader of its kind. False for kinds that elect none. */
   readonly leader: boolean;
 }
 
-/** What the lab does to a cluster; the command line brings it, for it starts and finds the processes. */
+/** The operations that the lab needs on a cluster. The CLI implements them, because it manages the processes. */
 export interface LabCluster {
   readonly name: string;
-  /** Where an experiment may put files: `{{folder}}` in its commands. */
+  /** A scratch folder for experiments: `{{folder}}` in their commands. */
   readonly folder: string;
   members(): Promise<readonly Member[]>;
-  /** As a crash would. */
+  /** Kills the daemon without a graceful shutdown. */
   kill(member: string): Promise<void>;
-  /** Gives a member of the store that does not run another address for the others, who are told nothing. */
+  /** Gives a stopped store member a new peer address without telling the other members. */
   readdress(member: string): Promise<void>;
   pause(member: string): Promise<void>;
   resume(member: string): Promise<void>;
-  /** Does nothing where it runs. */
+  /** Does nothing if the daemon is running. */
   start(member: string): Promise<void>;
-  /** Kubelet, proxy and all containers, as a power cut would. */
+  /** Kills the node's kubelet, proxy and containers, like a power failure. */
   killNode(node: string): Promise<void>;
   startNode(node: string): Promise<void>;
-  /** Pulls a node's network cable, or puts it back. */
+  /** Connects a node to the cluster network, or disconnects it. */
   plug(node: string, connected: boolean): Promise<void>;
   /**
-   * Breaks a daemon from inside.
-   * @returns the fault's id there @throws Error when the daemon was started without that ability
+   * Injects a fault into a daemon.
+   * @returns the fault's ID in that daemon
+   * @throws Error when the daemon runs without --enable-fault-injection
    */
   inject(member: string, fault: Fault, owner: string, forMs: number): Promise<string>;
-  /** Does nothing when the fault, or the daemon, is gone. */
+  /** Removes an injected fault. Does nothing if the fault or the daemon is gone. */
   withdraw(member: string, id: string): Promise<void>;
-  /** Runs a command of `wherry` on this cluster. */
+  /** Runs a `wherry` command against this cluster. */
   command(words: readonly string[]): Promise<{ readonly code: number; readonly output: string }>;
-  /** An administrator's way to the API. */
+  /** An admin connection to the API server. */
   connection(): Promise<ServerConnection>;
-  /** Of the store's members that answer, all at one revision. */
+  /** Hashes of the store members that respond, all at one revision. */
   readonly storeHashes?: () => Promise<readonly StoreHash[]>;
-  /** Those of all pods, where one engine has them. */
+  /** The containers of all pods, if a single engine runs them. */
   containers?(): Containers | undefined;
-  /** Path of the logs of each daemon that ever ran, API servers' audit logs among them. */
+  /** Log files of every daemon that has run, including the API servers' audit logs. */
   logs(): Promise<readonly { readonly member: string; readonly path: string }[]>;
 }

@@ -11,8 +11,8 @@ export { type FaultStep, killsEngine, planFault } from './faults/plan.ts';
 export { planInCompose, planOnHost } from './faults/plan-outside.ts';
 export { checkRequest, type FaultName, type FaultRequest, faultNames, isFaultName } from './faults/request.ts';
 export { NumberedWriter } from './load/numbered-writer.ts';
-export { type Breakable, type DoneStep, perform, undo } from './perform.ts';
-export { storyOf, Writers, withCauses } from './record/causes.ts';
+export { type FaultTarget, type DoneStep, perform, undo } from './perform.ts';
+export { causalChain, Writers, withCauses } from './record/causes.ts';
 export type { TimelineEvent } from './record/event.ts';
 export { followLogs } from './record/follow-logs.ts';
 export { readLogs } from './record/read-logs.ts';
@@ -20,4 +20,4 @@ export { type PageAssets, renderLive, renderReport } from './report/render-repor
 export { describeFault, describeStep } from './run/describe.ts';
 export type { RunResult, StepResult } from './run/result.ts';
 export { type Faults, runExperiment } from './run/run-experiment.ts';
-export { startEnded } from './run/start-ended.ts';
+export { restartExitedDaemons } from './run/start-ended.ts';

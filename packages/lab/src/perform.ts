@@ -2,55 +2,57 @@ import type { LabCluster } from './cluster.ts';
 import { beginLoss, endLoss } from './faults/packet-loss.ts';
 import type { FaultStep } from './faults/plan.ts';
 
-/** What steps are done to. Processes can be broken everywhere; of the rest a place has what its plans ask for. */
-export interface Breakable
+/**
+ * What fault steps act on. Every environment can kill and pause processes; the rest only where its planner uses them.
+ */
+export interface FaultTarget
   extends Pick<LabCluster, 'kill' | 'start' | 'pause' | 'resume'>,
     Partial<Pick<LabCluster, 'readdress' | 'killNode' | 'startNode' | 'plug' | 'inject' | 'withdraw'>> {
   killEngine?(): Promise<void>;
-  /** Does nothing where it runs. */
+  /** Does nothing if the engine is running. */
   startEngine?(): Promise<void>;
-  /** Runs `nft` in a member's network; does nothing when that is gone. */
+  /** Runs `nft` in a member's network namespace. Does nothing if the namespace is gone. */
   nft?(member: string, script: string): Promise<void>;
 }
 
-/** A step that has been done, with what undoing it needs. */
+/** A performed step, with the data needed to undo it. */
 export interface DoneStep {
   readonly step: FaultStep;
-  /** Of a fault inside a daemon. */
+  /** The ID of a fault injected into a daemon. */
   readonly id?: string;
 }
 
-export async function perform(cluster: Breakable, step: FaultStep, owner: string, forMs: number): Promise<DoneStep> {
+export async function perform(cluster: FaultTarget, step: FaultStep, owner: string, forMs: number): Promise<DoneStep> {
   switch (step.act) {
     case 'kill':
       await cluster.kill(step.member);
       return { step };
     case 'move':
       await cluster.kill(step.member);
-      await able(cluster.readdress)(step.member);
+      await required(cluster.readdress)(step.member);
       return { step };
     case 'pause':
       await cluster.pause(step.member);
       return { step };
     case 'killNode':
-      await able(cluster.killNode)(step.node);
+      await required(cluster.killNode)(step.node);
       return { step };
     case 'unplug':
-      await able(cluster.plug)(step.node, false);
+      await required(cluster.plug)(step.node, false);
       return { step };
     case 'killEngine':
-      await able(cluster.killEngine)();
+      await required(cluster.killEngine)();
       return { step };
     case 'lose':
-      await able(cluster.nft)(step.member, beginLoss(step.loss, forMs));
+      await required(cluster.nft)(step.member, beginLoss(step.loss, forMs));
       return { step };
     case 'inject':
-      return { step, id: await able(cluster.inject)(step.member, step.fault, owner, forMs) };
+      return { step, id: await required(cluster.inject)(step.member, step.fault, owner, forMs) };
   }
 }
 
-/** Puts things back as they were, whether or not the fault ever came to be. */
-export async function undo(cluster: Breakable, { step, id }: DoneStep): Promise<void> {
+/** Reverts a step. Safe to call even if the step never ran. */
+export async function undo(cluster: FaultTarget, { step, id }: DoneStep): Promise<void> {
   switch (step.act) {
     case 'kill':
     case 'move':
@@ -58,21 +60,21 @@ export async function undo(cluster: Breakable, { step, id }: DoneStep): Promise<
     case 'pause':
       return cluster.resume(step.member);
     case 'killNode':
-      return able(cluster.startNode)(step.node);
+      return required(cluster.startNode)(step.node);
     case 'unplug':
-      return able(cluster.plug)(step.node, true);
+      return required(cluster.plug)(step.node, true);
     case 'killEngine':
-      return able(cluster.startEngine)();
+      return required(cluster.startEngine)();
     case 'lose':
-      return able(cluster.nft)(step.member, endLoss(step.loss));
+      return required(cluster.nft)(step.member, endLoss(step.loss));
     case 'inject':
-      if (id !== undefined) await able(cluster.withdraw)(step.member, id);
-      // Some disks' faults end their store.
+      if (id !== undefined) await required(cluster.withdraw)(step.member, id);
+      // Some disk faults make the store exit.
       if (step.fault.kind === 'disk') await cluster.start(step.member);
   }
 }
 
-function able<T>(ability: T | undefined): T {
-  if (ability === undefined) throw new Error('A step was planned for a place where it cannot be done');
-  return ability;
+function required<T>(operation: T | undefined): T {
+  if (operation === undefined) throw new Error('A fault step was planned that this environment does not support');
+  return operation;
 }

@@ -1,11 +1,12 @@
+// Upstream: staging/src/k8s.io/cluster-bootstrap/token/jws/jws.go.
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
 /** HMAC keys are padded with zeros to this length, as upstream's signer does. */
 const KEY_BYTES_MIN = 32;
 
 /**
- * Signs `content` with a bootstrap token: a compact JWS (HS256) whose middle part, the content, is left out (RFC 7515,
- * appendix F). Deterministic, so checking means signing again.
+ * Signs `content` with a bootstrap token: a compact JWS (HS256) with a detached payload (RFC 7515, appendix F). The
+ * signature is deterministic, so it is verified by signing again.
  */
 export function detachedSignature(content: string, tokenId: string, tokenSecret: string): string {
   const encode = (text: string): string => Buffer.from(text).toString('base64url');
@@ -19,7 +20,7 @@ export function detachedSignature(content: string, tokenId: string, tokenSecret:
   return `${header}..${mac}`;
 }
 
-/** Whether `signature` was made of this content by whoever knows the token. */
+/** Whether `signature` is the signature of `content` with this bootstrap token. */
 export function isDetachedSignature(signature: string, content: string, tokenId: string, tokenSecret: string): boolean {
   const [given, expected] = [signature, detachedSignature(content, tokenId, tokenSecret)].map((text) =>
     Buffer.from(text),

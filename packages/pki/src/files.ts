@@ -3,36 +3,38 @@ import { mkdir, open, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Pair } from './examine.ts';
 
-/** @returns undefined when there is neither certificate nor key; half a pair is reported as unreadable by `examine` */
+/**
+ * @returns undefined when both files are missing. If only one is, `checkCertificate` reports the pair as unreadable.
+ */
 export async function readPair(folder: string, name: string): Promise<Pair | undefined> {
   const [cert, key] = await Promise.all([
-    readIfThere(join(folder, `${name}.crt`)),
-    readIfThere(join(folder, `${name}.key`)),
+    readIfExists(join(folder, `${name}.crt`)),
+    readIfExists(join(folder, `${name}.key`)),
   ]);
   return cert === undefined && key === undefined ? undefined : { cert: cert ?? '', key: key ?? '' };
 }
 
 export async function writePair(folder: string, name: string, pair: Pair): Promise<void> {
-  await writeWhole(join(folder, `${name}.key`), pair.key, 0o600);
-  await writeWhole(join(folder, `${name}.crt`), pair.cert, 0o644);
+  await writeAtomically(join(folder, `${name}.key`), pair.key, 0o600);
+  await writeAtomically(join(folder, `${name}.crt`), pair.cert, 0o644);
 }
 
-/** A reader sees the old file or the new one, never half of one. */
-export async function writeWhole(path: string, text: string, mode: number, flush = false): Promise<void> {
+/** Writes a temporary file and renames it, so a reader never sees a partial file. */
+export async function writeAtomically(path: string, text: string, mode: number, flush = false): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-  const draft = `${path}.${randomUUID()}`;
-  await writeFile(draft, text, { mode, flush });
-  await rename(draft, path);
+  const temporary = `${path}.${randomUUID()}`;
+  await writeFile(temporary, text, { mode, flush });
+  await rename(temporary, path);
 }
 
-/** For what cannot be made again: also a power failure leaves the old file or the new one. */
+/** Like `writeAtomically`, and also survives a power failure. For files that cannot be regenerated. */
 export async function writeDurably(path: string, text: string, mode: number): Promise<void> {
-  await writeWhole(path, text, mode, true);
+  await writeAtomically(path, text, mode, true);
   const folder = await open(dirname(path));
   await folder.sync().finally(() => folder.close());
 }
 
-export async function readIfThere(path: string): Promise<string | undefined> {
+export async function readIfExists(path: string): Promise<string | undefined> {
   try {
     return await readFile(path, 'utf8');
   } catch (error) {

@@ -1,13 +1,13 @@
-// The certificate library looks its parts up through reflection metadata, which must exist before it loads.
+// @peculiar/x509 needs reflection metadata, which must be installed before it loads.
 import 'reflect-metadata';
 import { webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
 import type { Pair } from './examine.ts';
-import type { CertificateWish } from './wish.ts';
+import type { CertificateSpec } from './wish.ts';
 
 export const AUTHORITY_DAYS = 3650;
 export const CERTIFICATE_DAYS = 365;
-/** Certificates begin a little earlier than now, for hosts whose clocks are behind. */
+/** notBefore is backdated by this much, for hosts whose clocks are behind. */
 const CLOCK_SKEW_MS = 5 * 60_000;
 const DAY_MS = 24 * 3_600_000;
 const SERIAL_BYTES = 16;
@@ -21,7 +21,7 @@ const tokenKey = {
   hash: 'SHA-256',
 } as const;
 
-/** Something that can sign: an authority's certificate and its key. */
+/** A CA certificate and its private key. */
 export interface Issuer {
   readonly certificate: x509.X509Certificate;
   readonly key: webcrypto.CryptoKey;
@@ -36,12 +36,12 @@ export async function loadIssuer(pair: Pair): Promise<Issuer> {
   };
 }
 
-/** Makes a fresh key and a certificate for it; self-signed (an authority) when `issuer` is undefined. */
+/** Generates a key and issues a certificate for it. Without `issuer` the result is a self-signed CA. */
 export async function issue(
-  wish: CertificateWish,
+  spec: CertificateSpec,
   issuer: Issuer | undefined,
   nowMs: number,
-  lastsMs = (issuer === undefined ? AUTHORITY_DAYS : CERTIFICATE_DAYS) * DAY_MS,
+  validityMs = (issuer === undefined ? AUTHORITY_DAYS : CERTIFICATE_DAYS) * DAY_MS,
 ): Promise<Pair> {
   const keys = await newKeys();
   const isAuthority = issuer === undefined;
@@ -56,21 +56,21 @@ export async function issue(
     await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
     await x509.AuthorityKeyIdentifierExtension.create(issuer?.certificate.publicKey ?? keys.publicKey),
   ];
-  if (wish.usages.length > 0) {
+  if (spec.usages.length > 0) {
     const purposes = { server: x509.ExtendedKeyUsage.serverAuth, client: x509.ExtendedKeyUsage.clientAuth };
-    extensions.push(new x509.ExtendedKeyUsageExtension(wish.usages.map((usage) => purposes[usage])));
+    extensions.push(new x509.ExtendedKeyUsageExtension(spec.usages.map((usage) => purposes[usage])));
   }
   const names = [
-    ...wish.dnsNames.map((value) => ({ type: 'dns' as const, value })),
-    ...wish.ipAddresses.map((value) => ({ type: 'ip' as const, value })),
+    ...spec.dnsNames.map((value) => ({ type: 'dns' as const, value })),
+    ...spec.ipAddresses.map((value) => ({ type: 'ip' as const, value })),
   ];
   if (names.length > 0) extensions.push(new x509.SubjectAlternativeNameExtension(names));
   const certificate = await x509.X509CertificateGenerator.create({
     serialNumber: newSerialNumber(),
-    subject: [...wish.organizations.map((name) => ({ O: [name] })), { CN: [wish.commonName] }],
-    issuer: issuer?.certificate.subjectName.toJSON() ?? [{ CN: [wish.commonName] }],
+    subject: [...spec.organizations.map((name) => ({ O: [name] })), { CN: [spec.commonName] }],
+    issuer: issuer?.certificate.subjectName.toJSON() ?? [{ CN: [spec.commonName] }],
     notBefore: new Date(nowMs - CLOCK_SKEW_MS),
-    notAfter: new Date(nowMs + lastsMs),
+    notAfter: new Date(nowMs + validityMs),
     publicKey: keys.publicKey,
     signingKey: issuer?.key ?? keys.privateKey,
     signingAlgorithm: signature,
@@ -94,7 +94,7 @@ async function privatePem(key: webcrypto.CryptoKey): Promise<string> {
   return `${x509.PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', key), 'PRIVATE KEY')}\n`;
 }
 
-/** Positive and unpredictable, as RFC 5280 asks. */
+/** A positive, unpredictable serial number (RFC 5280, section 4.1.2.2). */
 function newSerialNumber(): string {
   const bytes = webcrypto.getRandomValues(new Uint8Array(SERIAL_BYTES));
   bytes[0] = ((bytes[0] ?? 0) & 0x7f) | 0x40;

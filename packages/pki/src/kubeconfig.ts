@@ -1,7 +1,7 @@
 import type { Pair } from './examine.ts';
 
 export interface KubeconfigOptions {
-  /** Name of cluster, context and user entry. */
+  /** Name of the cluster and context entries. */
   readonly cluster: string;
   readonly user: string;
   /** URL of the API server. */
@@ -10,7 +10,7 @@ export interface KubeconfigOptions {
   readonly identity: Pair;
 }
 
-/** A kubeconfig of one cluster, one user and one context, with everything inside: it can be copied to another host. */
+/** A kubeconfig with one cluster, user and context. Credentials are embedded, so it can be copied to another host. */
 export function renderKubeconfig(options: KubeconfigOptions): string {
   const encode = (text: string): string => Buffer.from(text).toString('base64');
   const [cluster, user] = [options.cluster, options.user].map(yamlName);

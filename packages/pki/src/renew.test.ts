@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { listTree, renew } from './renew.ts';
 import { ensureTree } from './tree.ts';
-import { controlPlaneWishes } from './wish.ts';
+import { controlPlaneCertificates } from './wish.ts';
 
 const nowMs = Date.parse('2030-01-01T00:00:00Z');
-const wishes = controlPlaneWishes({
+const specs = controlPlaneCertificates({
   ipAddresses: ['192.0.2.1'],
   dnsNames: ['api.test'],
   serviceIp: '10.96.0.1',
@@ -19,7 +19,7 @@ const read = async (name: string) => new X509Certificate(await readFile(join(fol
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wherry-renew-'));
-  await ensureTree(folder, wishes, nowMs);
+  await ensureTree(folder, specs, nowMs);
 });
 afterAll(() => rm(folder, { recursive: true }));
 
@@ -39,7 +39,7 @@ test('a renewed certificate is the one before with a new key and another end', a
     expect(Date.parse(after.validTo)).toBe(nowMs + 60_000);
   }
   // All that is wished for, and soon at its end: so it is made again.
-  const made = await ensureTree(folder, wishes, nowMs);
+  const made = await ensureTree(folder, specs, nowMs);
   expect(made.map(({ name }) => name).sort()).toEqual(['apiserver', 'clients/admin', 'etcd/server']);
   expect(made[0]?.reason).toContain('ends soon');
 });

@@ -2,51 +2,51 @@ import { X509Certificate } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readPair, writePair } from './files.ts';
-import { type AuthorityName, authorities, type CertificateWish } from './wish.ts';
+import { type AuthorityName, authorities, type CertificateSpec } from './wish.ts';
 
-export interface Listed {
+export interface CertificateInfo {
   /** Path below `pki/`, without `.crt`. */
   readonly name: string;
   readonly endsAtMs: number;
-  /** Undefined for an authority, and for what none of ours has signed. */
+  /** Undefined for a CA, and for a certificate that none of the cluster's CAs signed. */
   readonly signedBy: AuthorityName | undefined;
 }
 
 const purposes = { '1.3.6.1.5.5.7.3.1': 'server', '1.3.6.1.5.5.7.3.2': 'client' } as const;
 
-/** All certificates of a folder laid out as kubeadm's `pki`, by name. */
-export async function listTree(folder: string): Promise<readonly Listed[]> {
+/** Lists all certificates in a folder with kubeadm's `pki` layout, sorted by name. */
+export async function listTree(folder: string): Promise<readonly CertificateInfo[]> {
   const files = (await readdir(folder, { recursive: true })).filter((file) => file.endsWith('.crt')).sort();
-  const signers = await authoritiesOf(folder);
+  const signers = await readAuthorities(folder);
   return Promise.all(
     files.map(async (file) => {
       const name = file.slice(0, -'.crt'.length);
       const certificate = new X509Certificate((await readPair(folder, name))?.cert ?? '');
-      return { name, endsAtMs: Date.parse(certificate.validTo), signedBy: signerOf(certificate, signers) };
+      return { name, endsAtMs: Date.parse(certificate.validTo), signedBy: findSigner(certificate, signers) };
     }),
   );
 }
 
 /**
- * Makes a certificate anew, with a new key: same subject, names and purposes, from the same authority.
- * @param lastsMs from now
- * @throws Error for an authority, or what none of ours has signed
+ * Reissues a certificate with a new key and the same subject, SANs, usages and CA, as `kubeadm certs renew` does.
+ * @param validityMs counted from now
+ * @throws Error for a CA, or a certificate that none of the cluster's CAs signed
  */
-export async function renew(folder: string, name: string, lastsMs: number, nowMs: number): Promise<void> {
+export async function renew(folder: string, name: string, validityMs: number, nowMs: number): Promise<void> {
   const pair = await readPair(folder, name);
   if (pair === undefined) throw new Error(`There is no certificate ${join(folder, name)}.crt`);
   const certificate = new X509Certificate(pair.cert);
-  const signedBy = signerOf(certificate, await authoritiesOf(folder));
+  const signedBy = findSigner(certificate, await readAuthorities(folder));
   const signer = signedBy === undefined ? undefined : await readPair(folder, signedBy);
   if (signedBy === undefined || signer === undefined) {
-    throw new Error(`Cannot renew ${join(folder, name)}.crt: it is an authority, or signed by none that is here`);
+    throw new Error(`Cannot renew ${join(folder, name)}.crt: it is an authority, or its authority is not in this folder`);
   }
   const { issue, loadIssuer } = await import('./issue.ts');
-  const wish = wishOf(name, certificate, signedBy);
-  await writePair(folder, name, await issue(wish, await loadIssuer(signer), nowMs, lastsMs));
+  const spec = specFromCertificate(name, certificate, signedBy);
+  await writePair(folder, name, await issue(spec, await loadIssuer(signer), nowMs, validityMs));
 }
 
-async function authoritiesOf(folder: string): Promise<ReadonlyMap<AuthorityName, X509Certificate>> {
+async function readAuthorities(folder: string): Promise<ReadonlyMap<AuthorityName, X509Certificate>> {
   const found = new Map<AuthorityName, X509Certificate>();
   for (const { name } of authorities) {
     const pair = await readPair(folder, name);
@@ -55,7 +55,7 @@ async function authoritiesOf(folder: string): Promise<ReadonlyMap<AuthorityName,
   return found;
 }
 
-function signerOf(
+function findSigner(
   certificate: X509Certificate,
   signers: ReadonlyMap<AuthorityName, X509Certificate>,
 ): AuthorityName | undefined {
@@ -66,7 +66,7 @@ function signerOf(
   return undefined;
 }
 
-function wishOf(name: string, certificate: X509Certificate, signedBy: AuthorityName): CertificateWish {
+function specFromCertificate(name: string, certificate: X509Certificate, signedBy: AuthorityName): CertificateSpec {
   const subject = (key: string) =>
     certificate.subject.split('\n').flatMap((line) => (line.startsWith(`${key}=`) ? [line.slice(key.length + 1)] : []));
   const names = (kind: string) =>

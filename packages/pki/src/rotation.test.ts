@@ -3,7 +3,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { advanceRotation, beginRotation, followRotation } from './rotation.ts';
+import { advanceRotation, beginRotation, applyRotationPhase } from './rotation.ts';
 import { ensureTree } from './tree.ts';
 import { authorities, clientIdentities } from './wish.ts';
 
@@ -45,7 +45,7 @@ test("after a crash between an authority's key and its certificate, the same rot
   const before = await started();
   const bundle = await read('ca.crt');
   await advanceRotation(folder);
-  await followRotation(folder);
+  await applyRotationPhase(folder);
   await writeFile(join(folder, 'ca.crt'), bundle);
   expect(await beginRotation(folder, authorities, nowMs)).toBe('reissue');
   expect(before.accepts((await started()).own)).toBe(true);

@@ -2,7 +2,7 @@ import { createHash, createPublicKey, type KeyObject, sign } from 'node:crypto';
 
 export type TokenAlgorithm = 'ES256' | 'RS256';
 
-/** How a key of service account tokens signs. @throws for keys that are neither RSA nor P-256 */
+/** The JWS algorithm for a service account signing key. @throws for keys that are neither RSA nor P-256 */
 export function tokenAlgorithm(key: KeyObject): TokenAlgorithm {
   if (key.asymmetricKeyType === 'ec') return 'ES256';
   if (key.asymmetricKeyType === 'rsa') return 'RS256';
@@ -10,14 +10,14 @@ export function tokenAlgorithm(key: KeyObject): TokenAlgorithm {
   throw new Error(`Cannot use a ${kind} key for service account tokens: RSA or P-256 needed`);
 }
 
-/** Upstream's key id: the hash of the public key's DER form. */
+/** The `kid` as upstream derives it: the SHA-256 of the public key in DER form. */
 export function tokenKeyId(publicKey: KeyObject): string {
   return createHash('sha256')
     .update(publicKey.export({ type: 'spki', format: 'der' }))
     .digest('base64url');
 }
 
-/** A JSON Web Token (RFC 7519) of these claims. */
+/** Signs `claims` as a JSON Web Token (RFC 7519). */
 export function signToken(claims: object, privateKey: KeyObject): string {
   const encode = (part: object) => Buffer.from(JSON.stringify(part)).toString('base64url');
   const header = { alg: tokenAlgorithm(privateKey), kid: tokenKeyId(createPublicKey(privateKey)) };

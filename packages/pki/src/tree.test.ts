@@ -3,11 +3,11 @@ import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { examine } from './examine.ts';
+import { checkCertificate } from './examine.ts';
 import { readPair } from './files.ts';
 import { tokenAlgorithm, tokenKeyId } from './signed-token.ts';
 import { ensureTree } from './tree.ts';
-import { type CertificateWish, controlPlaneWishes, nodeWishes, storeWishes } from './wish.ts';
+import { type CertificateSpec, controlPlaneCertificates, nodeCertificates, storeCertificates } from './wish.ts';
 
 const nowMs = Date.parse('2026-03-01T12:00:00Z');
 const dayMs = 24 * 3_600_000;
@@ -17,7 +17,7 @@ const names = {
   serviceIp: '10.96.0.1',
   clusterDomain: 'cluster.local',
 };
-const wishes = [...controlPlaneWishes(names), ...nodeWishes({ name: 'node-1', ipAddresses: ['172.30.0.11'] })];
+const specs = [...controlPlaneCertificates(names), ...nodeCertificates({ name: 'node-1', ipAddresses: ['172.30.0.11'] })];
 let folder: string;
 
 beforeEach(async () => {
@@ -29,17 +29,17 @@ const certificate = async (name: string): Promise<X509Certificate> =>
   new X509Certificate(await readFile(join(folder, `${name}.crt`), 'utf8'));
 
 test('ensureTree makes kubeadm’s files, and a second run makes nothing', async () => {
-  const made = await ensureTree(folder, wishes, nowMs);
+  const made = await ensureTree(folder, specs, nowMs);
   expect(made.map((one) => one.name).sort()).toEqual(
-    ['ca', 'etcd/ca', 'front-proxy-ca', 'sa', ...wishes.map((wish) => wish.name)].sort(),
+    ['ca', 'etcd/ca', 'front-proxy-ca', 'sa', ...specs.map((spec) => spec.name)].sort(),
   );
-  expect(await ensureTree(folder, wishes, nowMs)).toEqual([]);
+  expect(await ensureTree(folder, specs, nowMs)).toEqual([]);
   expect((await stat(join(folder, 'ca.key'))).mode & 0o777).toBe(0o600);
   expect(await readFile(join(folder, 'sa.pub'), 'utf8')).toContain('BEGIN PUBLIC KEY');
 });
 
 test('service account tokens are signed in the one way that all OpenID Connect clients know', async () => {
-  await ensureTree(folder, wishes, nowMs);
+  await ensureTree(folder, specs, nowMs);
   const key = createPrivateKey(await readFile(join(folder, 'sa.key'), 'utf8'));
   expect(tokenAlgorithm(key)).toBe('RS256');
   expect(tokenKeyId(createPublicKey(key))).toBe(
@@ -48,7 +48,7 @@ test('service account tokens are signed in the one way that all OpenID Connect c
 });
 
 test('the API server’s certificate carries every name clients use', async () => {
-  await ensureTree(folder, wishes, nowMs);
+  await ensureTree(folder, specs, nowMs);
   const apiserver = await certificate('apiserver');
   for (const name of ['kubernetes', 'kubernetes.default.svc.cluster.local', 'localhost', 'host-a']) {
     expect(apiserver.checkHost(name), name).toBe(name);
@@ -64,7 +64,7 @@ test.each([
   { name: 'clients/scheduler', subject: 'CN=system:kube-scheduler', authority: 'ca' },
   { name: 'apiserver-etcd-client', subject: 'CN=kube-apiserver-etcd-client', authority: 'etcd/ca' },
 ])('$name is signed by $authority for its subject', async ({ name, subject, authority }) => {
-  await ensureTree(folder, wishes, nowMs);
+  await ensureTree(folder, specs, nowMs);
   const leaf = await certificate(name);
   expect(leaf.subject).toBe(subject);
   expect(leaf.verify((await certificate(authority)).publicKey)).toBe(true);
@@ -72,13 +72,13 @@ test.each([
 });
 
 test('a new name or a near end renews that certificate alone, and keeps its authority', async () => {
-  await ensureTree(folder, wishes, nowMs);
+  await ensureTree(folder, specs, nowMs);
   const authority = await readFile(join(folder, 'ca.crt'), 'utf8');
-  const moved = controlPlaneWishes({ ...names, ipAddresses: ['172.31.0.1'] });
+  const moved = controlPlaneCertificates({ ...names, ipAddresses: ['172.31.0.1'] });
   expect(await ensureTree(folder, moved, nowMs)).toEqual([{ name: 'apiserver', reason: 'lacks the name 172.31.0.1' }]);
   const late = await ensureTree(
     folder,
-    nodeWishes({ name: 'node-1', ipAddresses: ['172.30.0.11'] }),
+    nodeCertificates({ name: 'node-1', ipAddresses: ['172.30.0.11'] }),
     nowMs + 340 * dayMs,
   );
   expect(late.map((one) => one.name).sort()).toEqual(['nodes/node-1/kubelet', 'nodes/node-1/kubelet-client']);
@@ -86,32 +86,32 @@ test('a new name or a near end renews that certificate alone, and keeps its auth
 });
 
 test('an authority that does not fit is refused, not replaced', async () => {
-  await ensureTree(folder, wishes, nowMs);
+  await ensureTree(folder, specs, nowMs);
   await writeFile(join(folder, 'ca.key'), await readFile(join(folder, 'apiserver.key'), 'utf8'));
-  await expect(ensureTree(folder, wishes, nowMs)).rejects.toThrow(/Cannot use .*ca\.crt: key of another certificate/);
+  await expect(ensureTree(folder, specs, nowMs)).rejects.toThrow(/Cannot use .*ca\.crt: key of another certificate/);
 });
 
 test('examine names the reason', async () => {
-  await ensureTree(folder, wishes, nowMs);
+  await ensureTree(folder, specs, nowMs);
   const pair = await readPair(folder, 'clients/dns');
   const ca = await readFile(join(folder, 'ca.crt'), 'utf8');
   const etcdCa = await readFile(join(folder, 'etcd/ca.crt'), 'utf8');
-  const wish = wishes.find((one) => one.name === 'clients/dns') as CertificateWish;
-  expect(examine(wish, pair, ca, nowMs)).toEqual({ fits: true });
-  expect(examine(wish, undefined, ca, nowMs)).toEqual({ fits: false, reason: 'missing' });
-  expect(examine(wish, pair, etcdCa, nowMs)).toEqual({ fits: false, reason: 'signed by another authority' });
-  expect(examine({ ...wish, commonName: 'system:dns' }, pair, ca, nowMs)).toEqual({
+  const spec = specs.find((one) => one.name === 'clients/dns') as CertificateSpec;
+  expect(checkCertificate(spec, pair, ca, nowMs)).toEqual({ fits: true });
+  expect(checkCertificate(spec, undefined, ca, nowMs)).toEqual({ fits: false, reason: 'missing' });
+  expect(checkCertificate(spec, pair, etcdCa, nowMs)).toEqual({ fits: false, reason: 'signed by another authority' });
+  expect(checkCertificate({ ...spec, commonName: 'system:dns' }, pair, ca, nowMs)).toEqual({
     fits: false,
     reason: 'other subject',
   });
-  expect(examine(wish, pair, ca, nowMs + 400 * dayMs)).toMatchObject({
+  expect(checkCertificate(spec, pair, ca, nowMs + 400 * dayMs)).toMatchObject({
     fits: false,
     reason: expect.stringContaining('expired'),
   });
 });
 
 test('a store member on a host of its own has its own pairs, which only the store’s authority signs', async () => {
-  await ensureTree(folder, storeWishes({ name: 'host-2', ipAddresses: ['192.0.2.12'], dnsNames: ['host-2'] }), nowMs);
+  await ensureTree(folder, storeCertificates({ name: 'host-2', ipAddresses: ['192.0.2.12'], dnsNames: ['host-2'] }), nowMs);
   const authority = await certificate('etcd/ca');
   for (const door of ['server', 'peer']) {
     const leaf = await certificate(`etcd/host-2/${door}`);

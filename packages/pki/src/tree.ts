@@ -1,72 +1,72 @@
 import { join } from 'node:path';
-import { examine, type Pair, RENEW_BEFORE_END_MS } from './examine.ts';
-import { readIfThere, readPair, writePair, writeWhole } from './files.ts';
-import { followRotation } from './rotation.ts';
-import { type AuthorityName, authorities, type CertificateWish } from './wish.ts';
+import { checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS } from './examine.ts';
+import { readIfExists, readPair, writePair, writeAtomically } from './files.ts';
+import { applyRotationPhase } from './rotation.ts';
+import { type AuthorityName, authorities, type CertificateSpec } from './wish.ts';
 
-export interface Made {
+export interface IssuedCertificate {
   readonly name: string;
   readonly reason: string;
 }
 
 /**
- * Makes what is missing or no longer fits in a folder laid out as kubeadm's `/etc/kubernetes/pki`, and touches nothing
- * else. An authority is never replaced silently: one that does not fit any more is an error, because everything it
- * signed would stop being trusted.
- * @returns what was made, and why
+ * Issues the certificates that are missing or no longer match their spec, in a folder laid out like kubeadm's
+ * `/etc/kubernetes/pki`. An unusable CA is an error and is never replaced, because everything it signed would stop
+ * being trusted.
+ * @returns what was issued, and why
  */
 export async function ensureTree(
   folder: string,
-  wishes: readonly CertificateWish[],
+  specs: readonly CertificateSpec[],
   nowMs: number,
-): Promise<readonly Made[]> {
-  // An authority that is being replaced may serve to its last day.
-  const marginMs = (await followRotation(folder)) ? 0 : RENEW_BEFORE_END_MS;
-  const made: Made[] = [];
+): Promise<readonly IssuedCertificate[]> {
+  // A CA that is being rotated may be used until it expires.
+  const marginMs = (await applyRotationPhase(folder)) ? 0 : RENEW_BEFORE_EXPIRY_MS;
+  const issued: IssuedCertificate[] = [];
   const issuers = new Map<AuthorityName, Pair>();
-  // The library that signs takes a while to load, and most starts have nothing to sign.
+  // Loaded lazily: @peculiar/x509 is slow to load, and most starts issue nothing.
   const signer = (): Promise<typeof import('./issue.ts')> => import('./issue.ts');
   await Promise.all([
-    ...authorities.map(async (wish) => {
-      const name = wish.name as AuthorityName;
+    ...authorities.map(async (spec) => {
+      const name = spec.name as AuthorityName;
       const found = await readPair(folder, name);
-      const verdict = examine(wish, found, undefined, nowMs, marginMs);
-      if (!verdict.fits && found !== undefined)
-        throw new Error(`Cannot use ${join(folder, name)}.crt: ${verdict.reason} (see docs/certificates.md)`);
-      const pair = found ?? (await (await signer()).issue(wish, undefined, nowMs));
+      const check = checkCertificate(spec, found, undefined, nowMs, marginMs);
+      if (!check.fits && found !== undefined)
+        throw new Error(`Cannot use ${join(folder, name)}.crt: ${check.reason} (see docs/certificates.md)`);
+      const pair = found ?? (await (await signer()).issue(spec, undefined, nowMs));
       issuers.set(name, pair);
-      if (verdict.fits) return;
+      if (check.fits) return;
       await writePair(folder, name, pair);
-      made.push({ name, reason: verdict.reason });
+      issued.push({ name, reason: check.reason });
     }),
-    ensureSigningKeys(folder, made, signer),
+    ensureSigningKeys(folder, issued, signer),
   ]);
   await Promise.all(
-    wishes.map(async (wish) => {
-      const issuer = wish.signedBy === 'itself' ? undefined : issuers.get(wish.signedBy);
+    specs.map(async (spec) => {
+      const issuer = spec.signedBy === 'itself' ? undefined : issuers.get(spec.signedBy);
       if (issuer === undefined)
-        throw new Error(`Cannot make certificate ${wish.name}: authority ${wish.signedBy} is unknown`);
-      const verdict = examine(wish, await readPair(folder, wish.name), issuer.cert, nowMs);
-      if (verdict.fits) return;
+        throw new Error(`Cannot make certificate ${spec.name}: authority ${spec.signedBy} is unknown`);
+      const check = checkCertificate(spec, await readPair(folder, spec.name), issuer.cert, nowMs);
+      if (check.fits) return;
       const { issue, loadIssuer } = await signer();
-      await writePair(folder, wish.name, await issue(wish, await loadIssuer(issuer), nowMs));
-      made.push({ name: wish.name, reason: verdict.reason });
+      await writePair(folder, spec.name, await issue(spec, await loadIssuer(issuer), nowMs));
+      issued.push({ name: spec.name, reason: check.reason });
     }),
   );
-  return made;
+  return issued;
 }
 
 async function ensureSigningKeys(
   folder: string,
-  made: Made[],
+  issued: IssuedCertificate[],
   signer: () => Promise<typeof import('./issue.ts')>,
 ): Promise<void> {
-  const [key, pub] = await Promise.all([readIfThere(join(folder, 'sa.key')), readIfThere(join(folder, 'sa.pub'))]);
+  const [key, pub] = await Promise.all([readIfExists(join(folder, 'sa.key')), readIfExists(join(folder, 'sa.pub'))]);
   if (key !== undefined && pub !== undefined) return;
   if (key !== undefined || pub !== undefined)
     throw new Error(`Cannot use ${join(folder, 'sa.key')}: only one of sa.key and sa.pub is there`);
   const keys = await (await signer()).newSigningKeys();
-  await writeWhole(join(folder, 'sa.key'), keys.key, 0o600);
-  await writeWhole(join(folder, 'sa.pub'), keys.pub, 0o644);
-  made.push({ name: 'sa', reason: 'missing' });
+  await writeAtomically(join(folder, 'sa.key'), keys.key, 0o600);
+  await writeAtomically(join(folder, 'sa.pub'), keys.pub, 0o644);
+  issued.push({ name: 'sa', reason: 'missing' });
 }

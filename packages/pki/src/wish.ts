@@ -1,5 +1,6 @@
+// Upstream: cmd/kubeadm/app/phases/certs/certlist.go.
 /** A certificate that should exist; `name` is its path below `pki/` without `.crt` or `.key`. */
-export interface CertificateWish {
+export interface CertificateSpec {
   readonly name: string;
   readonly commonName: string;
   readonly organizations: readonly string[];
@@ -12,7 +13,7 @@ export interface CertificateWish {
 export type AuthorityName = 'ca' | 'etcd/ca' | 'front-proxy-ca';
 
 export interface ApiserverNames {
-  /** Every address clients may use, beside the fixed ones. */
+  /** Addresses that clients use, in addition to loopback and the Service IP. */
   readonly ipAddresses: readonly string[];
   readonly dnsNames: readonly string[];
   /** First address of the service CIDR. */
@@ -25,7 +26,7 @@ export interface NodeNames {
   readonly ipAddresses: readonly string[];
 }
 
-const authority = (name: AuthorityName, commonName: string): CertificateWish => ({
+const authority = (name: AuthorityName, commonName: string): CertificateSpec => ({
   name,
   commonName,
   organizations: [],
@@ -35,7 +36,7 @@ const authority = (name: AuthorityName, commonName: string): CertificateWish => 
   ipAddresses: [],
 });
 
-const client = (name: string, commonName: string, organizations: readonly string[] = []): CertificateWish => ({
+const client = (name: string, commonName: string, organizations: readonly string[] = []): CertificateSpec => ({
   name,
   commonName,
   organizations,
@@ -45,14 +46,14 @@ const client = (name: string, commonName: string, organizations: readonly string
   ipAddresses: [],
 });
 
-/** The three authorities. Nothing that the cluster CA signs opens the store: it trusts `etcd/ca` alone. */
-export const authorities: readonly CertificateWish[] = [
+/** The three CAs. The store trusts only `etcd/ca`, so no certificate of the cluster CA gives access to it. */
+export const authorities: readonly CertificateSpec[] = [
   authority('ca', 'kubernetes'),
   authority('etcd/ca', 'etcd-ca'),
   authority('front-proxy-ca', 'front-proxy-ca'),
 ];
 
-/** One identity per kind of daemon, with upstream's names, which its bootstrap RBAC rules know. */
+/** One client identity per kind of daemon, with the user names that upstream's bootstrap RBAC rules expect. */
 export const clientIdentities = {
   admin: client('clients/admin', 'kubernetes-admin', ['system:masters']),
   scheduler: client('clients/scheduler', 'system:kube-scheduler'),
@@ -67,15 +68,15 @@ export const clientIdentities = {
 
 export interface StoreNames {
   readonly name: string;
-  /** Where clients and other members reach it, beside loopback. Names survive a change of addresses. */
+  /** Where clients and peers reach the member, in addition to loopback. DNS names survive a change of address. */
   readonly ipAddresses: readonly string[];
   readonly dnsNames: readonly string[];
 }
 
-/** A store member's own two certificates, for members on hosts of their own; members on one host share `etcd/server`. */
-export function storeWishes({ name, ipAddresses, dnsNames }: StoreNames): readonly CertificateWish[] {
-  return (['server', 'peer'] as const).map((door) => ({
-    ...client(`etcd/${name}/${door}`, 'store'),
+/** Server and peer certificates of a store member on its own host. Members that share a host share `etcd/server`. */
+export function storeCertificates({ name, ipAddresses, dnsNames }: StoreNames): readonly CertificateSpec[] {
+  return (['server', 'peer'] as const).map((listener) => ({
+    ...client(`etcd/${name}/${listener}`, 'store'),
     signedBy: 'etcd/ca',
     usages: ['server', 'client'],
     dnsNames: unique(['localhost', ...dnsNames]),
@@ -83,7 +84,7 @@ export function storeWishes({ name, ipAddresses, dnsNames }: StoreNames): readon
   }));
 }
 
-export function controlPlaneWishes(names: ApiserverNames): readonly CertificateWish[] {
+export function controlPlaneCertificates(names: ApiserverNames): readonly CertificateSpec[] {
   const local = { dnsNames: ['localhost'], ipAddresses: ['127.0.0.1', '::1'] };
   const cluster = `kubernetes.default.svc.${names.clusterDomain}`;
   return [
@@ -101,23 +102,23 @@ export function controlPlaneWishes(names: ApiserverNames): readonly CertificateW
       ipAddresses: unique([names.serviceIp, '127.0.0.1', '::1', ...names.ipAddresses]),
     },
     { ...client('scheduler', 'kube-scheduler'), usages: ['server'], ...local },
-    // API servers beside it ask it about new pods.
+    // Serves the admission webhook that API servers on the same host call.
     { ...client('vertical-pod-autoscaler', 'vertical-pod-autoscaler'), usages: ['server'], ...local },
     client('apiserver-kubelet-client', 'kube-apiserver-kubelet-client', ['system:masters']),
     { ...client('front-proxy-client', 'front-proxy-client'), signedBy: 'front-proxy-ca' },
     { ...client('apiserver-etcd-client', 'kube-apiserver-etcd-client'), signedBy: 'etcd/ca' },
     { ...client('etcd/healthcheck-client', 'kube-etcd-healthcheck-client'), signedBy: 'etcd/ca' },
-    // Members dial each other with the certificate they serve, so both usages.
+    // Members dial each other with their serving certificate, so it needs both usages.
     { ...client('etcd/server', 'store'), signedBy: 'etcd/ca', usages: ['server', 'client'], ...local },
     { ...client('etcd/peer', 'store'), signedBy: 'etcd/ca', usages: ['server', 'client'], ...local },
-    // Under the name of its Service, which API servers ask for.
+    // API servers verify it by the name of its Service.
     { ...client('metrics-server', 'metrics-server'), usages: ['server'], dnsNames: ['metrics-server.kube-system.svc'] },
     ...Object.values(clientIdentities),
   ];
 }
 
-/** A node's two certificates: as a client of the API, and as the server that the API server dials for logs and exec. */
-export function nodeWishes(node: NodeNames): readonly CertificateWish[] {
+/** A kubelet's client certificate, and the serving certificate that the API server sees for logs and exec. */
+export function nodeCertificates(node: NodeNames): readonly CertificateSpec[] {
   const identity = client(nodeClientName(node.name), `system:node:${node.name}`, ['system:nodes']);
   return [
     identity,

@@ -1,8 +1,8 @@
-/** Places instructions one after another, and fills jumps in once all labels are known. */
+/** A minimal assembler: appends instructions, and resolves jumps once all labels are known. */
 export class Assembler {
   readonly #bytes: number[] = [];
   readonly #labels = new Map<string, number>();
-  readonly #references: { readonly label: string; readonly at: number; readonly patch: Patch }[] = [];
+  readonly #references: { readonly label: string; readonly offset: number; readonly patch: Patch }[] = [];
 
   emit(...bytes: readonly number[]): this {
     this.#bytes.push(...bytes);
@@ -20,18 +20,20 @@ export class Assembler {
     return this;
   }
 
-  /** Bytes that depend on where `label` ends up: `patch` gets the distance from the first of these bytes to the label. */
+  /**
+   * Reserves `size` bytes that refer to `label`. `patch` computes them from the label's offset relative to the first.
+   */
   reference(label: string, size: number, patch: Patch): this {
-    this.#references.push({ label, at: this.#bytes.length, patch });
+    this.#references.push({ label, offset: this.#bytes.length, patch });
     return this.emit(...new Array<number>(size).fill(0));
   }
 
   finish(): Uint8Array {
-    for (const { label, at, patch } of this.#references) {
+    for (const { label, offset, patch } of this.#references) {
       const target = this.#labels.get(label);
       if (target === undefined) throw new Error(`Cannot jump to label "${label}": it was never placed`);
-      patch(target - at).forEach((byte, index) => {
-        this.#bytes[at + index] = byte & 0xff;
+      patch(target - offset).forEach((byte, index) => {
+        this.#bytes[offset + index] = byte & 0xff;
       });
     }
     return Uint8Array.from(this.#bytes);

@@ -1,6 +1,6 @@
 import { type Architecture, pauseProgram } from './program.ts';
 
-/** A static ELF executable of a few hundred bytes that only waits; see `pauseProgram` for what it does. */
+/** Wraps `pauseProgram` in a static ELF executable of a few hundred bytes. */
 export function pauseElf(architecture: Architecture): Uint8Array {
   const program = pauseProgram(architecture);
   const size = HEADER_BYTES + program.length;

@@ -1,9 +1,10 @@
+// Upstream: build/pause/linux/pause.c.
 import { Assembler } from './assembler.ts';
 
 /**
- * What runs in every sandbox as process 1: it waits for SIGTERM or SIGINT and ends, and reaps the children that a pod
- * with a shared process namespace leaves to it. The signals are blocked and fetched, not handled: a blocked signal is
- * kept even for process 1 (which ignores what it has no handler for), and no restorer trampoline is needed.
+ * Machine code for PID 1 of every sandbox. It exits on SIGTERM or SIGINT, and reaps orphans in a pod that shares its
+ * PID namespace. The signals are blocked and read with rt_sigtimedwait instead of handled: a blocked signal stays
+ * pending even for PID 1 (which ignores signals without a handler), and no restorer trampoline is needed.
  */
 export function pauseProgram(architecture: Architecture): Uint8Array {
   return architecture === 'amd64' ? amd64() : arm64();

@@ -9,14 +9,14 @@ const podUidLabel = 'io.kubernetes.pod.uid';
 const containerLabel = 'io.kubernetes.container.name';
 const RECONNECT_MS = 200;
 
-/** Some of an engine's containers. */
+/** A set of containers on one Docker engine. */
 export interface Containers {
   readonly docker: Docker;
-  /** `name=value`, which they all have. */
+  /** The label that selects them, as `name=value`. */
   readonly label: string;
 }
 
-interface Running {
+interface TrackedRun {
   readonly id: string;
   readonly identity: string;
   readonly podUid: string;
@@ -31,14 +31,14 @@ interface EngineEvent {
 }
 
 /**
- * Watches the containers of pods at the engine itself, past the API and the kubelets. While the engine is away nothing
- * starts; what ended meanwhile is read from the container afterwards.
+ * Records when pod containers start and stop, from Docker's events rather than from the API or the kubelets. Nothing
+ * starts while the engine is down; exits that were missed are read from the containers after reconnecting.
  */
 export class ContainerObserver {
   readonly docker: Docker;
   readonly #label: string;
   readonly #clock: Clock;
-  readonly #runs = new Map<string, Running>();
+  readonly #runs = new Map<string, TrackedRun>();
   readonly #stop = new AbortController();
   #done: Promise<void> | undefined;
 
@@ -57,7 +57,7 @@ export class ContainerObserver {
     await this.#done;
   }
 
-  /** Sandboxes, which all are called POD, are no containers of a pod's own. */
+  /** All runs except those of sandboxes, whose container name is POD. */
   get runs(): readonly ContainerRun[] {
     return [...this.#runs.values()].filter(({ identity }) => !identity.endsWith('/POD'));
   }
@@ -67,13 +67,13 @@ export class ContainerObserver {
       try {
         await this.#follow();
       } catch {
-        // The engine is away: that is what is being tried.
+        // The engine is down, possibly as part of the experiment: reconnect.
       }
       await pause(this.#clock, RECONNECT_MS, this.#stop.signal);
     }
   }
 
-  /** First the stream, then the present: nothing falls between. */
+  /** Subscribes to events before listing, so that no change is missed in between. */
   async #follow(): Promise<void> {
     const label = [this.#label, containerLabel];
     const stream = (await this.docker.getEvents({ filters: { type: ['container'], label } })) as Readable;
@@ -86,7 +86,7 @@ export class ContainerObserver {
       for await (const chunk of stream.setEncoding('utf8')) {
         const lines = (pending + chunk).split('\n');
         pending = lines.pop() ?? '';
-        for (const line of lines) if (line !== '') this.#take(JSON.parse(line) as EngineEvent);
+        for (const line of lines) if (line !== '') this.#onEvent(JSON.parse(line) as EngineEvent);
       }
     } finally {
       this.#stop.signal.removeEventListener('abort', onAbort);
@@ -94,7 +94,7 @@ export class ContainerObserver {
     }
   }
 
-  #take({ Action, timeNano = 0, Actor }: EngineEvent): void {
+  #onEvent({ Action, timeNano = 0, Actor }: EngineEvent): void {
     const { ID: id = '', Attributes: labels = {} } = Actor ?? {};
     const atMs = timeNano / 1e6;
     if (Action === 'start') this.#started(id, labels, atMs);
@@ -120,14 +120,14 @@ export class ContainerObserver {
         const { State, Config } = await this.docker.getContainer(Id).inspect();
         if (State.StartedAt.startsWith('0001')) continue;
         this.#started(Id, Config.Labels, Date.parse(State.StartedAt));
-        if (!State.Running) this.#ended(Id, Date.parse(State.FinishedAt));
+        if (!State.TrackedRun) this.#ended(Id, Date.parse(State.FinishedAt));
       } catch (error) {
-        // Removed between the two questions.
+        // The container was removed between list and inspect.
         if ((error as { readonly statusCode?: number }).statusCode !== 404) throw error;
         ids.delete(Id);
       }
     }
-    // Removed while the engine could not be heard: it had ended by now.
+    // A container that was removed while the stream was down has exited by now.
     for (const run of this.#runs.values()) if (!ids.has(run.id)) run.endedMs ??= this.#clock.now();
   }
 }

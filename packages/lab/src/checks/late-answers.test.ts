@@ -1,10 +1,10 @@
 import type { Pod } from '@wherry/api';
 import { expect, test } from 'vitest';
-import { lateAnswers } from './late-answers.ts';
-import type { Seen } from './watch-history.ts';
+import { lateResponses } from './late-answers.ts';
+import type { ObservedEvent } from './watch-history.ts';
 
 const time = (seconds: number) => new Date(seconds * 1000).toISOString();
-function seen(uid: string, created: number, over?: number): Seen<Pod> {
+function seen(uid: string, created: number, over?: number): ObservedEvent<Pod> {
   const ending = over === undefined ? {} : { deletionTimestamp: time(over) };
   const object = { metadata: { uid, name: 'db-0', creationTimestamp: time(created), ...ending } };
   return { type: 'MODIFIED', revision: 1n, key: 'default/db-0', object, atMs: 0 };
@@ -19,5 +19,5 @@ test.each([
   ['that has ended, before its successor is there', [seen('a', 0, 30), seen('b', 61)], 1],
 ])('a request after a minute, to a pod %s', (_, pods, problems) => {
   const visits = [{ sentMs: 60_000, answer: 'Hello from db-0 (10.244.0.2)' }, { sentMs: 90_000 }];
-  expect(lateAnswers(visits, pods)).toHaveLength(problems);
+  expect(lateResponses(visits, pods)).toHaveLength(problems);
 });

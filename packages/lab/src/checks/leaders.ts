@@ -1,7 +1,7 @@
 import type { TimelineEvent } from '../record/event.ts';
 
-/** Terms in which two members of the store said that they lead. A recovered store is a new cluster, and counts anew. */
-export function severalLeaders(events: readonly TimelineEvent[]): readonly string[] {
+/** Checks Raft's election safety: at most one leader per term. A recovered store has a new cluster ID and new terms. */
+export function duplicateLeaders(events: readonly TimelineEvent[]): readonly string[] {
   const leaders = new Map<string, string>();
   const problems: string[] = [];
   for (const { lane, kind, text, details = [] } of events) {

@@ -1,11 +1,11 @@
 import type { Event, Pod } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { podProblems, schedulingProblems } from './pod-rules.ts';
-import type { Seen } from './watch-history.ts';
+import type { ObservedEvent } from './watch-history.ts';
 
 let revision = 0n;
 
-function seen(type: Seen<Pod>['type'], name: string, uid: string, nodeName = ''): Seen<Pod> {
+function seen(type: ObservedEvent<Pod>['type'], name: string, uid: string, nodeName = ''): ObservedEvent<Pod> {
   revision += 1n;
   const object = { metadata: { name, namespace: 'x', uid }, spec: { nodeName } } as Pod;
   return { type, revision, key: `x/${name}`, object, atMs: 0 };
@@ -40,7 +40,7 @@ it.each([
 });
 
 it('schedulingProblems finds a pod that was scheduled to two nodes', () => {
-  const said = (uid: string, message: string): Seen<Event> => ({
+  const said = (uid: string, message: string): ObservedEvent<Event> => ({
     type: 'ADDED',
     revision: 1n,
     key: 'x/e',

@@ -1,8 +1,8 @@
 import type { Event, Pod } from '@wherry/api';
-import type { Seen } from './watch-history.ts';
+import type { ObservedEvent } from './watch-history.ts';
 
-/** What no history of pods may contain. */
-export function podProblems(events: readonly Seen<Pod>[]): readonly string[] {
+/** Checks that no pod changes its node, and that no name is reused before its pod was deleted. */
+export function podProblems(events: readonly ObservedEvent<Pod>[]): readonly string[] {
   const nodes = new Map<string, string>();
   const uids = new Map<string, string>();
   const problems: string[] = [];
@@ -22,8 +22,8 @@ export function podProblems(events: readonly Seen<Pod>[]): readonly string[] {
   return problems;
 }
 
-/** Each pod is said to be scheduled once, to one node. */
-export function schedulingProblems(events: readonly Seen<Event>[]): readonly string[] {
+/** Checks that each pod has Scheduled events for only one node. */
+export function schedulingProblems(events: readonly ObservedEvent<Event>[]): readonly string[] {
   const messages = new Map<string, Set<string>>();
   for (const { object } of events) {
     if (object.reason !== 'Scheduled') continue;
@@ -31,6 +31,6 @@ export function schedulingProblems(events: readonly Seen<Event>[]): readonly str
     messages.set(uid, (messages.get(uid) ?? new Set()).add(object.message ?? ''));
   }
   return [...messages.values()]
-    .filter((said) => said.size > 1)
-    .map((said) => `a pod was scheduled twice: ${[...said].join(' | ')}`);
+    .filter((distinct) => distinct.size > 1)
+    .map((distinct) => `a pod was scheduled twice: ${[...distinct].join(' | ')}`);
 }

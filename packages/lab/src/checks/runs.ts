@@ -1,7 +1,7 @@
-/** One run of one container, as the engine told. */
+/** One run of a container, as Docker reported it. */
 export interface ContainerRun {
   readonly id: string;
-  /** Whose: `namespace/pod` and the container's name. */
+  /** `namespace/pod/container`. */
   readonly identity: string;
   readonly podUid: string;
   readonly startedMs: number;
@@ -9,7 +9,7 @@ export interface ContainerRun {
   readonly endedMs: number | undefined;
 }
 
-/** Two containers of one identity that ran at the same time. */
+/** Finds containers with the same identity that ran at the same time. */
 export function overlaps(runs: readonly ContainerRun[]): readonly string[] {
   const byIdentity = Map.groupBy(runs, ({ identity }) => identity);
   return [...byIdentity].flatMap(([identity, all]) => {

@@ -2,8 +2,8 @@ import { type ApiObject, type Resource, StatusError } from '@wherry/api';
 import type { ApiClient, WatchEvent } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 
-/** One event of a watch, as it came. */
-export interface Seen<T> {
+/** A watch event and the time it was received. */
+export interface ObservedEvent<T> {
   readonly type: WatchEvent<T>['type'];
   readonly revision: bigint;
   readonly key: string;
@@ -13,9 +13,9 @@ export interface Seen<T> {
 
 const RETRY_MS = 100;
 
-/** One watcher's whole history of a resource, resumed from its last revision whenever the stream breaks. */
+/** Records every event of one watch on a resource, resuming from the last revision whenever the stream breaks. */
 export class WatchHistory<T extends ApiObject> {
-  readonly events: Seen<T>[] = [];
+  readonly events: ObservedEvent<T>[] = [];
   /** How often the stream broke and was resumed. */
   resumed = 0;
   readonly problems: string[] = [];
@@ -30,8 +30,8 @@ export class WatchHistory<T extends ApiObject> {
   #done: Promise<void> | undefined;
 
   /**
-   * @param name in reports, for example the server that is asked
-   * @param mayExpire it may be told to read everything anew, but never something older
+   * @param name identifies the watcher in reports, for example by its API server
+   * @param mayExpire allows 410 Gone followed by a relist; the revision must still never decrease
    */
   constructor(name: string, client: ApiClient, resource: Resource<T>, clock: Clock, mayExpire = false) {
     this.#mayExpire = mayExpire;
@@ -46,7 +46,7 @@ export class WatchHistory<T extends ApiObject> {
     return this.#revision;
   }
 
-  /** Revision of the list that it began with. */
+  /** Revision of the initial list. */
   get firstRevision(): bigint {
     return this.#firstRevision;
   }
@@ -63,7 +63,7 @@ export class WatchHistory<T extends ApiObject> {
     if (revision < this.#revision)
       this.problems.push(`${this.name}: a list at ${revision} came after ${this.#revision}`);
     this.#revision = revision;
-    for (const object of items) this.#keep('ADDED', object, BigInt(object.metadata?.resourceVersion ?? '0'));
+    for (const object of items) this.#record('ADDED', object, BigInt(object.metadata?.resourceVersion ?? '0'));
   }
 
   async stop(): Promise<void> {
@@ -79,7 +79,7 @@ export class WatchHistory<T extends ApiObject> {
           allowWatchBookmarks: true,
           signal: this.#stop.signal,
         });
-        for await (const { type, object } of events) this.#take(type, object);
+        for await (const { type, object } of events) this.#onEvent(type, object);
       } catch (error) {
         if (error instanceof StatusError && error.code === 410) await this.#expired(error.message);
       }
@@ -89,38 +89,38 @@ export class WatchHistory<T extends ApiObject> {
   }
 
   async #expired(message: string): Promise<void> {
-    // One that cannot list now is told again that it expired.
+    // If the relist fails, the next watch gets 410 again and retries it.
     if (this.#mayExpire) await this.#list().catch(() => undefined);
     else this.problems.push(`${this.name}: ${this.#resource.resource} expired at ${this.#revision}: ${message}`);
   }
 
-  #take(type: WatchEvent<T>['type'], object: T): void {
+  #onEvent(type: WatchEvent<T>['type'], object: T): void {
     const revision = BigInt(object.metadata?.resourceVersion ?? '0');
     if (revision < this.#revision || (type !== 'BOOKMARK' && revision === this.#revision))
       this.problems.push(`${this.name}: ${type} at ${revision} came after ${this.#revision}`);
     this.#revision = revision;
-    if (type !== 'BOOKMARK') this.#keep(type, object, revision);
+    if (type !== 'BOOKMARK') this.#record(type, object, revision);
   }
 
-  #keep(type: WatchEvent<T>['type'], object: T, revision: bigint): void {
+  #record(type: WatchEvent<T>['type'], object: T, revision: bigint): void {
     const { namespace = '', name = '' } = object.metadata ?? {};
     this.events.push({ type, revision, key: `${namespace}/${name}`, object, atMs: this.#clock.now() });
   }
 }
 
-/** What two watchers of the same resource saw differently, in the span that both have seen. */
-export function differences<T extends ApiObject>(one: WatchHistory<T>, other: WatchHistory<T>): readonly string[] {
-  const from = one.firstRevision > other.firstRevision ? one.firstRevision : other.firstRevision;
-  const to = one.revision < other.revision ? one.revision : other.revision;
-  const told = (history: WatchHistory<T>): readonly string[] =>
+/** Compares two watchers of one resource over the revisions that both have covered. */
+export function differences<T extends ApiObject>(left: WatchHistory<T>, right: WatchHistory<T>): readonly string[] {
+  const from = left.firstRevision > right.firstRevision ? left.firstRevision : right.firstRevision;
+  const to = left.revision < right.revision ? left.revision : right.revision;
+  const describe = (history: WatchHistory<T>): readonly string[] =>
     history.events
       .filter(({ revision }) => revision > from && revision <= to)
       .map(({ type, revision, key }) => `${type} ${key} at ${revision}`);
-  const [first, second] = [told(one), told(other)];
+  const [first, second] = [describe(left), describe(right)];
   const at = first.findIndex((line, index) => line !== second[index]);
   if (at === -1 && first.length === second.length) return [];
-  const where = at === -1 ? first.length : at;
+  const position = at === -1 ? first.length : at;
   return [
-    `${one.name} and ${other.name} differ: "${first[where] ?? 'nothing'}" against "${second[where] ?? 'nothing'}"`,
+    `${left.name} and ${right.name} differ: "${first[position] ?? 'nothing'}" against "${second[position] ?? 'nothing'}"`,
   ];
 }

@@ -2,8 +2,8 @@ import type { ApiObject } from '@wherry/api';
 import type { FaultRequest } from '../faults/request.ts';
 import type { CrowdRequest } from '../load/crowd.ts';
 
-/** What a cluster needs for an experiment; what is not named is there once. */
-export interface ClusterWish {
+/** How many of each component an experiment needs. The default is one of each daemon and no nodes. */
+export interface ClusterSize {
   readonly stores: number;
   readonly apiservers: number;
   readonly schedulers: number;
@@ -11,11 +11,11 @@ export interface ClusterWish {
   readonly nodes: number;
 }
 
-/** Something that is so or not, looked at again and again. */
+/** A condition that a step polls. */
 export type Condition =
-  /** A write was acknowledged after the step began; or none has been for two seconds. */
+  /** `acknowledged`: a write succeeded since the step began. `stopped`: none has for two seconds. */
   | { readonly writes: 'acknowledged' | 'stopped' }
-  /** Somebody leads; `other`: whether it is another than when the latest fault was made. */
+  /** This kind of daemon has a leader. `other`: whether the leader changed since the latest fault began. */
   | { readonly leader: string; readonly other?: boolean }
   | { readonly daemon: string; readonly state: 'running' | 'paused' | 'gone' }
   | { readonly node: string; readonly ready: boolean }
@@ -26,33 +26,33 @@ export type Condition =
       readonly onNode?: string;
       readonly notOnNode?: string;
     }
-  /** Addresses of a Service that get traffic: `namespace/name`. */
+  /** The number of ready endpoints of a Service (`namespace/name`). */
   | { readonly endpoints: string; readonly count: number }
   /** `resource/name` or `resource/namespace/name`. */
   | { readonly object: string; readonly exists: boolean }
-  /** A command of `wherry` prints something that matches this regular expression, however it ends. */
+  /** The output of a `wherry` command matches this regular expression, whatever its exit code. */
   | { readonly run: string; readonly says: string }
-  /** Of the traffic that a step made, the last twenty requests were all answered, or not. */
+  /** Whether the last twenty requests of a `traffic` step all succeeded. */
   | { readonly traffic: string; readonly is: 'answered' | 'failing' }
-  /** Whether, since the run began, there was an event whose `daemon: text` matches this regular expression. */
+  /** Whether an event whose `daemon: text` matches this regular expression was logged since the run began. */
   | { readonly event: string; readonly happened: boolean }
-  /** A client of the crowd that a step made has got such an answer, to its end. */
+  /** A client of a `crowd` step has received a complete response with this status code. */
   | { readonly crowd: string; readonly answered: number };
 
-/** Times that differ between the profiles of a cluster. */
+/** A duration, optionally different for each timing profile. */
 export type ProfileTime = number | { readonly upstream: number; readonly fast: number };
 
-/** `as` gives the moment at which a step is done a name, for expectations. */
+/** `as` names the time at which the step completes, for use in expectations. */
 export type Step = { readonly as?: string; readonly note?: string } & (
   | { readonly kind: 'wait'; readonly fromMs: number; readonly toMs: number }
   | { readonly kind: 'fault'; readonly request: FaultRequest }
-  /** Ends the fault of that name before its time. */
+  /** Ends the named fault, crowd or traffic early. */
   | { readonly kind: 'mend'; readonly fault: string }
-  /** `fails`: one after the other, until one is refused. */
+  /** With `fails`, objects are applied in order until one is rejected. */
   | { readonly kind: 'apply'; readonly objects: readonly ApiObject[]; readonly fails: boolean }
   /**
-   * A command of `wherry`, on this cluster; `fails`: it has to end with another code than 0; `says`: what it has to print.
-   * `remember` keeps that, or the first group of it, for `{{name}}` in later commands.
+   * Runs a `wherry` command. `fails` expects a non-zero exit code; `says` is a pattern that the output must match.
+   * `remember` saves the match, or its first group, as `{{name}}` for later commands.
    */
   | {
       readonly kind: 'run';
@@ -61,40 +61,40 @@ export type Step = { readonly as?: string; readonly note?: string } & (
       readonly says?: string;
       readonly remember?: string;
     }
-  /** Clients that stay until this is mended. */
+  /** Starts concurrent API clients that run until a `mend` step. */
   | { readonly kind: 'crowd'; readonly request: CrowdRequest }
-  /** Requests to the node port of a Service (`namespace/name`), until this is mended. */
+  /** Sends requests to the NodePort of a Service (`namespace/name`) until a `mend` step. */
   | { readonly kind: 'traffic'; readonly service: string }
   | { readonly kind: 'delete'; readonly object: string }
   | { readonly kind: 'until'; readonly condition: Condition; readonly withinMs: ProfileTime }
-  /** It has to stay so. */
+  /** The condition must stay true for the whole duration. */
   | { readonly kind: 'holds'; readonly condition: Condition; readonly forMs: ProfileTime }
 );
 
-/** A time between two moments, beside what upstream documents. */
+/** Bounds on the time between two named steps, with the behaviour that upstream documents. */
 export interface Expectation {
   readonly what: string;
   readonly from: string;
   readonly to: string;
-  /** `pause`: the longest time without an acknowledged write between the two, instead of the time between them. */
+  /** `pause` measures the longest gap between acknowledged writes instead of the elapsed time. */
   readonly measure: 'time' | 'pause';
   readonly atLeastMs?: ProfileTime;
   readonly atMostMs?: ProfileTime;
-  /** What upstream says, in its own figures, and where. */
+  /** Upstream's documented behaviour; `source` says where it is documented. */
   readonly upstream: string;
   readonly source: string;
 }
 
 export interface Experiment {
-  /** The file's name without its ending. */
+  /** The file name without its extension. */
   readonly name: string;
   readonly title: string;
   /** What it teaches, in a few plain sentences. */
   readonly learn: string;
-  readonly cluster: ClusterWish;
+  readonly cluster: ClusterSize;
   readonly steps: readonly Step[];
   readonly expect: readonly Expectation[];
-  /** Writes acknowledged between these two moments may be gone: the store went back to a backup. */
+  /** Writes acknowledged between these two steps may be lost, because the store is restored from a backup. */
   readonly forgets?: { readonly from: string; readonly to: string };
 }
 

@@ -2,11 +2,11 @@ import { parseYaml } from '@wherry/client';
 import { EVENT_ALIAS, EVENT_MAPPING, EVENT_POP, EVENT_SCALAR, EVENT_SEQUENCE, type Event } from 'js-yaml';
 
 /**
- * The line on which a part of a YAML text stands, counted from 1.
- * @param path of names and indexes; where it leads nowhere, its last part that exists counts
+ * The 1-based line of a node in a YAML document.
+ * @param path keys and indexes; if the node does not exist, its closest ancestor is used
  */
-export function lineOf(given: string, path: readonly (string | number)[]): number {
-  const { text, events } = parseYaml(given);
+export function lineOf(source: string, path: readonly (string | number)[]): number {
+  const { text, events } = parseYaml(source);
   let next = events.findIndex(({ type }) => isNode(type));
   let position = next === -1 ? 0 : startOf(events[next]);
   for (const part of path) {
@@ -29,24 +29,24 @@ function startOf(event: Events[number] | undefined): number {
   return 'valueStart' in event ? event.valueStart : 0;
 }
 
-/** Of a mapping the value by its key, whose place is the key's; of a sequence the item. */
+/** Finds a mapping's value by key (positioned at the key), or a sequence's item by index. */
 function child(text: string, events: Events, at: number, part: string | number) {
   const isMapping = events[at]?.type === EVENT_MAPPING;
   if (!isMapping && events[at]?.type !== EVENT_SEQUENCE) return undefined;
   let index = 0;
   for (let next = at + 1; events[next] !== undefined && events[next]?.type !== EVENT_POP; index++) {
-    const value = isMapping ? after(events, next) : next;
+    const value = isMapping ? skipNode(events, next) : next;
     const key = events[next];
     const name =
       isMapping && key !== undefined && 'valueStart' in key ? text.slice(key.valueStart, key.valueEnd) : index;
     if (name === part) return { value, position: startOf(events[next]) };
-    next = after(events, value);
+    next = skipNode(events, value);
   }
   return undefined;
 }
 
-/** Index of what follows a node with all that is in it. */
-function after(events: Events, at: number): number {
+/** Index of the first event after a node and its descendants. */
+function skipNode(events: Events, at: number): number {
   let depth = 0;
   for (let next = at; next < events.length; next++) {
     const type = events[next]?.type;

@@ -3,18 +3,18 @@ import { readDocuments, yamlProblem } from '@wherry/client';
 import { parseDuration } from '@wherry/formats';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { checkRequest, type FaultName, type FaultRequest } from '../faults/request.ts';
-import type { ClusterWish, Condition, Expectation, Experiment, ProfileTime, Step } from './experiment.ts';
+import type { ClusterSize, Condition, Expectation, Experiment, ProfileTime, Step } from './experiment.ts';
 import { lineOf } from './place.ts';
 import { experimentSchema } from './schema.ts';
 
 const WITHIN_MS = 60_000;
-/** One for all files: it compiles the schema when it first sees it, which takes 50 ms. */
+/** Shared by all files, because compiling the schema takes 50 ms. */
 const ajv = new Ajv2020({ allErrors: true, strict: false });
 
 type Duration = string | { readonly upstream: string; readonly fast: string };
 
-/** As it stands in the file. */
-interface WrittenStep {
+/** A step as written in the file. */
+interface RawStep {
   readonly as?: string;
   readonly note?: string;
   readonly wait?: string | readonly [string, string];
@@ -46,11 +46,11 @@ interface WrittenStep {
   readonly holds?: Condition;
 }
 
-interface Written {
+interface RawExperiment {
   readonly title: string;
   readonly learn: string;
-  readonly cluster?: Partial<ClusterWish>;
-  readonly steps: readonly WrittenStep[];
+  readonly cluster?: Partial<ClusterSize>;
+  readonly steps: readonly RawStep[];
   readonly forgets?: Experiment['forgets'];
   readonly expect: readonly (Omit<Expectation, 'atLeastMs' | 'atMostMs' | 'measure'> & {
     readonly measure?: Expectation['measure'];
@@ -59,51 +59,52 @@ interface Written {
   })[];
 }
 
-/** An experiment's file is not as it should be; says where and why. */
+/** An invalid experiment file. The message gives the line and the reason. */
 export class BadExperiment extends Error {
   override readonly name = 'BadExperiment';
 }
 
 /**
- * @param name the file's, without its ending
- * @throws BadExperiment with the line of each mistake
+ * Parses and validates an experiment file.
+ * @param name the file name without its extension
+ * @throws BadExperiment with the line of each error
  */
 export function readExperiment(name: string, text: string): Experiment {
-  const written = checked(name, text);
-  const at = (path: readonly (string | number)[], problem: string) =>
+  const raw = parseAndValidate(name, text);
+  const errorAt = (path: readonly (string | number)[], problem: string) =>
     new BadExperiment(`${name}: line ${lineOf(text, path)}: ${problem}`);
-  const steps = written.steps.map((step, index): Step => {
+  const steps = raw.steps.map((step, index): Step => {
     try {
-      return { ...common(step), ...stepOf(step) };
+      return { ...common(step), ...parseStep(step) };
     } catch (error) {
-      throw at(['steps', index], error instanceof Error ? error.message : String(error));
+      throw errorAt(['steps', index], error instanceof Error ? error.message : String(error));
     }
   });
   const marks = new Set(steps.map(({ as }) => as));
-  for (const [index, { from, to }] of written.expect.entries()) {
+  for (const [index, { from, to }] of raw.expect.entries()) {
     const unknown = [from, to].find((mark) => !marks.has(mark));
-    if (unknown !== undefined) throw at(['expect', index], `no step is called "${unknown}" (as: ${unknown})`);
+    if (unknown !== undefined) throw errorAt(['expect', index], `no step is called "${unknown}" (as: ${unknown})`);
   }
-  const { forgets } = written;
+  const { forgets } = raw;
   const unknown = forgets === undefined ? undefined : [forgets.from, forgets.to].find((mark) => !marks.has(mark));
-  if (unknown !== undefined) throw at(['forgets'], `no step is called "${unknown}" (as: ${unknown})`);
+  if (unknown !== undefined) throw errorAt(['forgets'], `no step is called "${unknown}" (as: ${unknown})`);
   return {
     name,
-    title: written.title,
-    learn: written.learn.trim(),
-    cluster: { stores: 1, apiservers: 1, schedulers: 1, controllerManagers: 1, nodes: 0, ...written.cluster },
+    title: raw.title,
+    learn: raw.learn.trim(),
+    cluster: { stores: 1, apiservers: 1, schedulers: 1, controllerManagers: 1, nodes: 0, ...raw.cluster },
     steps,
     ...(forgets === undefined ? {} : { forgets }),
-    expect: written.expect.map(({ atLeast, atMost, measure = 'time', ...rest }) => ({
+    expect: raw.expect.map(({ atLeast, atMost, measure = 'time', ...rest }) => ({
       ...rest,
       measure,
-      ...(atLeast === undefined ? {} : { atLeastMs: timeOf(atLeast) }),
-      ...(atMost === undefined ? {} : { atMostMs: timeOf(atMost) }),
+      ...(atLeast === undefined ? {} : { atLeastMs: parseProfileTime(atLeast) }),
+      ...(atMost === undefined ? {} : { atMostMs: parseProfileTime(atMost) }),
     })),
   };
 }
 
-function checked(name: string, text: string): Written {
+function parseAndValidate(name: string, text: string): RawExperiment {
   let documents: readonly unknown[];
   try {
     documents = readDocuments(text);
@@ -111,12 +112,12 @@ function checked(name: string, text: string): Written {
     throw new BadExperiment(`${name}: ${yamlProblem(error)}`, { cause: error });
   }
   if (documents.length !== 1) throw new BadExperiment(`${name}: a file holds one experiment, not ${documents.length}`);
-  if (ajv.validate(experimentSchema, documents[0])) return documents[0] as Written;
-  throw new BadExperiment(mistakes(name, text, ajv.errors ?? []).join('\n'));
+  if (ajv.validate(experimentSchema, documents[0])) return documents[0] as RawExperiment;
+  throw new BadExperiment(formatErrors(name, text, ajv.errors ?? []).join('\n'));
 }
 
-/** The deepest mistakes only: what is wrong inside a step also makes its list, and each form it could have had, wrong. */
-function mistakes(name: string, text: string, errors: readonly ErrorObject[]): readonly string[] {
+/** Reports only the deepest errors: an invalid field also fails its step, the list, and every `oneOf` alternative. */
+function formatErrors(name: string, text: string, errors: readonly ErrorObject[]): readonly string[] {
   const deepest = Math.max(...errors.map(({ instancePath }) => instancePath.split('/').length));
   const lines = errors
     .filter(({ instancePath, keyword }) => instancePath.split('/').length === deepest && keyword !== 'oneOf')
@@ -129,34 +130,34 @@ function mistakes(name: string, text: string, errors: readonly ErrorObject[]): r
       const extra = additionalProperty === undefined ? '' : `: "${additionalProperty}"`;
       const choice = allowedValues === undefined ? '' : `: ${allowedValues.join(', ')}`;
       const place = additionalProperty === undefined ? path : [...path, additionalProperty];
-      return `${name}: line ${lineOf(text, place)}: ${path.at(-1) ?? 'the experiment'} ${message}${extra}${choice}`;
+      return `${name}: line ${lineOf(text, place)}: ${path.errorAt(-1) ?? 'the experiment'} ${message}${extra}${choice}`;
     });
   return lines.length > 0 ? [...new Set(lines)] : [`${name}: ${errors[0]?.instancePath} ${errors[0]?.message}`];
 }
 
-const common = ({ as, note }: WrittenStep) => ({
+const common = ({ as, note }: RawStep) => ({
   ...(as === undefined ? {} : { as }),
   ...(note === undefined ? {} : { note }),
 });
 
-/** @throws SyntaxError */
-function checkPatterns({ says, until, holds }: WrittenStep): void {
+/** @throws SyntaxError for an invalid regular expression */
+function checkPatterns({ says, until, holds }: RawStep): void {
   const condition = until ?? holds;
   if (condition !== undefined && 'says' in condition) RegExp(condition.says);
   if (condition !== undefined && 'event' in condition) RegExp(condition.event);
   if (says !== undefined) RegExp(says);
 }
 
-function stepOf(step: WrittenStep) {
+function parseStep(step: RawStep) {
   checkPatterns(step);
   if (step.wait !== undefined) {
     const [from, to] = typeof step.wait === 'string' ? [step.wait, step.wait] : step.wait;
-    return { kind: 'wait', fromMs: msOf(from), toMs: msOf(to) } as const;
+    return { kind: 'wait', fromMs: durationMs(from), toMs: durationMs(to) } as const;
   }
-  if (step.fault !== undefined) return { kind: 'fault', request: requestOf(step, step.fault) } as const;
+  if (step.fault !== undefined) return { kind: 'fault', request: parseFault(step, step.fault) } as const;
   if (step.mend !== undefined) return { kind: 'mend', fault: step.mend } as const;
   if (step.apply !== undefined)
-    return { kind: 'apply', objects: repeated(step.apply, step), fails: step.fails === true } as const;
+    return { kind: 'apply', objects: expandObjects(step.apply, step), fails: step.fails === true } as const;
   if (step.run !== undefined) {
     const { says, remember } = step;
     const printed = { ...(says === undefined ? {} : { says }), ...(remember === undefined ? {} : { remember }) };
@@ -169,28 +170,28 @@ function stepOf(step: WrittenStep) {
   if (step.traffic !== undefined) return { kind: 'traffic', service: step.traffic } as const;
   if (step.delete !== undefined) return { kind: 'delete', object: step.delete } as const;
   if (step.until !== undefined) {
-    const withinMs = step.within === undefined ? WITHIN_MS : timeOf(step.within);
+    const withinMs = step.within === undefined ? WITHIN_MS : parseProfileTime(step.within);
     return { kind: 'until', condition: step.until, withinMs } as const;
   }
-  return { kind: 'holds', condition: step.holds as Condition, forMs: timeOf(step.for ?? '0s') } as const;
+  return { kind: 'holds', condition: step.holds as Condition, forMs: parseProfileTime(step.for ?? '0s') } as const;
 }
 
-function repeated(objects: readonly ApiObject[], { times = 1, padding = 0 }: WrittenStep): readonly ApiObject[] {
+function expandObjects(objects: readonly ApiObject[], { times = 1, padding = 0 }: RawStep): readonly ApiObject[] {
   const text = JSON.stringify(objects).replaceAll('$padding', 'x'.repeat(padding * 1024));
   return Array.from({ length: times }, (_, index) => JSON.parse(text.replaceAll('$n', String(index + 1)))).flat();
 }
 
-function requestOf(step: WrittenStep, kind: FaultName): FaultRequest {
+function parseFault(step: RawStep, kind: FaultName): FaultRequest {
   const { target = [], delay, jitter, percent, skew, rate, oneWay, field } = step;
-  if (typeof step.for === 'object') throw new Error('a fault lasts as long in every profile: "mend" ends it earlier');
+  if (typeof step.for === 'object') throw new Error('a fault has one duration for all profiles: use "mend" to end it earlier');
   const request: FaultRequest = {
     kind,
     targets: typeof target === 'string' ? [target] : target,
-    forMs: msOf(step.for ?? '0s'),
-    ...(delay === undefined ? {} : { delayMs: msOf(delay) }),
-    ...(jitter === undefined ? {} : { jitterMs: msOf(jitter) }),
+    forMs: durationMs(step.for ?? '0s'),
+    ...(delay === undefined ? {} : { delayMs: durationMs(delay) }),
+    ...(jitter === undefined ? {} : { jitterMs: durationMs(jitter) }),
     ...(percent === undefined ? {} : { percent }),
-    ...(skew === undefined ? {} : { skewMs: msOf(skew) }),
+    ...(skew === undefined ? {} : { skewMs: durationMs(skew) }),
     ...(rate === undefined ? {} : { rate }),
     ...(oneWay === undefined ? {} : { oneWay }),
     ...(field === undefined ? {} : { field }),
@@ -199,9 +200,9 @@ function requestOf(step: WrittenStep, kind: FaultName): FaultRequest {
   return request;
 }
 
-function timeOf(time: Duration): ProfileTime {
-  return typeof time === 'string' ? msOf(time) : { upstream: msOf(time.upstream), fast: msOf(time.fast) };
+function parseProfileTime(time: Duration): ProfileTime {
+  return typeof time === 'string' ? durationMs(time) : { upstream: durationMs(time.upstream), fast: durationMs(time.fast) };
 }
 
-/** The schema has checked its form. */
-const msOf = (text: string): number => parseDuration(text) ?? 0;
+/** The schema has already validated the format. */
+const durationMs = (text: string): number => parseDuration(text) ?? 0;

@@ -14,7 +14,7 @@ const byProfile = {
 } as const;
 const name = { type: 'string', minLength: 1 } as const;
 const count = { type: 'integer', minimum: 0, maximum: 1000 } as const;
-const several = { type: 'integer', minimum: 1, maximum: 9 } as const;
+const replicas = { type: 'integer', minimum: 1, maximum: 9 } as const;
 const service = { type: 'string', pattern: '^[^/]+/[^/]+$' } as const;
 const flag = { type: 'boolean' } as const;
 
@@ -41,11 +41,11 @@ const condition = {
   ],
 };
 
-const always = { as: name, note: name };
+const commonProperties = { as: name, note: name };
 const step = {
   type: 'object',
   properties: {
-    ...always,
+    ...commonProperties,
     wait: { oneOf: [duration, { type: 'array', items: duration, minItems: 2, maxItems: 2 }] },
     fault: { enum: Object.keys(faultNames) },
     target: { oneOf: [name, { type: 'array', items: name, minItems: 1, maxItems: 2 }] },
@@ -59,9 +59,9 @@ const step = {
     field: name,
     mend: name,
     apply: { type: 'array', items: { type: 'object', required: ['apiVersion', 'kind', 'metadata'] }, minItems: 1 },
-    /** So many times, with $n in texts for which one it is. */
+    /** Applies the objects this many times, replacing $n in strings with the iteration number. */
     times: { type: 'integer', minimum: 1, maximum: 1000 },
-    /** KiB of text in the place of $padding. */
+    /** KiB of text that replace $padding. */
     padding: { type: 'integer', minimum: 1, maximum: 1000 },
     run: name,
     fails: flag,
@@ -83,7 +83,7 @@ const step = {
   dependentRequired: { fault: ['target', 'for'], holds: ['for'], crowd: ['request', 'as'], traffic: ['as'] },
 };
 
-/** JSON Schema of an experiment's file; `wherry lab schema` prints it for editors. */
+/** The JSON Schema of an experiment file. `wherry lab schema` prints it for editors. */
 export const experimentSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'An experiment of the failure lab',
@@ -94,15 +94,15 @@ export const experimentSchema = {
     cluster: shape(
       {
         stores: { enum: [1, 3, 5] },
-        apiservers: several,
-        schedulers: several,
-        controllerManagers: several,
+        apiservers: replicas,
+        schedulers: replicas,
+        controllerManagers: replicas,
         nodes: count,
       },
       [],
     ),
     steps: { type: 'array', items: step, minItems: 1, maxItems: 200 },
-    /** Writes acknowledged between these moments may be gone. */
+    /** Writes acknowledged between these two steps may be lost. */
     forgets: shape({ from: name, to: name }, ['from', 'to']),
     expect: {
       type: 'array',

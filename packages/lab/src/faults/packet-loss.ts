@@ -1,24 +1,24 @@
-/** Packets that one machine loses, by a table of nftables that is this fault's alone. */
+/** Packet loss on one machine, implemented by an nftables table per fault. */
 export interface PacketLoss {
-  /** The fault's id, which names the table. */
+  /** The fault's ID, which names the table. */
   readonly fault: string;
-  /** IP addresses of those whom it does not hear. */
+  /** Drop packets from these IP addresses. */
   readonly from?: readonly string[];
-  /** IP addresses of those whom it does not reach. */
+  /** Drop packets to these IP addresses. */
   readonly to?: readonly string[];
-  /** A network device on which everything is lost, both ways. */
+  /** Drop all packets on this network device, in both directions. */
   readonly device?: string;
   /** @default 100 */
   readonly percent?: number;
 }
 
-/** `meta random` is a number below this. Unlike `numgen` it is in every kernel that has nftables. */
+/** Exclusive upper bound of `meta random`. Unlike `numgen`, it exists in every kernel that has nftables. */
 const RANDOM_END = 2 ** 32;
 
 /**
- * What `nft` is told for the loss to begin. Rules hold while the set `lasting` has elements, and those time out: the kernel
- * ends the loss even when nobody is left who could. Both chains lie outside of connection tracking and address translation,
- * so they see what is on the wire.
+ * The nft script that starts the loss. The rules match only while the set `lasting` has elements, and those time out,
+ * so the kernel ends the fault even if the process that made it is dead or cut off. Both chains run outside connection
+ * tracking and NAT, so they see the addresses on the wire.
  */
 export function beginLoss({ fault, from = [], to = [], device, percent = 100 }: PacketLoss, forMs: number): string {
   const timeout = `timeout ${Math.ceil(forMs / 1000)}s`;
@@ -30,7 +30,7 @@ export function beginLoss({ fault, from = [], to = [], device, percent = 100 }: 
       ...(device === undefined ? [] : [`${way} "${device}"`]),
     ].map((match) => `meta nfproto @lasting ${match} ${verdict}`);
   return [
-    `table ${tableOf(fault)} {`,
+    `table ${tableName(fault)} {`,
     `set lasting { type nf_proto; flags timeout; elements = { ipv4 ${timeout}, ipv6 ${timeout} }; }`,
     'chain arriving { type filter hook prerouting priority -300;',
     ...rules('saddr', from, 'iifname'),
@@ -42,7 +42,7 @@ export function beginLoss({ fault, from = [], to = [], device, percent = 100 }: 
   ].join('\n');
 }
 
-/** Adds the table first, for one that is not there cannot be deleted. */
-export const endLoss = ({ fault }: PacketLoss): string => `add table ${tableOf(fault)}; delete table ${tableOf(fault)}`;
+/** The nft script that ends the loss. It adds the table first, because deleting a missing table is an error. */
+export const endLoss = ({ fault }: PacketLoss): string => `add table ${tableName(fault)}; delete table ${tableName(fault)}`;
 
-const tableOf = (fault: string): string => `inet wherry-fault-${fault}`;
+const tableName = (fault: string): string => `inet wherry-fault-${fault}`;

@@ -4,15 +4,15 @@ import type { FaultStep } from './plan.ts';
 import { checkRequest, type FaultRequest } from './request.ts';
 import { running, select } from './select.ts';
 
-/** The machine that the command runs on, as one end of a link. */
+/** The target name for the machine that the command runs on. */
 const HOST = 'host';
 const ipAddress = /^(\d{1,3}(\.\d{1,3}){3}|[\da-f]*(:[\da-f]*){2,7})$/i;
 
 /**
- * A fault in the cluster of docker-compose.
- * @param members one for each container, with bare IP addresses
- * @param fault its id
- * @throws Error when the cluster has no such thing, or it cannot be done from outside
+ * Plans a fault in the docker-compose cluster.
+ * @param members one per container, with IP addresses without ports
+ * @param fault the fault's ID
+ * @throws Error when the target does not exist, or the fault needs injection into a daemon
  */
 export function planInCompose(request: FaultRequest, members: readonly Member[], fault: string): readonly FaultStep[] {
   checkRequest(request);
@@ -24,20 +24,20 @@ export function planInCompose(request: FaultRequest, members: readonly Member[],
       return running(members, first).map(({ name }) => ({ act: kind, member: name }));
     case 'kill-node': {
       const found = running(members, first);
-      if (found.some(({ node }) => node === undefined)) throw new Error(`"${first}" is no node`);
+      if (found.candidates(({ node }) => node === undefined)) throw new Error(`"${first}" is not a node`);
       return found.map(({ name }) => ({ act: 'kill', member: name }));
     }
     case 'unplug':
-      return running(members, first).map(({ name }) => lose(request, name, { fault, device: 'eth0' }));
+      return running(members, first).map(({ name }) => lossStep(request, name, { fault, device: 'eth0' }));
     case 'cut':
     case 'drop':
       return betweenContainers(request, members, fault);
     default:
-      throw refusal(request, 'in docker-compose', 'kill, pause, kill-node, unplug, cut and drop');
+      throw unsupportedFault(request, 'in docker-compose', 'kill, pause, kill-node, unplug, cut and drop');
   }
 }
 
-/** A fault on a host of its own, which knows its daemons, and others by their addresses only. @throws as `planInCompose` */
+/** Plans a fault on a standalone host, which knows other hosts only by IP address. @throws like `planInCompose` */
 export function planOnHost(request: FaultRequest, members: readonly Member[], fault: string): readonly FaultStep[] {
   checkRequest(request);
   const { kind, targets, oneWay = false } = request;
@@ -51,46 +51,46 @@ export function planOnHost(request: FaultRequest, members: readonly Member[], fa
       const others = (first === HOST ? second : first).split(',');
       if (!targets.includes(HOST) || !others.every((other) => ipAddress.test(other))) {
         throw new Error(
-          `Cannot ${kind} between "${first}" and "${second}": one must be "${HOST}", the other IP addresses with commas between`,
+          `Cannot ${kind} between "${first}" and "${second}": one must be "${HOST}", the other a comma-separated list of IP addresses`,
         );
       }
-      const one = first === HOST ? { to: others } : { from: others };
-      return [lose(request, HOST, { fault, ...(oneWay ? one : { from: others, to: others }) })];
+      const oneDirection = first === HOST ? { to: others } : { from: others };
+      return [lossStep(request, HOST, { fault, ...(oneWay ? oneDirection : { from: others, to: others }) })];
     }
     default:
-      throw refusal(request, 'on a host of its own', 'kill, pause, cut and drop');
+      throw unsupportedFault(request, 'on a standalone host', 'kill, pause, cut and drop');
   }
 }
 
-/** Packets are lost where they arrive: a sender's kernel would tell it of those that it throws away. */
+/** Packets are dropped at the receiver, because a sender's kernel would report the drop to the sending process. */
 function betweenContainers(request: FaultRequest, members: readonly Member[], fault: string): readonly FaultStep[] {
   const [from = '', to = ''] = request.targets;
   const first = running(members, from);
   const second = select(members, to).filter((member) => member.state !== 'gone' && !first.includes(member));
-  if (second.length === 0) throw new Error(`Nobody runs in "${to}" beside "${from}"`);
+  if (second.length === 0) throw new Error(`"${to}" has no running daemon other than "${from}"`);
   const [senders, receivers] = [withBalancer(members, first, second), withBalancer(members, second, first)];
-  const deaf = (ends: readonly Member[], others: readonly Member[]) =>
-    ends.map(({ name }) => lose(request, name, { fault, from: others.flatMap(({ addresses }) => addresses) }));
-  return [...deaf(receivers, senders), ...(request.oneWay === true ? [] : deaf(senders, receivers))];
+  const dropIncoming = (ends: readonly Member[], others: readonly Member[]) =>
+    ends.map(({ name }) => lossStep(request, name, { fault, from: others.flatMap(({ addresses }) => addresses) }));
+  return [...dropIncoming(receivers, senders), ...(request.oneWay === true ? [] : dropIncoming(senders, receivers))];
 }
 
-/** Clients know the API servers by their balancer: who is to lose all of them must lose it too. */
+/** Clients reach API servers through the balancer, so cutting off all API servers must include the balancer. */
 function withBalancer(
   members: readonly Member[],
   side: readonly Member[],
   other: readonly Member[],
 ): readonly Member[] {
   const rest = members.filter((member) => member.state !== 'gone' && !side.includes(member));
-  const hasServer = (some: readonly Member[]) => some.some(({ kind }) => kind === 'apiserver');
+  const hasServer = (candidates: readonly Member[]) => candidates.candidates(({ kind }) => kind === 'apiserver');
   if (!hasServer(side) || hasServer(rest)) return side;
   return [...side, ...rest.filter((member) => member.kind === 'balancer' && !other.includes(member))];
 }
 
-function lose({ percent }: FaultRequest, member: string, loss: PacketLoss): FaultStep {
+function lossStep({ percent }: FaultRequest, member: string, loss: PacketLoss): FaultStep {
   return { act: 'lose', member, loss: percent === undefined ? loss : { ...loss, percent } };
 }
 
-const refusal = ({ kind }: FaultRequest, where: string, possible: string): Error =>
+const unsupportedFault = ({ kind }: FaultRequest, where: string, possible: string): Error =>
   new Error(
-    `Cannot make a fault "${kind}" ${where}: from outside there are ${possible}. The others need a cluster of "wherry up --enable-fault-injection"`,
+    `Cannot make a fault "${kind}" ${where}: only ${possible} are supported. The others need a cluster of "wherry up --enable-fault-injection"`,
   );

@@ -1,7 +1,7 @@
-/** What can be asked for: `wherry fault add <kind> …`, and a step of an experiment. */
+/** A fault as given to `wherry fault add`, or in a step of an experiment. */
 export interface FaultRequest {
   readonly kind: FaultName;
-  /** Names of daemons, kinds, nodes or leaders, see `select`. */
+  /** Names of daemons, kinds, nodes or leaders; see `select`. */
   readonly targets: readonly string[];
   readonly forMs: number;
   readonly delayMs?: number;
@@ -11,15 +11,15 @@ export interface FaultRequest {
   readonly rate?: number;
   /** `resource/namespace/name:path.to.field=value`. */
   readonly field?: string;
-  /** Of links: only what the first says to the second. */
+  /** For network faults: affect only traffic from the first target to the second. */
   readonly oneWay?: boolean;
 }
 
 export type FaultOption = 'delayMs' | 'jitterMs' | 'percent' | 'skewMs' | 'rate' | 'oneWay' | 'field';
 
-interface Described {
+interface FaultDescription {
   readonly what: string;
-  /** Two for links, where the second may be `docker`. */
+  /** Network faults have two targets; the second may be `docker`. */
   readonly targets: 1 | 2;
   readonly needs?: readonly FaultOption[];
   readonly takes?: readonly FaultOption[];
@@ -27,39 +27,39 @@ interface Described {
 
 /** Every fault, in the order of `wherry fault kinds`. */
 export const faultNames = {
-  kill: { what: 'a daemon or the Docker engine dies, and is started again at the end', targets: 1 },
-  move: { what: 'a member of the store dies, and comes back at another address at the end', targets: 1 },
-  pause: { what: 'a daemon stands still, with its connections open', targets: 1 },
-  'kill-node': { what: 'a node loses its power: kubelet, proxy and all containers', targets: 1 },
-  unplug: { what: "a node's network cable is pulled; its containers run on", targets: 1 },
-  cut: { what: 'nothing gets from one daemon to another, and nobody is told', targets: 2, takes: ['oneWay'] },
+  kill: { what: 'kills a daemon or the Docker engine, and restarts it when the fault ends', targets: 1 },
+  move: { what: 'kills a store member, and restarts it at a new address when the fault ends', targets: 1 },
+  pause: { what: 'freezes a daemon; its connections stay open', targets: 1 },
+  'kill-node': { what: "kills a node's kubelet, proxy and containers, like a power failure", targets: 1 },
+  unplug: { what: "disconnects a node from the network; its containers keep running", targets: 1 },
+  cut: { what: 'silently drops all traffic between daemons', targets: 2, takes: ['oneWay'] },
   delay: {
-    what: 'what daemons say to each other takes longer',
+    what: 'delays traffic between daemons',
     targets: 2,
     needs: ['delayMs'],
     takes: ['jitterMs', 'oneWay'],
   },
-  drop: { what: 'packets between daemons are lost, and sent again', targets: 2, needs: ['percent'], takes: ['oneWay'] },
-  'slow-disk': { what: "a store's disk takes longer for each write that must last", targets: 1, needs: ['delayMs'] },
-  'full-disk': { what: "a store's disk has no room for new files", targets: 1 },
-  'failing-disk': { what: "a store's disk fails to make a write last, once: the member ends", targets: 1 },
-  'torn-write': { what: 'a store dies in the middle of a write', targets: 1 },
-  'corrupt-disk': { what: 'a bit changes in what a store wrote last; the next start finds it', targets: 1 },
-  clock: { what: "a daemon's clock is wrong, or runs at another rate", targets: 1, takes: ['skewMs', 'rate'] },
-  'stale-cache': { what: 'an API server hears late of what is written', targets: 1, needs: ['delayMs'] },
-  'drop-watches': { what: 'an API server ends all watches', targets: 1 },
+  drop: { what: 'drops some packets between daemons, which TCP retransmits', targets: 2, needs: ['percent'], takes: ['oneWay'] },
+  'slow-disk': { what: "delays each fsync on a store member's disk", targets: 1, needs: ['delayMs'] },
+  'full-disk': { what: "leaves no space for new files on a store member's disk", targets: 1 },
+  'failing-disk': { what: "fails one fsync on a store member's disk; the member exits", targets: 1 },
+  'torn-write': { what: 'kills a store member in the middle of a write', targets: 1 },
+  'corrupt-disk': { what: 'flips a bit in the latest write of a store member; the next start detects it', targets: 1 },
+  clock: { what: "skews a daemon's clock, or changes its rate", targets: 1, takes: ['skewMs', 'rate'] },
+  'stale-cache': { what: 'makes the watch cache of an API server lag behind the store', targets: 1, needs: ['delayMs'] },
+  'drop-watches': { what: 'closes all watches on an API server', targets: 1 },
   'corrupt-field': {
-    what: 'one field of an object is wrong in the store, whatever is written',
+    what: 'overrides one field of an object on every write to the store',
     targets: 1,
     needs: ['field'],
   },
-} as const satisfies Readonly<Record<string, Described>>;
+} as const satisfies Readonly<Record<string, FaultDescription>>;
 
 export type FaultName = keyof typeof faultNames;
 
 export const isFaultName = (text: string): text is FaultName => Object.hasOwn(faultNames, text);
 
-/** Parts of `--field`. @throws Error that shows how it is written */
+/** Parses the value of `--field`. @throws Error that shows the expected format */
 export function readField(text: string): {
   readonly object: string;
   readonly path: readonly string[];
@@ -67,11 +67,11 @@ export function readField(text: string): {
 } {
   const [, object = '', path = '', value = ''] = /^([^:]+\/[^:]+):([^=]+)=(.*)$/.exec(text) ?? [];
   if (object === '') throw new Error(`Cannot read "${text}": want deployments/default/web:spec.replicas=9`);
-  return { object, path: path.split('.'), value: parsed(value) };
+  return { object, path: path.split('.'), value: parseValue(value) };
 }
 
-/** What is no JSON is a text. */
-function parsed(value: string): unknown {
+/** Parses JSON; anything else is taken as a string. */
+function parseValue(value: string): unknown {
   try {
     return JSON.parse(value);
   } catch {
@@ -79,16 +79,16 @@ function parsed(value: string): unknown {
   }
 }
 
-/** @throws Error that says what is missing or too much */
+/** @throws Error when a target or option is missing, or does not apply to the fault */
 export function checkRequest(request: FaultRequest): void {
-  const described: Described = faultNames[request.kind];
+  const description: FaultDescription = faultNames[request.kind];
   const count = request.targets.length;
-  if (count !== described.targets) {
-    const wanted = described.targets === 1 ? 'one target' : 'two targets, from and to';
+  if (count !== description.targets) {
+    const wanted = description.targets === 1 ? 'one target' : 'two targets, from and to';
     throw new Error(`A fault "${request.kind}" needs ${wanted}, not ${count}`);
   }
-  const allowed = [...(described.needs ?? []), ...(described.takes ?? [])];
-  for (const name of described.needs ?? []) {
+  const allowed = [...(description.needs ?? []), ...(description.takes ?? [])];
+  for (const name of description.needs ?? []) {
     if (request[name] === undefined) throw new Error(`A fault "${request.kind}" needs ${optionNames[name]}`);
   }
   for (const name of Object.keys(optionNames) as FaultOption[]) {

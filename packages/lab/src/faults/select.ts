@@ -1,23 +1,23 @@
 import type { Member } from '../cluster.ts';
 
 /**
- * The daemons that go by a name: one daemon (`store-2`), all of a kind (`store`), a node's (`node-1`), who leads
- * (`store-leader`), who does not (`store-followers`) or one of these (`store-follower`), or several with commas between.
- * @throws Error when there are none
+ * Resolves a comma-separated list of targets. Each is a daemon (`store-2`), a kind (`store`), a node (`node-1`), a
+ * leader (`store-leader`), all followers (`store-followers`) or one follower (`store-follower`).
+ * @throws Error when a target matches nothing
  */
 export function select(members: readonly Member[], target: string): readonly Member[] {
-  const found = target.split(',').flatMap((name) => named(members, name));
+  const found = target.split(',').flatMap((name) => matchTarget(members, name));
   return [...new Set(found)];
 }
 
-/** Those of them that run. @throws Error when none does */
+/** Like `select`, but only running daemons. @throws Error when none is running */
 export function running(members: readonly Member[], target: string): readonly Member[] {
   const found = select(members, target).filter(({ state }) => state === 'running');
   if (found.length === 0) throw new Error(`"${target}" does not run`);
   return found;
 }
 
-function named(members: readonly Member[], name: string): readonly Member[] {
+function matchTarget(members: readonly Member[], name: string): readonly Member[] {
   const role = /^(.+)-(leader|followers?)$/.exec(name);
   const found = members.filter((member) => {
     if (role !== null)

@@ -1,25 +1,25 @@
 import type { Transport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 
-/** Clients that all ask for the same, again and again. */
+/** Concurrent clients that repeat the same request. */
 export interface CrowdRequest {
   readonly clients: number;
   /** Path and query of a GET. */
   readonly path: string;
-  /** Answers are read so slowly that they never come to an end by themselves. */
+  /** Read responses so slowly that they never complete. */
   readonly slowly: boolean;
 }
 
-/** Who they are to the server: an ordinary user, for whom no seat is kept free. */
+/** The clients act as an ordinary user, so API Priority and Fairness does not exempt them. */
 const HEADERS = { 'impersonate-user': 'lab-crowd', 'impersonate-group': 'system:authenticated' };
-/** Before asking again when there was no good answer: what an API server says with 429 too. */
-const PAUSE_MS = 1000;
-/** Between two parts of an answer that is read slowly. */
-const SIP_MS = 1000;
+/** Delay before retrying a failed request. It equals the Retry-After of an API server's 429. */
+const RETRY_MS = 1000;
+/** Delay between chunks when reading slowly. */
+const SLOW_READ_MS = 1000;
 
-/** Many clients that want the same thing at once, or one that does not listen. */
+/** Load on the API server: many concurrent clients, or slow readers. */
 export class Crowd {
-  /** Answers that came to their end, by status. */
+  /** Number of complete responses, by status code. */
   readonly #answers = new Map<number, number>();
   readonly #stop = new AbortController();
   readonly #transport: Transport;
@@ -27,7 +27,7 @@ export class Crowd {
   readonly #clock: Clock;
   #done: Promise<unknown> = Promise.resolve();
 
-  /** @param transport its own; closed with it */
+  /** @param transport owned by the crowd, and closed by `stop` */
   constructor(transport: Transport, request: CrowdRequest, clock: Clock) {
     this.#transport = transport;
     this.#request = request;
@@ -35,7 +35,7 @@ export class Crowd {
   }
 
   start(): void {
-    this.#done = Promise.all(Array.from({ length: this.#request.clients }, () => this.#ask()));
+    this.#done = Promise.all(Array.from({ length: this.#request.clients }, () => this.#runClient()));
   }
 
   async stop(): Promise<void> {
@@ -48,13 +48,13 @@ export class Crowd {
     return this.#answers.get(status) ?? 0;
   }
 
-  /** For people: `200: 1204, 429: 17`. */
+  /** For example `200: 1204, 429: 17`. */
   get summary(): string {
-    const answers = [...this.#answers].sort(([one], [other]) => one - other);
+    const answers = [...this.#answers].sort(([a], [b]) => a - b);
     return answers.length === 0 ? 'no answer yet' : answers.map(([status, count]) => `${status}: ${count}`).join(', ');
   }
 
-  async #ask(): Promise<void> {
+  async #runClient(): Promise<void> {
     const { signal } = this.#stop;
     while (!signal.aborted) {
       try {
@@ -64,13 +64,13 @@ export class Crowd {
           headers: HEADERS,
           signal,
         });
-        for await (const _ of body) if (this.#request.slowly) await this.#clock.sleep(SIP_MS, signal);
+        for await (const _ of body) if (this.#request.slowly) await this.#clock.sleep(SLOW_READ_MS, signal);
         this.#answers.set(status, this.answered(status) + 1);
         if (status === 200) continue;
       } catch {
-        // No answer is what many of them get; what came of the others is what counts.
+        // Failed requests are expected under overload; only complete responses are counted.
       }
-      if (!signal.aborted) await this.#clock.sleep(PAUSE_MS, signal).catch(() => undefined);
+      if (!signal.aborted) await this.#clock.sleep(RETRY_MS, signal).catch(() => undefined);
     }
   }
 }

@@ -2,23 +2,23 @@ import { type ConfigMap, isNotFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 
-/** Numbers of one object: how far the cluster said it had written, and how far anything was asked for. */
+/** The counter of one object: the highest value acknowledged, and the highest value sent. */
 interface Numbers {
   acknowledged: number;
   asked: number;
-  /** First and last acknowledgement. */
+  /** Times of the first and last acknowledgement. */
   fromMs: number;
   toMs: number;
 }
 
-/** An object that is being written; its numbers go on changing. */
-interface Written {
+/** The object being written. `numbers` is live and keeps changing. */
+interface CurrentObject {
   readonly name: string;
   readonly numbers: Readonly<Pick<Numbers, 'acknowledged' | 'asked'>>;
 }
 
-/** A span of time whose writes may be gone. */
-export interface Forgotten {
+/** A time range whose writes may be lost. */
+export interface LostWriteWindow {
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -28,17 +28,17 @@ export interface WriterOptions {
   readonly clock: Clock;
   readonly namespace: string;
   readonly writers?: number;
-  /** Between two writes of one writer. */
+  /** Delay between two writes of one writer. */
   readonly everyMs?: number;
 }
 
-/** Updates of one object before the next is created. */
+/** How often an object is updated before the next one is created. */
 const UPDATES = 9;
-const ANSWER_MS_MAX = 15_000;
+const REQUEST_TIMEOUT_MS = 15_000;
 
 /**
- * Creates ConfigMaps and counts up in each. A write whose answer was lost may have happened or not: the object is read
- * before anything else is asked of it, as a careful client does.
+ * Creates ConfigMaps and increments a counter in each. A failed write may or may not have been applied, so the object
+ * is read back before the next write.
  */
 export class NumberedWriter {
   readonly #options: Required<WriterOptions>;
@@ -48,7 +48,7 @@ export class NumberedWriter {
   readonly #failTimesMs: number[] = [];
   readonly #failures = new Map<string, number>();
   readonly #problems: { readonly name: string; readonly text: string }[] = [];
-  #latest: Written | undefined;
+  #latest: CurrentObject | undefined;
   #done: Promise<unknown> | undefined;
 
   constructor(options: WriterOptions) {
@@ -60,7 +60,7 @@ export class NumberedWriter {
   }
 
   /** The object of the last acknowledged write. */
-  get latest(): Written | undefined {
+  get latest(): CurrentObject | undefined {
     return this.#latest;
   }
 
@@ -69,12 +69,12 @@ export class NumberedWriter {
     return this.#ackTimesMs;
   }
 
-  /** When it was found out that writes were not, or not in time. */
+  /** When writes failed or timed out. */
   get failedMs(): readonly number[] {
     return this.#failTimesMs;
   }
 
-  /** Messages of writes without a good answer, and how often. */
+  /** Error messages of failed writes, with their counts. */
   get failures(): ReadonlyMap<string, number> {
     return this.#failures;
   }
@@ -88,7 +88,7 @@ export class NumberedWriter {
     await this.#done;
   }
 
-  /** Longest time without an acknowledgement that touches this span of time. */
+  /** The longest gap between acknowledged writes that overlaps this time range. */
   longestGapMs(fromMs: number, toMs: number): number {
     const times = this.#ackTimesMs;
     const first = times.findLastIndex((time) => time <= fromMs);
@@ -101,8 +101,8 @@ export class NumberedWriter {
     return longest;
   }
 
-  /** Reads everything back. @returns what is not as it was acknowledged, or as nobody ever asked for */
-  async problems(forgotten?: Forgotten): Promise<readonly string[]> {
+  /** Reads all objects back. @returns lost writes, and values that were never written */
+  async problems(forgotten?: LostWriteWindow): Promise<readonly string[]> {
     const { client, namespace } = this.#options;
     const { items } = await client.list(resources.configmaps, { namespace });
     const present = new Map(items.map((item) => [item.metadata?.name ?? '', item]));
@@ -120,8 +120,8 @@ export class NumberedWriter {
       .map(({ text }) => text);
   }
 
-  /** Whether an object was written in this span of time. */
-  touches(name: string, { fromMs, toMs }: Forgotten): boolean {
+  /** Whether the object was written in this time range. */
+  touches(name: string, { fromMs, toMs }: LostWriteWindow): boolean {
     const numbers = this.#objects.get(name);
     return numbers !== undefined && numbers.fromMs <= toMs && numbers.toMs >= fromMs;
   }
@@ -137,7 +137,7 @@ export class NumberedWriter {
     let known: ConfigMap | undefined;
     while (!this.#stop.signal.aborted && numbers.acknowledged < UPDATES) {
       const before = known;
-      known = await this.#once(name, numbers, async (client, signal) =>
+      known = await this.#tryWrite(name, numbers, async (client, signal) =>
         before === undefined
           ? client.create(resources.configmaps, { metadata: { name }, data: { number: '0' } }, { namespace, signal })
           : client.update(resources.configmaps, { ...before, data: { number: String(numbers.asked) } }, { signal }),
@@ -146,8 +146,8 @@ export class NumberedWriter {
     }
   }
 
-  /** One write. @returns the object as it is now; undefined when it is not there */
-  async #once(
+  /** Performs one write. @returns the current object, or undefined if it does not exist */
+  async #tryWrite(
     name: string,
     numbers: Numbers,
     write: (client: ApiClient, signal: AbortSignal) => Promise<ConfigMap>,
@@ -155,9 +155,9 @@ export class NumberedWriter {
     const { client } = this.#options;
     numbers.asked = numbers.acknowledged + 1;
     try {
-      const written = await write(client, AbortSignal.timeout(ANSWER_MS_MAX));
+      const written = await write(client, AbortSignal.timeout(REQUEST_TIMEOUT_MS));
       this.#ackTimesMs.push(this.#options.clock.now());
-      this.#took(name, numbers, written);
+      this.#acknowledge(name, numbers, written);
       this.#latest = { name, numbers };
       return written;
     } catch (error) {
@@ -165,15 +165,15 @@ export class NumberedWriter {
       this.#failTimesMs.push(this.#options.clock.now());
       this.#failures.set(message, (this.#failures.get(message) ?? 0) + 1);
       const found = await this.#read(name);
-      if (found !== undefined) this.#took(name, numbers, found);
+      if (found !== undefined) this.#acknowledge(name, numbers, found);
       else if (numbers.acknowledged >= 0 && !this.#stop.signal.aborted)
         this.#problems.push({ name, text: `${name} was acknowledged and could not be found a moment later` });
       return found;
     }
   }
 
-  /** What was read counts as acknowledged too: a consistent read may not be taken back either. */
-  #took(name: string, numbers: Numbers, object: ConfigMap): void {
+  /** A value that was read counts as acknowledged, because a linearizable read must not be rolled back either. */
+  #acknowledge(name: string, numbers: Numbers, object: ConfigMap): void {
     const number = numberOf(object);
     if (number < numbers.acknowledged)
       this.#problems.push({ name, text: `${name} went from ${numbers.acknowledged} to ${number}` });
@@ -186,7 +186,7 @@ export class NumberedWriter {
     const { client, clock, namespace } = this.#options;
     while (!this.#stop.signal.aborted) {
       try {
-        return await client.get(resources.configmaps, name, { namespace, signal: AbortSignal.timeout(ANSWER_MS_MAX) });
+        return await client.get(resources.configmaps, name, { namespace, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
       } catch (error) {
         if (isNotFound(error)) return undefined;
         await clock.sleep(20);

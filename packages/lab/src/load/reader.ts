@@ -1,10 +1,10 @@
 import { type ConfigMap, isNotFound, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
-import { type Forgotten, type NumberedWriter, numberOf } from './numbered-writer.ts';
+import { type LostWriteWindow, type NumberedWriter, numberOf } from './numbered-writer.ts';
 
-const EVERY_MS = 40;
-const ANSWER_MS_MAX = 15_000;
+const INTERVAL_MS = 40;
+const REQUEST_TIMEOUT_MS = 15_000;
 
 export interface ReaderOptions {
   readonly client: ApiClient;
@@ -14,12 +14,12 @@ export interface ReaderOptions {
 }
 
 /**
- * Reads what a writer is just writing, by get and by list in turns. An object has one writer and its number only grows, so
- * reads are linearizable exactly if each finds at least what was acknowledged or read before it began, and at most what
- * was asked for when it ended.
+ * Reads the object that the writer is updating, alternating get and list. Each object has one writer and a counter that
+ * only grows, so a read is linearizable exactly if it returns at least the value acknowledged or read before it began,
+ * and at most the value sent when it ended.
  */
 export class Reader {
-  /** Lists that were older than one before them. */
+  /** Lists whose resourceVersion was lower than that of an earlier list. */
   readonly stepsBack: string[] = [];
   readonly #options: ReaderOptions;
   readonly #stop = new AbortController();
@@ -32,7 +32,7 @@ export class Reader {
     this.#options = options;
   }
 
-  /** The highest of any list. */
+  /** The highest resourceVersion of any list. */
   get revision(): bigint {
     return this.#revision;
   }
@@ -46,15 +46,15 @@ export class Reader {
     await this.#done;
   }
 
-  /** Reads that no single order of all requests explains. */
-  problems(forgotten?: Forgotten): readonly string[] {
+  /** The reads that violate linearizability. */
+  problems(forgotten?: LostWriteWindow): readonly string[] {
     return this.#problems
       .filter(({ name }) => forgotten === undefined || !this.#options.writer.touches(name, forgotten))
       .map(({ text }) => text);
   }
 
   async #readAll(): Promise<void> {
-    for (let byList = false; await pause(this.#options.clock, EVERY_MS, this.#stop.signal); byList = !byList) {
+    for (let byList = false; await pause(this.#options.clock, INTERVAL_MS, this.#stop.signal); byList = !byList) {
       const { latest } = this.#options.writer;
       if (latest === undefined) continue;
       const { name, numbers } = latest;
@@ -69,13 +69,13 @@ export class Reader {
     }
   }
 
-  /** A cluster that is broken on purpose may refuse; it must only not lie. */
+  /** Errors are allowed during a fault; only wrong results count as violations. */
   async #read(name: string, byList: boolean): Promise<ConfigMap | undefined | 'no answer'> {
     const { client, namespace } = this.#options;
-    const where = { namespace, signal: AbortSignal.any([this.#stop.signal, AbortSignal.timeout(ANSWER_MS_MAX)]) };
+    const options = { namespace, signal: AbortSignal.any([this.#stop.signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)]) };
     try {
-      if (!byList) return await client.get(resources.configmaps, name, where);
-      const list = await client.list(resources.configmaps, { ...where, fieldSelector: `metadata.name=${name}` });
+      if (!byList) return await client.get(resources.configmaps, name, options);
+      const list = await client.list(resources.configmaps, { ...options, fieldSelector: `metadata.name=${name}` });
       const revision = BigInt(list.metadata?.resourceVersion ?? '0');
       if (revision < this.#revision) this.stepsBack.push(`a list at ${revision} came after one at ${this.#revision}`);
       else this.#revision = revision;

@@ -4,32 +4,32 @@ import type { ApiClient } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 
-const EVERY_MS = 50;
-/** With `EVERY_MS` it bounds the requests under way. */
-const ANSWER_MS_MAX = 3_000;
-/** The requests that say how things are now: a second of them. */
+const INTERVAL_MS = 50;
+/** Together with `INTERVAL_MS`, this bounds the requests in flight. */
+const REQUEST_TIMEOUT_MS = 3_000;
+/** How many requests make up the current state: one second's worth. */
 const RECENT = 20;
 const ANSWER_CHARACTERS_MAX = 200;
 
-/** One request of an application's user. */
-export interface Visit {
+/** One request to the application. */
+export interface TrafficRequest {
   readonly sentMs: number;
-  /** Its beginning; absent when there was none, or no good one. */
+  /** The start of the response body; absent if the request failed. */
   readonly answer?: string;
 }
 
-/** Users of an application: twenty requests a second, each on a connection of its own, so each finds its way anew. */
+/** Sends twenty requests a second to an application, each on a new connection so that each is load-balanced again. */
 export class Traffic {
-  /** In the order in which they ended. */
-  readonly visits: Visit[] = [];
+  /** In order of completion. */
+  readonly visits: TrafficRequest[] = [];
   readonly #clock: Clock;
   readonly #stop = new AbortController();
   readonly #done: Promise<void>;
 
-  /** Begins at once. */
+  /** Starts sending immediately. */
   constructor(url: string, clock: Clock) {
     this.#clock = clock;
-    this.#done = this.#visitAll(url);
+    this.#done = this.#sendRequests(url);
   }
 
   async stop(): Promise<void> {
@@ -37,29 +37,29 @@ export class Traffic {
     await this.#done;
   }
 
-  /** How many of the last twenty failed; undefined before there were so many. */
+  /** How many of the last twenty requests failed; undefined until twenty have completed. */
   get recentFailures(): number | undefined {
     if (this.visits.length < RECENT) return undefined;
     return this.visits.slice(-RECENT).filter(({ answer }) => answer === undefined).length;
   }
 
-  async #visitAll(url: string): Promise<void> {
-    const underWay = new Set<Promise<unknown>>();
-    while (await pause(this.#clock, EVERY_MS, this.#stop.signal)) {
+  async #sendRequests(url: string): Promise<void> {
+    const inFlight = new Set<Promise<unknown>>();
+    while (await pause(this.#clock, INTERVAL_MS, this.#stop.signal)) {
       const sentMs = this.#clock.now();
-      const visit: Promise<unknown> = answerOf(url).then((answer) => {
+      const visit: Promise<unknown> = fetchBody(url).then((answer) => {
         this.visits.push(answer === undefined ? { sentMs } : { sentMs, answer });
-        underWay.delete(visit);
+        inFlight.delete(visit);
       });
-      underWay.add(visit);
+      inFlight.add(visit);
     }
-    await Promise.all(underWay);
+    await Promise.all(inFlight);
   }
 }
 
-function answerOf(url: string): Promise<string | undefined> {
+function fetchBody(url: string): Promise<string | undefined> {
   return new Promise((resolve) => {
-    const request = get(url, { agent: false, signal: AbortSignal.timeout(ANSWER_MS_MAX) }, (response) => {
+    const request = get(url, { agent: false, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }, (response) => {
       let text = '';
       response.setEncoding('utf8').on('data', (chunk: string) => {
         text = (text + chunk).slice(0, ANSWER_CHARACTERS_MAX);
@@ -71,9 +71,9 @@ function answerOf(url: string): Promise<string | undefined> {
 }
 
 /**
- * Where a Service is reached from outside: its first node port, on the first node.
+ * The URL of a Service's first NodePort on the first real node.
  * @param service `namespace/name`
- * @throws Error when it has no node port, or there is no node
+ * @throws Error when the Service has no NodePort, or there is no node
  */
 export async function nodePortUrl(client: ApiClient, service: string): Promise<string> {
   const [namespace = '', name = ''] = service.split('/');

@@ -1,6 +1,6 @@
 import type { TimelineEvent } from './event.ts';
 
-/** Of upstream's `audit.k8s.io/v1` Event, as far as it matters here. */
+/** The fields of an `audit.k8s.io/v1` Event that the timeline uses. */
 export interface AuditEvent {
   readonly apiVersion?: string;
   readonly verb?: string;
@@ -20,14 +20,14 @@ export interface AuditEvent {
 
 const REVISION = 'wherry.io/resource-version';
 
-/** @returns undefined for what is no audit event */
-export function eventOfAudit(lane: string, entry: AuditEvent): TimelineEvent | undefined {
+/** @returns undefined if the entry is not an audit event about an object */
+export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent | undefined {
   const { objectRef, responseStatus, annotations, stageTimestamp = '' } = entry;
   const atMs = Date.parse(stageTimestamp);
   if (entry.apiVersion !== 'audit.k8s.io/v1' || objectRef === undefined || Number.isNaN(atMs)) return undefined;
   const code = responseStatus?.code ?? 0;
   const revision = annotations?.[REVISION];
-  const user = entry.impersonatedUser?.username ?? entry.user?.username ?? 'somebody';
+  const user = entry.impersonatedUser?.username ?? entry.user?.username ?? 'unknown user';
   // "kubectl/v1.32.0 (linux/amd64) …"
   const [program = ''] = (entry.userAgent ?? '').split(/[/ ]/);
   const { resource, subresource, namespace, name } = objectRef;

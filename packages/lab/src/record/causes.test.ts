@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { withCauses } from './causes.ts';
-import { eventOfLog } from './log-event.ts';
+import { parseLogEvent } from './log-event.ts';
 
 const plan = (time: string, controller: string, read: string, wrote: string) =>
-  eventOfLog(
+  parseLogEvent(
     'controller-manager-1',
     JSON.stringify({
       level: 30,
@@ -38,7 +38,7 @@ test('a decision comes of the newest write that it saw, whatever the clocks say'
 
 test('log lines become events of their kind; what is no line is left out', () => {
   const line = (fields: object) =>
-    eventOfLog('store-1', JSON.stringify({ time: '2026-01-01T12:00:00Z', level: 30, ...fields }));
+    parseLogEvent('store-1', JSON.stringify({ time: '2026-01-01T12:00:00Z', level: 30, ...fields }));
   expect(line({ msg: 'leader changed', role: 'leader', term: 4 })).toMatchObject({
     kind: 'leader',
     text: 'leader in term 4',
@@ -53,6 +53,6 @@ test('log lines become events of their kind; what is no line is left out', () =>
     kind: 'other',
     text: 'something',
   });
-  expect(eventOfLog('store-1', '    at Object.<anonymous>')).toBeUndefined();
-  expect(eventOfLog('store-1', '{"time":"2026-01-01T12:0')).toBeUndefined();
+  expect(parseLogEvent('store-1', '    at Object.<anonymous>')).toBeUndefined();
+  expect(parseLogEvent('store-1', '{"time":"2026-01-01T12:0')).toBeUndefined();
 });

@@ -1,23 +1,23 @@
 import type { TimelineEvent } from './event.ts';
 
 /**
- * What led to an event, from itself back to the first cause that is known.
- * @param events with their causes
+ * The chain of causes of an event, from the event itself back to the first known cause.
+ * @param events as returned by `withCauses`
  */
-export function storyOf(events: readonly TimelineEvent[], last: TimelineEvent): readonly TimelineEvent[] {
-  const story: TimelineEvent[] = [];
-  for (let next: TimelineEvent | undefined = last; next !== undefined && !story.includes(next); ) {
-    story.push(next);
+export function causalChain(events: readonly TimelineEvent[], last: TimelineEvent): readonly TimelineEvent[] {
+  const chain: TimelineEvent[] = [];
+  for (let next: TimelineEvent | undefined = last; next !== undefined && !chain.includes(next); ) {
+    chain.push(next);
     next = next.cause === undefined ? undefined : events[next.cause];
   }
-  return story;
+  return chain;
 }
 
-/** Who wrote which revision, as far as it is known. */
+/** Maps each revision to the event that wrote it. */
 export class Writers {
   readonly #events = new Map<string, { readonly index: number; readonly actor: string }>();
 
-  /** A write that changed nothing names its object's revision too, so the first to name one has made it. */
+  /** A no-op write also reports its object's revision, so the first event that reports a revision is its writer. */
   note(index: number, event: TimelineEvent): void {
     for (const revision of event.wrote ?? []) {
       if (!this.#events.has(revision)) this.#events.set(revision, { index, actor: actorOf(event) });
@@ -25,25 +25,25 @@ export class Writers {
   }
 
   /**
-   * Index of what led to an event: the first write of somebody else's that woke it. Where there is none, of all that it
-   * rests on what was written last.
+   * Index of an event's cause: the first write by another actor that triggered it or, failing that, the most recent
+   * write among its inputs.
    */
   causeOf(index: number, event: TimelineEvent): number | undefined {
     const { read = [], wokenBy = [] } = event;
     const writersOf = (revisions: readonly string[]) => revisions.flatMap((each) => this.#events.get(each) ?? []);
-    const waker = writersOf(wokenBy).find(({ actor }) => actor !== actorOf(event));
-    if (waker !== undefined) return waker.index;
+    const trigger = writersOf(wokenBy).find(({ actor }) => actor !== actorOf(event));
+    if (trigger !== undefined) return trigger.index;
     const newestFirst = read.toSorted((a, b) => Number(b) - Number(a));
     return writersOf(newestFirst).find((writer) => writer.index !== index)?.index;
   }
 }
 
-/** A controller and its key, or a user. */
+/** The controller and its key, or the user. */
 const actorOf = ({ text }: TimelineEvent): string => text.slice(0, text.indexOf(': '));
 
 /**
- * Puts events in order and joins each decision to the write that led to it.
- * Revisions tell, never times: clocks differ, and what comes later need not come of what was before.
+ * Sorts events by time and links each decision to the write that caused it. Links use revisions, never timestamps:
+ * clocks differ, and a later event need not be caused by an earlier one.
  */
 export function withCauses(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
   const ordered = events.toSorted((a, b) => a.atMs - b.atMs || (a.monotonicUs ?? 0) - (b.monotonicUs ?? 0));

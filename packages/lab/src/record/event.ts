@@ -1,39 +1,39 @@
 export type EventKind =
   | 'step'
   | 'fault'
-  /** Who leads, of what term. */
+  /** A change of leader or term. */
   | 'leader'
-  /** A daemon decided something and did it. */
+  /** A daemon made a plan and carried it out. */
   | 'plan'
-  /** Somebody from outside changed something. */
+  /** A client changed an object. */
   | 'request'
   /** A daemon listed a resource, or lost or resumed its watch. */
   | 'watch'
-  /** A process begins or ends. */
+  /** A process started or stopped. */
   | 'life'
   | 'problem'
   | 'other';
 
-/** One thing that happened, on the lane of who tells it. */
+/** An event on the timeline. Each daemon has its own lane. */
 export interface TimelineEvent {
   readonly atMs: number;
-  /** By the monotonic clock of its daemon's machine: orders the events of one millisecond. */
+  /** The monotonic clock of the daemon's machine, which orders events within a millisecond. */
   readonly monotonicUs?: number;
   /** A daemon's name, or `lab`. */
   readonly lane: string;
   readonly kind: EventKind;
   readonly text: string;
-  /** Lines that say more. */
+  /** Additional lines. */
   readonly details?: readonly string[];
-  /** Revisions of objects that the decision rests on, and of those that it wrote. */
+  /** Revisions of the objects that the plan read, and of those it wrote. */
   readonly read?: readonly string[];
   readonly wrote?: readonly string[];
-  /** Whose they are: `resource/namespace/name`. */
+  /** The objects written, as `resource/namespace/name`. */
   readonly objects?: readonly string[];
-  /** Revisions whose watch events made a controller look, in their order. */
+  /** Revisions of the watch events that triggered the controller, in order. */
   readonly wokenBy?: readonly string[];
-  /** Writes whose answers name no revision: `delete pods/default/a`, `bind pods/default/a`. */
+  /** Writes whose responses carry no revision: `delete pods/default/a`, `bind pods/default/a`. */
   readonly acts?: readonly string[];
-  /** Index of the event that led to this one, by revisions and never by time. */
+  /** Index of the event that caused this one. */
   readonly cause?: number;
 }

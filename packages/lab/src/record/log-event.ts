@@ -1,8 +1,8 @@
 import type { PlanRecord } from '@wherry/client';
-import { type AuditEvent, eventOfAudit } from './audit-event.ts';
+import { type AuditEvent, parseAuditEvent } from './audit-event.ts';
 import type { EventKind, TimelineEvent } from './event.ts';
 
-/** A line of a daemon's log, as far as it matters here. */
+/** The fields of a daemon's log line that the timeline uses. */
 interface LogLine {
   readonly time?: string;
   readonly monotonicUs?: number;
@@ -13,7 +13,7 @@ interface LogLine {
 }
 
 const WARNING = 40;
-const plain = new Set(['time', 'monotonicUs', 'level', 'msg', 'component', 'plan', 'err']);
+const standardFields = new Set(['time', 'monotonicUs', 'level', 'msg', 'component', 'plan', 'err']);
 const kinds: Readonly<Record<string, EventKind>> = {
   'leader changed': 'leader',
   'became leader': 'leader',
@@ -32,41 +32,41 @@ const kinds: Readonly<Record<string, EventKind>> = {
 };
 const TEXT_MAX = 300;
 
-/** @returns undefined for what is no log line, such as the stack of a crash */
-export function eventOfLog(lane: string, line: string): TimelineEvent | undefined {
-  const entry = parsed(line);
+/** @returns undefined for a line that is not a log record, such as a stack trace */
+export function parseLogEvent(lane: string, line: string): TimelineEvent | undefined {
+  const entry = parseLine(line);
   if (entry === undefined) return undefined;
-  if (entry.time === undefined) return eventOfAudit(lane, entry as AuditEvent);
+  if (entry.time === undefined) return parseAuditEvent(lane, entry as AuditEvent);
   const atMs = Date.parse(entry.time);
   if (Number.isNaN(atMs)) return undefined;
   const when = { atMs, ...(entry.monotonicUs === undefined ? {} : { monotonicUs: entry.monotonicUs }) };
   if (entry.plan !== undefined) return { ...when, lane, ...planEvent(entry.plan) };
   const { msg = '', level = 0 } = entry;
-  const details = detailsOf(entry);
+  const details = extraFields(entry);
   const kind = kinds[msg] ?? (level >= WARNING ? 'problem' : 'other');
   const text = kind === 'leader' && entry['role'] !== undefined ? `${entry['role']} in term ${entry['term']}` : msg;
   return { ...when, lane, kind, text, ...(details.length === 0 ? {} : { details }) };
 }
 
-function parsed(line: string): LogLine | undefined {
+function parseLine(line: string): LogLine | undefined {
   if (!line.startsWith('{')) return undefined;
   try {
     return JSON.parse(line);
   } catch {
-    // Half a line, from a process that was killed while it wrote.
+    // A partial line, from a process that was killed while writing it.
     return undefined;
   }
 }
 
 function planEvent({ controller, key, inputs, wokenBy, why, actions }: PlanRecord) {
-  const done = actions.map(({ verb, key: of, resourceVersion }) =>
-    resourceVersion === undefined ? `${verb} ${of}` : `${verb} ${of} → ${resourceVersion}`,
+  const done = actions.map(({ verb, key: objectKey, resourceVersion }) =>
+    resourceVersion === undefined ? `${verb} ${objectKey}` : `${verb} ${objectKey} → ${resourceVersion}`,
   );
-  const seen = inputs.map(({ key: of, resourceVersion }) => `saw ${of} at ${resourceVersion ?? 'no version'}`);
+  const seen = inputs.map(({ key: objectKey, resourceVersion }) => `saw ${objectKey} at ${resourceVersion ?? 'no version'}`);
   const known = (version: string | undefined): version is string => version !== undefined;
-  // Verbs may say how: `delete-background`.
-  const acts = actions.flatMap(({ verb, key: of, resourceVersion }) =>
-    known(resourceVersion) ? [] : [`${verb.split('-')[0]} ${of}`],
+  // Verbs may have a suffix, as in `delete-background`.
+  const acts = actions.flatMap(({ verb, key: objectKey, resourceVersion }) =>
+    known(resourceVersion) ? [] : [`${verb.split('-')[0]} ${objectKey}`],
   );
   return {
     kind: 'plan',
@@ -76,14 +76,14 @@ function planEvent({ controller, key, inputs, wokenBy, why, actions }: PlanRecor
     details: [...done, ...seen],
     read: inputs.map(({ resourceVersion }) => resourceVersion).filter(known),
     wrote: actions.map(({ resourceVersion }) => resourceVersion).filter(known),
-    objects: actions.map(({ key: of }) => of),
+    objects: actions.map(({ key: objectKey }) => objectKey),
   } as const;
 }
 
-function detailsOf(entry: LogLine): readonly string[] {
+function extraFields(entry: LogLine): readonly string[] {
   const { err } = entry as { readonly err?: { readonly message?: string } };
   const fields = Object.entries(entry)
-    .filter(([name]) => !plain.has(name))
+    .filter(([name]) => !standardFields.has(name))
     .map(([name, value]) => `${name}: ${typeof value === 'string' ? value : JSON.stringify(value)}`.slice(0, TEXT_MAX));
   return err?.message === undefined ? fields : [err.message, ...fields];
 }

@@ -6,11 +6,11 @@ import { readLogs } from './read-logs.ts';
 
 const EVENTS_MAX = 200_000;
 
-/** What all daemons say between two moments. They write their logs anyway, so a run costs them nothing more. */
+/** Collects what all daemons log between `start` and `stop`. They log anyway, so recording adds no load. */
 export class Recorder {
   readonly #cluster: LabCluster;
   readonly #from = new Map<string, number>();
-  /** Who led already at the start. */
+  /** The leaders at the start. */
   readonly #leaders: TimelineEvent[] = [];
 
   constructor(cluster: LabCluster) {
@@ -27,21 +27,21 @@ export class Recorder {
     }
   }
 
-  /** What daemons have said since `start`, one log after the other. */
-  async told(): Promise<readonly TimelineEvent[]> {
+  /** The events logged since `start`, grouped by log. */
+  async logged(): Promise<readonly TimelineEvent[]> {
     return readLogs(await this.#cluster.logs(), this.#from);
   }
 
   /**
-   * Everything since `start`, in order, joined to its causes; with `own` events of the lab.
-   * @param isOwn whether an event is only the lab's own use of the cluster
+   * All events since `start` plus the lab's `own` events, sorted and linked to their causes.
+   * @param isOwn selects the events caused by the lab's background load, which are dropped
    */
   async stop(
     own: readonly TimelineEvent[],
     isOwn: (event: TimelineEvent) => boolean,
   ): Promise<readonly TimelineEvent[]> {
-    const told = await this.told();
-    const events = [...this.#leaders, ...own, ...told.filter((event) => !isOwn(event))];
+    const logged = await this.logged();
+    const events = [...this.#leaders, ...own, ...logged.filter((event) => !isOwn(event))];
     if (events.length > EVENTS_MAX) {
       const atMs = events[EVENTS_MAX]?.atMs ?? 0;
       events.length = EVENTS_MAX;

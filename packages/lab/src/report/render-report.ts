@@ -1,22 +1,22 @@
 import type { RunResult } from '../run/result.ts';
 
-/** The pages' own files, which stand beside the sources. */
+/** The stylesheet and scripts from packages/lab/page. */
 export interface PageAssets {
   readonly css: string;
-  /** In this order. */
+  /** In load order. */
   readonly scripts: readonly string[];
 }
 
-/** One HTML file that needs nothing else: the run's data, and a page that draws it. */
+/** Renders a self-contained HTML file with the run's data and the scripts that draw it. */
 export function renderReport(result: RunResult, assets: PageAssets): string {
-  // What would end the element early stands in it as an escape, which JSON reads back.
+  // Escape `<` so that the data cannot close the script element.
   const data = JSON.stringify(result).replaceAll('<', '\\u003c');
   const body = `<main id="report"></main>
 <script type="application/json" id="run">${data}</script>`;
   return page(`${result.title} · Wherry failure lab`, body, assets);
 }
 
-/** A page that draws what it hears from `events` beside it. */
+/** Renders a page that draws the stream served at the relative URL `events`. */
 export function renderLive(cluster: string, assets: PageAssets): string {
   return page(`Cluster “${cluster}”`, '<main id="live"></main>', assets);
 }
@@ -28,7 +28,7 @@ function page(title: string, body: string, { css, scripts }: PageAssets): string
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <link rel="icon" href="data:,">
-<title>${escaped(title)}</title>
+<title>${escapeHtml(title)}</title>
 <style>
 ${css}</style>
 </head>
@@ -40,4 +40,4 @@ ${scripts.map((script) => `<script>\n${script}</script>`).join('\n')}
 `;
 }
 
-const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+const escapeHtml = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');

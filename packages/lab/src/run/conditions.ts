@@ -5,40 +5,40 @@ import type { Condition } from '../experiments/experiment.ts';
 import type { Crowd } from '../load/crowd.ts';
 import type { Traffic } from '../load/traffic.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { filledIn, wordsOf } from './words.ts';
+import { substituteVariables, splitArguments } from './words.ts';
 
-/** So long without an acknowledged write, writes have stopped. */
+/** Writes count as stopped after this long without an acknowledgement. */
 const SILENCE_MS = 2_000;
-const ANSWER_MS_MAX = 5_000;
+const REQUEST_TIMEOUT_MS = 5_000;
 
-export interface Surroundings {
+export interface ConditionContext {
   readonly cluster: LabCluster;
   readonly client: ApiClient;
   /** When the last write was acknowledged. */
   readonly lastWriteMs: () => number;
   readonly nowMs: () => number;
-  /** Who led, by kind, when the latest fault was made. */
+  /** The leader of each kind when the latest fault began. */
   readonly ledBefore: ReadonlyMap<string, string>;
   readonly crowds: ReadonlyMap<string, Pick<Crowd, 'answered' | 'summary'>>;
   readonly traffic: ReadonlyMap<string, Pick<Traffic, 'recentFailures'>>;
-  /** What daemons have told since the run began. */
+  /** The events logged since the run began. */
   readonly events: () => Promise<readonly TimelineEvent[]>;
   readonly remembered: ReadonlyMap<string, string>;
 }
 
-/** @returns whether it is so, and otherwise how things are instead */
-export async function isSo(condition: Condition, sinceMs: number, around: Surroundings): Promise<true | string> {
-  const { cluster, client } = around;
-  const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+/** @returns true if the condition holds, otherwise a description of the actual state */
+export async function checkCondition(condition: Condition, sinceMs: number, context: ConditionContext): Promise<true | string> {
+  const { cluster, client } = context;
+  const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
   if ('writes' in condition) {
-    const last = around.lastWriteMs();
+    const last = context.lastWriteMs();
     if (condition.writes === 'acknowledged') return last > sinceMs || 'no write was acknowledged since';
-    return around.nowMs() - last > SILENCE_MS || 'writes are acknowledged';
+    return context.nowMs() - last > SILENCE_MS || 'writes are acknowledged';
   }
   if ('leader' in condition) {
     const leaders = (await cluster.members()).filter(({ kind, leader }) => kind === condition.leader && leader);
-    const isOther = leaders[0]?.name !== around.ledBefore.get(condition.leader);
-    return (leaders.length === 1 && isOther === (condition.other ?? isOther)) || `${names(leaders)} lead`;
+    const isOther = leaders[0]?.name !== context.ledBefore.get(condition.leader);
+    return (leaders.length === 1 && isOther === (condition.other ?? isOther)) || `leaders: ${names(leaders)}`;
   }
   if ('daemon' in condition) {
     const found = (await cluster.members()).find(({ name }) => name === condition.daemon);
@@ -72,23 +72,23 @@ export async function isSo(condition: Condition, sinceMs: number, around: Surrou
     return ready.length === condition.count || `${ready.length} addresses`;
   }
   if ('run' in condition) {
-    const { output } = await cluster.command(wordsOf(filledIn(condition.run, around.remembered)));
-    return new RegExp(condition.says).test(output) || `it says: ${output.trim().slice(-500)}`;
+    const { output } = await cluster.command(splitArguments(substituteVariables(condition.run, context.remembered)));
+    return new RegExp(condition.says).test(output) || `output: ${output.trim().slice(-500)}`;
   }
   if ('traffic' in condition) {
-    const failures = around.traffic.get(condition.traffic)?.recentFailures;
+    const failures = context.traffic.get(condition.traffic)?.recentFailures;
     if (failures === undefined) return `there is no traffic "${condition.traffic}" yet`;
     return (failures === 0) === (condition.is === 'answered') || `${failures} of the last requests failed`;
   }
   if ('event' in condition) {
     const pattern = new RegExp(condition.event);
-    const found = (await around.events())
+    const found = (await context.events())
       .map(({ lane, text }) => `${lane}: ${text}`)
       .find((line) => pattern.test(line));
-    return (found !== undefined) === condition.happened || (found ?? 'nobody has told of that');
+    return (found !== undefined) === condition.happened || (found ?? 'no daemon has logged it');
   }
   if ('crowd' in condition) {
-    const crowd = around.crowds.get(condition.crowd);
+    const crowd = context.crowds.get(condition.crowd);
     if (crowd === undefined) return `there is no crowd "${condition.crowd}"`;
     return crowd.answered(condition.answered) > 0 || crowd.summary;
   }
@@ -97,10 +97,10 @@ export async function isSo(condition: Condition, sinceMs: number, around: Surrou
 }
 
 const names = (members: readonly { readonly name: string }[]): string =>
-  members.length === 0 ? 'nobody' : members.map(({ name }) => name).join(', ');
+  members.length === 0 ? 'none' : members.map(({ name }) => name).join(', ');
 
-/** `resource/name` or `resource/namespace/name`. @throws Error for a resource that there is not */
-export function locate(text: string) {
+/** Parses `resource/name` or `resource/namespace/name`. @throws Error for an unknown resource */
+export function parseObjectPath(text: string) {
   const [plural = '', ...rest] = text.split('/');
   const found: Resource<ApiObject> | undefined = Object.hasOwn(resources, plural)
     ? (resources as Readonly<Record<string, Resource<ApiObject>>>)[plural]
@@ -113,7 +113,7 @@ export function locate(text: string) {
 }
 
 async function objectExists(client: ApiClient, text: string, signal: AbortSignal): Promise<boolean> {
-  const { resource, name, ...where } = locate(text);
+  const { resource, name, ...where } = parseObjectPath(text);
   try {
     await client.get(resource, name, { ...where, signal });
     return true;

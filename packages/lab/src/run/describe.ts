@@ -2,7 +2,7 @@ import { formatDuration } from '@wherry/formats';
 import { type Condition, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
 
-/** A step in a few words, for the terminal and the report. */
+/** A one-line description of a step, for the terminal and the report. */
 export function describeStep(step: Step): string {
   switch (step.kind) {
     case 'wait':
@@ -12,14 +12,14 @@ export function describeStep(step: Step): string {
     case 'fault':
       return describeFault(step.request);
     case 'mend':
-      return `mend "${step.fault}"`;
+      return `end "${step.fault}"`;
     case 'apply':
       return `apply ${shortList(step.objects.map(({ kind, metadata }) => `${kind} ${metadata?.name}`))}${step.fails ? ', until one is refused' : ''}`;
     case 'run':
       return `wherry ${step.command.trim()}${step.fails ? ' (is refused)' : ''}`;
     case 'crowd': {
       const { clients, path, slowly } = step.request;
-      return `${clients} ${clients === 1 ? 'client asks' : 'clients ask'} for ${path}${slowly ? ', and hardly listen' : ''}`;
+      return `${clients} ${clients === 1 ? 'client requests' : 'clients request'} ${path}${slowly ? ', reading slowly' : ''}`;
     }
     case 'traffic':
       return `send requests to Service ${step.service}`;
@@ -57,17 +57,17 @@ function describeCondition(condition: Condition): string {
     return `${condition.other === undefined ? 'a' : which} ${condition.leader} leads`;
   }
   if ('traffic' in condition) return `requests are ${condition.is}`;
-  if ('event' in condition) return `${condition.happened ? 'a' : 'no'} daemon has told of "${condition.event}"`;
+  if ('event' in condition) return `${condition.happened ? 'a' : 'no'} daemon has logged "${condition.event}"`;
   if ('daemon' in condition) return `${condition.daemon} is ${condition.state}`;
   if ('node' in condition) return `${condition.node} is ${condition.ready ? 'Ready' : 'NotReady'}`;
   if ('pods' in condition) {
     const { onNode, notOnNode, ready, pods } = condition;
     const where =
-      onNode === undefined ? (notOnNode === undefined ? '' : ` elsewhere than on ${notOnNode}`) : ` on ${onNode}`;
+      onNode === undefined ? (notOnNode === undefined ? '' : ` on nodes other than ${notOnNode}`) : ` on ${onNode}`;
     return `${ready} pods ${pods} are ready${where}`;
   }
   if ('endpoints' in condition) return `${condition.endpoints} has ${condition.count} endpoints`;
-  if ('run' in condition) return `wherry ${condition.run} says ${condition.says}`;
-  if ('crowd' in condition) return `"${condition.crowd}" gets an answer ${condition.answered}`;
+  if ('run' in condition) return `wherry ${condition.run} prints ${condition.says}`;
+  if ('crowd' in condition) return `"${condition.crowd}" gets status ${condition.answered}`;
   return `${condition.object} ${condition.exists ? 'exists' : 'is gone'}`;
 }

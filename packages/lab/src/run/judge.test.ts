@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Expectation } from '../experiments/experiment.ts';
-import { judge, type Seen } from './judge.ts';
+import { evaluateRun, type ObservedEvent } from './judge.ts';
 
 const expected: Expectation = {
   what: 'a time',
@@ -15,12 +15,12 @@ const moments = new Map([
   ['killed', 1000],
   ['back', 1500],
 ]);
-const well: Seen = { longestPauseMs: () => 40, invariants: [] };
+const well: ObservedEvent = { longestPauseMs: () => 40, invariants: [] };
 const judged = (
   change: Partial<Expectation> = {},
   profile: 'upstream' | 'fast' = 'upstream',
-  seen: Partial<Seen> = {},
-) => judge({ expect: [{ ...expected, ...change }] }, profile, moments, { ...well, ...seen });
+  seen: Partial<ObservedEvent> = {},
+) => evaluateRun({ expect: [{ ...expected, ...change }] }, profile, moments, { ...well, ...seen });
 
 test('a time is held to what the profile allows', () => {
   expect(judged()).toMatchObject({

@@ -2,22 +2,22 @@ import { ApiClient, SwitchingTransport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import type { LabCluster } from '../cluster.ts';
 
-/** A client that outlives its certificates: when a request fails or is not believed, it looks for newer ones. */
-export async function lastingClient(cluster: Pick<LabCluster, 'connection'>, clock: Clock): Promise<ApiClient> {
-  let known = await cluster.connection();
-  const transport = new SwitchingTransport(known, clock);
-  const lookAgain = async (): Promise<void> => {
+/** A client that survives certificate rotation: it reloads its credentials after a connection error or a 401. */
+export async function reloadingClient(cluster: Pick<LabCluster, 'connection'>, clock: Clock): Promise<ApiClient> {
+  let current = await cluster.connection();
+  const transport = new SwitchingTransport(current, clock);
+  const reload = async (): Promise<void> => {
     const found = await cluster.connection();
-    if (found.ca !== known.ca || found.cert !== known.cert) transport.use(found);
-    known = found;
+    if (found.ca !== current.ca || found.cert !== current.cert) transport.use(found);
+    current = found;
   };
   return new ApiClient({
     async request(request) {
       const response = await transport.request(request).catch(async (error: unknown) => {
-        await lookAgain();
+        await reload();
         throw error;
       });
-      if (response.status === 401) await lookAgain();
+      if (response.status === 401) await reload();
       return response;
     },
     close: () => transport.close(),

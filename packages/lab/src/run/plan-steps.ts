@@ -1,7 +1,7 @@
 import type { Random } from '@wherry/daemon';
 import { type Step, timeFor } from '../experiments/experiment.ts';
 
-/** Settles what an experiment leaves open before anything happens: one seed is one plan, whatever the cluster does. */
+/** Resolves random waits and profile times up front, so that a seed gives the same plan whatever the cluster does. */
 export function planSteps(steps: readonly Step[], profile: 'upstream' | 'fast', random: Random): readonly Step[] {
   return steps.map((step) => {
     if (step.kind === 'holds') return { ...step, forMs: timeFor(step.forMs, profile) };

@@ -1,35 +1,35 @@
 import type { TimelineEvent } from '../record/event.ts';
 
-/** What a run found out; its report is made of this and nothing else. */
+/** The result of a run. It is stored as JSON, and the report is rendered from it alone. */
 export interface RunResult {
   readonly experiment: string;
   readonly title: string;
   readonly learn: string;
   readonly profile: 'upstream' | 'fast';
-  /** Repeats the choices of this run: how long it waited where that is left open. */
+  /** Seed of the random waits. */
   readonly seed: number;
-  /** How to run it again. */
+  /** The command that repeats the run. */
   readonly command: string;
   /** Versions of Node.js, and of the API server. */
   readonly node: string;
   readonly server: string;
-  /** Milliseconds since the Unix epoch, as all times here. */
+  /** Milliseconds since the Unix epoch, like all times in a result. */
   readonly startedMs: number;
   readonly endedMs: number;
   readonly steps: readonly StepResult[];
   readonly expectations: readonly ExpectationResult[];
   readonly invariants: readonly InvariantResult[];
   readonly writes: Outcomes;
-  /** Requests to an application, where the experiment sends some. */
+  /** Requests to an application, if the experiment has a `traffic` step. */
   readonly traffic?: Outcomes;
-  /** Who was broken, and from when to when. */
+  /** Which daemons were affected by a fault, and when. */
   readonly outages: readonly Outage[];
-  /** Who led, and what pods were. */
+  /** Periods of leadership and pod states. */
   readonly spans: readonly Span[];
   /** Every daemon of the cluster. */
   readonly lanes: readonly string[];
   readonly events: readonly TimelineEvent[];
-  /** Whether all that was expected, and all that must always be so, was so. */
+  /** Whether all steps, expectations and invariants passed. */
   readonly held: boolean;
 }
 
@@ -43,7 +43,7 @@ export interface StepResult {
   readonly note?: string;
   readonly startedMs: number;
   readonly endedMs: number;
-  /** Why it did not come to be. */
+  /** Why the step failed. */
   readonly problem?: string;
 }
 
@@ -55,7 +55,7 @@ export interface Outage {
   readonly toMs: number;
 }
 
-/** Something on a lane of the timeline that lasted. */
+/** A period on one lane of the timeline. */
 export interface Span {
   readonly lane: string;
   readonly what: string;
@@ -66,9 +66,9 @@ export interface Span {
 
 export interface ExpectationResult {
   readonly what: string;
-  /** Absent where one of its moments never came. */
+  /** Absent if one of the two steps never completed. */
   readonly observedMs?: number;
-  /** For people, in the profile of the run: `at most 2 s`. */
+  /** The bounds for the run's profile, as text: `at most 2 s`. */
   readonly wanted: string;
   readonly upstream: string;
   readonly source: string;
@@ -78,6 +78,6 @@ export interface ExpectationResult {
 export interface InvariantResult {
   readonly what: string;
   readonly problems: readonly string[];
-  /** Why this run could not look at it. */
+  /** Why this run could not check the invariant. */
   readonly unchecked?: string;
 }

@@ -5,28 +5,28 @@ import type { LabCluster } from '../cluster.ts';
 import { type Experiment, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { Crowd } from '../load/crowd.ts';
-import type { Forgotten } from '../load/numbered-writer.ts';
+import type { LostWriteWindow } from '../load/numbered-writer.ts';
 import { nodePortUrl, Traffic } from '../load/traffic.ts';
 import type { DoneStep } from '../perform.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { Recorder } from '../record/recorder.ts';
-import { isSo, locate, type Surroundings } from './conditions.ts';
+import { checkCondition, parseObjectPath, type ConditionContext } from './conditions.ts';
 import { describeFault, describeStep } from './describe.ts';
-import { judge } from './judge.ts';
-import { lastingClient } from './lasting-client.ts';
+import { evaluateRun } from './judge.ts';
+import { reloadingClient } from './lasting-client.ts';
 import { planSteps } from './plan-steps.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, podSpans } from './spans.ts';
-import { NAMESPACE, Witnesses } from './witnesses.ts';
-import { filledIn, wordsOf } from './words.ts';
+import { NAMESPACE, InvariantChecker } from './witnesses.ts';
+import { substituteVariables, splitArguments } from './words.ts';
 
-const LOOK_MS = 50;
+const POLL_MS = 50;
 const WARM_WRITES = 20;
 const READY_MS_MAX = 60_000;
-const AFTER_MS_MAX = 60_000;
-const ledKinds = ['store', 'scheduler', 'controller-manager'];
+const RECOVERY_MS_MAX = 60_000;
+const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
 
-/** Makes faults that end with this process at the latest. */
+/** Starts and ends faults. A fault ends with this process at the latest. */
 export interface Faults {
   begin(request: FaultRequest): Promise<{ readonly id: string; readonly steps: readonly DoneStep[] }>;
   end(id: string): Promise<void>;
@@ -36,22 +36,22 @@ export interface RunOptions {
   readonly cluster: LabCluster;
   readonly faults: Faults;
   readonly clock: Clock;
-  /** Seeded: the same seed waits as long again. */
+  /** Seeded, so that the same seed gives the same waits. */
   readonly random: Random;
   readonly seed: number;
   readonly profile: 'upstream' | 'fast';
   readonly command: string;
   readonly node: string;
   readonly signal: AbortSignal;
-  /** Told as it happens. */
+  /** Called as each step completes. */
   readonly onStep: (result: StepResult) => void;
 }
 
-/** Carries an experiment out on a cluster that is well, while it is used and watched. */
+/** Runs an experiment on a healthy cluster, under background load and while checking invariants. */
 export async function runExperiment(experiment: Experiment, options: RunOptions): Promise<RunResult> {
-  const client = await lastingClient(options.cluster, options.clock);
+  const client = await reloadingClient(options.cluster, options.clock);
   try {
-    return await new Run(experiment, options, client).whole();
+    return await new Run(experiment, options, client).execute();
   } finally {
     await client.close();
   }
@@ -61,17 +61,17 @@ class Run {
   readonly #experiment: Experiment;
   readonly #options: RunOptions;
   readonly #client: ApiClient;
-  readonly #witnesses: Witnesses;
+  readonly #checker: InvariantChecker;
   readonly #recorder: Recorder;
   readonly #moments = new Map<string, number>();
-  /** Faults in force, by the name of their step. */
+  /** IDs of active faults, by step name. */
   readonly #faults = new Map<string, string>();
   readonly #crowds = new Map<string, Crowd>();
-  /** Also what has ended: its requests are judged in the end. */
+  /** Stopped traffic stays here, because its requests are checked at the end. */
   readonly #traffic = new Map<string, Traffic>();
-  /** What commands printed and steps may use. */
+  /** Command output saved by `remember`. */
   readonly #remembered: Map<string, string>;
-  /** By their faults' ids; a fault that is mended ends before its time. */
+  /** By fault ID. A `mend` step shortens the outage. */
   readonly #outages = new Map<string, Omit<Outage, 'toMs'> & { toMs: number }>();
   #lanes: readonly string[] = [];
   readonly #ledBefore = new Map<string, string>();
@@ -83,38 +83,38 @@ class Run {
     this.#client = client;
     const { clock, cluster } = options;
     this.#remembered = new Map([['folder', cluster.folder]]);
-    this.#witnesses = new Witnesses(cluster, client, clock, experiment.forgets !== undefined);
+    this.#checker = new InvariantChecker(cluster, client, clock, experiment.forgets !== undefined);
     this.#recorder = new Recorder(cluster);
   }
 
-  async whole(): Promise<RunResult> {
+  async execute(): Promise<RunResult> {
     const { clock } = this.#options;
     await this.#makeNamespace();
-    const server = await versionOf(this.#client);
-    await this.#witnesses.start();
+    const server = await fetchServerVersion(this.#client);
+    await this.#checker.start();
     try {
       await this.#until(
-        async () => this.#witnesses.writer.acknowledged >= WARM_WRITES || 'no writes yet',
+        async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet',
         READY_MS_MAX,
       );
       const startedMs = clock.now();
       await this.#recorder.start(startedMs);
-      await this.#allSteps();
-      await this.#mendAll();
-      await this.#until(() => this.#isWellAgain(), AFTER_MS_MAX).catch((error: Error) =>
-        this.#keep('everybody writes again', clock.now(), error.message),
+      await this.#runSteps();
+      await this.#endAllFaults();
+      await this.#until(() => this.#hasRecovered(), RECOVERY_MS_MAX).catch((error: Error) =>
+        this.#recordStep('writes are acknowledged again', clock.now(), error.message),
       );
-      await this.#witnesses.stop();
+      await this.#checker.stop();
       return await this.#result(startedMs, server);
     } finally {
-      await this.#witnesses.stop();
-      await this.#mendAll();
-      // Of a cluster that stays; one that cannot answer any more has nothing to clean.
+      await this.#checker.stop();
+      await this.#endAllFaults();
+      // Best effort: the cluster may no longer respond.
       await this.#client.delete(resources.namespaces, NAMESPACE).catch(() => undefined);
     }
   }
 
-  #forgotten(): Forgotten | undefined {
+  #forgotten(): LostWriteWindow | undefined {
     const { forgets } = this.#experiment;
     if (forgets === undefined) return undefined;
     const [fromMs, toMs] = [this.#moments.get(forgets.from), this.#moments.get(forgets.to)];
@@ -124,13 +124,13 @@ class Run {
   async #result(startedMs: number, server: string): Promise<RunResult> {
     const { profile, seed, command, node, clock } = this.#options;
     const { name, title, learn } = this.#experiment;
-    const { writer, pods } = this.#witnesses;
+    const { writer, pods } = this.#checker;
     const endedMs = clock.now();
-    const events = await this.#recorder.stop(this.#steps.map(eventOf), isOwnWrite);
+    const events = await this.#recorder.stop(this.#steps.map(stepEvent), isOwnWrite);
     const visits = [...this.#traffic.values()].flatMap((traffic) => traffic.visits);
-    const judged = judge(this.#experiment, profile, this.#moments, {
+    const outcome = evaluateRun(this.#experiment, profile, this.#moments, {
       longestPauseMs: (fromMs, toMs) => writer.longestGapMs(fromMs, toMs),
-      invariants: await this.#witnesses.invariants(events, visits, this.#forgotten()),
+      invariants: await this.#checker.invariants(events, visits, this.#forgotten()),
     });
     const since = (times: readonly number[]) => times.filter((time) => time >= startedMs);
     const sent = (answered: boolean) =>
@@ -139,30 +139,30 @@ class Run {
       writes: { acknowledgedMs: since(writer.acknowledgedMs), failedMs: since(writer.failedMs) },
       ...(visits.length === 0 ? {} : { traffic: { acknowledgedMs: sent(true), failedMs: sent(false) } }),
     };
-    const held = this.#steps.every(({ problem }) => problem === undefined) && judged.held;
+    const held = this.#steps.every(({ problem }) => problem === undefined) && outcome.held;
     const run = { experiment: name, title, learn, profile, seed, command, node, server, startedMs, endedMs };
     const outages = [...this.#outages.values()];
     const own = pods.events.filter(({ object }) => object.metadata?.namespace !== 'kube-system');
     const spans = [...leaderSpans(events, outages, run.endedMs), ...podSpans(own, startedMs, run.endedMs)];
-    return { ...run, steps: this.#steps, ...judged, ...load, outages, spans, lanes: this.#lanes, events, held };
+    return { ...run, steps: this.#steps, ...outcome, ...load, outages, spans, lanes: this.#lanes, events, held };
   }
 
-  /** A step that does not come to be ends the experiment: what follows would mean something else. */
-  async #allSteps(): Promise<void> {
+  /** Stops at the first failed step, because later steps depend on it. */
+  async #runSteps(): Promise<void> {
     for (const step of planSteps(this.#experiment.steps, this.#options.profile, this.#options.random)) {
       const startedMs = this.#options.clock.now();
       try {
-        await this.#do(step, startedMs);
+        await this.#runStep(step, startedMs);
       } catch (error) {
         this.#options.signal.throwIfAborted();
-        this.#keep(describeStep(step), startedMs, error instanceof Error ? error.message : String(error), step.note);
+        this.#recordStep(describeStep(step), startedMs, error instanceof Error ? error.message : String(error), step.note);
         return;
       }
-      this.#keep(describeStep(step), startedMs, undefined, step.note);
+      this.#recordStep(describeStep(step), startedMs, undefined, step.note);
     }
   }
 
-  #keep(what: string, startedMs: number, problem?: string, note?: string): void {
+  #recordStep(what: string, startedMs: number, problem?: string, note?: string): void {
     const endedMs = this.#options.clock.now();
     const result: StepResult = {
       what,
@@ -175,7 +175,7 @@ class Run {
     this.#options.onStep(result);
   }
 
-  async #do(step: Step, startedMs: number): Promise<void> {
+  async #runStep(step: Step, startedMs: number): Promise<void> {
     const { clock, signal, profile } = this.#options;
     let atMs: number | undefined;
     switch (step.kind) {
@@ -187,7 +187,7 @@ class Run {
         atMs = clock.now();
         const { id, steps } = await this.#options.faults.begin(step.request);
         this.#faults.set(step.as ?? id, id);
-        const members = steps.flatMap((done) => this.#brokenBy(done));
+        const members = steps.flatMap((done) => this.#affectedLanes(done));
         this.#outages.set(id, {
           what: describeFault(step.request),
           members,
@@ -197,7 +197,7 @@ class Run {
         break;
       }
       case 'mend':
-        await this.#mend(step.fault);
+        await this.#endFault(step.fault);
         break;
       case 'apply':
         await this.#applyAll(step);
@@ -218,17 +218,17 @@ class Run {
         this.#traffic.set(step.as ?? '', new Traffic(await nodePortUrl(this.#client, step.service), clock));
         break;
       case 'delete': {
-        const { resource, name, ...where } = locate(step.object);
+        const { resource, name, ...where } = parseObjectPath(step.object);
         await this.#client.delete(resource, name, where);
         break;
       }
       case 'until':
-        await this.#until(() => isSo(step.condition, startedMs, this.#around()), timeFor(step.withinMs, profile));
+        await this.#until(() => checkCondition(step.condition, startedMs, this.#conditionContext()), timeFor(step.withinMs, profile));
         break;
       case 'holds': {
         const endMs = startedMs + timeFor(step.forMs, profile);
-        for (; clock.now() < endMs; await clock.sleep(LOOK_MS, signal)) {
-          const answer = await isSo(step.condition, startedMs, this.#around());
+        for (; clock.now() < endMs; await clock.sleep(POLL_MS, signal)) {
+          const answer = await checkCondition(step.condition, startedMs, this.#conditionContext());
           if (answer !== true) throw new Error(`after ${clock.now() - startedMs} ms ${answer}`);
         }
       }
@@ -237,14 +237,14 @@ class Run {
   }
 
   async #command({ command, fails, says, remember }: Step & { readonly kind: 'run' }): Promise<void> {
-    const { code, output } = await this.#options.cluster.command(wordsOf(filledIn(command, this.#remembered)));
-    if ((code !== 0) !== fails) throw new Error(`it ended with code ${code}: ${output.trim().slice(-500)}`);
-    const found = says === undefined ? [output.trim()] : new RegExp(filledIn(says, this.#remembered), 'm').exec(output);
-    if (found === null) throw new Error(`it says something else: ${output.trim().slice(-500)}`);
+    const { code, output } = await this.#options.cluster.command(splitArguments(substituteVariables(command, this.#remembered)));
+    if ((code !== 0) !== fails) throw new Error(`the command exited with code ${code}: ${output.trim().slice(-500)}`);
+    const found = says === undefined ? [output.trim()] : new RegExp(substituteVariables(says, this.#remembered), 'm').exec(output);
+    if (found === null) throw new Error(`unexpected output: ${output.trim().slice(-500)}`);
     if (remember !== undefined) this.#remembered.set(remember, found[1] ?? found[0] ?? '');
   }
 
-  #around(): Surroundings {
+  #conditionContext(): ConditionContext {
     return {
       crowds: this.#crowds,
       traffic: this.#traffic,
@@ -252,33 +252,33 @@ class Run {
       remembered: this.#remembered,
       cluster: this.#options.cluster,
       client: this.#client,
-      lastWriteMs: () => this.#witnesses.writer.acknowledgedMs.at(-1) ?? 0,
+      lastWriteMs: () => this.#checker.writer.acknowledgedMs.at(-1) ?? 0,
       nowMs: () => this.#options.clock.now(),
       ledBefore: this.#ledBefore,
     };
   }
 
-  /** @throws Error with how things are instead, when it does not come to be in time */
-  async #until(look: () => Promise<true | string>, msMax: number): Promise<void> {
+  /** Polls until `check` returns true. @throws Error with the last observed state on timeout */
+  async #until(check: () => Promise<true | string>, msMax: number): Promise<void> {
     const { clock, signal } = this.#options;
     const endMs = clock.now() + msMax;
     for (;;) {
-      // A cluster that is broken on purpose may not answer: that is one more way for it not to be so.
-      const answer = await look().catch((error: unknown) => (error instanceof Error ? error.message : String(error)));
+      // An error during a fault only means that the condition does not hold yet.
+      const answer = await check().catch((error: unknown) => (error instanceof Error ? error.message : String(error)));
       if (answer === true) return;
       if (clock.now() > endMs) throw new Error(`not within ${msMax} ms: ${answer}`);
-      await clock.sleep(LOOK_MS, signal);
+      await clock.sleep(POLL_MS, signal);
     }
   }
 
-  #brokenBy({ step }: DoneStep): readonly string[] {
+  #affectedLanes({ step }: DoneStep): readonly string[] {
     return 'member' in step ? [step.member] : this.#lanes.filter((lane) => lane.endsWith(`-${step.node}`));
   }
 
   async #rememberLeaders(): Promise<void> {
     const members = await this.#options.cluster.members();
     this.#lanes = members.map(({ name }) => name);
-    for (const kind of ledKinds) {
+    for (const kind of kindsWithLeader) {
       const leader = members.find((member) => member.kind === kind && member.leader);
       if (leader !== undefined) this.#ledBefore.set(kind, leader.name);
     }
@@ -307,19 +307,19 @@ class Run {
         if (isNotFound(error)) return undefined;
         throw error;
       });
-      // Of an earlier run that has just ended.
-      if (found?.metadata?.deletionTimestamp !== undefined) return `namespace ${NAMESPACE} is still ending`;
+      // Left over from a run that has just finished.
+      if (found?.metadata?.deletionTimestamp !== undefined) return `namespace ${NAMESPACE} is still terminating`;
       if (found === undefined) await this.#client.create(resources.namespaces, { metadata: { name: NAMESPACE } });
       return true;
     }, READY_MS_MAX);
   }
 
-  async #isWellAgain(): Promise<true | string> {
+  async #hasRecovered(): Promise<true | string> {
     const sinceMs = this.#steps.at(-1)?.endedMs ?? 0;
-    return isSo({ writes: 'acknowledged' }, sinceMs, this.#around());
+    return checkCondition({ writes: 'acknowledged' }, sinceMs, this.#conditionContext());
   }
 
-  async #mend(name: string): Promise<void> {
+  async #endFault(name: string): Promise<void> {
     if (this.#traffic.has(name)) return this.#traffic.get(name)?.stop();
     const crowd = this.#crowds.get(name);
     if (crowd !== undefined) {
@@ -328,20 +328,20 @@ class Run {
       return;
     }
     const id = this.#faults.get(name);
-    if (id === undefined) throw new Error(`there is no fault "${name}" to mend`);
+    if (id === undefined) throw new Error(`there is no fault "${name}" to end`);
     await this.#options.faults.end(id);
     this.#faults.delete(name);
     const outage = this.#outages.get(id);
     if (outage !== undefined) outage.toMs = Math.min(outage.toMs, this.#options.clock.now());
   }
 
-  async #mendAll(): Promise<void> {
+  async #endAllFaults(): Promise<void> {
     for (const name of [...this.#traffic.keys(), ...this.#crowds.keys(), ...this.#faults.keys()])
-      await this.#mend(name);
+      await this.#endFault(name);
   }
 }
 
-async function versionOf(client: ApiClient): Promise<string> {
+async function fetchServerVersion(client: ApiClient): Promise<string> {
   const body = await readBody(await client.raw({ method: 'GET', path: '/version' }));
   return (JSON.parse(String(body)) as { readonly gitVersion: string }).gitVersion;
 }
@@ -356,11 +356,11 @@ function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {
   return found;
 }
 
-/** The writer's and the readers' own: there are thousands, and they are drawn as ticks. */
+/** The background writer's requests. There are thousands, so they are drawn as ticks instead of events. */
 const isOwnWrite = ({ kind, text }: TimelineEvent): boolean =>
   kind === 'request' && text.includes(` configmaps/${NAMESPACE}/`);
 
-const eventOf = ({ what, note, problem, startedMs }: StepResult): TimelineEvent => ({
+const stepEvent = ({ what, note, problem, startedMs }: StepResult): TimelineEvent => ({
   atMs: startedMs,
   lane: 'lab',
   kind: 'step',

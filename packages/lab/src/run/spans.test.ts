@@ -1,10 +1,10 @@
 import type { Pod } from '@wherry/api';
 import { expect, test } from 'vitest';
-import type { Seen } from '../checks/watch-history.ts';
+import type { ObservedEvent } from '../checks/watch-history.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { leaderSpans, podSpans } from './spans.ts';
 
-const pod = (uid: string, atMs: number, more: Partial<Pod> = {}, type: Seen<Pod>['type'] = 'MODIFIED'): Seen<Pod> => ({
+const pod = (uid: string, atMs: number, more: Partial<Pod> = {}, type: ObservedEvent<Pod>['type'] = 'MODIFIED'): ObservedEvent<Pod> => ({
   type,
   atMs,
   revision: BigInt(atMs),

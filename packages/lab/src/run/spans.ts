@@ -1,14 +1,14 @@
 import { isPodReady, type Pod } from '@wherry/api';
-import type { Seen } from '../checks/watch-history.ts';
+import type { ObservedEvent } from '../checks/watch-history.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { Outage, Span } from './result.ts';
 
-/** More lanes than this show nothing any more. */
+/** More pod lanes than this make the timeline unreadable. */
 const PODS_MAX = 30;
 
-/** What pods were, from one change to the next: a lane for each, in the order in which they came. */
-export function podSpans(events: readonly Seen<Pod>[], startedMs: number, endedMs: number): readonly Span[] {
-  const pods = new Map<string, Seen<Pod>[]>();
+/** The states of pods over time: one lane per pod, in order of appearance. */
+export function podSpans(events: readonly ObservedEvent<Pod>[], startedMs: number, endedMs: number): readonly Span[] {
+  const pods = new Map<string, ObservedEvent<Pod>[]>();
   for (const event of events) {
     const uid = event.object.metadata?.uid ?? '';
     const known = pods.get(uid);
@@ -18,17 +18,17 @@ export function podSpans(events: readonly Seen<Pod>[], startedMs: number, endedM
   return [...pods.values()]
     .filter((changes) => (changes.at(-1)?.atMs ?? 0) >= startedMs || changes.at(-1)?.type !== 'DELETED')
     .slice(0, PODS_MAX)
-    .flatMap((changes) => spansOf(changes, startedMs, endedMs));
+    .flatMap((changes) => spansForPod(changes, startedMs, endedMs));
 }
 
-function spansOf(changes: readonly Seen<Pod>[], startedMs: number, endedMs: number): readonly Span[] {
+function spansForPod(changes: readonly ObservedEvent<Pod>[], startedMs: number, endedMs: number): readonly Span[] {
   const spans: Span[] = [];
   for (const [index, { type, object, atMs }] of changes.entries()) {
     if (type === 'DELETED') break;
-    const { what, good } = stateOf(object);
+    const { what, good } = displayState(object);
     const toMs = changes[index + 1]?.atMs ?? endedMs;
     const before = spans.at(-1);
-    // A change that one cannot see only makes a state last.
+    // Extend the previous span if the displayed state did not change.
     if (before?.what === what) spans[spans.length - 1] = { ...before, toMs };
     else spans.push({ lane: `pod ${object.metadata?.name}`, what, good, fromMs: atMs, toMs });
   }
@@ -37,7 +37,7 @@ function spansOf(changes: readonly Seen<Pod>[], startedMs: number, endedMs: numb
     .map((span) => ({ ...span, fromMs: Math.max(span.fromMs, startedMs) }));
 }
 
-function stateOf(pod: Pod): Pick<Span, 'what' | 'good'> {
+function displayState(pod: Pod): Pick<Span, 'what' | 'good'> {
   const { metadata, spec, status } = pod;
   const where = spec?.nodeName === undefined ? '' : ` on ${spec.nodeName}`;
   if (metadata?.deletionTimestamp !== undefined) return { what: `ending${where}`, good: false };
@@ -45,7 +45,7 @@ function stateOf(pod: Pod): Pick<Span, 'what' | 'good'> {
   return { what: `${(status?.phase ?? 'Pending').toLowerCase()}${where}`, good: status?.phase === 'Succeeded' };
 }
 
-/** Who led, from when to when: until another did, or the leader was broken. */
+/** Periods of leadership. Each ends when another daemon becomes leader or a fault hits this one. */
 export function leaderSpans(
   events: readonly TimelineEvent[],
   outages: readonly Outage[],
@@ -66,5 +66,5 @@ export function leaderSpans(
   });
 }
 
-/** `store-2` is a store. */
+/** `store-2` gives `store`. */
 const kindOf = (lane: string): string => lane.replace(/-\d+$/, '');

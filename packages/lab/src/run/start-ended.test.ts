@@ -1,7 +1,7 @@
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import type { LabCluster, Member } from '../cluster.ts';
-import { startEnded } from './start-ended.ts';
+import { restartExitedDaemons } from './start-ended.ts';
 
 const member = (name: string, state: Member['state']): Member => ({
   name,
@@ -22,7 +22,7 @@ it('startEnded starts what ended during an experiment, and nothing that was not 
     },
   };
   const before = [member('deposed', 'running'), member('off', 'gone'), member('well', 'running')];
-  const done = startEnded(cluster as LabCluster, before, clock);
+  const done = restartExitedDaemons(cluster as LabCluster, before, clock);
   await clock.advance(2_000);
   deposed = 'gone';
   await clock.advance(2_000);

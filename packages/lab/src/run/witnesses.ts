@@ -2,24 +2,24 @@ import { type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { ContainerObserver } from '../checks/container-observer.ts';
-import { lateAnswers } from '../checks/late-answers.ts';
-import { severalLeaders } from '../checks/leaders.ts';
+import { lateResponses } from '../checks/late-answers.ts';
+import { duplicateLeaders } from '../checks/leaders.ts';
 import { podProblems } from '../checks/pod-rules.ts';
 import { overlaps } from '../checks/runs.ts';
 import { hashProblems } from '../checks/store-hashes.ts';
 import { WatchHistory } from '../checks/watch-history.ts';
 import type { LabCluster } from '../cluster.ts';
-import { type Forgotten, NumberedWriter } from '../load/numbered-writer.ts';
+import { type LostWriteWindow, NumberedWriter } from '../load/numbered-writer.ts';
 import { Reader } from '../load/reader.ts';
-import type { Visit } from '../load/traffic.ts';
+import type { TrafficRequest } from '../load/traffic.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { InvariantResult } from './result.ts';
 
-/** Where the lab's own writes go. */
+/** The namespace of the lab's background writes. */
 export const NAMESPACE = 'wherry-lab';
 
-/** Those who use and watch a cluster during a whole run, and say afterwards whether it kept its promises. */
-export class Witnesses {
+/** Runs a writer, a reader and watchers for a whole run, and checks the invariants against what they observed. */
+export class InvariantChecker {
   readonly writer: NumberedWriter;
   readonly pods: WatchHistory<Pod>;
   readonly #reader: Reader;
@@ -27,7 +27,7 @@ export class Witnesses {
   readonly #cluster: LabCluster;
   readonly #clock: Clock;
 
-  /** @param forgets whether the store goes back to a backup meanwhile */
+  /** @param forgets whether the store is restored from a backup during the run */
   constructor(cluster: LabCluster, client: ApiClient, clock: Clock, forgets: boolean) {
     this.#cluster = cluster;
     this.#clock = clock;
@@ -49,18 +49,20 @@ export class Witnesses {
     await Promise.all([this.writer.stop(), this.#reader.stop(), this.pods.stop(), this.#containers?.stop()]);
   }
 
-  /** After `stop`. What this run could not look at says why, instead of counting as kept. */
+  /**
+   * Call after `stop`. An invariant that could not be checked is reported as such, with the reason, never as passed.
+   */
   async invariants(
     events: readonly TimelineEvent[],
-    visits: readonly Visit[],
-    forgotten: Forgotten | undefined,
+    visits: readonly TrafficRequest[],
+    forgotten: LostWriteWindow | undefined,
   ): Promise<readonly InvariantResult[]> {
     const hasStore = (await this.#cluster.logs()).some(({ member }) => member.startsWith('store'));
     const { storeHashes } = this.#cluster;
     const noStore = 'the store is out of reach';
     const found: Readonly<Record<string, readonly string[] | string>> = {
       'no acknowledged write is lost': await this.writer.problems(forgotten),
-      'the store has one leader in each term': hasStore ? severalLeaders(events) : noStore,
+      'the store has one leader in each term': hasStore ? duplicateLeaders(events) : noStore,
       'all members of the store have the same history':
         hasStore && storeHashes ? await hashProblems(storeHashes, this.#reader.revision, this.#clock) : noStore,
       'reads are linearizable': this.#reader.problems(forgotten),
@@ -71,7 +73,7 @@ export class Witnesses {
         ? overlaps(this.#containers.runs)
         : 'no containers to look at',
       'no request reaches a pod after its grace period':
-        visits.length > 0 ? lateAnswers(visits, this.pods.events) : 'no traffic to pods',
+        visits.length > 0 ? lateResponses(visits, this.pods.events) : 'no traffic to pods',
     };
     return Object.entries(found).map(([what, problems]) =>
       typeof problems === 'string' ? { what, problems: [], unchecked: problems } : { what, problems },

@@ -1,11 +1,11 @@
-/** As a shell would, but for what it does with variables and the like: quotes keep words together. */
-export function wordsOf(line: string): readonly string[] {
+/** Splits a command line into arguments, honouring quotes as a shell does. Nothing is expanded. */
+export function splitArguments(line: string): readonly string[] {
   const words = line.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? [];
-  return words.map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, (_, one, other) => one ?? other));
+  return words.map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, (_, double, single) => double ?? single));
 }
 
-/** Puts in what earlier commands printed. @throws Error for what none was told to remember */
-export function filledIn(text: string, remembered: ReadonlyMap<string, string>): string {
+/** Replaces each `{{name}}` with the output saved under that name. @throws Error for an unknown name */
+export function substituteVariables(text: string, remembered: ReadonlyMap<string, string>): string {
   return text.replace(/\{\{([a-z]+)\}\}/g, (_, name: string) => {
     const value = remembered.get(name);
     if (value === undefined) throw new Error(`nothing is remembered as "${name}"`);
