@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, open, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { Pair } from './examine.ts';
+import type { Pair } from './check-certificate.ts';
 
 /**
  * @returns undefined when both files are missing. If only one is, `checkCertificate` reports the pair as unreadable.

@@ -1,11 +1,3 @@
-export { detachedSignature, isDetachedSignature } from './detached-signature.ts';
-export { endsAtMs, checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS, type CertificateCheck } from './examine.ts';
-export { readPair, writeAtomically } from './files.ts';
-export { type KubeconfigOptions, renderKubeconfig } from './kubeconfig.ts';
-export { type CertificateInfo, listTree, renew } from './renew.ts';
-export { advanceRotation, beginRotation, type RotationPhase, rotationPhases } from './rotation.ts';
-export { signToken, tokenAlgorithm, tokenKeyId } from './signed-token.ts';
-export { ensureTree, type IssuedCertificate } from './tree.ts';
 export {
   type ApiserverNames,
   type AuthorityName,
@@ -14,9 +6,23 @@ export {
   clientIdentities,
   controlPlaneCertificates,
   type NodeNames,
+  nodeCertificates,
   nodeClientName,
   nodeServingName,
-  nodeCertificates,
   type StoreNames,
   storeCertificates,
-} from './wish.ts';
+} from './certificate-specs.ts';
+export {
+  type CertificateCheck,
+  checkCertificate,
+  endsAtMs,
+  type Pair,
+  RENEW_BEFORE_EXPIRY_MS,
+} from './check-certificate.ts';
+export { detachedSignature, isDetachedSignature } from './detached-signature.ts';
+export { readPair, writeAtomically } from './files.ts';
+export { type KubeconfigOptions, renderKubeconfig } from './kubeconfig.ts';
+export { type CertificateInfo, listTree, renew } from './renew.ts';
+export { advanceRotation, beginRotation, type RotationPhase, rotationPhases } from './rotation.ts';
+export { signToken, tokenAlgorithm, tokenKeyId } from './signed-token.ts';
+export { ensureTree, type IssuedCertificate } from './tree.ts';

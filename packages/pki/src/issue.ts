@@ -2,8 +2,8 @@
 import 'reflect-metadata';
 import { webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
-import type { Pair } from './examine.ts';
-import type { CertificateSpec } from './wish.ts';
+import type { CertificateSpec } from './certificate-specs.ts';
+import type { Pair } from './check-certificate.ts';
 
 export const AUTHORITY_DAYS = 3650;
 export const CERTIFICATE_DAYS = 365;

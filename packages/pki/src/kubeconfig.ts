@@ -1,4 +1,4 @@
-import type { Pair } from './examine.ts';
+import type { Pair } from './check-certificate.ts';
 
 export interface KubeconfigOptions {
   /** Name of the cluster and context entries. */

@@ -3,9 +3,9 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { controlPlaneCertificates } from './certificate-specs.ts';
 import { listTree, renew } from './renew.ts';
 import { ensureTree } from './tree.ts';
-import { controlPlaneCertificates } from './wish.ts';
 
 const nowMs = Date.parse('2030-01-01T00:00:00Z');
 const specs = controlPlaneCertificates({

@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
 import { readPair, writePair } from './files.ts';
-import { type AuthorityName, authorities, type CertificateSpec } from './wish.ts';
 
 export interface CertificateInfo {
   /** Path below `pki/`, without `.crt`. */
@@ -39,7 +39,9 @@ export async function renew(folder: string, name: string, validityMs: number, no
   const signedBy = findSigner(certificate, await readAuthorities(folder));
   const signer = signedBy === undefined ? undefined : await readPair(folder, signedBy);
   if (signedBy === undefined || signer === undefined) {
-    throw new Error(`Cannot renew ${join(folder, name)}.crt: it is an authority, or its authority is not in this folder`);
+    throw new Error(
+      `Cannot renew ${join(folder, name)}.crt: it is an authority, or its authority is not in this folder`,
+    );
   }
   const { issue, loadIssuer } = await import('./issue.ts');
   const spec = specFromCertificate(name, certificate, signedBy);

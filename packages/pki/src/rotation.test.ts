@@ -3,9 +3,9 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { advanceRotation, beginRotation, applyRotationPhase } from './rotation.ts';
+import { authorities, clientIdentities } from './certificate-specs.ts';
+import { advanceRotation, applyRotationPhase, beginRotation } from './rotation.ts';
 import { ensureTree } from './tree.ts';
-import { authorities, clientIdentities } from './wish.ts';
 
 const nowMs = Date.parse('2030-01-01T00:00:00Z');
 let folder: string;

@@ -1,8 +1,8 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { endsAtMs, type Pair } from './examine.ts';
+import type { CertificateSpec } from './certificate-specs.ts';
+import { endsAtMs, type Pair } from './check-certificate.ts';
 import { readIfExists, readPair, writeDurably } from './files.ts';
-import type { CertificateSpec } from './wish.ts';
 
 /** The phases of Kubernetes' "Manual Rotation of CA Certificates". Daemons in adjacent phases trust each other. */
 export const rotationPhases = ['trust', 'reissue', 'drop'] as const;

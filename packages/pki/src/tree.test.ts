@@ -3,11 +3,16 @@ import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { checkCertificate } from './examine.ts';
+import {
+  type CertificateSpec,
+  controlPlaneCertificates,
+  nodeCertificates,
+  storeCertificates,
+} from './certificate-specs.ts';
+import { checkCertificate } from './check-certificate.ts';
 import { readPair } from './files.ts';
 import { tokenAlgorithm, tokenKeyId } from './signed-token.ts';
 import { ensureTree } from './tree.ts';
-import { type CertificateSpec, controlPlaneCertificates, nodeCertificates, storeCertificates } from './wish.ts';
 
 const nowMs = Date.parse('2026-03-01T12:00:00Z');
 const dayMs = 24 * 3_600_000;
@@ -17,7 +22,10 @@ const names = {
   serviceIp: '10.96.0.1',
   clusterDomain: 'cluster.local',
 };
-const specs = [...controlPlaneCertificates(names), ...nodeCertificates({ name: 'node-1', ipAddresses: ['172.30.0.11'] })];
+const specs = [
+  ...controlPlaneCertificates(names),
+  ...nodeCertificates({ name: 'node-1', ipAddresses: ['172.30.0.11'] }),
+];
 let folder: string;
 
 beforeEach(async () => {
@@ -111,7 +119,11 @@ test('examine names the reason', async () => {
 });
 
 test('a store member on a host of its own has its own pairs, which only the store’s authority signs', async () => {
-  await ensureTree(folder, storeCertificates({ name: 'host-2', ipAddresses: ['192.0.2.12'], dnsNames: ['host-2'] }), nowMs);
+  await ensureTree(
+    folder,
+    storeCertificates({ name: 'host-2', ipAddresses: ['192.0.2.12'], dnsNames: ['host-2'] }),
+    nowMs,
+  );
   const authority = await certificate('etcd/ca');
   for (const door of ['server', 'peer']) {
     const leaf = await certificate(`etcd/host-2/${door}`);

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS } from './examine.ts';
-import { readIfExists, readPair, writePair, writeAtomically } from './files.ts';
+import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
+import { checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS } from './check-certificate.ts';
+import { readIfExists, readPair, writeAtomically, writePair } from './files.ts';
 import { applyRotationPhase } from './rotation.ts';
-import { type AuthorityName, authorities, type CertificateSpec } from './wish.ts';
 
 export interface IssuedCertificate {
   readonly name: string;

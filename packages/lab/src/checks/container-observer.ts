@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream';
 import { type Clock, pause } from '@wherry/daemon';
 import type Docker from 'dockerode';
-import type { ContainerRun } from './runs.ts';
+import type { ContainerRun } from './container-runs.ts';
 
 const podNameLabel = 'io.kubernetes.pod.name';
 const podNamespaceLabel = 'io.kubernetes.pod.namespace';

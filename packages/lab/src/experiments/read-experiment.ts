@@ -4,8 +4,8 @@ import { parseDuration } from '@wherry/formats';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { checkRequest, type FaultName, type FaultRequest } from '../faults/request.ts';
 import type { ClusterSize, Condition, Expectation, Experiment, ProfileTime, Step } from './experiment.ts';
-import { lineOf } from './place.ts';
 import { experimentSchema } from './schema.ts';
+import { lineOf } from './yaml-line.ts';
 
 const WITHIN_MS = 60_000;
 /** Shared by all files, because compiling the schema takes 50 ms. */
@@ -183,7 +183,8 @@ function expandObjects(objects: readonly ApiObject[], { times = 1, padding = 0 }
 
 function parseFault(step: RawStep, kind: FaultName): FaultRequest {
   const { target = [], delay, jitter, percent, skew, rate, oneWay, field } = step;
-  if (typeof step.for === 'object') throw new Error('a fault has one duration for all profiles: use "mend" to end it earlier');
+  if (typeof step.for === 'object')
+    throw new Error('a fault has one duration for all profiles: use "mend" to end it earlier');
   const request: FaultRequest = {
     kind,
     targets: typeof target === 'string' ? [target] : target,
@@ -201,7 +202,9 @@ function parseFault(step: RawStep, kind: FaultName): FaultRequest {
 }
 
 function parseProfileTime(time: Duration): ProfileTime {
-  return typeof time === 'string' ? durationMs(time) : { upstream: durationMs(time.upstream), fast: durationMs(time.fast) };
+  return typeof time === 'string'
+    ? durationMs(time)
+    : { upstream: durationMs(time.upstream), fast: durationMs(time.fast) };
 }
 
 /** The schema has already validated the format. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Member } from '../cluster.ts';
+import type { Member } from '../cluster/lab-cluster.ts';
 import { planFault } from './plan.ts';
 import type { FaultRequest } from './request.ts';
 

@@ -1,5 +1,5 @@
 import type { Fault } from '@wherry/daemon';
-import type { Member } from '../cluster.ts';
+import type { Member } from '../cluster/lab-cluster.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import { checkRequest, type FaultRequest, readField } from './request.ts';
 import { running, select } from './select.ts';

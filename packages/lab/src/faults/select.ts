@@ -1,4 +1,4 @@
-import type { Member } from '../cluster.ts';
+import type { Member } from '../cluster/lab-cluster.ts';
 
 /**
  * Resolves a comma-separated list of targets. Each is a daemon (`store-2`), a kind (`store`), a node (`node-1`), a

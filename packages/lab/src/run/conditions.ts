@@ -1,11 +1,11 @@
 import { type ApiObject, isNotFound, type Resource, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { LabCluster } from '../cluster.ts';
+import type { LabCluster } from '../cluster/lab-cluster.ts';
 import type { Condition } from '../experiments/experiment.ts';
 import type { Crowd } from '../load/crowd.ts';
 import type { Traffic } from '../load/traffic.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { substituteVariables, splitArguments } from './words.ts';
+import { splitArguments, substituteVariables } from './command-line.ts';
 
 /** Writes count as stopped after this long without an acknowledgement. */
 const SILENCE_MS = 2_000;
@@ -27,7 +27,11 @@ export interface ConditionContext {
 }
 
 /** @returns true if the condition holds, otherwise a description of the actual state */
-export async function checkCondition(condition: Condition, sinceMs: number, context: ConditionContext): Promise<true | string> {
+export async function checkCondition(
+  condition: Condition,
+  sinceMs: number,
+  context: ConditionContext,
+): Promise<true | string> {
   const { cluster, client } = context;
   const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
   if ('writes' in condition) {

@@ -1,24 +1,24 @@
 import { type ApiObject, isNotFound, type Resource, resources, StatusError } from '@wherry/api';
 import { type ApiClient, readBody, undiciTransport } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
-import type { LabCluster } from '../cluster.ts';
+import type { LabCluster } from '../cluster/lab-cluster.ts';
 import { type Experiment, type Step, timeFor } from '../experiments/experiment.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { Crowd } from '../load/crowd.ts';
 import type { LostWriteWindow } from '../load/numbered-writer.ts';
 import { nodePortUrl, Traffic } from '../load/traffic.ts';
-import type { DoneStep } from '../perform.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { Recorder } from '../record/recorder.ts';
-import { checkCondition, parseObjectPath, type ConditionContext } from './conditions.ts';
+import { splitArguments, substituteVariables } from './command-line.ts';
+import { type ConditionContext, checkCondition, parseObjectPath } from './conditions.ts';
 import { describeFault, describeStep } from './describe.ts';
-import { evaluateRun } from './judge.ts';
-import { reloadingClient } from './lasting-client.ts';
+import { evaluateRun } from './evaluate.ts';
+import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
+import type { DoneStep } from './perform-fault.ts';
 import { planSteps } from './plan-steps.ts';
+import { Recorder } from './recorder.ts';
+import { reloadingClient } from './reloading-client.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, podSpans } from './spans.ts';
-import { NAMESPACE, InvariantChecker } from './witnesses.ts';
-import { substituteVariables, splitArguments } from './words.ts';
 
 const POLL_MS = 50;
 const WARM_WRITES = 20;
@@ -93,10 +93,7 @@ class Run {
     const server = await fetchServerVersion(this.#client);
     await this.#checker.start();
     try {
-      await this.#until(
-        async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet',
-        READY_MS_MAX,
-      );
+      await this.#until(async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet', READY_MS_MAX);
       const startedMs = clock.now();
       await this.#recorder.start(startedMs);
       await this.#runSteps();
@@ -155,7 +152,12 @@ class Run {
         await this.#runStep(step, startedMs);
       } catch (error) {
         this.#options.signal.throwIfAborted();
-        this.#recordStep(describeStep(step), startedMs, error instanceof Error ? error.message : String(error), step.note);
+        this.#recordStep(
+          describeStep(step),
+          startedMs,
+          error instanceof Error ? error.message : String(error),
+          step.note,
+        );
         return;
       }
       this.#recordStep(describeStep(step), startedMs, undefined, step.note);
@@ -223,7 +225,10 @@ class Run {
         break;
       }
       case 'until':
-        await this.#until(() => checkCondition(step.condition, startedMs, this.#conditionContext()), timeFor(step.withinMs, profile));
+        await this.#until(
+          () => checkCondition(step.condition, startedMs, this.#conditionContext()),
+          timeFor(step.withinMs, profile),
+        );
         break;
       case 'holds': {
         const endMs = startedMs + timeFor(step.forMs, profile);
@@ -237,9 +242,12 @@ class Run {
   }
 
   async #command({ command, fails, says, remember }: Step & { readonly kind: 'run' }): Promise<void> {
-    const { code, output } = await this.#options.cluster.command(splitArguments(substituteVariables(command, this.#remembered)));
+    const { code, output } = await this.#options.cluster.command(
+      splitArguments(substituteVariables(command, this.#remembered)),
+    );
     if ((code !== 0) !== fails) throw new Error(`the command exited with code ${code}: ${output.trim().slice(-500)}`);
-    const found = says === undefined ? [output.trim()] : new RegExp(substituteVariables(says, this.#remembered), 'm').exec(output);
+    const found =
+      says === undefined ? [output.trim()] : new RegExp(substituteVariables(says, this.#remembered), 'm').exec(output);
     if (found === null) throw new Error(`unexpected output: ${output.trim().slice(-500)}`);
     if (remember !== undefined) this.#remembered.set(remember, found[1] ?? found[0] ?? '');
   }

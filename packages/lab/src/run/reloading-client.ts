@@ -1,6 +1,6 @@
 import { ApiClient, SwitchingTransport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import type { LabCluster } from '../cluster.ts';
+import type { LabCluster } from '../cluster/lab-cluster.ts';
 
 /** A client that survives certificate rotation: it reloads its credentials after a connection error or a 401. */
 export async function reloadingClient(cluster: Pick<LabCluster, 'connection'>, clock: Clock): Promise<ApiClient> {

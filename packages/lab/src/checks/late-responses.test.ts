@@ -1,6 +1,6 @@
 import type { Pod } from '@wherry/api';
 import { expect, test } from 'vitest';
-import { lateResponses } from './late-answers.ts';
+import { lateResponses } from './late-responses.ts';
 import type { ObservedEvent } from './watch-history.ts';
 
 const time = (seconds: number) => new Date(seconds * 1000).toISOString();

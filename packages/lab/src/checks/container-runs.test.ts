@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type ContainerRun, overlaps } from './runs.ts';
+import { type ContainerRun, overlaps } from './container-runs.ts';
 
 const run = (id: string, identity: string, startedMs: number, endedMs?: number): ContainerRun => ({
   id,

@@ -1,7 +1,7 @@
 import type { ServerConnection } from '@wherry/client';
 import type { Fault } from '@wherry/daemon';
-import type { Containers } from './checks/container-observer.ts';
-import type { StoreHash } from './checks/store-hashes.ts';
+import type { Containers } from '../checks/container-observer.ts';
+import type { StoreHash } from '../checks/store-hashes.ts';
 
 /** A daemon of the cluster. */
 export interface Member {

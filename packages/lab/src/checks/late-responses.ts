@@ -13,14 +13,18 @@ interface PodLifetime {
 }
 
 /** Finds pods that served requests after their grace period. `wherry/echo` puts the pod's name in each response. */
-export function lateResponses(visits: readonly TrafficRequest[], pods: readonly ObservedEvent<Pod>[]): readonly string[] {
+export function lateResponses(
+  visits: readonly TrafficRequest[],
+  pods: readonly ObservedEvent<Pod>[],
+): readonly string[] {
   const byName = Map.groupBy(podLifetimes(pods), ({ name }) => name);
   const lateMs = new Map<string, number>();
   for (const { sentMs, answer = '' } of visits) {
     const name = answer.split(/[^\w.-]+/).find((word) => byName.has(word)) ?? '';
     // StatefulSet pods reuse names, so pick the pod that existed when the request was sent.
     const lifetime = byName.get(name)?.findLast(({ createdMs }) => createdMs <= sentMs);
-    if (lifetime !== undefined && sentMs > lifetime.graceEndMs + SLACK_MS) lateMs.set(name, sentMs - lifetime.graceEndMs);
+    if (lifetime !== undefined && sentMs > lifetime.graceEndMs + SLACK_MS)
+      lateMs.set(name, sentMs - lifetime.graceEndMs);
   }
   return [...lateMs].map(([name, ms]) => `pod ${name} got a request ${ms} ms after the end of its grace period`);
 }

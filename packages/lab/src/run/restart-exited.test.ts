@@ -1,7 +1,7 @@
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import type { LabCluster, Member } from '../cluster.ts';
-import { restartExitedDaemons } from './start-ended.ts';
+import type { LabCluster, Member } from '../cluster/lab-cluster.ts';
+import { restartExitedDaemons } from './restart-exited.ts';
 
 const member = (name: string, state: Member['state']): Member => ({
   name,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Member } from '../cluster.ts';
-import { planInCompose, planOnHost } from './plan-outside.ts';
+import type { Member } from '../cluster/lab-cluster.ts';
+import { planInCompose, planOnHost } from './plan-external.ts';
 import type { FaultRequest } from './request.ts';
 
 const members = ['store-1', 'store-2', 'apiserver-1', 'apiserver-2', 'balancer', 'worker-1'].map(

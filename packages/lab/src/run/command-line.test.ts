@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { substituteVariables, splitArguments } from './words.ts';
+import { splitArguments, substituteVariables } from './command-line.ts';
 
 test('quotes keep the words of a command together', () => {
   expect(splitArguments(`label cm one note="b c" '' x`)).toEqual(['label', 'cm', 'one', 'note=b c', '', 'x']);

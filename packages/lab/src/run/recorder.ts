@@ -1,8 +1,8 @@
 import { stat } from 'node:fs/promises';
-import type { LabCluster } from '../cluster.ts';
-import { withCauses } from './causes.ts';
-import type { TimelineEvent } from './event.ts';
-import { readLogs } from './read-logs.ts';
+import type { LabCluster } from '../cluster/lab-cluster.ts';
+import { withCauses } from '../record/causes.ts';
+import type { TimelineEvent } from '../record/event.ts';
+import { readLogs } from '../record/read-logs.ts';
 
 const EVENTS_MAX = 200_000;
 

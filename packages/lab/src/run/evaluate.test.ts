@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Expectation } from '../experiments/experiment.ts';
-import { evaluateRun, type ObservedEvent } from './judge.ts';
+import { evaluateRun, type ObservedEvent } from './evaluate.ts';
 
 const expected: Expectation = {
   what: 'a time',

@@ -1,6 +1,6 @@
-import type { LabCluster } from './cluster.ts';
-import { beginLoss, endLoss } from './faults/packet-loss.ts';
-import type { FaultStep } from './faults/plan.ts';
+import type { LabCluster } from '../cluster/lab-cluster.ts';
+import { beginLoss, endLoss } from '../faults/packet-loss.ts';
+import type { FaultStep } from '../faults/plan.ts';
 
 /**
  * What fault steps act on. Every environment can kill and pause processes; the rest only where its planner uses them.

@@ -1,5 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import type { CertificateSpec } from './wish.ts';
+import type { CertificateSpec } from './certificate-specs.ts';
 
 export interface Pair {
   readonly cert: string;
