@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
-import { controlPlaneWishes, ensureTree } from '@wherry/pki';
+import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { repository } from '../harness/repository.ts';
 import type { BenchBackend } from './balancer-backend.ts';
 
@@ -32,7 +32,7 @@ interface Figure {
 export async function run(): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-balancer-'));
   const names = { ipAddresses: [], dnsNames: [], serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
-  await ensureTree(join(folder, 'pki'), controlPlaneWishes(names), Date.now());
+  await ensureTree(join(folder, 'pki'), controlPlaneCertificates(names), Date.now());
   const read = (file: string) => readFile(join(folder, 'pki', file), 'utf8');
   const [cert, key] = await Promise.all([read('apiserver.crt'), read('apiserver.key')]);
   const settings: BenchBackend = { cert, key, downloadBytes: STREAM_BYTES };

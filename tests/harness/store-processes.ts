@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { silentLogger, systemClock, systemRandom } from '@wherry/daemon';
-import { controlPlaneWishes, ensureTree } from '@wherry/pki';
+import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { createStoreClient, networkConnector, type StoreClient } from '@wherry/store/client';
 import { repository } from './repository.ts';
 
@@ -41,7 +41,7 @@ export class StoreProcesses {
   ): Promise<StoreProcesses> {
     const folder = await mkdtemp(join(place, `wherry-store-${process.pid}-`));
     const names = { ipAddresses: [], dnsNames: [], serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
-    await ensureTree(join(folder, 'pki'), controlPlaneWishes(names), Date.now());
+    await ensureTree(join(folder, 'pki'), controlPlaneCertificates(names), Date.now());
     const places = await freePlaces(count);
     const members = places.map((place, i) => ({ name: `store-${i + 1}`, ...place }));
     return new StoreProcesses(folder, members, flags, program);

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type RunResult, storyOf } from '@wherry/lab';
+import { causalChain, type RunResult } from '@wherry/lab';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
@@ -40,7 +40,7 @@ test("the record leads from a new pod's start back to the node that fell silent"
   const events = results.get('node-dies')?.events ?? [];
   const starts = events.filter(({ lane, kind }) => lane === 'kubelet-node-1' && kind === 'plan');
   const actors = starts.map((start) =>
-    storyOf(events, start)
+    causalChain(events, start)
       .map(({ text }) => text.split(' ')[0])
       .join(' '),
   );

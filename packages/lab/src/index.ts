@@ -4,6 +4,7 @@ export { podProblems, schedulingProblems } from './checks/pod-rules.ts';
 export type { StoreHash } from './checks/store-hashes.ts';
 export { differences, WatchHistory } from './checks/watch-history.ts';
 export type { LabCluster, Member } from './cluster/lab-cluster.ts';
+export * from './deprecated.ts';
 export type { Experiment } from './experiments/experiment.ts';
 export { BadExperiment, readExperiment } from './experiments/read-experiment.ts';
 export { experimentSchema } from './experiments/schema.ts';

@@ -19,6 +19,7 @@ export {
   type Pair,
   RENEW_BEFORE_EXPIRY_MS,
 } from './check-certificate.ts';
+export * from './deprecated.ts';
 export { detachedSignature, isDetachedSignature } from './detached-signature.ts';
 export { readPair, writeAtomically } from './files.ts';
 export { type KubeconfigOptions, renderKubeconfig } from './kubeconfig.ts';

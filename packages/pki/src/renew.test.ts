@@ -41,7 +41,7 @@ test('a renewed certificate is the one before with a new key and another end', a
   // All that is wished for, and soon at its end: so it is made again.
   const made = await ensureTree(folder, specs, nowMs);
   expect(made.map(({ name }) => name).sort()).toEqual(['apiserver', 'clients/admin', 'etcd/server']);
-  expect(made[0]?.reason).toContain('ends soon');
+  expect(made[0]?.reason).toContain('expires soon');
 });
 
 test('certificates are listed with their ends and signers; authorities are not renewed', async () => {

@@ -52,7 +52,7 @@ test("after a crash between an authority's key and its certificate, the same rot
 });
 
 test.each([
-  [3640, 'ends soon', 'trust'],
+  [3640, 'expires soon', 'trust'],
   [3660, 'expired', 'reissue'],
 ])('an authority of %i days (%s) is replaced, beginning with %s', async (days, reason, phase) => {
   const atMs = nowMs + days * 86_400_000;

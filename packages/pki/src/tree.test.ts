@@ -96,7 +96,9 @@ test('a new name or a near end renews that certificate alone, and keeps its auth
 test('an authority that does not fit is refused, not replaced', async () => {
   await ensureTree(folder, specs, nowMs);
   await writeFile(join(folder, 'ca.key'), await readFile(join(folder, 'apiserver.key'), 'utf8'));
-  await expect(ensureTree(folder, specs, nowMs)).rejects.toThrow(/Cannot use .*ca\.crt: key of another certificate/);
+  await expect(ensureTree(folder, specs, nowMs)).rejects.toThrow(
+    /Cannot use .*ca\.crt: key does not match the certificate/,
+  );
 });
 
 test('examine names the reason', async () => {
@@ -110,7 +112,7 @@ test('examine names the reason', async () => {
   expect(checkCertificate(spec, pair, etcdCa, nowMs)).toEqual({ fits: false, reason: 'signed by another authority' });
   expect(checkCertificate({ ...spec, commonName: 'system:dns' }, pair, ca, nowMs)).toEqual({
     fits: false,
-    reason: 'other subject',
+    reason: 'different subject',
   });
   expect(checkCertificate(spec, pair, ca, nowMs + 400 * dayMs)).toMatchObject({
     fits: false,

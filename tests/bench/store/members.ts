@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { controlPlaneWishes, ensureTree } from '@wherry/pki';
+import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { ensureProgram } from '../../harness/debian.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { freePorts } from '../../harness/store-processes.ts';
@@ -47,7 +47,7 @@ export class Members {
     const program = kind === 'etcd' ? ['etcd'] : await storeProgram('tests/bench/store/member.ts');
     const members = new Members(kind, mkdtempSync(join(tmpdir(), `wherry-bench-${kind}-`)), places, program);
     const names = { ipAddresses: [], dnsNames: [], serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
-    await ensureTree(join(members.folder, 'pki'), controlPlaneWishes(names), Date.now());
+    await ensureTree(join(members.folder, 'pki'), controlPlaneCertificates(names), Date.now());
     return members;
   }
 

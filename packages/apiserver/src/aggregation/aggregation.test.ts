@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Scope, silentLogger, systemClock } from '@wherry/daemon';
-import { controlPlaneWishes, ensureTree } from '@wherry/pki';
+import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 import { keepApiServices } from './upkeep.ts';
@@ -59,7 +59,7 @@ beforeAll(async () => {
     serviceIp: '10.96.0.1',
     clusterDomain: 'cluster.local',
   };
-  await ensureTree(folder, controlPlaneWishes(names), Date.now());
+  await ensureTree(folder, controlPlaneCertificates(names), Date.now());
   const read = (name: string) => readFile(join(folder, name), 'utf8');
   authority = await read('ca.crt');
   const tls = {

@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { silentLogger, systemClock } from '@wherry/daemon';
-import { controlPlaneWishes, ensureTree, nodeWishes } from '@wherry/pki';
+import { controlPlaneCertificates, ensureTree, nodeCertificates } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { KubeletClient } from '../proxying/kubelet-client.ts';
@@ -38,7 +38,7 @@ beforeAll(async () => {
   const names = { ipAddresses: [], dnsNames: [], serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
   await ensureTree(
     folder,
-    [...controlPlaneWishes(names), ...nodeWishes({ name: 'n1', ipAddresses: ['127.0.0.1'] })],
+    [...controlPlaneCertificates(names), ...nodeCertificates({ name: 'n1', ipAddresses: ['127.0.0.1'] })],
     Date.now(),
   );
   const read = (name: string) => readFile(join(folder, name), 'utf8');

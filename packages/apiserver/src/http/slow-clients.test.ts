@@ -5,13 +5,13 @@ import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLogger, VirtualClock } from '@wherry/daemon';
-import { ensureTree, nodeWishes } from '@wherry/pki';
+import { ensureTree, nodeCertificates } from '@wherry/pki';
 import { expect, it, onTestFinished } from 'vitest';
 import type { ApiResponse } from './exchange.ts';
 import { HttpServer } from './server.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'apiserver-'));
-await ensureTree(folder, nodeWishes({ name: 'n', ipAddresses: ['127.0.0.1'] }), Date.now());
+await ensureTree(folder, nodeCertificates({ name: 'n', ipAddresses: ['127.0.0.1'] }), Date.now());
 const read = (name: string) => readFile(join(folder, name), 'utf8');
 const ca = await read('ca.crt');
 const pair = { certificate: await read('nodes/n/kubelet.crt'), key: await read('nodes/n/kubelet.key') };

@@ -8,7 +8,7 @@ import type { ApiObject } from '@wherry/api';
 import { systemClock } from '@wherry/daemon';
 import type { Json } from '@wherry/formats';
 import { parseJson } from '@wherry/formats';
-import { controlPlaneWishes, ensureTree } from '@wherry/pki';
+import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 
 export interface SeenReview {
   readonly kind: string;
@@ -40,7 +40,7 @@ export interface WebhookServer extends AsyncDisposable {
 export async function startWebhookServer(dnsNames: readonly string[] = []): Promise<WebhookServer> {
   const folder = await mkdtemp(join(tmpdir(), 'webhooks-'));
   const names = { ipAddresses: [], dnsNames, serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
-  await ensureTree(folder, controlPlaneWishes(names), systemClock.now());
+  await ensureTree(folder, controlPlaneCertificates(names), systemClock.now());
   const read = (name: string) => readFile(join(folder, name), 'utf8');
   const authority = await read('ca.crt');
   const answers: WebhookServer['answers'] = new Map();

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { seededRandom, systemClock } from '@wherry/daemon';
-import { controlPlaneWishes, ensureTree } from '@wherry/pki';
+import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Dialer } from '../proxying/dialer.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
@@ -47,7 +47,7 @@ beforeAll(async () => {
     serviceIp: '10.96.0.1',
     clusterDomain: 'cluster.local',
   };
-  await ensureTree(folder, controlPlaneWishes(names), Date.now());
+  await ensureTree(folder, controlPlaneCertificates(names), Date.now());
   const read = (name: string) => readFile(join(folder, name), 'utf8');
   caBundle = Buffer.from(await read('ca.crt')).toString('base64');
   hook = createServer({ cert: await read('apiserver.crt'), key: await read('apiserver.key') }, answer);

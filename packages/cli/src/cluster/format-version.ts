@@ -25,7 +25,7 @@ export function readVersioned<T>(file: string): T {
 }
 
 export async function writeVersioned(file: string, fields: object): Promise<void> {
-  await writeWhole(file, `${JSON.stringify({ formatVersion: FORMAT_VERSION, ...fields }, undefined, 2)}\n`, 0o600);
+  await writeAtomically(file, `${JSON.stringify({ formatVersion: FORMAT_VERSION, ...fields }, undefined, 2)}\n`, 0o600);
 }
 
 /** @returns why this release must leave the folder alone; undefined also when its files are missing or damaged */

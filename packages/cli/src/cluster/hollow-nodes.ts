@@ -43,13 +43,13 @@ export function surplusNodes(
 const addressOf = (index: number): string => `${network.first}.${(index + 1) >> 8}.${(index + 1) & 255}`;
 
 /** Whoever dials a node by its address must find that address in the certificate that it is shown. */
-export function hollowWishes({ hollowNodes = 0 }: Pick<ClusterConfig, 'hollowNodes'>): readonly CertificateWish[] {
+export function hollowWishes({ hollowNodes = 0 }: Pick<ClusterConfig, 'hollowNodes'>): readonly CertificateSpec[] {
   if (hollowNodes === 0) return [];
   const common = { commonName: hollowUser, organizations: [], signedBy: 'ca', dnsNames: [] } as const;
   const ipAddresses = Array.from({ length: hollowNodes }, (_, index) => addressOf(index));
   return [
     { ...common, name: clientName, usages: ['client'], ipAddresses: [] },
-    ...servingNames(hollowNodes).map((name, index): CertificateWish => {
+    ...servingNames(hollowNodes).map((name, index): CertificateSpec => {
       const own = ipAddresses.slice(index * NODES_PER_CERTIFICATE, (index + 1) * NODES_PER_CERTIFICATE);
       return { ...common, name, usages: ['server'], ipAddresses: own };
     }),

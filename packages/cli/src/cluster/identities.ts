@@ -3,16 +3,16 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import {
-  type CertificateWish,
+  type CertificateSpec,
   clientIdentities,
-  controlPlaneWishes,
+  controlPlaneCertificates,
   ensureTree,
   type Made,
+  nodeCertificates,
   nodeClientName,
-  nodeWishes,
   readPair,
   renderKubeconfig,
-  writeWhole,
+  writeAtomically,
 } from '@wherry/pki';
 import { type ClusterConfig, clusterDomain, nodeAddresses, nodeNames, nodeNetworks, serviceIp } from './config.ts';
 import { hollowKubeconfigs, hollowWishes } from './hollow-nodes.ts';
@@ -31,9 +31,9 @@ export async function ensureIdentities(
   return made;
 }
 
-export function certificateWishes(config: ClusterConfig): readonly CertificateWish[] {
+export function certificateWishes(config: ClusterConfig): readonly CertificateSpec[] {
   return [
-    ...controlPlaneWishes({
+    ...controlPlaneCertificates({
       ipAddresses: [
         ...nodeNetworks(config).map(({ gateway }) => gateway),
         ...serverAddresses(config),
@@ -47,7 +47,7 @@ export function certificateWishes(config: ClusterConfig): readonly CertificateWi
     }),
     ...nodeNames(config).flatMap((name, index) => {
       const ipAddresses = nodeAddresses(config, index);
-      return nodeWishes({ name, ipAddresses: ipAddresses.length === 0 ? [LOOPBACK] : ipAddresses });
+      return nodeCertificates({ name, ipAddresses: ipAddresses.length === 0 ? [LOOPBACK] : ipAddresses });
     }),
     ...hollowWishes(config),
   ];
@@ -95,7 +95,7 @@ async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): P
       const pair = await readPair(layout.pki, identity);
       if (pair === undefined) throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
       const text = renderKubeconfig({ cluster: `wherry-${config.name}`, user, server, authority, identity: pair });
-      if ((await readIfThere(path)) !== text) await writeWhole(path, text, 0o600);
+      if ((await readIfThere(path)) !== text) await writeAtomically(path, text, 0o600);
     }),
   );
 }

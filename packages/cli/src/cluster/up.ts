@@ -137,7 +137,7 @@ class Start {
     );
     await mkdir(layout.data, { recursive: true, mode: 0o700 });
     await writeConfig(layout, config);
-    if (!existsSync(layout.auditPolicy)) await writeWhole(layout.auditPolicy, auditPolicy, 0o600);
+    if (!existsSync(layout.auditPolicy)) await writeAtomically(layout.auditPolicy, auditPolicy, 0o600);
   }
 
   /**

@@ -27,7 +27,7 @@ export interface ObservedDaemon {
 const recordPath = (layout: ClusterLayout, daemon: string): string => join(layout.run, `${daemon}.json`);
 
 export async function writeRecord(layout: ClusterLayout, record: DaemonRecord): Promise<void> {
-  await writeWhole(recordPath(layout, record.spec.name), `${JSON.stringify(record, undefined, 2)}\n`, 0o600);
+  await writeAtomically(recordPath(layout, record.spec.name), `${JSON.stringify(record, undefined, 2)}\n`, 0o600);
 }
 
 export async function removeRecord(layout: ClusterLayout, daemon: string): Promise<void> {

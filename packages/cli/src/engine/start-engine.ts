@@ -41,7 +41,7 @@ export async function startEngine(context: Context, facts: HostFacts): Promise<v
   await mountCgroups(context);
   await mkdir(folderOf(context), { recursive: true, mode: 0o700 });
   const identity = await spawnDockerd(context, facts);
-  await writeWhole(recordPath(context), `${JSON.stringify(identity)}\n`, 0o600);
+  await writeAtomically(recordPath(context), `${JSON.stringify(identity)}\n`, 0o600);
   await waitForEngine(context, identity);
 }
 
@@ -101,7 +101,7 @@ async function spawnDockerd(context: Context, facts: HostFacts): Promise<Process
 /** What `dockerd` must be told where this machine cannot grant everything, once the runtime is in its place. */
 export async function runtimeFlags({ missingCapabilities }: HostFacts): Promise<readonly string[]> {
   if (missingCapabilities.length === 0) return [];
-  await writeWhole(WRAPPER, runtimeWrapper(missingCapabilities), 0o755);
+  await writeAtomically(WRAPPER, runtimeWrapper(missingCapabilities), 0o755);
   return [`--add-runtime=${runtimeName}=${WRAPPER}`, `--default-runtime=${runtimeName}`];
 }
 

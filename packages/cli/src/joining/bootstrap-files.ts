@@ -13,8 +13,8 @@ export interface BootstrapFiles {
 
 /** What a kubelet needs to ask for its own certificate: whom to trust, and the token. */
 export async function writeBootstrapFiles(files: BootstrapFiles, info: ClusterInfo, token: TokenText): Promise<void> {
-  await writeWhole(files.authority, info.authority, 0o644);
-  await writeWhole(files.bootstrap, bootstrapKubeconfig(info, token), 0o600);
+  await writeAtomically(files.authority, info.authority, 0o644);
+  await writeAtomically(files.bootstrap, bootstrapKubeconfig(info, token), 0o600);
 }
 
 function bootstrapKubeconfig({ server, authority }: ClusterInfo, token: TokenText): string {

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
-import { controlPlaneWishes, detachedSignature, ensureTree } from '@wherry/pki';
+import { controlPlaneCertificates, detachedSignature, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Context } from '../context.ts';
 import { authorityHash, parseClusterInfo, renderClusterInfo } from './cluster-info.ts';
@@ -28,7 +28,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wherry-discovery-'));
   const names = { ipAddresses: [], dnsNames: [], serviceIp: '10.96.0.1', clusterDomain: 'cluster.local' };
   for (const pki of ['ours', 'foreign']) {
-    await ensureTree(join(folder, pki), controlPlaneWishes(names), systemClock.now());
+    await ensureTree(join(folder, pki), controlPlaneCertificates(names), systemClock.now());
   }
   const read = (name: string) => readFile(join(folder, name), 'utf8');
   authority = await read('ours/ca.crt');

@@ -19,8 +19,8 @@ let layout: ClusterLayout;
 let context: Context;
 let site: FaultSite;
 let begun: number;
-const kill = vi.fn<Breakable['kill']>();
-const start = vi.fn<Breakable['start']>();
+const kill = vi.fn<FaultTarget['kill']>();
+const start = vi.fn<FaultTarget['start']>();
 
 /** How often somebody was sent to keep the faults: it leaves a line and does no more. */
 const keepers = async () => (await readFile(join(home, 'keepers'), 'utf8')).split('\n').length - 1;

@@ -3,7 +3,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '@wherry/kubectl/failure';
 import type { DoneStep, FaultRequest } from '@wherry/lab';
-import { writeWhole } from '@wherry/pki';
+import { writeAtomically } from '@wherry/pki';
 import type { ProcessIdentity } from '../daemons/process-identity.ts';
 
 /** A fault that somebody made: written down before it is there, so that whoever comes later can end it. */
@@ -31,7 +31,7 @@ const fileOf = (place: Place, id: string): string => join(folderOf(place), `${id
 
 export async function writeFault(place: Place, record: FaultRecord): Promise<void> {
   await mkdir(folderOf(place), { recursive: true, mode: 0o700 });
-  await writeWhole(fileOf(place, record.id), JSON.stringify(record), 0o600);
+  await writeAtomically(fileOf(place, record.id), JSON.stringify(record), 0o600);
 }
 
 export async function forgetFault(place: Place, id: string): Promise<void> {

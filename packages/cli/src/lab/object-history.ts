@@ -1,5 +1,5 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import { readLogs, storyOf, type TimelineEvent, withCauses } from '@wherry/lab';
+import { causalChain, readLogs, type TimelineEvent, withCauses } from '@wherry/lab';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { logsOf } from './lab-cluster.ts';
 
@@ -24,10 +24,10 @@ export async function historyOf(
   const madeMs = Math.floor(Date.parse(metadata?.creationTimestamp ?? '') / 1000) * 1000;
   const changes = events.filter(({ objects = [], atMs }) => objects.includes(key) && atMs >= madeMs);
   const creation = changes.findLast((change) => isCreation(change, key));
-  if (creation === undefined) return changes.map((event) => storyOf(events, event));
+  if (creation === undefined) return changes.map((event) => causalChain(events, event));
   // A decision is told when all of it is done: others may have answered the object's creation by then.
   const later = changes.filter((change) => change !== creation && revisionOf(change) > revisionOf(creation));
-  return [creation, ...later].map((event) => storyOf(events, event));
+  return [creation, ...later].map((event) => causalChain(events, event));
 }
 
 const isCreation = ({ kind, text, details = [] }: TimelineEvent, key: string): boolean =>

@@ -9,9 +9,9 @@ import {
   killsEngine,
   type LabCluster,
   type RunResult,
+  restartExitedDaemons,
   runExperiment,
   type StepResult,
-  startEnded,
 } from '@wherry/lab';
 import type { UpFlags } from '../cluster/config.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
@@ -89,7 +89,7 @@ async function runHere(context: Context, experiment: Experiment, run: Wanted): P
       where,
     });
   } finally {
-    if (stays) await startEnded(cluster, before, context.clock);
+    if (stays) await restartExitedDaemons(cluster, before, context.clock);
     else await remove(afterwards, layout);
   }
 }

@@ -3,7 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { type PageAssets, type RunResult, renderReport } from '@wherry/lab';
-import { writeWhole } from '@wherry/pki';
+import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context.ts';
 
 /** No cluster can have this name. */
@@ -25,8 +25,8 @@ export async function keepRun(
   const folder = join(folderOf(context), run);
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const page = join(folder, 'report.html');
-  await writeWhole(join(folder, 'run.json'), JSON.stringify(result), 0o600);
-  await writeWhole(page, renderReport(result, pageAssets(context, 'report.js')), 0o600);
+  await writeAtomically(join(folder, 'run.json'), JSON.stringify(result), 0o600);
+  await writeAtomically(page, renderReport(result, pageAssets(context, 'report.js')), 0o600);
   return { run, page };
 }
 

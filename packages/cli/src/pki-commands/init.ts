@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { controlPlaneWishes, ensureTree, type Made } from '@wherry/pki';
+import { controlPlaneCertificates, ensureTree, type IssuedCertificate } from '@wherry/pki';
 import { clusterDomain, serviceIp, usualPorts } from '../cluster/config.ts';
 import type { Context } from '../context.ts';
 import { serverNames } from './addresses.ts';
@@ -16,7 +16,7 @@ export async function initPki(context: Context, options: InitOptions): Promise<v
   const folder = pkiHome(context, options);
   const pki = join(folder, 'pki');
   const apiserver = serverNames(options.apiserverAddress);
-  const wishes = controlPlaneWishes({
+  const wishes = controlPlaneCertificates({
     ipAddresses: apiserver.ipAddresses,
     dnsNames: [hostname().toLowerCase(), ...apiserver.dnsNames],
     serviceIp,
@@ -30,7 +30,7 @@ export async function initPki(context: Context, options: InitOptions): Promise<v
   });
 }
 
-export function report(context: Context, pki: string, made: readonly Made[]): void {
+export function report(context: Context, pki: string, made: readonly IssuedCertificate[]): void {
   for (const { name, reason } of made) context.terminal.out(`${join(pki, name)}: made (${reason})`);
   if (made.length === 0) context.terminal.out(`${pki}: everything fits`);
 }

@@ -29,7 +29,7 @@ export async function writeKubeconfig(context: Context, who: string, options: Ku
     authority,
     identity,
   });
-  await writeWhole(options.file, text, 0o600);
+  await writeAtomically(options.file, text, 0o600);
   context.terminal.out(`${options.file}: written`);
 }
 

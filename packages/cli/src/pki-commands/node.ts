@@ -21,7 +21,7 @@ export async function nodePki(context: Context, node: string, options: NodeOptio
   if (stray !== undefined)
     throw new Failure(`Cannot use --address ${stray}: give IP addresses; the node's own name is always included`);
   const pki = requireAuthorities(pkiHome(context, options));
-  const wishes = [...nodeWishes({ name: node, ipAddresses }), clientIdentities.proxy];
+  const wishes = [...nodeCertificates({ name: node, ipAddresses }), clientIdentities.proxy];
   report(context, pki, await ensureTree(pki, wishes, context.clock.now()));
   if (options.server !== undefined) await fillFolder(context, node, { ...options, server: options.server });
 }

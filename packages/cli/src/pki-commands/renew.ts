@@ -17,7 +17,7 @@ const DAY_MS = 86_400_000;
 export async function showExpiration(context: Context, options: PlaceOptions): Promise<void> {
   const all = [...(await listTree(requireAuthorities(pkiHome(context, options))))];
   const nowMs = context.clock.now();
-  const row = ({ name, endsAtMs, signedBy }: Listed) => {
+  const row = ({ name, endsAtMs, signedBy }: CertificateInfo) => {
     const leftMs = endsAtMs - nowMs;
     const left = leftMs > DAY_MS ? `${Math.floor(leftMs / DAY_MS)}d` : leftMs > 0 ? formatDuration(leftMs) : 'expired';
     return [name, new Date(endsAtMs).toISOString(), left, signedBy ?? ''];
@@ -57,6 +57,6 @@ async function putInKubeconfigs(folder: string, before: Pair, after: Pair): Prom
     const renewed = text
       .replace(base64(before.cert), () => base64(after.cert))
       .replace(base64(before.key), () => base64(after.key));
-    await writeWhole(path, renewed, 0o600);
+    await writeAtomically(path, renewed, 0o600);
   }
 }

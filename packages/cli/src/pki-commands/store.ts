@@ -1,4 +1,4 @@
-import { ensureTree, storeWishes } from '@wherry/pki';
+import { ensureTree, storeCertificates } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import { serverNames } from './addresses.ts';
 import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';
@@ -11,6 +11,6 @@ export interface MemberOptions extends PlaceOptions {
 /** Makes a store member's two certificates, beside the authority that signs them. */
 export async function storePki(context: Context, member: string, options: MemberOptions): Promise<void> {
   const pki = requireAuthorities(pkiHome(context, options));
-  const wishes = storeWishes({ name: member, ...serverNames(options.address) });
+  const wishes = storeCertificates({ name: member, ...serverNames(options.address) });
   report(context, pki, await ensureTree(pki, wishes, context.clock.now()));
 }

@@ -43,6 +43,7 @@ export function beginLoss({ fault, from = [], to = [], device, percent = 100 }: 
 }
 
 /** The nft script that ends the loss. It adds the table first, because deleting a missing table is an error. */
-export const endLoss = ({ fault }: PacketLoss): string => `add table ${tableName(fault)}; delete table ${tableName(fault)}`;
+export const endLoss = ({ fault }: PacketLoss): string =>
+  `add table ${tableName(fault)}; delete table ${tableName(fault)}`;
 
 const tableName = (fault: string): string => `inet wherry-fault-${fault}`;

@@ -51,11 +51,15 @@ test.each([
     inCompose,
     'Cannot make a fault "delay" in docker-compose',
   ],
-  [{ kind: 'kill-node', targets: ['store'] }, inCompose, '"store" is no node'],
-  [{ kind: 'cut', targets: ['store', 'store-1'] }, inCompose, 'Nobody runs in "store-1" beside "store"'],
-  [{ kind: 'unplug', targets: ['host'] }, onHost, 'from outside there are kill, pause, cut and drop'],
+  [{ kind: 'kill-node', targets: ['store'] }, inCompose, '"store" is not a node'],
+  [{ kind: 'cut', targets: ['store', 'store-1'] }, inCompose, '"store-1" has no running daemon other than "store"'],
+  [{ kind: 'unplug', targets: ['host'] }, onHost, 'only kill, pause, cut and drop'],
   [{ kind: 'cut', targets: ['192.0.2.1', '192.0.2.2'] }, onHost, 'one must be "host"'],
-  [{ kind: 'cut', targets: ['host', '::1; flush ruleset'] }, onHost, 'the other IP addresses'],
+  [
+    { kind: 'cut', targets: ['host', '::1; flush ruleset'] },
+    onHost,
+    'the other a comma-separated list of IP addresses',
+  ],
 ] as const)('%j is refused', (asked, plan, problem) => {
   expect(() => plan(asked)).toThrow(problem);
 });

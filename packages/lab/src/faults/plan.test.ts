@@ -75,13 +75,13 @@ test.each([
   [{ kind: 'clock', targets: ['store-1'] }, 'needs --skew or --rate'],
   [{ kind: 'pause', targets: ['store-3'] }, '"store-3" does not run'],
   [{ kind: 'pause', targets: ['store-9'] }, 'There is no "store-9" in this cluster: it has store-1, '],
-  [{ kind: 'unplug', targets: ['store-1'] }, '"store-1" is no node'],
-  [{ kind: 'cut', targets: ['store-1', 'store-1'] }, 'There is nobody in "store-1" beside "store-1"'],
+  [{ kind: 'unplug', targets: ['store-1'] }, '"store-1" is not a node'],
+  [{ kind: 'cut', targets: ['store-1', 'store-1'] }, '"store-1" has no daemon other than "store-1"'],
 ] as const)('%j is refused', (request, problem) => {
   expect(() => plan(request)).toThrow(problem);
 });
 
 test('only members of the store can move', () => {
   expect(plan({ kind: 'move', targets: ['store-followers'] })).toEqual([{ act: 'move', member: 'store-1' }]);
-  expect(() => plan({ kind: 'move', targets: ['scheduler'] })).toThrow('"scheduler" is no member of the store');
+  expect(() => plan({ kind: 'move', targets: ['scheduler'] })).toThrow('"scheduler" is not a member of the store');
 });

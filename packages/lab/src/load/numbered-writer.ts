@@ -186,7 +186,10 @@ export class NumberedWriter {
     const { client, clock, namespace } = this.#options;
     while (!this.#stop.signal.aborted) {
       try {
-        return await client.get(resources.configmaps, name, { namespace, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
+        return await client.get(resources.configmaps, name, {
+          namespace,
+          signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
+        });
       } catch (error) {
         if (isNotFound(error)) return undefined;
         await clock.sleep(20);

@@ -72,7 +72,10 @@ export class Reader {
   /** Errors are allowed during a fault; only wrong results count as violations. */
   async #read(name: string, byList: boolean): Promise<ConfigMap | undefined | 'no answer'> {
     const { client, namespace } = this.#options;
-    const options = { namespace, signal: AbortSignal.any([this.#stop.signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)]) };
+    const options = {
+      namespace,
+      signal: AbortSignal.any([this.#stop.signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)]),
+    };
     try {
       if (!byList) return await client.get(resources.configmaps, name, options);
       const list = await client.list(resources.configmaps, { ...options, fieldSelector: `metadata.name=${name}` });

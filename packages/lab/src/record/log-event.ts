@@ -62,7 +62,9 @@ function planEvent({ controller, key, inputs, wokenBy, why, actions }: PlanRecor
   const done = actions.map(({ verb, key: objectKey, resourceVersion }) =>
     resourceVersion === undefined ? `${verb} ${objectKey}` : `${verb} ${objectKey} → ${resourceVersion}`,
   );
-  const seen = inputs.map(({ key: objectKey, resourceVersion }) => `saw ${objectKey} at ${resourceVersion ?? 'no version'}`);
+  const seen = inputs.map(
+    ({ key: objectKey, resourceVersion }) => `saw ${objectKey} at ${resourceVersion ?? 'no version'}`,
+  );
   const known = (version: string | undefined): version is string => version !== undefined;
   // Verbs may have a suffix, as in `delete-background`.
   const acts = actions.flatMap(({ verb, key: objectKey, resourceVersion }) =>

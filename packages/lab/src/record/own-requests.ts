@@ -8,7 +8,9 @@ const PLAN_MS_MAX = 60_000;
  * revision, so a plan takes it from the first such request on that object after the revisions it read.
  */
 export function withoutOwnRequests(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
-  const daemonRequests = events.filter(({ kind, text, acts }) => kind === 'request' && acts && text.startsWith('system:'));
+  const daemonRequests = events.filter(
+    ({ kind, text, acts }) => kind === 'request' && acts && text.startsWith('system:'),
+  );
   const requests = Map.groupBy(daemonRequests, ({ acts }) => acts?.[0]);
   const completed = events.map((event) => {
     const { kind, acts, read = [], wrote = [], atMs } = event;

@@ -4,7 +4,12 @@ import type { ObservedEvent } from '../checks/watch-history.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { leaderSpans, podSpans } from './spans.ts';
 
-const pod = (uid: string, atMs: number, more: Partial<Pod> = {}, type: ObservedEvent<Pod>['type'] = 'MODIFIED'): ObservedEvent<Pod> => ({
+const pod = (
+  uid: string,
+  atMs: number,
+  more: Partial<Pod> = {},
+  type: ObservedEvent<Pod>['type'] = 'MODIFIED',
+): ObservedEvent<Pod> => ({
   type,
   atMs,
   revision: BigInt(atMs),

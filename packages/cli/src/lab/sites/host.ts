@@ -5,7 +5,7 @@ import { open, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planOnHost } from '@wherry/lab';
-import { writeWhole } from '@wherry/pki';
+import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../../context.ts';
 import { isLeader } from '../../daemons/health.ts';
 import { signalProcess, stateOf } from '../../daemons/process-identity.ts';
@@ -63,7 +63,7 @@ async function memberOf({ kind, process }: HostDaemon): Promise<Member> {
 async function kill(context: Context, folder: string, kind: string): Promise<void> {
   const [daemon] = ofKind(kind);
   if (daemon === undefined) return;
-  await writeWhole(killedFile(folder, kind), JSON.stringify(daemon), 0o600);
+  await writeAtomically(killedFile(folder, kind), JSON.stringify(daemon), 0o600);
   await killProcess(context, daemon.process);
   // Or it would be back in two seconds.
   if (daemon.unit !== undefined) await runProgram('systemctl', ['stop', daemon.unit], context);

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Breakable, FaultRequest, FaultStep } from '@wherry/lab';
+import type { FaultRequest, FaultStep, FaultTarget } from '@wherry/lab';
 import type { Context } from '../../context.ts';
 
 /** Where faults are made: a cluster of `wherry up`, that of docker-compose, or a host of its own. */
@@ -9,7 +9,7 @@ export interface FaultSite {
   readonly folder: string;
   /** Names it to `wherry fault`. */
   readonly flag: string;
-  readonly parts: Breakable;
+  readonly parts: FaultTarget;
   /** @param id the fault's @throws Failure when it cannot be made here */
   plan(request: FaultRequest, id: string): Promise<readonly FaultStep[]>;
 }

@@ -1,0 +1,13 @@
+// Names that an earlier release exported. They stay so that programs which import them keep working.
+export {
+  /** @deprecated Use `causalChain`. */
+  causalChain as storyOf,
+} from './record/causes.ts';
+export type {
+  /** @deprecated Use `FaultTarget`. */
+  FaultTarget as Breakable,
+} from './run/perform-fault.ts';
+export {
+  /** @deprecated Use `restartExitedDaemons`. */
+  restartExitedDaemons as startEnded,
+} from './run/restart-exited.ts';

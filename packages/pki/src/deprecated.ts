@@ -1,0 +1,31 @@
+// Names that an earlier release exported. They stay so that programs which import them keep working.
+export {
+  /** @deprecated Use `CertificateSpec`. */
+  type CertificateSpec as CertificateWish,
+  /** @deprecated Use `controlPlaneCertificates`. */
+  controlPlaneCertificates as controlPlaneWishes,
+  /** @deprecated Use `nodeCertificates`. */
+  nodeCertificates as nodeWishes,
+  /** @deprecated Use `storeCertificates`. */
+  storeCertificates as storeWishes,
+} from './certificate-specs.ts';
+export {
+  /** @deprecated Use `CertificateCheck`. */
+  type CertificateCheck as Verdict,
+  /** @deprecated Use `checkCertificate`. */
+  checkCertificate as examine,
+  /** @deprecated Use `RENEW_BEFORE_EXPIRY_MS`. */
+  RENEW_BEFORE_EXPIRY_MS as RENEW_BEFORE_END_MS,
+} from './check-certificate.ts';
+export {
+  /** @deprecated Use `writeAtomically`. */
+  writeAtomically as writeWhole,
+} from './files.ts';
+export type {
+  /** @deprecated Use `CertificateInfo`. */
+  CertificateInfo as Listed,
+} from './renew.ts';
+export type {
+  /** @deprecated Use `IssuedCertificate`. */
+  IssuedCertificate as Made,
+} from './tree.ts';
