@@ -1,9 +1,11 @@
 title: The store's leader dies
 learn: |
-  A store of three members has one leader, through which all writes go. When it dies, the other two elect a new one, because
-  two of three are a majority. Nothing that was acknowledged is lost: a write is acknowledged only when a majority has it on disk.
+  All writes to a three-member store go through its leader. When the leader dies, the other two members still have a
+  quorum and elect a new one. No acknowledged write is lost, because a write is acknowledged only once a quorum has it
+  on disk.
 
-  etcd's members wait until they have heard nothing for an election timeout. Ours see the connection close, and vote at once.
+  etcd's followers wait for an election timeout. Wherry's see the leader's connection close and start an election
+  immediately.
 cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]

@@ -1,8 +1,8 @@
 title: The store's leader is cut off with a minority
 learn: |
-  The leader still runs, but hears from nobody. It cannot commit anything any more, for that takes a majority, and steps down
-  when it finds out. The other two elect a new leader and go on. Once the cut is healed, what the old leader had taken on but
-  never committed is gone, and nobody had been told that it was written.
+  The leader keeps running but is partitioned from its followers. It cannot commit without a quorum, and steps down when
+  it notices. The other two members elect a new leader and continue. When the partition heals, the old leader's
+  uncommitted entries are discarded; none of them was acknowledged.
 cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
@@ -17,7 +17,7 @@ steps:
   - wait: 3s
     as: later
   - mend: cut
-    note: the old leader hears of the new term and follows
+    note: the old leader sees the new term and becomes a follower
   - until: { writes: acknowledged }
 expect:
   - what: longest time without an acknowledged write

@@ -1,8 +1,8 @@
 title: A follower is cut off, and comes back
 learn: |
-  A member that hears from nobody wants to elect a leader. If it raised its term each time, it would come back with a higher
-  one than all others and depose a leader that is well. So it asks first whether it could win (pre-vote), nobody answers, and
-  its term stays. When it returns, nothing happens: that is the point.
+  A partitioned follower times out and tries to start an election. If it incremented its term each time, it would rejoin
+  with the highest term and depose a healthy leader. With pre-vote it first asks whether it could win, gets no replies,
+  and keeps its term. Its return therefore has no effect.
 cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
@@ -10,7 +10,7 @@ steps:
     target: [store-follower, store]
     for: 60s
     as: cut
-    note: one follower hears from nobody; the other two go on
+    note: one follower is partitioned; the other two members continue
   - until: { writes: acknowledged }
   - wait: 5s
     note: several election timeouts
@@ -20,7 +20,7 @@ steps:
     as: later
   - holds: { event: '^store.*: (candidate|leader) in term', happened: false }
     for: 100ms
-    note: nobody began a new term
+    note: no member started a new term
 expect:
   - what: longest time without an acknowledged write while it is away
     measure: pause
@@ -29,10 +29,10 @@ expect:
     atMost: 1s
     upstream: none; two of three are a majority
     source: https://etcd.io/docs/v3.5/op-guide/failures/
-  - what: the same after its return
+  - what: longest time without an acknowledged write after it returns
     measure: pause
     from: back
     to: later
     atMost: 1s
-    upstream: with pre-vote a returning member disturbs nobody
+    upstream: with pre-vote, a returning member causes no election
     source: https://etcd.io/docs/v3.5/op-guide/configuration/

@@ -1,9 +1,10 @@
 title: One-way cuts, with and without pre-vote and check-quorum
 learn: |
-  Networks also fail in one direction only. A leader that nobody hears is soon replaced. Worse is one that is heard, but hears nobody:
-  its heartbeats keep the others from electing, and it can commit nothing. Check-quorum makes it step down. And a follower that hears
-  nobody wants an election again and again; pre-vote keeps it from raising its term, with which it would depose a healthy leader on its
-  return. Here each happens with its safeguard and without. No acknowledged write is lost either way: what they guard is availability.
+  Networks can fail in one direction only. A leader that cannot send is soon replaced. A leader that can send but not
+  receive is worse: its heartbeats prevent an election, yet it cannot commit. Check-quorum makes it step down. A
+  follower that cannot receive keeps starting elections; pre-vote stops it from raising its term and deposing a healthy
+  leader when it returns. Each case runs here with and without its safeguard. No acknowledged write is lost either way:
+  both safeguards protect availability.
 cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
@@ -12,7 +13,7 @@ steps:
     oneWay: true
     for: 60s
     as: mute
-    note: the leader hears everybody, but is heard by nobody
+    note: the leader can receive but not send
   - until: { leader: store, other: true }
   - until: { writes: acknowledged }
     as: replaced
@@ -25,7 +26,7 @@ steps:
     oneWay: true
     for: 60s
     as: deaf
-    note: with check-quorum; the leader is heard, but hears nobody
+    note: with check-quorum; the leader can send but not receive
   - until: { leader: store, other: true }
   - until: { writes: acknowledged }
     as: resigned
@@ -43,7 +44,7 @@ steps:
   - wait: 2s
   - run: store status
     says: (er +\d+ +{{term}} [^]*){3}
-    note: nobody's term has changed
+    note: no member's term has changed
 
   - run: up --etcd-arg pre-vote=false
   - until: { writes: acknowledged }
@@ -57,16 +58,16 @@ steps:
   - wait: 6s
   - run: store status
     says: follower +\d+ +(?!{{term}} )\d
-    note: all alone, it has opened term after term
+    note: the partitioned follower has kept raising its term
   - run: store status
     says: leader +\d+ +{{term}}\b
-    note: the leader is well
+    note: the leader is healthy
   - mend: away-again
   - until: *one-term
   - until: { leader: store }
   - run: store status
     says: leader +\d+ +(?!{{term}} )\d
-    note: it was deposed all the same, and there had to be an election
+    note: the leader was deposed anyway, which forced an election
 
   - run: up --etcd-arg pre-vote- --etcd-arg check-quorum=false
   - until: { writes: acknowledged }
@@ -80,27 +81,27 @@ steps:
   - until: { writes: stopped }
   - holds: { writes: stopped }
     for: 10s
-    note: although two of three members are well and hear each other
+    note: although two of three members are healthy and connected
   - mend: deaf-again
   - until: { writes: acknowledged }
     as: heard
   - run: up --etcd-arg check-quorum-
 expect:
-  - what: longest time without an acknowledged write when the leader is not heard
+  - what: longest time without an acknowledged write when the leader cannot send
     measure: pause
     from: mute
     to: replaced
     atMost: 8s
     upstream: the majority elects after an election timeout, 1 to 2 s
     source: https://etcd.io/docs/v3.5/op-guide/failures/
-  - what: longest time without one when the leader hears nobody, with check-quorum
+  - what: longest time without one when the leader cannot receive, with check-quorum
     measure: pause
     from: deaf
     to: resigned
     atMost: 10s
     upstream: it steps down within two election timeouts, then the others elect
     source: https://pkg.go.dev/go.etcd.io/raft/v3#Config
-  - what: longest time without one when the leader hears nobody, without check-quorum
+  - what: longest time without one when the leader cannot receive, without check-quorum
     measure: pause
     from: deaf-again
     to: heard

@@ -1,10 +1,11 @@
-title: Two of three members of the store are gone
+title: The store loses its quorum
 learn: |
-  One member of three is no majority: it cannot elect itself, so nothing can be written, and nothing can be read for certain.
-  What runs goes on running, since kubelets and proxies keep what they know. Nothing is rescheduled, for that would be a write.
+  One member of three has no quorum. It cannot become leader, so writes and linearizable reads fail. Running pods keep
+  running, because kubelets and proxies keep their last known state. Nothing is rescheduled, because that needs a write.
 
-  When a second member returns, everything goes on by itself. Then the two are lost again, this time with their disks. Only a person
-  can decide that nobody has newer data: "wherry store recover" makes the survivor a cluster of its own, and the others join it anew.
+  When a second member returns, the cluster recovers by itself. Then the two members are lost again, this time with
+  their disks. Only an operator can decide that no newer data exists: "wherry store recover" turns the survivor into a
+  new cluster, and the others join it as new members.
 cluster: { stores: 3, nodes: 1 }
 steps:
   - run: create deployment lab-alive --image wherry/echo:1 --replicas 1
@@ -23,10 +24,10 @@ steps:
   - run: get --raw /api/v1/namespaces/default/pods?timeout=2s
     fails: true
     says: Error from server
-    note: a read that must be up to date needs the majority, too
+    note: a linearizable read needs a quorum too
   - run: get --raw /api/v1/namespaces/default/pods?resourceVersion=0
     says: lab-alive
-    note: what the API server remembers is still to be had
+    note: reads from the API server's watch cache still work
   - holds: { traffic: users, is: answered }
     for: 2s
     note: the application's users notice nothing
@@ -48,7 +49,7 @@ steps:
     as: doomed
   - run: daemon kill store-3 --lose-data
   - until: { run: store recover --yes, says: store-1 runs alone }
-    note: refused as long as the survivor believes that there is a leader
+    note: refused while the survivor still believes there is a leader
     as: recovered
   - until: { writes: acknowledged }
     as: alone

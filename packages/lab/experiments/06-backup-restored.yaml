@@ -1,15 +1,15 @@
-title: The store goes back to a backup
+title: The store is restored from a backup
 learn: |
-  A backup is the whole state at one moment. What was written later is gone, and controllers make most of it again. The danger is in
-  the numbers: every object has a version, and a client that has seen version 900 waits for ever if the store begins again at 500.
-  So a restored store begins far above all that it ever was, and counts everything before as compacted: clients read anew.
+  A backup is the whole state at one revision. Later writes are lost, and controllers recreate most of them. The risk is
+  in the revisions: a client that has seen revision 900 waits forever if the store restarts at 500. So a restored store
+  jumps to a revision far above any it has used, and marks everything before it as compacted. Clients then relist.
 steps:
   - run: create namespace lab-precious
   - run: create configmap lab-before -n lab-precious
     as: before
   - run: store snapshot save {{folder}}/backup.db
   - run: create configmap lab-after
-    note: it is in no backup
+    note: created after the backup
   - run: delete namespace lab-precious
     note: by mistake
   - run: down
@@ -25,7 +25,7 @@ steps:
   - run: delete namespace lab-precious
 forgets: { from: before, to: restored }
 expect:
-  - what: from the stop until something is written again
+  - what: from the stop until the next write
     from: stopped
     to: written
     atMost: 90s

@@ -1,11 +1,11 @@
 title: The store's disks become slow
 learn: |
-  Every write waits until it is on a majority of the disks, so it takes at least as long as they do: here 10 ms, 100 ms, then a second.
-  An etcd whose disk takes that long misses heartbeats, and leaders change. This store sends them without waiting for the disk, so its
-  leader stays.
+  Every write waits for an fsync on a quorum of disks, so it takes at least as long as they do: here 10 ms, 100 ms, then
+  one second. etcd misses heartbeats on a disk that slow, and loses its leader. Wherry's store sends heartbeats without
+  waiting for the disk, so its leader stays.
 
-  What suffers in both is everything that must write in time. With disks that take longer than a lease may take to be renewed, the
-  scheduler gives up leading, though nothing is wrong with it. A store belongs on a fast disk of its own.
+  In both, anything that must write before a deadline suffers. When a write takes longer than the lease's renew
+  deadline, a healthy scheduler gives up leadership. Give the store a fast disk of its own.
 cluster: { stores: 3 }
 steps:
   - until: { leader: scheduler }

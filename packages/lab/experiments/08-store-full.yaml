@@ -1,14 +1,15 @@
 title: The store's disk is full
 learn: |
-  A store that can no longer write would have to stop. Before that it raises the alarm NOSPACE: reads go on, and deletions, for they make
-  room in the end, but nothing new is taken. Once there is room again somebody has to say so; until then the alarm stays, however much
-  room there is. Usually it is not the disk that is full but the quota, by objects that nobody deletes: docs/store.md tells how to find them.
+  Before the store runs out of space it raises the NOSPACE alarm. Reads and deletes still work, since deletes eventually
+  free space, but other writes are rejected. The alarm stays until an operator disarms it, however much space there is.
+  The usual cause is not the disk but the quota, filled by objects that are never deleted: docs/store.md explains how to
+  find them.
 steps:
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-room-$n }, data: { text: $padding } }
     times: 20
     padding: 900
-    note: its log has a part that is written to disk in advance, and now that is 16 MiB
+    note: the WAL is preallocated, now by 16 MiB
   - wait: [1s, 2s]
   - fault: full-disk
     target: store
@@ -19,27 +20,27 @@ steps:
     times: 60
     padding: 900
     fails: true
-    note: until that part is half used up
+    note: until half of the preallocated space is used
     as: filled
   - until: { run: store alarm list, says: NOSPACE }
   - until: { writes: stopped }
     as: refused
   - run: get configmaps -o name
     says: lab-full-1
-    note: reads go on
+    note: reads still work
   - run: delete configmap lab-full-1 lab-full-2
-    note: and deletions
+    note: so do deletes
   - mend: full
   - holds: { writes: stopped }
     for: 3s
-    note: the alarm stays until somebody lifts it
+    note: the alarm stays until it is disarmed
   - run: store compact
   - run: store alarm disarm
     as: lifted
   - until: { writes: acknowledged }
     as: written
 expect:
-  - what: from the alarm's end until something is written again
+  - what: from disarming the alarm until the next write
     from: lifted
     to: written
     atMost: 5s

@@ -1,7 +1,8 @@
 title: One of two API servers dies
 learn: |
-  API servers keep nothing of their own, so any number may run side by side. When one dies, its clients connect to another and
-  resume their watches where they had been. The dead one leaves the endpoints of the Service "kubernetes" when its lease runs out.
+  API servers are stateless, so any number can run side by side. When one dies, its clients connect to another and
+  resume their watches from their last resourceVersion. The dead server is removed from the endpoints of the Service
+  "kubernetes" when its lease expires.
 cluster: { stores: 1, apiservers: 2 }
 steps:
   - until: { endpoints: default/kubernetes, count: 2 }
@@ -24,7 +25,7 @@ expect:
     atMost: 5s
     upstream: as long as clients and their load balancer need to find another server
     source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/
-  - what: until it is no endpoint of "kubernetes" any more
+  - what: until it is removed from the endpoints of "kubernetes"
     from: killed
     to: left
     atMost: 20s

@@ -1,7 +1,8 @@
 title: All API servers restart, one after the other
 learn: |
-  An upgrade restarts API servers in turn. Clients with a watch notice that their connection ended, connect to the other server, and
-  go on from the last change that they know; bookmarks keep even idle watchers up to date. Nobody has to read everything again.
+  An upgrade restarts API servers one at a time. A watching client sees its connection close, connects to the other
+  server, and resumes from its last resourceVersion; bookmarks keep that current even on idle watches. No client has to
+  relist.
 cluster: { apiservers: 2, schedulers: 3 }
 steps:
   - until: { endpoints: default/kubernetes, count: 2 }
@@ -21,7 +22,7 @@ steps:
     as: both
   - until: { event: watch resumed, happened: true }
     within: 90s
-    note: schedulers and controllers hold some hundred watches
+    note: schedulers and controllers hold on the order of a hundred watches
   - holds: { event: listing again, happened: false }
     for: 1s
 expect:

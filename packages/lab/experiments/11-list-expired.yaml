@@ -1,8 +1,9 @@
 title: A client pauses in the middle of a long list
 learn: |
-  Long lists come in pages, and all pages show the same moment, the one of the first. The store keeps that moment only until it is
-  compacted, every five minutes. Whoever asks for the next page later is told 410 Expired, and gets a new token with it: with that one the
-  list goes on from the same place, but shows the present. A careful client begins anew, a careless one misses what changed.
+  Long lists are paginated, and every page shows the revision of the first. The store keeps that revision only until the
+  next compaction, which runs every five minutes. A later request for the next page gets 410 Expired and a new continue
+  token, which resumes at the same key but at the current revision. A client that needs a consistent list must start
+  over; otherwise it misses changes.
 steps:
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-page-$n }, data: { n: $n } }
@@ -12,7 +13,7 @@ steps:
     remember: token
     as: paused
   - run: get --raw /api/v1/namespaces/default/configmaps?limit=5&continue={{token}}
-    note: the next page is there while the moment is
+    note: the next page works until its revision is compacted
   - wait: 2s
   - run: store compact
     as: compacted

@@ -1,7 +1,8 @@
 title: One watcher does not keep up
 learn: |
-  An API server tells thousands of watchers of each change. One that reads slowly must not hold up the others, nor may the server keep
-  everything for it. It keeps the recent past once, for all, 75 s of it at most when there is much; a watcher that has fallen out of it is cut off, lists anew, and goes on.
+  An API server sends each change to thousands of watchers. A slow watcher must not delay the others, and the server
+  cannot buffer without limit for it. The watch cache keeps one shared history, at most 75 s of it under load. A watcher
+  that falls behind that history is disconnected, and relists.
 steps:
   - apply:
       - apiVersion: rbac.authorization.k8s.io/v1
@@ -19,11 +20,11 @@ steps:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-large-$n }, data: { text: $padding } }
     times: 110
     padding: 900
-    note: more than the server remembers for long
+    note: more than the watch cache keeps for long
   - wait: 76s
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-last } }
-    note: what is older than 75 s has to make room
+    note: events older than 75 s are dropped
     as: written
   - until: { crowd: slow, answered: 200 }
     within: 180s

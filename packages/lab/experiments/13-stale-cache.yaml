@@ -1,8 +1,8 @@
 title: A controller restarts and reads an API server that lags behind
 learn: |
-  API servers answer most reads from memory, which may be old. A controller that has just started knows nothing else. If it believed
-  an old picture, it might start a second pod under the name of one that still runs. It does not: a pod of a StatefulSet is made
-  under its own name, and the API refuses a name that is taken.
+  API servers answer most reads from the watch cache, which may be stale. A controller that has just started has no
+  other information, and might start a second copy of a pod that still runs. For a StatefulSet this cannot happen: each
+  pod has a fixed name, and the API server rejects a name that already exists.
 cluster: { nodes: 1 }
 steps:
   - apply:

@@ -1,10 +1,10 @@
-title: A worker node loses its power
+title: A worker node loses power
 learn: |
-  Nobody tells the control plane. The node's kubelet renews its lease no more; after 50 seconds of silence the node counts as
-  NotReady, its pods leave the endpoints of their Services, and it gets a taint. Pods tolerate that taint for 300 seconds. Only
-  then are they deleted, and others take their place: after almost six minutes in all.
+  The control plane gets no notice; the kubelet just stops renewing its Lease. After 50 seconds the node is marked
+  NotReady and tainted, and its pods are removed from the endpoints of their Services. Pods tolerate the taint for 300
+  seconds. Only then are they evicted and replaced, almost six minutes after the failure.
 
-  The old pods stay Terminating, since only their kubelet could say that their containers have ended.
+  The old pods stay Terminating, because only their kubelet can confirm that their containers have stopped.
 cluster: { nodes: 2 }
 steps:
   - apply:
@@ -35,7 +35,7 @@ steps:
   - until: { node: node-2, ready: false }
     within: { upstream: 80s, fast: 20s }
     as: noticed
-    note: until now, each request that is sent its way is lost
+    note: until now, every request routed to the dead node has failed
   - until: { pods: app=lab-web, ready: 4, notOnNode: node-2 }
     within: { upstream: 360s, fast: 60s }
     as: replaced
@@ -54,7 +54,7 @@ expect:
     to: noticed
     atLeast: { upstream: 38s, fast: 2s }
     atMost: { upstream: 65s, fast: 12s }
-    upstream: 50 s (node-monitor-grace-period), looked at every 5 s
+    upstream: 50 s (node-monitor-grace-period), checked every 5 s
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
   - what: until all pods run elsewhere
     from: died

@@ -1,11 +1,11 @@
-title: A worker node is cut off, but runs on
+title: A worker node is partitioned but keeps running
 learn: |
-  To the control plane it looks like a dead node: silence. Its pods are replaced elsewhere, while the old ones go on running
-  where nobody can reach them. That is harmless for a web server and would not be for a database, which is why a pod of a
-  StatefulSet is not replaced: two with one name could both write.
+  The control plane cannot tell a partitioned node from a dead one. Its pods are replaced elsewhere while the old ones
+  keep running, unreachable. That is harmless for a web server but not for a database, so a StatefulSet's pod is not
+  replaced: two pods with one identity could both write.
 
-  When the cable is back, the kubelet hears that its pods were deleted, and ends them. If it never comes back, somebody has to
-  switch the machine off and say so, by the taint out-of-service.
+  When the network returns, the kubelet sees that its pods were deleted and stops them. If it never returns, an operator
+  must power the machine off and add the out-of-service taint.
 cluster: { nodes: 2 }
 steps:
   - apply:
@@ -55,7 +55,7 @@ steps:
     target: node-2
     for: 15m
     as: switched-off
-    note: the other way out; somebody makes sure that the machine is off
+    note: the alternative; an operator confirms that the machine is off
   - until: { node: node-2, ready: false }
     within: { upstream: 80s, fast: 20s }
   - run: taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
@@ -73,17 +73,17 @@ expect:
     to: noticed
     atLeast: { upstream: 38s, fast: 2s }
     atMost: { upstream: 65s, fast: 12s }
-    upstream: 50 s (node-monitor-grace-period), looked at every 5 s
+    upstream: 50 s (node-monitor-grace-period), checked every 5 s
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
-  - what: from the cable's return until both pods are ready
+  - what: from reconnecting the node until both pods are ready
     from: back
     to: whole
     atMost: 60s
-    upstream: the kubelet ends the old pod first; then it is made anew
+    upstream: the kubelet stops the old pod first; then it is recreated
     source: https://kubernetes.io/docs/tasks/run-application/force-delete-stateful-set-pod/
-  - what: from the taint out-of-service until the pod runs elsewhere
+  - what: from the out-of-service taint until the pod runs elsewhere
     from: declared
     to: moved
     atMost: 60s
-    upstream: its pods are deleted by force, and made anew on other nodes
+    upstream: its pods are force-deleted and recreated on other nodes
     source: https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/

@@ -1,8 +1,9 @@
-title: Three of four nodes fall silent at once
+title: Three of four nodes become unreachable at once
 learn: |
-  One silent node is probably broken. When most of them are silent, the fault is more likely between them and the control plane, and
-  moving everything to the few that are left would break those as well. In a small cluster evictions stop altogether once more than
-  55 % of a zone, and more than two nodes, are not ready. Whoever was found silent before that may still lose its pods.
+  One unreachable node is probably broken. When most nodes are unreachable, the fault is more likely in the network or
+  the control plane, and moving every pod to the remaining nodes would overload them. In a small cluster evictions stop
+  once more than 55 % of a zone, and more than two nodes, are not ready. A node that was marked unreachable before that
+  point may still lose its pods.
 cluster: { nodes: 4 }
 steps:
   - apply:
@@ -34,7 +35,7 @@ steps:
     as: noticed
   - holds: { run: get pods -l app=lab-spread, says: '(Running[^]*){3}' }
     for: { upstream: 340s, fast: 30s }
-    note: one node after the other would have lost its pod by now
+    note: at the normal eviction rate, these nodes would have lost their pods by now
   - mend: silent
     as: back
   - until: { pods: app=lab-spread, ready: 4 }
@@ -46,5 +47,5 @@ expect:
     from: back
     to: whole
     atMost: 60s
-    upstream: pods that were not evicted are ready as soon as their kubelets say so
+    upstream: pods that were not evicted are ready as soon as their kubelets report it
     source: https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction

@@ -1,8 +1,8 @@
 title: The leading controller-manager dies
 learn: |
-  Of two controller-managers one works, the other waits. Who works renews a lease every two seconds. When it dies it renews
-  nothing more, and the other takes over once the lease has run out. Until then nothing is reconciled: a Deployment that is
-  made now gets its pods later.
+  Of two controller-managers, one leads and the other is a standby. The leader renews a Lease every two seconds. When it
+  dies, the standby takes over once the Lease expires. Until then nothing is reconciled: a Deployment created now gets
+  its pods later.
 cluster: { stores: 1, controllerManagers: 2 }
 steps:
   - until: { leader: controller-manager }
@@ -15,7 +15,7 @@ steps:
       - apiVersion: v1
         kind: Namespace
         metadata: { name: made-meanwhile }
-    note: its service account is made by a controller, so not yet
+    note: a controller creates its service account, so there is none yet
   - holds: { object: serviceaccounts/made-meanwhile/default, exists: false }
     for: { upstream: 8s, fast: 1s }
   - until: { leader: controller-manager, other: true }
@@ -30,9 +30,9 @@ expect:
     to: led
     atLeast: { upstream: 10s, fast: 2s }
     atMost: { upstream: 20s, fast: 10s }
-    upstream: a lease of 15 s, looked at every 2 s
+    upstream: a lease of 15 s, checked every 2 s
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
-  - what: until what was made meanwhile is reconciled
+  - what: until objects created in the meantime are reconciled
     from: killed
     to: reconciled
     atMost: { upstream: 25s, fast: 15s }

@@ -1,7 +1,7 @@
 title: The leading controller-manager cannot reach the API
 learn: |
-  It runs and is well, but cannot renew its lease. It must not go on for longer than the lease lasts, so it gives up a little
-  earlier by itself and begins anew. Only after that does the standby take over: there are never two.
+  The leader is healthy but cannot renew its Lease. It must stop before the Lease expires, so it gives up at its renew
+  deadline and restarts as a candidate. The standby takes over only after that, so there are never two leaders.
 cluster: { controllerManagers: 2 }
 steps:
   - until: { leader: controller-manager }

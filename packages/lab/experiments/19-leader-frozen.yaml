@@ -1,8 +1,8 @@
 title: The leading scheduler is frozen for 20 seconds, and wakes up
 learn: |
-  A frozen process does not know that time has passed. While it stands still its lease runs out and a standby takes over; when
-  it wakes up, it believes for a moment that it still leads. What it then writes is refused where the objects have changed
-  meanwhile, because each write names the version it rests on. It looks at its lease, finds another name, and begins anew.
+  A frozen process does not notice that time passes. Its Lease expires and a standby takes over; when it resumes, it
+  briefly believes that it still leads. Its writes to objects that changed in the meantime are rejected, because each
+  write carries a resourceVersion. It then reads the Lease, sees another holder, and restarts as a candidate.
 cluster: { stores: 1, schedulers: 2 }
 steps:
   - until: { leader: scheduler }
@@ -26,5 +26,5 @@ expect:
     to: led
     atLeast: { upstream: 10s, fast: 2s }
     atMost: { upstream: 20s, fast: 10s }
-    upstream: a lease of 15 s, looked at every 2 s
+    upstream: a lease of 15 s, checked every 2 s
     source: https://kubernetes.io/docs/concepts/architecture/leases/

@@ -1,8 +1,8 @@
 title: A standby's clock is an hour ahead, and then runs too fast
 learn: |
-  A lease says how long it lasts, and a standby measures that on its own clock from the moment it saw the last renewal. What time it
-  believes it to be does not matter. How fast its time passes does: at ten times the speed, a lease of fifteen seconds seems over
-  after one and a half, and it takes over from a leader that is well.
+  A Lease states its duration, and a standby measures it on its own clock from when it last saw a renewal. Clock skew
+  therefore does not matter, but clock rate does: at ten times the speed, a 15-second Lease seems to expire after 1.5
+  seconds, and the standby takes over from a healthy leader.
 cluster: { schedulers: 2 }
 steps:
   - until: { leader: scheduler }
@@ -24,7 +24,7 @@ steps:
     as: deposed
   - mend: fast
 expect:
-  - what: until the hasty standby leads
+  - what: until the standby with the fast clock leads
     from: fast
     to: deposed
     atMost: 15s

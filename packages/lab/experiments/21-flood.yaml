@@ -1,9 +1,9 @@
-title: Somebody asks for everything, all the time
+title: One client floods the API server
 learn: |
-  One careless client with hundreds of requests at once can starve a whole control plane. So requests have levels, each with seats of its
-  own: nodes and leader elections are never behind ordinary users. In a level, whoever asks most waits longest; when the queue is full the
-  answer is 429, with the advice to come back later. Without priority and fairness (--enable-priority-and-fairness=false) all would
-  stand in one line.
+  One client with hundreds of concurrent requests can starve a control plane. API Priority and Fairness assigns requests
+  to priority levels, each with its own seats, so nodes and leader elections never queue behind ordinary users. Within a
+  level the busiest flow waits longest; when its queue is full, the response is 429 with Retry-After. With
+  --enable-priority-and-fairness=false all requests share one limit.
 steps:
   - apply:
       - apiVersion: rbac.authorization.k8s.io/v1
@@ -39,5 +39,5 @@ expect:
     from: refused
     to: survived
     atMost: 10s
-    upstream: administrators (system:masters) wait for nobody
+    upstream: administrators (system:masters) are exempt
     source: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/

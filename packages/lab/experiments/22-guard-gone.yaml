@@ -1,8 +1,8 @@
-title: A webhook that must agree does not answer
+title: A validating webhook is down
 learn: |
-  A validating webhook with failurePolicy Fail is a guard at the door: without his word nobody passes. If he is gone, nothing of what he
-  guards can be written any more, and if he guards pods, he may never come back, for his own pod needs his word. Webhooks are asked about
-  everything but webhooks: the way out is always to delete his configuration.
+  A validating webhook with failurePolicy Fail must approve every request that it matches. While it is down, those
+  resources cannot be written. If it matches pods, it may never recover, because creating its own pod needs its
+  approval. Webhooks are never called for webhook configurations, so deleting the configuration always works.
 steps:
   - wait: [1s, 2s]
   - apply:
@@ -23,16 +23,16 @@ steps:
     fails: true
     says: failed calling webhook "guard.lab.example"
   - run: create secret generic lab-allowed --from-literal=a=b
-    note: what he does not guard can be written
+    note: resources that the webhook does not match can be written
   - delete: validatingwebhookconfigurations/lab-guard
     as: freed
   - until: { writes: acknowledged }
     as: written
   - run: delete secret lab-allowed
 expect:
-  - what: from the configuration's end until something is written again
+  - what: from deleting the configuration until the next write
     from: freed
     to: written
     atMost: 10s
-    upstream: as soon as API servers have heard of it
+    upstream: as soon as the API servers observe the deletion
     source: https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/

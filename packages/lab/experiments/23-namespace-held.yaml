@@ -1,8 +1,8 @@
-title: A namespace cannot be deleted, because of an API that nobody serves
+title: An unavailable aggregated API blocks a namespace's deletion
 learn: |
-  Before a namespace goes, everything in it has to go, of every kind that there is. If a part of the API is served by somebody else, and
-  that server is gone, nobody can tell whether it has something in there. So the namespace stays Terminating, and says DiscoveryFailed. The
-  cure is to bring the server back, or to take away its registration; not to take away the finalizer.
+  A namespace is removed only after all objects in it, of every kind, are deleted. If an aggregated API server is down,
+  the namespace controller cannot tell whether that server has objects there. The namespace stays Terminating with the
+  reason DiscoveryFailed. The fix is to restore the server or delete its APIService, not to remove the finalizer.
 steps:
   - apply:
       - apiVersion: apiregistration.k8s.io/v1
@@ -29,15 +29,15 @@ steps:
     within: 120s
     as: gone
 expect:
-  - what: until the namespace says what holds it
+  - what: until the namespace reports the cause
     from: deleted
     to: told
     atMost: 30s
     upstream: its condition NamespaceDeletionDiscoveryFailure
     source: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/
-  - what: from the registration's end until the namespace is gone
+  - what: from deleting the APIService until the namespace is gone
     from: freed
     to: gone
     atMost: 90s
-    upstream: looked at again with a growing back-off
+    upstream: retried with exponential back-off
     source: https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/

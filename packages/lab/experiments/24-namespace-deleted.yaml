@@ -1,8 +1,7 @@
 title: A namespace with fifty Services is deleted
 learn: |
-  Deleting a namespace deletes everything in it: first the pods, then the rest. The namespace itself stays as Terminating until
-  nothing is left, because of its finalizer. There is no way back from a deletion; what was deleted by mistake comes back from a
-  backup only (the experiment backup-restored does that).
+  Deleting a namespace deletes everything in it: pods first, then the rest. Its finalizer keeps the namespace
+  Terminating until it is empty. A deletion cannot be undone except from a backup (see the experiment backup-restored).
 steps:
   - apply:
       - { apiVersion: v1, kind: Namespace, metadata: { name: lab-doomed } }
@@ -21,7 +20,7 @@ steps:
       - apiVersion: v1
         kind: ConfigMap
         metadata: { name: kept, namespace: lab-doomed, finalizers: [example.com/by-hand] }
-    note: a finalizer that nobody takes away holds its object, and with it the namespace
+    note: a finalizer that is never removed blocks its object, and so the namespace
   - wait: 1s
   - delete: namespaces/lab-doomed
   - until: { run: get pod slow -n lab-doomed, says: Terminating }
@@ -52,5 +51,5 @@ expect:
     from: freed
     to: gone
     atMost: 30s
-    upstream: looked at again with a growing back-off
+    upstream: retried with exponential back-off
     source: https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/

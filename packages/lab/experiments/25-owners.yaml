@@ -1,8 +1,8 @@
-title: An owner is deleted, with and without what it owns
+title: An owner is deleted, with and without its dependents
 learn: |
-  Objects name their owners. When an owner goes, the garbage collector deletes what it owned, unless it was told to leave orphans.
-  In the foreground the owner waits until everything below it is gone; in the background it goes at once. An object whose
-  owner does not exist is garbage from its first moment.
+  Objects list their owners in ownerReferences. When an owner is deleted, the garbage collector deletes its dependents,
+  unless the propagation policy is Orphan. With Foreground the owner stays until its dependents are gone; with
+  Background it is removed at once. An object whose owner does not exist is collected immediately.
 cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-owner --image wherry/echo:1 --replicas 2
@@ -11,7 +11,7 @@ steps:
   - run: delete deployment lab-owner --cascade=orphan
   - holds: { pods: app=lab-owner, ready: 2 }
     for: 3s
-    note: the ReplicaSet and its pods are orphans now, and go on
+    note: the ReplicaSet and its pods are orphaned, and keep running
   - run: create deployment lab-owner --image wherry/echo:1 --replicas 2
     note: a Deployment of the same name adopts them
   - until: { pods: app=lab-owner, ready: 2 }
@@ -20,7 +20,7 @@ steps:
     as: deleted
   - holds: { object: deployments/lab-owner, exists: true }
     for: 2s
-    note: its pods take five seconds to end
+    note: its pods take five seconds to stop
   - until: { object: deployments/lab-owner, exists: false }
     as: gone
   - run: get pods -l app=lab-owner
@@ -43,7 +43,7 @@ steps:
   - until: { object: configmaps/lab-ownerless, exists: false }
     as: collected
 expect:
-  - what: from a deletion in the foreground until the owner is gone
+  - what: from a foreground deletion until the owner is gone
     from: deleted
     to: gone
     atLeast: 2s

@@ -1,11 +1,12 @@
 title: One field is wrong in a label, a selector or an owner
 learn: |
-  Controllers know their pods by labels. Take the label away, and the pods still run, but belong to nobody: the ReplicaSet counts
-  too few and makes new ones. The old ones get no traffic, are never updated, and stay until somebody deletes them. Pods can also
-  be taken out of service on purpose this way, to look at them in peace.
+  Controllers select their pods by label. Without the label the pods keep running but have no owner, so the ReplicaSet
+  creates replacements. The old pods get no traffic and no updates, and stay until they are deleted. This is also a way
+  to take a pod out of service for debugging.
 
-  One wrong letter in a Service's selector, and it has no endpoints while all pods are well. One wrong owner, and the garbage collector
-  deletes a healthy pod. (In a template it makes pods without end: the experiment endless-pods.)
+  A typo in a Service's selector leaves it without endpoints although all pods are healthy. A wrong ownerReference makes
+  the garbage collector delete a healthy pod. (A wrong label in a template creates pods without limit: see the
+  experiment endless-pods.)
 cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-label --image wherry/echo:1 --replicas 2
@@ -17,7 +18,7 @@ steps:
     as: replaced
   - holds: { pods: app=nobody, ready: 2 }
     for: 5s
-    note: nobody ends the old ones
+    note: nothing deletes the old pods
   - run: expose deployment lab-label --type NodePort --port 80 --target-port 8080
   - traffic: default/lab-label
     as: users

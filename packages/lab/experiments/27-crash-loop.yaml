@@ -1,10 +1,11 @@
 title: A container crashes, fails its probes, or runs out of memory
 learn: |
-  When a container ends, the kubelet starts it again, and waits longer each time: 10 seconds, 20, 40, up to five minutes. That protects the node, and gives
-  whatever the container needs time to come. After ten minutes without a crash the count begins anew.
+  When a container exits, the kubelet restarts it with exponential back-off: 10, 20, 40 seconds, up to five minutes.
+  That protects the node and gives the container's dependencies time to recover. The back-off resets after ten minutes
+  without a crash.
 
-  A failed liveness probe and a memory limit end a container too, with the same waits. A failed readiness probe ends nothing: the pod
-  only gets no traffic.
+  A failed liveness probe or an exceeded memory limit also kills the container, with the same back-off. A failed
+  readiness probe kills nothing: the pod only stops receiving traffic.
 cluster: { nodes: 1 }
 steps:
   - apply:

@@ -1,10 +1,10 @@
 title: A rollout to an image that does not exist, and a node lost meanwhile
 learn: |
-  A Deployment replaces its pods a few at a time, and goes on only when the new ones are ready. These never are, so the rollout
-  stops where it is and most of the old pods serve on. Nothing is rolled back by itself: that takes a person, or a pipeline.
-  After its progress deadline (600 s by default, 20 s here) the Deployment says that it is stuck.
+  A Deployment replaces a few pods at a time and continues only when the new ones are ready. These never are, so the
+  rollout stalls and most old pods keep serving. There is no automatic rollback. After its progress deadline (600 s by
+  default, 20 s here) the Deployment reports ProgressDeadlineExceeded.
 
-  A node that dies meanwhile takes old pods with it. They are made anew from the old template, which works.
+  If a node dies meanwhile, its old pods are recreated from the old template, which works.
 cluster: { nodes: 2 }
 steps:
   - run: create deployment lab-roll --image wherry/echo:1 --replicas 4
@@ -49,7 +49,7 @@ expect:
     atMost: 40s
     upstream: after progressDeadlineSeconds without progress, 600 by default
     source: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#progress-deadline-seconds
-  - what: from the way back until all four are ready
+  - what: from the rollback until all four are ready
     from: undone
     to: whole
     atMost: 45s

@@ -1,7 +1,8 @@
-title: A node cannot be drained, because an application would have too few pods
+title: A PodDisruptionBudget blocks a drain
 learn: |
-  Whoever drains a node asks for each pod to be evicted, and the API refuses while a PodDisruptionBudget has nothing to give. Here
-  all pods must stay, so the drain waits until its time is over. Once the budget allows one to go, it goes through.
+  A drain evicts each pod of a node, and the API server refuses an eviction while a PodDisruptionBudget allows no
+  disruption. Here the budget requires all pods, so the drain times out. Once the budget allows one disruption, the
+  drain succeeds.
 cluster: { nodes: 2 }
 steps:
   - run: create deployment lab-budget --image wherry/echo:1 --replicas 2

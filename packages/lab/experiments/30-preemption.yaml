@@ -1,8 +1,8 @@
-title: Something important needs the place of something that is not
+title: A high-priority pod preempts others
 learn: |
-  Pods have priorities. When a pod fits nowhere, the scheduler looks for a node on which it would fit if less important pods were not
-  there, and deletes these. They end gracefully and are made anew, and then do the same to those below them: one new pod moves
-  others on nodes that it never asked for. The least important one is left waiting.
+  When a pod fits on no node, the scheduler looks for a node where it would fit without some lower-priority pods, and
+  deletes those. They terminate gracefully, are recreated, and preempt pods below them in turn, so one new pod can
+  displace pods on other nodes. The pod with the lowest priority stays Pending.
 cluster: { nodes: 2 }
 steps:
   - apply:
@@ -18,7 +18,7 @@ steps:
             spec:
               nodeSelector: { kubernetes.io/hostname: node-2 }
               containers: [{ name: web, image: "wherry/echo:1", ports: [{ containerPort: 8080, hostPort: 18080 }] }]
-    note: a port of the node is a place that only one can have
+    note: only one pod per node can use a hostPort
   - until: { pods: app=lab-low, ready: 1 }
     within: 90s
   - apply:
@@ -56,15 +56,15 @@ steps:
     as: placed
   - until: { pods: app=lab-middle, ready: 1, onNode: node-2 }
     within: 90s
-    note: the one that had to go has sent another away
+    note: the preempted pod has preempted another
   - holds: { pods: app=lab-low, ready: 0 }
     for: 3s
   - run: delete deployment lab-low lab-middle lab-high
   - run: delete priorityclass lab-middle lab-high
 expect:
-  - what: until the important pod is ready
+  - what: until the high-priority pod is ready
     from: wanted
     to: placed
     atMost: 60s
-    upstream: after the grace period of those that make room, 30 s at most by default
+    upstream: after the grace period of the victims, at most 30 s by default
     source: https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/

@@ -1,8 +1,8 @@
-title: Names stop working, and then the proxy
+title: DNS fails, and then the proxy
 learn: |
-  Two things bring a request to a Service: DNS turns the name into an address, and rules in the node's kernel turn the address into a
-  pod's. Without DNS every new connection by name fails, while addresses work. Without the proxy the rules stay as they are: everything goes
-  on, until a pod is replaced. Then the rules lead to nobody.
+  A request to a Service depends on two things: DNS resolves the name to a cluster IP, and rules in the node's kernel
+  translate that to a pod's IP. Without DNS, new connections by name fail while IP addresses work. Without the proxy,
+  the rules stay as they are, so everything works until a pod is replaced and they point to an address that is gone.
 cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-named --image wherry/echo:1 --replicas 1

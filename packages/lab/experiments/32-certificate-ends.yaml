@@ -1,10 +1,12 @@
-title: Certificates end, and their authority is replaced
+title: Certificates expire, and their CA is rotated
 learn: |
-  Every daemon shows a certificate, and certificates end, usually a year after somebody installed the cluster, all on one day. Here they
-  end one by one. A scheduler is answered with 401 and cannot keep its lease; a kubelet's node is not Ready any more; an API server is
-  believed by nobody who connects. What runs goes on. "wherry pki expiration" tells what ends when, and "wherry up" renews in time.
-  A certificate cannot be revoked: to lock its owner out, the authority has to go. That takes three phases, so that daemons never
-  distrust each other: all trust both authorities, all get certificates of the new one, all forget the old one.
+  Every daemon authenticates with a certificate, and these usually all expire on one day, a year after the cluster was
+  installed. Here they expire one by one. The scheduler gets 401 and loses its Lease; a kubelet's node becomes NotReady;
+  clients reject the API server's certificate. Running pods are not affected. "wherry pki expiration" lists the expiry
+  dates, and "wherry up" renews certificates in time.
+
+  A certificate cannot be revoked, so locking out its owner means replacing the CA. That takes three phases, so that
+  daemons always trust each other: trust both CAs, reissue all certificates from the new one, drop the old one.
 cluster: { nodes: 1 }
 steps:
   - apply:
@@ -25,7 +27,7 @@ steps:
   - until: { run: pki expiration, says: clients/scheduler .*expired }
   - until: { run: daemon logs scheduler-1 --tail 20, says: Unauthorized }
   - run: up
-    note: it makes a new one, and restarts whose it is
+    note: this issues a new certificate and restarts its daemon
     as: cured
   - until: { leader: scheduler }
     as: back
@@ -44,7 +46,7 @@ steps:
   - run: daemon kill apiserver-1
   - run: daemon start apiserver-1
   - until: { run: get nodes, says: certificate has expired }
-    note: whoever is connected already notices nothing
+    note: established connections are not affected
   - run: up
 
   - run: config view
@@ -54,12 +56,12 @@ steps:
     as: trusted
   - run: exec lab-steady -- node -p "fs.readFileSync('/var/run/secrets/kubernetes.io/serviceaccount/ca.crt', 'utf8')"
     says: (BEGIN CERTIFICATE[^]*){2}
-    note: the running pod has been given both authorities
+    note: the running pod has received both CAs
   - run: pki kubeconfig admin --server {{server}} --file {{folder}}/lab-old.kubeconfig
-    note: it trusts both authorities, and has a certificate of the old one
+    note: it trusts both CAs, and has a certificate from the old one
   - run: pki rotate-ca --until reissue
   - run: get nodes --kubeconfig {{folder}}/lab-old.kubeconfig
-    note: still welcome
+    note: still accepted
   - run: pki rotate-ca
   - until: { writes: acknowledged }
     as: rotated
@@ -78,16 +80,16 @@ expect:
     atMost: { upstream: 30s, fast: 15s }
     upstream: after a restart with a new certificate
     source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
-  - what: from the end of a kubelet's certificate until its node is not Ready
+  - what: from the expiry of a kubelet's certificate until its node is not Ready
     from: silenced
     to: noticed
     atMost: { upstream: 65s, fast: 15s }
-    upstream: as for any silent node, 50 s after its last heartbeat
+    upstream: as for any unreachable node, 50 s after its last heartbeat
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
-  - what: longest time without an acknowledged write while the authority is replaced
+  - what: longest time without an acknowledged write during the CA rotation
     measure: pause
     from: trusted
     to: rotated
     atMost: 20s
-    upstream: a single API server is away for each of its restarts
+    upstream: a single API server is unavailable during each restart
     source: https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/

@@ -1,8 +1,8 @@
-title: Two of three members of the store come back at other addresses
+title: Two of three store members come back at new addresses
 learn: |
-  Machines restart, and their addresses change. Two members of three are a majority, so nobody can agree on where they are now: that would
-  be a write. What helps is that each of them still knows the third. They tell it who they are when they connect, prove it by their
-  certificates, and it passes on where to find them. With etcd an operator has to change the addresses by hand, and cannot without a majority.
+  Machines restart and their addresses change. With two of three members moved there is no quorum to commit their new
+  addresses. But both still know the third member. They connect to it and authenticate with their certificates, and it
+  passes their new addresses on. With etcd an operator must update member addresses by hand, which needs a quorum.
 cluster: { stores: 3 }
 steps:
   - wait: [1s, 2s]
@@ -19,7 +19,7 @@ steps:
   - fault: kill
     target: store-1
     for: 20s
-    note: the only one that had stayed; the others have found each other
+    note: the only member that did not move; the others have found each other
   - wait: 2s
   - until: { writes: acknowledged }
     as: alone
@@ -28,5 +28,5 @@ expect:
     from: back
     to: written
     atMost: 10s
-    upstream: a member's new address has to be told to the cluster by hand, before it moves
+    upstream: an operator must update a member's address before it moves
     source: https://etcd.io/docs/v3.5/op-guide/runtime-configuration/#update-a-member

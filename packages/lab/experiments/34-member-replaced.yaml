@@ -1,7 +1,8 @@
-title: A member of the store is replaced
+title: A store member is replaced
 learn: |
-  One of three members is lost with its disk. Two are a majority, but bear no further loss. The new member comes as a learner: it gets all
-  data without a vote, so it cannot cost the others their majority while it is behind. When it has caught up it is promoted.
+  One of three members is lost with its disk. The other two have a quorum but cannot tolerate another failure. The new
+  member joins as a learner: it receives the data without a vote, so it does not count towards the quorum while it is
+  behind. It is promoted once it has caught up.
 cluster: { stores: 3 }
 steps:
   - run: store member list
@@ -18,7 +19,7 @@ steps:
   - fault: kill
     target: store-1
     for: 5s
-    note: now the cluster bears another loss
+    note: the cluster tolerates one failure again
   - until: { writes: acknowledged }
     as: written
 expect:
@@ -26,7 +27,7 @@ expect:
     from: started
     to: promoted
     atMost: 60s
-    upstream: as soon as it has what the leader has
+    upstream: as soon as it has caught up with the leader
     source: https://etcd.io/docs/v3.5/learning/design-learner/
   - what: longest time without an acknowledged write
     measure: pause

@@ -1,8 +1,8 @@
 title: A node's container engine hangs
 learn: |
-  Containers run without the engine that started them, but nobody can start, stop or look at them any more. The kubelet cannot say
-  how its pods are, and after a while tells that the node is not ready. When the engine answers again, the kubelet finds all
-  containers as they were, and restarts none. For an engine that crashes and is started again, see engine-dies.
+  Containers keep running when their engine hangs, but they cannot be started, stopped or inspected. The kubelet cannot
+  get the status of its pods, and after a while reports the node as not ready. When the engine responds again, the
+  kubelet finds all containers unchanged and restarts none. For an engine that crashes, see the experiment engine-dies.
 cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-engine --image wherry/echo:1 --replicas 2
@@ -29,5 +29,5 @@ expect:
     from: back
     to: ready
     atMost: 60s
-    upstream: at the kubelet's next look
+    upstream: at the kubelet's next runtime check
     source: https://kubernetes.io/docs/reference/node/node-status/

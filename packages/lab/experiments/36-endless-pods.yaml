@@ -1,8 +1,9 @@
-title: One wrong word in the store, and pods without end
+title: A corrupt label in the store creates pods without limit
 learn: |
-  An API server refuses a ReplicaSet whose pods would not match its own selector. But what if the word changes on its way to the store, by
-  a defect or a bad memory cell? Then the controller makes a pod, does not find it among its own, and makes another, twice as many each
-  time. Nothing is broken anywhere, everybody does his work, and the cluster drowns. Quotas stop it; so does deleting the ReplicaSet.
+  The API server rejects a ReplicaSet whose template does not match its selector. But a bug or a memory error can
+  corrupt the label after validation. The controller then creates a pod, does not count it as its own, and creates more,
+  doubling each batch. Every component works as designed while the cluster fills up. A ResourceQuota stops it, and so
+  does deleting the ReplicaSet.
 steps:
   - apply:
       - apiVersion: apps/v1
@@ -22,7 +23,7 @@ steps:
     as: wrong
   - run: scale replicaset lab-endless --replicas 2
     as: asked
-    note: somebody wants one pod more
+    note: scale up by one pod
   - until: { run: get pods -l app=lab-endlesz -o name, says: '(pod/\S+\s+){30}' }
     as: drowned
   - mend: wrong
@@ -33,5 +34,5 @@ expect:
     from: asked
     to: drowned
     atMost: 60s
-    upstream: as fast as the controller may
+    upstream: as fast as the controller's rate limit allows
     source: https://arxiv.org/abs/2404.11169

@@ -1,8 +1,9 @@
 title: The same flood, with and without priority and fairness
 learn: |
-  Without priority and fairness an API server only counts: so many reads at once, so many writes, and 429 for whoever comes then. It does
-  not ask who that is. So one careless client takes the seats that a scheduler needs to look at its lease. The server has few seats
-  here, the same both times, so that a small machine can fill them. Administrators (system:masters) get through either way.
+  Without API Priority and Fairness the API server only limits the number of concurrent reads and writes, and answers
+  429 above that, regardless of the client. One busy client can then use up the capacity that the scheduler needs to
+  renew its Lease. The limits are low here, and equal in both runs, so that a small machine can reach them.
+  Administrators (system:masters) are exempt either way.
 steps:
   - apply:
       - apiVersion: rbac.authorization.k8s.io/v1
@@ -24,7 +25,7 @@ steps:
       run: &look get --raw /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler --as system:kube-scheduler
       says: holderIdentity
     for: 15s
-    note: the crowd is refused, the scheduler never
+    note: the flooding clients are rejected, the scheduler never
   - mend: flood
 
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false
@@ -36,7 +37,7 @@ steps:
     as: full
   - until: { run: *look, says: Too many requests }
     as: refused
-    note: now the scheduler is one of the crowd
+    note: now the scheduler is rejected like any other client
   - wait: 5s
     as: later
   - mend: unfair
@@ -58,5 +59,5 @@ expect:
     from: full
     to: later
     atMost: 10s
-    upstream: administrators (system:masters) wait for nobody
+    upstream: administrators (system:masters) are exempt
     source: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/

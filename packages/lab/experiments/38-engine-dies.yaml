@@ -1,11 +1,12 @@
 title: A node's container engine dies, and is started again
 learn: |
-  Containers are not the engine's children: each has a small guardian of its own, and runs on when the engine crashes. But nothing new
-  can start, and after half a minute the kubelet tells that the node is not ready. The next engine finds the containers again, and the
-  kubelet knows them by their labels: none is restarted, and none is made a second time.
+  Containers are not children of the engine: each has its own shim process and keeps running when the engine crashes.
+  But no new container can start, and after half a minute the kubelet reports the node as not ready. The restarted
+  engine finds the containers again, and the kubelet recognizes them by their labels, so none is restarted or
+  duplicated.
 
-  This kills the Docker engine of the whole machine, and so only one that wherry itself has started. With any other, systemd's for
-  example, the experiment is refused: run engine-hangs there.
+  This experiment kills the Docker engine of the whole machine, so it runs only with an engine that wherry started. With
+  any other, such as one managed by systemd, it is refused: run engine-hangs instead.
 cluster: { nodes: 1 }
 steps:
   - run: create deployment lab-engine --image wherry/echo:1 --replicas 2
@@ -24,7 +25,7 @@ steps:
     as: noticed
   - holds: { pods: app=lab-late, ready: 0 }
     for: 1s
-    note: what is new has to wait
+    note: a new pod has to wait
   - mend: killed
     as: back
   - until: { node: node-1, ready: true }
@@ -43,11 +44,11 @@ expect:
     to: noticed
     atLeast: 20s
     atMost: 60s
-    upstream: 30 s without an answer of the runtime, and the kubelet's next report
+    upstream: 30 s without a response from the runtime, plus the kubelet's next status update
     source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/runtime.go
   - what: from the engine's return until the node is Ready
     from: back
     to: ready
     atMost: 60s
-    upstream: at the kubelet's next look
+    upstream: at the kubelet's next runtime check
     source: https://kubernetes.io/docs/reference/node/node-status/

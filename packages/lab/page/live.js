@@ -1,6 +1,6 @@
-// Draws what a cluster does as it happens, after timeline.js.
+// The live page of `wherry lab watch`. Loaded after timeline.js.
 const WINDOW_MS = 60_000;
-/** More would make a page that is left open for days heavy. */
+/** Bounds the memory of a page that stays open for days. */
 const EVENTS_MAX = 200_000;
 
 const root = document.getElementById('live');
@@ -9,11 +9,11 @@ const place = make('div');
 let timeline;
 let follows = true;
 
-/** Moving the timeline by hand stops it, or one could never look at anything. */
-const follow = make('button', { type: 'button', onclick: () => setFollows(!follows) }, 'Stop');
+/** Panning or zooming stops the view from following new events. */
+const follow = make('button', { type: 'button', onclick: () => setFollows(!follows) }, 'Pause');
 function setFollows(on) {
   follows = on;
-  follow.textContent = on ? 'Stop' : 'Go on';
+  follow.textContent = on ? 'Pause' : 'Follow';
 }
 place.addEventListener('pointerdown', ({ target }) => {
   if (target.tagName === 'CANVAS') setFollows(false);
@@ -31,10 +31,10 @@ source.addEventListener('told', ({ data }) => {
   if (follows) timeline.showLast(WINDOW_MS);
   if (timeline.run.events.length < EVENTS_MAX) return;
   source.close();
-  state.textContent = 'That is all that one page holds: reload it to go on.';
+  state.textContent = 'The event limit of this page is reached. Reload it to continue.';
 });
 source.addEventListener('error', () => {
-  state.textContent = 'The connection is gone. Does “wherry lab watch” still run?';
+  state.textContent = 'Connection lost. Is “wherry lab watch” still running?';
 });
 
 root.append(make('h1', {}, document.title), state, follow, place);

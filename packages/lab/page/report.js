@@ -1,4 +1,4 @@
-// Draws one run, after timeline.js.
+// The report of one run. Loaded after timeline.js.
 const run = JSON.parse(document.getElementById('run').textContent);
 run.own = ['writes', ...(run.traffic === undefined ? [] : ['traffic']), 'lab'];
 const root = document.getElementById('report');
@@ -11,7 +11,7 @@ function head() {
   return [
     make('h1', {}, run.title),
     ...run.learn.split(/\n\s*\n/).map((text) => make('p', {}, text)),
-    make('p', { class: 'verdict' }, verdict(run.held, 'It went as expected.', 'Not all of it went as expected.')),
+    make('p', { class: 'verdict' }, verdict(run.held, 'All checks passed.', 'Some checks failed.')),
     make('p', { class: 'soft' }, `${new Date(run.startedMs).toLocaleString()}, ${time(timeline.lengthMs)}${profile}.`),
   ];
 }
@@ -56,7 +56,7 @@ function invariants() {
       ...(problems.length === 0 ? [] : [make('ul', {}, ...problems.slice(0, 20).map((text) => make('li', {}, text)))]),
     ),
   );
-  return [make('h2', {}, 'What must always hold'), make('ul', { class: 'plain' }, ...items)];
+  return [make('h2', {}, 'Invariants'), make('ul', { class: 'plain' }, ...items)];
 }
 
 function steps() {
@@ -74,7 +74,7 @@ function steps() {
   return [make('h2', {}, 'Steps'), make('table', {}, make('tr', {}, ...header), ...rows)];
 }
 
-function again() {
+function rerunSection() {
   return [
     make('h2', {}, 'Run it again'),
     make('p', {}, make('code', {}, run.command)),
@@ -86,5 +86,5 @@ function again() {
   ];
 }
 
-root.append(...head(), ...expectations(), ...invariants(), ...timeline.elements(), ...steps(), ...again());
+root.append(...head(), ...expectations(), ...invariants(), ...timeline.elements(), ...steps(), ...rerunSection());
 timeline.draw();

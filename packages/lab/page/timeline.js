@@ -1,6 +1,6 @@
-// The timeline of a run, or of a cluster as it goes on. No library: a report must open anywhere, in ten years too.
+// The timeline of a run or of a live cluster. It uses no library, so that a saved report opens anywhere.
 
-/** An element with attributes and children; texts are never taken for HTML. */
+/** Creates an element with attributes and children. Strings are inserted as text, never as HTML. */
 function make(name, attributes = {}, ...children) {
   const element = document.createElement(name);
   for (const [key, value] of Object.entries(attributes)) {
@@ -19,7 +19,7 @@ function time(ms) {
     : `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`;
 }
 
-/** Without its middle: the names of pods differ at their end. */
+/** Shortens a name in the middle, because pod names differ at the end. */
 function shortened(name, length) {
   return name.length <= length ? name : `${name.slice(0, length - 6)}…${name.slice(-5)}`;
 }
@@ -28,24 +28,24 @@ const kinds = {
   step: ['Steps', '#8b5cf6'],
   fault: ['Faults', '#c0362c'],
   leader: ['Leaders', '#d97706'],
-  request: ['Requests from outside', '#0e9aa7'],
+  request: ['Client requests', '#0e9aa7'],
   plan: ['Decisions', '#1f5fbf'],
   watch: ['Lists and watches', '#c2529b'],
-  life: ['Starts and ends', '#1a7f4b'],
+  life: ['Starts and stops', '#1a7f4b'],
   problem: ['Warnings', '#e0685e'],
   other: ['Everything else', '#94a0b0'],
 };
 const LANE = 24;
 const AXIS = 24;
-/** Below this distance in pixels a click means an event. */
+/** A click within this many pixels selects an event. */
 const NEAR = 12;
-/** Causes that are shown of one event. */
-const STORY_MAX = 20;
+/** The most causes shown for one event. */
+const CAUSES_MAX = 20;
 
-/** A canvas, not elements: 100,000 events stay fluid, for each pixel of a lane is painted at most once per kind. */
+/** Drawn on a canvas: each pixel of a lane is painted at most once per kind, so 100,000 events stay responsive. */
 // biome-ignore lint/correctness/noUnusedVariables: live.js and report.js use it; the page joins the scripts.
 class Timeline {
-  /** @param run what is drawn: its times, lanes, events, writes and outages; more may come with `add` */
+  /** @param run the times, lanes, events, writes and outages to draw; `add` appends more */
   constructor(run) {
     this.run = run;
     const others = run.events.map(({ lane }) => lane).filter((lane) => !run.own.includes(lane));
@@ -62,7 +62,7 @@ class Timeline {
     this.listen();
     new ResizeObserver(() => this.draw()).observe(this.canvas);
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.draw());
-    this.choose(this.mostTelling());
+    this.choose(this.bestExample());
   }
 
   get lengthMs() {
@@ -73,12 +73,12 @@ class Timeline {
     return `+${time(Math.max(0, atMs - this.run.startedMs))}`;
   }
 
-  /** The story in which most daemons have a part, to show that there are stories. */
-  mostTelling() {
+  /** The event whose causal chain involves the most daemons. It is selected initially, as an example. */
+  bestExample() {
     const { events } = this.run;
-    const stories = events.map((_, index) => new Set(this.causesOf(index).map((each) => events[each].lane)).size);
-    const longest = stories.reduce((a, b) => Math.max(a, b), 0);
-    return longest > 1 ? stories.lastIndexOf(longest) : undefined;
+    const laneCounts = events.map((_, index) => new Set(this.causesOf(index).map((each) => events[each].lane)).size);
+    const longest = laneCounts.reduce((a, b) => Math.max(a, b), 0);
+    return longest > 1 ? laneCounts.lastIndexOf(longest) : undefined;
   }
 
   elements() {
@@ -88,21 +88,21 @@ class Timeline {
       return make('label', {}, box, make('i', { style: `background:${colour}` }), name);
     });
     const whole = make('button', { type: 'button', onclick: () => this.show(0, this.lengthMs) }, 'Whole run');
-    const closer = make('button', { type: 'button', onclick: () => this.zoom(0.5, 0.5) }, 'Closer');
+    const zoomIn = make('button', { type: 'button', onclick: () => this.zoom(0.5, 0.5) }, 'Zoom in');
     return [
       make('h2', {}, 'Timeline'),
       make(
         'p',
         { class: 'soft' },
-        'Point at an event to see what led to it, click to keep it. Drag to move, scroll with Ctrl or use “Closer” to zoom.',
+        'Point at an event to see its causes, and click to select it. Drag to pan; Ctrl+scroll zooms.',
       ),
-      make('div', { class: 'tools' }, ...filters, closer, whole),
+      make('div', { class: 'tools' }, ...filters, zoomIn, whole),
       make('div', { class: 'timeline' }, this.canvas),
       this.event,
     ];
   }
 
-  /** More has happened, up to this time. */
+  /** Appends events and extends the timeline to `endedMs`. */
   add(events, endedMs) {
     this.run.endedMs = endedMs;
     for (const event of events) {
@@ -124,14 +124,14 @@ class Timeline {
     this.draw();
   }
 
-  /** The last so many milliseconds; the first ones as they fill up. */
+  /** Shows the last `span` milliseconds, or the first while the run is shorter. */
   showLast(span) {
     this.from = Math.max(0, this.lengthMs - span);
     this.to = this.from + span;
     this.draw();
   }
 
-  /** @param at the part of the width that stays where it is */
+  /** @param at the fixed point of the zoom, as a fraction of the width */
   zoom(factor, at) {
     const centre = this.from + (this.to - this.from) * at;
     const span = (this.to - this.from) * factor;
@@ -149,7 +149,7 @@ class Timeline {
   draw() {
     const { canvas, lanes } = this;
     const width = canvas.clientWidth;
-    // Asking the page for it once for each event was most of a drawing's time.
+    // Read once per frame: querying the DOM for each event would dominate the drawing time.
     this.width = width;
     const height = AXIS + lanes.length * LANE;
     const ratio = devicePixelRatio || 1;
@@ -198,7 +198,7 @@ class Timeline {
     }
   }
 
-  /** Who led, and what pods were: a line along the lower edge, with words where there is room. */
+  /** Draws leadership and pod states as a line along the lane's lower edge, labelled where there is space. */
   spans(pen, colour) {
     for (const { lane, what, good, fromMs, toMs } of this.run.spans) {
       const [from, to] = [this.x(fromMs - this.run.startedMs), this.x(toMs - this.run.startedMs)];
@@ -211,7 +211,7 @@ class Timeline {
     }
   }
 
-  /** Who was broken stands in a red band for as long, with the fault's name where there is room. */
+  /** Draws outages as red bands, labelled with the fault where there is space. */
   outages(pen, colour) {
     for (const { what, members, fromMs, toMs } of this.run.outages) {
       const [from, to] = [this.x(fromMs - this.run.startedMs), this.x(toMs - this.run.startedMs)];
@@ -259,7 +259,7 @@ class Timeline {
     }
   }
 
-  /** The chosen event and what led to it, as a line from lane to lane. */
+  /** Draws the selected event's causal chain as a line across the lanes. */
   chain(pen, colour) {
     pen.strokeStyle = colour;
     pen.lineWidth = 2;
@@ -275,22 +275,22 @@ class Timeline {
     const chain = [];
     for (
       let next = index;
-      next !== undefined && chain.length < STORY_MAX && !chain.includes(next);
+      next !== undefined && chain.length < CAUSES_MAX && !chain.includes(next);
       next = this.run.events[next].cause
     )
       chain.push(next);
     return chain;
   }
 
-  /** It stays after the pointer has gone. */
+  /** Selects an event, which stays selected when the pointer leaves. */
   choose(index) {
     this.chosen = index;
-    this.tell(index);
+    this.showDetails(index);
     this.draw();
   }
 
-  /** What is under the pointer, and else what was chosen. */
-  tell(index) {
+  /** Shows the event under the pointer, or else the selected one. */
+  showDetails(index) {
     const lines = this.causesOf(index).map((each, depth) => {
       const { atMs, lane, text, details = [] } = this.run.events[each];
       const more = depth === 0 ? details.map((line) => make('li', {}, line)) : [];
@@ -302,7 +302,7 @@ class Timeline {
         ...(more.length === 0 ? [] : [make('ul', {}, ...more)]),
       );
     });
-    const hint = make('span', { class: 'soft' }, 'No event is chosen.');
+    const hint = make('span', { class: 'soft' }, 'No event is selected.');
     this.event.replaceChildren(lines.length === 0 ? hint : make('ul', { class: 'plain' }, ...lines));
   }
 
@@ -311,7 +311,7 @@ class Timeline {
     if (index === this.under) return;
     this.under = index;
     this.canvas.style.cursor = index === undefined ? '' : 'pointer';
-    this.tell(index ?? this.chosen);
+    this.showDetails(index ?? this.chosen);
   }
 
   listen() {

@@ -120,7 +120,7 @@ export class ContainerObserver {
         const { State, Config } = await this.docker.getContainer(Id).inspect();
         if (State.StartedAt.startsWith('0001')) continue;
         this.#started(Id, Config.Labels, Date.parse(State.StartedAt));
-        if (!State.TrackedRun) this.#ended(Id, Date.parse(State.FinishedAt));
+        if (!State.Running) this.#ended(Id, Date.parse(State.FinishedAt));
       } catch (error) {
         // The container was removed between list and inspect.
         if ((error as { readonly statusCode?: number }).statusCode !== 404) throw error;

@@ -130,7 +130,7 @@ function formatErrors(name: string, text: string, errors: readonly ErrorObject[]
       const extra = additionalProperty === undefined ? '' : `: "${additionalProperty}"`;
       const choice = allowedValues === undefined ? '' : `: ${allowedValues.join(', ')}`;
       const place = additionalProperty === undefined ? path : [...path, additionalProperty];
-      return `${name}: line ${lineOf(text, place)}: ${path.errorAt(-1) ?? 'the experiment'} ${message}${extra}${choice}`;
+      return `${name}: line ${lineOf(text, place)}: ${path.at(-1) ?? 'the experiment'} ${message}${extra}${choice}`;
     });
   return lines.length > 0 ? [...new Set(lines)] : [`${name}: ${errors[0]?.instancePath} ${errors[0]?.message}`];
 }

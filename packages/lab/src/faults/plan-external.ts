@@ -24,7 +24,7 @@ export function planInCompose(request: FaultRequest, members: readonly Member[],
       return running(members, first).map(({ name }) => ({ act: kind, member: name }));
     case 'kill-node': {
       const found = running(members, first);
-      if (found.candidates(({ node }) => node === undefined)) throw new Error(`"${first}" is not a node`);
+      if (found.some(({ node }) => node === undefined)) throw new Error(`"${first}" is not a node`);
       return found.map(({ name }) => ({ act: 'kill', member: name }));
     }
     case 'unplug':
@@ -81,7 +81,7 @@ function withBalancer(
   other: readonly Member[],
 ): readonly Member[] {
   const rest = members.filter((member) => member.state !== 'gone' && !side.includes(member));
-  const hasServer = (candidates: readonly Member[]) => candidates.candidates(({ kind }) => kind === 'apiserver');
+  const hasServer = (candidates: readonly Member[]) => candidates.some(({ kind }) => kind === 'apiserver');
   if (!hasServer(side) || hasServer(rest)) return side;
   return [...side, ...rest.filter((member) => member.kind === 'balancer' && !other.includes(member))];
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Expectation } from '../experiments/experiment.ts';
-import { evaluateRun, type ObservedEvent } from './evaluate.ts';
+import { evaluateRun, type Observations } from './evaluate.ts';
 
 const expected: Expectation = {
   what: 'a time',
@@ -15,11 +15,11 @@ const moments = new Map([
   ['killed', 1000],
   ['back', 1500],
 ]);
-const well: ObservedEvent = { longestPauseMs: () => 40, invariants: [] };
+const well: Observations = { longestPauseMs: () => 40, invariants: [] };
 const judged = (
   change: Partial<Expectation> = {},
   profile: 'upstream' | 'fast' = 'upstream',
-  seen: Partial<ObservedEvent> = {},
+  seen: Partial<Observations> = {},
 ) => evaluateRun({ expect: [{ ...expected, ...change }] }, profile, moments, { ...well, ...seen });
 
 test('a time is held to what the profile allows', () => {

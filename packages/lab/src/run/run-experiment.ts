@@ -256,7 +256,7 @@ class Run {
     return {
       crowds: this.#crowds,
       traffic: this.#traffic,
-      events: () => this.#recorder.told(),
+      events: () => this.#recorder.logged(),
       remembered: this.#remembered,
       cluster: this.#options.cluster,
       client: this.#client,
