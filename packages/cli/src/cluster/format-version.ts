@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
-import { writeWhole } from '@wherry/pki';
+import { writeAtomically } from '@wherry/pki';
 
 /**
  * The format of a cluster's folder, recorded in its cluster.json, joined.json or container.json; a file without one has format 1.

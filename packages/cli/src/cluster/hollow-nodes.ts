@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
-import type { CertificateWish } from '@wherry/pki';
+import type { CertificateSpec } from '@wherry/pki';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import type { ClusterConfig } from './config.ts';
 import type { HostPlace } from './host-place.ts';

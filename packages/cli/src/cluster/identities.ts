@@ -7,7 +7,7 @@ import {
   clientIdentities,
   controlPlaneCertificates,
   ensureTree,
-  type Made,
+  type IssuedCertificate,
   nodeCertificates,
   nodeClientName,
   readPair,
@@ -25,7 +25,7 @@ export async function ensureIdentities(
   config: ClusterConfig,
   layout: ClusterLayout,
   nowMs: number,
-): Promise<readonly Made[]> {
+): Promise<readonly IssuedCertificate[]> {
   const made = await ensureTree(layout.pki, certificateWishes(config), nowMs);
   await writeKubeconfigs(config, layout);
   return made;

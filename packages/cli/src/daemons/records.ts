@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '@wherry/kubectl/failure';
-import { writeWhole } from '@wherry/pki';
+import { writeAtomically } from '@wherry/pki';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { type ProcessIdentity, type ProcessState, stateOf } from './process-identity.ts';
 import type { DaemonSpec } from './spec.ts';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, open, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
-import { writeWhole } from '@wherry/pki';
+import { writeAtomically } from '@wherry/pki';
 import { engineFolderName } from '../cluster/layout.ts';
 import type { Context } from '../context.ts';
 import { identify, type ProcessIdentity, signalProcess, stateOf } from '../daemons/process-identity.ts';

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { hasCode } from '@wherry/kubectl/failure';
-import { writeWhole } from '@wherry/pki';
+import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import { type TokenText, tokenText } from './bootstrap-token.ts';
 import type { ClusterInfo } from './cluster-info.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
-import type { Breakable } from '@wherry/lab';
+import type { FaultTarget } from '@wherry/lab';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { down } from '../cluster/down.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';

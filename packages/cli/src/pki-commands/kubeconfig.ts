@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
-import { clientIdentities, nodeClientName, readPair, renderKubeconfig, writeWhole } from '@wherry/pki';
+import { clientIdentities, nodeClientName, readPair, renderKubeconfig, writeAtomically } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';
 

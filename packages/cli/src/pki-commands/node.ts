@@ -1,7 +1,7 @@
 import { copyFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
-import { clientIdentities, ensureTree, nodeServingName, nodeWishes } from '@wherry/pki';
+import { clientIdentities, ensureTree, nodeCertificates, nodeServingName } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import { serverNames } from './addresses.ts';
 import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';

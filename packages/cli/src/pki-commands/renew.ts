@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
-import { type Listed, listTree, type Pair, readPair, renew, writeWhole } from '@wherry/pki';
+import { type CertificateInfo, listTree, type Pair, readPair, renew, writeAtomically } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';
 
