@@ -1,5 +1,5 @@
 import { ApiClient, LeaderElector, OwnWrites, WorkQueue } from '@wherry/client';
-import { PodActions } from '../../packages/controller-manager/src/spine/pod-actions.ts';
+import { PodActions } from '../../packages/controller-manager/src/clients/pod-control.ts';
 import { Cluster } from '../../packages/scheduler/src/cluster/cluster.ts';
 import { VolumeReserver } from '../../packages/scheduler/src/scheduling/volume-reserver.ts';
 import { onlyCuts, type Profile } from './profile.ts';

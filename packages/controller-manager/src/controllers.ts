@@ -39,7 +39,7 @@ import { startServiceLb } from './controllers/service-lb/controller.ts';
 import { startStatefulSets } from './controllers/stateful-set/controller.ts';
 import { startTaintEviction } from './controllers/taint-eviction/controller.ts';
 import { startTtlAfterFinished } from './controllers/ttl-after-finished/controller.ts';
-import type { StartController } from './spine/context.ts';
+import type { StartController } from './runtime/context.ts';
 
 /** All controllers by upstream's names, in the order in which they start. */
 const controllers: ReadonlyMap<string, StartController> = new Map<string, StartController>([

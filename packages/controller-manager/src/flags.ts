@@ -1,7 +1,7 @@
 import type { FlagSpec, FlagValues } from '@wherry/daemon';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
 import { controllerNames, isKnownController } from './controllers.ts';
-import type { Options } from './spine/options.ts';
+import type { Options } from './runtime/options.ts';
 
 const workers = (count: number, of: string) =>
   ({ kind: 'integer', default: count, min: 1, max: 1000, help: `${of} worked on at once` }) as const;

@@ -6,7 +6,7 @@ import { Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
 import { chosenControllers } from './controllers.ts';
 import { type Files, type Flags, flags, optionsOf } from './flags.ts';
 import { startControllers } from './manager.ts';
-import { runHostCommand } from './spine/host-commands.ts';
+import { runHostCommand } from './runtime/host-commands.ts';
 
 const NAME = 'kube-controller-manager';
 /** More requests at once cost the API server memory, and are answered no sooner. */

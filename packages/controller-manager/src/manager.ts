@@ -1,10 +1,10 @@
 import { type ApiClient, InformerFactory, QueueMetrics } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
-import { Caches } from './spine/caches.ts';
-import { type ControllerContext, recorders, type StartController } from './spine/context.ts';
-import type { RunHostCommand } from './spine/host-commands.ts';
-import type { Options } from './spine/options.ts';
-import { ServedResources } from './spine/served-resources.ts';
+import { Caches } from './runtime/caches.ts';
+import { type ControllerContext, recorders, type StartController } from './runtime/context.ts';
+import type { RunHostCommand } from './runtime/host-commands.ts';
+import type { Options } from './runtime/options.ts';
+import { ServedResources } from './runtime/served-resources.ts';
 
 export interface ManagerOptions {
   readonly client: ApiClient;

@@ -2,7 +2,7 @@ import { resources } from '@wherry/api';
 import type { ApiClient, InformerFactory, SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { Cluster } from './cluster/cluster.ts';
-import { withHeldRequests } from './cluster/held-requests.ts';
+import { withHeldRequests } from './cluster/effective-requests.ts';
 import { projectNode, projectPod, projectService, projectWorkload } from './cluster/projections.ts';
 import { Storage } from './cluster/storage.ts';
 import { BY_NAMESPACE, workloadSelector } from './cluster/workload-selectors.ts';

@@ -7,8 +7,8 @@ import { Health, type Host, pause, runDaemon, startOpsServer } from '@wherry/dae
 import { formatHostPort } from '@wherry/formats';
 import { autoscalers as autoscalerResource } from './api/types.ts';
 import { type Flags, flags, settingsOf } from './flags.ts';
-import { Pace } from './pace.ts';
 import { podCache } from './pods.ts';
+import { Pace } from './rate-limiter.ts';
 import { Recommender } from './recommender.ts';
 import { type Door, register } from './registration.ts';
 import { Updater } from './updater.ts';

@@ -8,7 +8,7 @@ import {
   statusErrorOf,
 } from '@wherry/api';
 import { type ApiClient, readBody } from '@wherry/client';
-import { targetKey } from './recommendation/control.ts';
+import { targetKey } from './recommendation/target.ts';
 
 type Reference = Pick<OwnerReference, 'kind' | 'name'> & { readonly apiVersion?: string };
 

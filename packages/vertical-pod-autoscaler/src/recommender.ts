@@ -10,9 +10,9 @@ import { RunningContainer, type Usage } from './history/running-container.ts';
 import { type Oom, OomWatch } from './oom-watch.ts';
 import { Owners } from './owners.ts';
 import { BY_NAMESPACE } from './pods.ts';
-import { targetKey } from './recommendation/control.ts';
 import { type EstimateSettings, recommend } from './recommendation/estimate.ts';
 import { statusAfter } from './recommendation/status.ts';
+import { targetKey } from './recommendation/target.ts';
 import { readUsage } from './usage.ts';
 
 export interface RecommenderOptions {

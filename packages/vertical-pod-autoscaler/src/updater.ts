@@ -4,11 +4,11 @@ import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { resourcePatches } from './admission/pod-patches.ts';
 import type { VerticalPodAutoscaler } from './api/types.ts';
 import { Owners } from './owners.ts';
-import type { Pace } from './pace.ts';
 import { BY_NAMESPACE } from './pods.ts';
-import { inCharge } from './recommendation/control.ts';
+import type { Pace } from './rate-limiter.ts';
 import { type Ranges, rangesOf } from './recommendation/limits.ts';
 import { updateModeOf } from './recommendation/policy.ts';
+import { inCharge } from './recommendation/target.ts';
 import { planUpdates, type Update, type UpdateSettings } from './update/plan.ts';
 
 export interface UpdaterOptions {

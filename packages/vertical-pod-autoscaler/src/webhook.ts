@@ -7,9 +7,9 @@ import { admissionPatches, type JsonPatch } from './admission/pod-patches.ts';
 import { problemOf } from './admission/validation.ts';
 import type { VerticalPodAutoscaler } from './api/types.ts';
 import { Owners } from './owners.ts';
-import { inCharge } from './recommendation/control.ts';
 import { rangesOf } from './recommendation/limits.ts';
 import { updateModeOf } from './recommendation/policy.ts';
+import { inCharge } from './recommendation/target.ts';
 
 export interface WebhookOptions {
   readonly client: ApiClient;

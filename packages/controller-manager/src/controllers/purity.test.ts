@@ -14,7 +14,7 @@ it('every file of a controller but its shell is pure', () => {
   const impure = plans.filter((path) => {
     const code = readFileSync(join(folder, path), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/[^\n]*/g, '');
     const imports = code.match(
-      /import (?!type )[^;]*?from '(?:node:[^']*|@wherry\/(?:client|daemon)|[^']*\/spine\/[^']*)'/g,
+      /import (?!type )[^;]*?from '(?:node:[^']*|@wherry\/(?:client|daemon)|[^']*\/(?:runtime|clients)\/[^']*)'/g,
     );
     return (
       imports !== null || /\b(?:async|await|Date\.now|Math\.random)\b|new Date\(\)/.test(code.replace(/'[^'\n]*'/g, ''))

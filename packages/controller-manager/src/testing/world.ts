@@ -5,7 +5,7 @@ import { createMetrics, Scope, seededRandom, silentLogger, VirtualClock } from '
 import { rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
 import { startControllers } from '../manager.ts';
-import type { Options } from '../spine/options.ts';
+import type { Options } from '../runtime/options.ts';
 import { FakeApi } from './fake-api.ts';
 
 export const testOptions: Options = {

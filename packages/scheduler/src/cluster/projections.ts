@@ -1,5 +1,5 @@
 import type { ApiObject, Container, LabelSelector, Node, Pod, PodSpec, Service, Volume } from '@wherry/api';
-import { withHeldRequests } from './held-requests.ts';
+import { withHeldRequests } from './effective-requests.ts';
 
 /** Keeps of a pod what scheduling reads: a cluster's pods are most of this process's memory. */
 export function projectPod(pod: Pod): Pod {

@@ -14,7 +14,7 @@ import {
 import type { Informer, InformerFactory } from '@wherry/client';
 import type { ClusterEvent } from '../framework/plugin.ts';
 import type { ReservedVolumes, StorageView } from '../framework/storage-view.ts';
-import { placeOf, placesFor } from './volume-places.ts';
+import { placeOf, placesFor } from './volume-index.ts';
 
 const BY_PLACE = 'place';
 

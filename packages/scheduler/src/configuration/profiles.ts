@@ -1,7 +1,6 @@
 import type { Profile, WeightedScorePlugin } from '../framework/plugin.ts';
 import type { PluginArguments } from '../plugins/arguments.ts';
 import { type PluginParts, registry } from '../plugins/registry.ts';
-import { argumentProblems } from './argument-problems.ts';
 import {
   ConfigurationError,
   DEFAULT_SCHEDULER_NAME,
@@ -10,6 +9,7 @@ import {
   type PluginSet,
   type ProfileConfiguration,
 } from './configuration.ts';
+import { argumentProblems } from './validate-arguments.ts';
 
 interface Enabled {
   readonly name: string;

@@ -4,7 +4,7 @@ import { defaultProfile } from '../configuration/profiles.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
 import { fitErrorMessage } from '../framework/fit-error.ts';
 import { podInfoOf } from '../framework/pod-info.ts';
-import { attemptWith } from '../scheduling/extended-attempt.ts';
+import { attemptWith } from '../scheduling/extender-attempt.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
 import { Extender } from './extender.ts';
 

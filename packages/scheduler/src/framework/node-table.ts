@@ -1,5 +1,5 @@
 import { amounts, type Node } from '@wherry/api';
-import { HeldTerms } from './held-terms.ts';
+import { HeldTerms } from './placed-terms.ts';
 import { PodCounts } from './pod-counts.ts';
 import { imageName, type PodInfo } from './pod-info.ts';
 import { TopologyColumn } from './topology-column.ts';

@@ -1,6 +1,6 @@
 import type { Labels } from '@wherry/api';
 import { DomainSums } from '../framework/domain-sums.ts';
-import type { HeldTerms } from '../framework/held-terms.ts';
+import type { HeldTerms } from '../framework/placed-terms.ts';
 import {
   type Check,
   type ClusterEvent,

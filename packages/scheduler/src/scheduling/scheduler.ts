@@ -11,7 +11,7 @@ import type { PodInfo } from '../framework/pod-info.ts';
 import type { Preemption } from '../framework/preemption.ts';
 import type { QueuedPod, SchedulingQueue } from '../queue/scheduling-queue.ts';
 import type { Binder, Reservation } from './binder.ts';
-import { attemptWith } from './extended-attempt.ts';
+import { attemptWith } from './extender-attempt.ts';
 import type { FailureReporter } from './failure-reporter.ts';
 import type { Preemptor } from './preemptor.ts';
 import type { SchedulerMetrics } from './scheduler-metrics.ts';

@@ -1,6 +1,6 @@
 import { canonicalQuantity, type Pod } from '@wherry/api';
 import type { Quantities, VerticalPodAutoscaler } from '../api/types.ts';
-import { fit } from '../recommendation/fit.ts';
+import { fit } from '../recommendation/capping.ts';
 import type { Ranges } from '../recommendation/limits.ts';
 
 export interface JsonPatch {

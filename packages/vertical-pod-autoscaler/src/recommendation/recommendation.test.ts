@@ -4,11 +4,11 @@ import { describe, expect, test } from 'vitest';
 import type { ContainerPolicy, VerticalPodAutoscaler } from '../api/types.ts';
 import { flags, settingsOf } from '../flags.ts';
 import { ContainerHistory } from '../history/container-history.ts';
-import { inCharge } from './control.ts';
+import { fit } from './capping.ts';
 import { recommend } from './estimate.ts';
-import { fit } from './fit.ts';
 import { rangesOf } from './limits.ts';
 import { statusAfter } from './status.ts';
+import { inCharge } from './target.ts';
 
 const needed = ['--kubeconfig=-', '--tls-cert-file=-', '--tls-private-key=-', '--client-ca-file=-'];
 const settings = settingsOf(parseFlags(flags, needed));

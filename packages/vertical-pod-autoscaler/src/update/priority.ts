@@ -1,7 +1,7 @@
 import { isPodTerminal, milliValue, type Pod } from '@wherry/api';
 import { OBSERVED } from '../admission/pod-patches.ts';
 import type { EvictionRequirement, VerticalPodAutoscaler } from '../api/types.ts';
-import { type Fitted, fit } from '../recommendation/fit.ts';
+import { type Fitted, fit } from '../recommendation/capping.ts';
 import type { Ranges } from '../recommendation/limits.ts';
 import { policyOf } from '../recommendation/policy.ts';
 

@@ -1,8 +1,8 @@
 import { isNotFound, resources, type ValidatingAdmissionPolicy } from '@wherry/api';
 import { readBody } from '@wherry/client';
-import type { ControllerContext } from '../../spine/context.ts';
-import { discover } from '../../spine/discovery.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { discover } from '../../runtime/discovery.ts';
 import { type CheckedKind, kindsToCheck, namedResources, typeWarnings } from './plan.ts';
 import { declareKind, type Kind, type OpenApiDocument } from './schemas.ts';
 

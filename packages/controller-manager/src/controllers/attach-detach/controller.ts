@@ -11,9 +11,9 @@ import {
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import { claimsOf } from '../../pods/claims.ts';
-import { BY_CLAIM, BY_NODE } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import { BY_CLAIM, BY_NODE } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { planAttachments } from './plan.ts';
 
 /** A node that the server has and the cache has not is looked at again then. */

@@ -1,7 +1,7 @@
 import { isConflict, isNotFound, resources } from '@wherry/api';
 import { detachedSignature } from '@wherry/pki';
-import type { ControllerContext } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { expiresInMs, planSignatures, TOKEN_TYPE } from './plan.ts';
 
 const NAMESPACE = 'kube-system';

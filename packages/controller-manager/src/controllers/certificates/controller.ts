@@ -7,11 +7,11 @@ import {
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
-import { BY_SERVICE } from '../../spine/caches.ts';
-import type { CertificateAuthority } from '../../spine/certificate-authority.ts';
-import type { ControllerContext } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { textOf } from '../../spine/pod-actions.ts';
+import type { CertificateAuthority, RequestedSubject } from '../../clients/certificate-authority.ts';
+import { textOf } from '../../clients/pod-control.ts';
+import { BY_SERVICE } from '../../runtime/caches.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import {
   approval,
   durationMs,
@@ -22,7 +22,6 @@ import {
   keptForMs,
   kubeletRequests,
   NODE_PREFIX,
-  type RequestedSubject,
   refusal,
   refused,
   stateOf,
@@ -32,7 +31,7 @@ import { knownAddresses } from './serving-addresses.ts';
 /** Requests worked on at once (upstream's number). */
 const WORKERS = 5;
 /** The library for certificates is large and seldom needed: it is loaded with the first request. */
-const loadAuthority = () => import('../../spine/certificate-authority.ts');
+const loadAuthority = () => import('../../clients/certificate-authority.ts');
 
 export function startCertificateApproving(context: ControllerContext): void {
   const { caches, options } = context;

@@ -1,14 +1,7 @@
 import type { CertificateSigningRequest } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import {
-  durationMs,
-  isOwnServingRequest,
-  isToBeSigned,
-  keptForMs,
-  kubeletRequests,
-  type RequestedSubject,
-  refusal,
-} from './plan.ts';
+import type { RequestedSubject } from '../../clients/certificate-authority.ts';
+import { durationMs, isOwnServingRequest, isToBeSigned, keptForMs, kubeletRequests, refusal } from './plan.ts';
 
 const kubelet = 'kubernetes.io/kube-apiserver-client-kubelet';
 const usages = ['digital signature', 'client auth'];

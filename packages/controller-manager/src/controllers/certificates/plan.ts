@@ -1,4 +1,5 @@
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '@wherry/api';
+import type { RequestedSubject } from '../../clients/certificate-authority.ts';
 import { timeMs } from '../../pods/readiness.ts';
 
 const HOUR_MS = 3_600_000;
@@ -10,16 +11,6 @@ const DURATION_MS_MIN = 600_000;
 export const KUBELET_SERVING = 'kubernetes.io/kubelet-serving';
 export const NODE_PREFIX = 'system:node:';
 const NODE_GROUP = 'system:nodes';
-
-/** What a PKCS#10 request asks for. */
-export interface RequestedSubject {
-  readonly commonName: string;
-  readonly organizations: readonly string[];
-  readonly dnsNames: readonly string[];
-  readonly ipAddresses: readonly string[];
-  readonly emailAddresses: readonly string[];
-  readonly uris: readonly string[];
-}
 
 /** Signers whose requests the cluster's own CA signs. */
 const SIGNERS: ReadonlySet<string> = new Set([

@@ -1,6 +1,6 @@
 import { objectKey, resources } from '@wherry/api';
-import type { ControllerContext } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { aggregatedRules } from './plan.ts';
 
 const WORKERS = 5;

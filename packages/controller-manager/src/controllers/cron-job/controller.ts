@@ -11,11 +11,11 @@ import {
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
+import { type Actor, textOf } from '../../clients/pod-control.ts';
 import { ownerOf } from '../../pods/ownership.ts';
-import { BY_CONTROLLER } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, textOf } from '../../spine/pod-actions.ts';
+import { BY_CONTROLLER } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { type CronJobPlan, planCronJob, withActive } from './plan.ts';
 
 export function startCronJobs(context: ControllerContext): void {

@@ -5,6 +5,7 @@ import { DESIRED_REPLICAS, newestAnnotations, REVISION, revisionOf } from './ann
 import { annotatedNumber, desiredReplicas, isRolling, specReplicas, statusReplicas, sumOf } from './arithmetic.ts';
 import { type DeploymentAction, Draft, type PlannedEvent } from './draft.ts';
 import { buildReplicaSet, byRevision, findNewest, nextRevision } from './replica-sets.ts';
+import { rollingStep, scaleProportionally } from './scaling.ts';
 import {
   type Conditions,
   computeStatus,
@@ -15,7 +16,6 @@ import {
   rolloutStatus,
   withCondition,
 } from './status.ts';
-import { rollingStep, scaleProportionally } from './steps.ts';
 
 export interface DeploymentInput {
   readonly deployment: Deployment;

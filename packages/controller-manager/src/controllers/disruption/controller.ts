@@ -1,10 +1,10 @@
 import { objectKey, type Pod, type PodDisruptionBudget, type PodDisruptionBudgetStatus, resources } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
-import { BY_NAMESPACE } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { OwnerScales, UnknownScale } from '../../spine/owner-scales.ts';
+import { OwnerScales, UnknownScale } from '../../clients/owner-scales.ts';
+import { BY_NAMESPACE } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { sameStatus } from '../../status/zeros.ts';
 import { failSafe, needsScales, planDisruption, protectedPods } from './plan.ts';
 

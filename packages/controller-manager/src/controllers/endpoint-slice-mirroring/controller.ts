@@ -1,9 +1,9 @@
 import { type EndpointSlice, isNamespaceTerminating, resources } from '@wherry/api';
-import { BY_SERVICE } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import type { Actor } from '../../spine/pod-actions.ts';
-import { writeSlices } from '../../spine/slice-actions.ts';
+import type { Actor } from '../../clients/pod-control.ts';
+import { writeSlices } from '../../clients/slice-control.ts';
+import { BY_SERVICE } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { MANAGED_BY_LABEL } from '../endpoint-slice/plan.ts';
 import { isMirrored, MIRROR_MANAGED_BY, planMirror } from './plan.ts';
 

@@ -8,11 +8,11 @@ import {
   type Service,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
-import { BY_NAMESPACE, BY_NODE, BY_SERVICE } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { textOf } from '../../spine/pod-actions.ts';
-import { writeSlices } from '../../spine/slice-actions.ts';
+import { textOf } from '../../clients/pod-control.ts';
+import { writeSlices } from '../../clients/slice-control.ts';
+import { BY_NAMESPACE, BY_NODE, BY_SERVICE } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
 import { isTopologyAware, zoneCapacity, zoneShares } from './zone-hints.ts';

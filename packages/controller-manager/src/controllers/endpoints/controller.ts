@@ -8,10 +8,10 @@ import {
   type Service,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
-import { BY_NAMESPACE } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { textOf } from '../../spine/pod-actions.ts';
+import { textOf } from '../../clients/pod-control.ts';
+import { BY_NAMESPACE } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { affectsEndpoints, isSelecting, selects } from '../endpoint-slice/selection.ts';
 import { planEndpoints } from './plan.ts';
 

@@ -1,6 +1,6 @@
 import { isAlreadyExists, isNamespaceTerminating, isNotFound, resources } from '@wherry/api';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { hasEphemeralVolumes, planEphemeralVolumes } from './plan.ts';
 
 /** Makes the claims of pods' ephemeral volumes. Keys are pods. */

@@ -9,10 +9,10 @@ import {
 } from '@wherry/api';
 import type { EventRecorder, Outcome, PlanRecord } from '@wherry/client';
 import { pause } from '@wherry/daemon';
-import { actOnEach } from '../../spine/batches.ts';
-import type { ControllerContext } from '../../spine/context.ts';
-import { resourceOfKind } from '../../spine/discovery.ts';
-import { Keyed } from '../../spine/keyed.ts';
+import { actOnEach } from '../../runtime/batches.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { Keyed } from '../../runtime/controller.ts';
+import { resourceOfKind } from '../../runtime/discovery.ts';
 import { AbsentOwners } from './absent-owners.ts';
 import {
   type Affected,

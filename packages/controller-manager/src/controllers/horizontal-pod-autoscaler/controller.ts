@@ -13,11 +13,11 @@ import {
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { ownValue, rfc3339 } from '@wherry/formats';
-import { BY_NAMESPACE } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { discover, resourceOfKind } from '../../spine/discovery.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { MetricsApi } from '../../spine/metrics-api.ts';
+import { MetricsApi } from '../../clients/metrics-api.ts';
+import { BY_NAMESPACE } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { discover, resourceOfKind } from '../../runtime/discovery.ts';
 import type { History } from './history.ts';
 import { selectorText } from './metric-proposals.ts';
 import {

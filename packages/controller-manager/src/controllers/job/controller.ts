@@ -9,14 +9,14 @@ import {
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
+import { confirmCanAdopt } from '../../clients/adoption.ts';
+import { type Actor, PodActions } from '../../clients/pod-control.ts';
 import { claim, ownerOf } from '../../pods/ownership.ts';
-import { confirmCanAdopt } from '../../spine/adoption.ts';
-import { actOnEach, slowStart } from '../../spine/batches.ts';
-import { BY_CONTROLLER, BY_TRACKING_JOB, ORPHANS } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, PodActions } from '../../spine/pod-actions.ts';
-import { orphanOwners } from '../../spine/pod-owners.ts';
+import { actOnEach, slowStart } from '../../runtime/batches.ts';
+import { BY_CONTROLLER, BY_TRACKING_JOB, ORPHANS } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { orphanOwners } from '../../runtime/owner-keys.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
 import { isFinished, type JobPlan, planJob } from './plan.ts';
 

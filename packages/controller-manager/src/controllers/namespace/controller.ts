@@ -1,11 +1,11 @@
 import { type ApiObject, isNotFound, type Namespace, type Resource, resources, statusErrorOf } from '@wherry/api';
 import type { Informer, Outcome, PlanRecord } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
-import { actOnEach } from '../../spine/batches.ts';
-import type { ControllerContext } from '../../spine/context.ts';
-import { type Discovered, discover, isEvents } from '../../spine/discovery.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { textOf } from '../../spine/pod-actions.ts';
+import { textOf } from '../../clients/pod-control.ts';
+import { actOnEach } from '../../runtime/batches.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { type Discovered, discover, isEvents } from '../../runtime/discovery.ts';
 import { groupResource, KUBERNETES_FINALIZER, planNamespace, type Round } from './plan.ts';
 
 /** A change of a terminating namespace brings it back after this long. */

@@ -1,8 +1,8 @@
 import { isConflict, isNotFound, type Node, resources } from '@wherry/api';
 import type { PlanRecord } from '@wherry/client';
-import { actOnEach } from '../../spine/batches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import { actOnEach } from '../../runtime/batches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { parseClusterRanges, planAllocations } from './plan.ts';
 
 /** All nodes are planned together, so that no two are given the same range. */

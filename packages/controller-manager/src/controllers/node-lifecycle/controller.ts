@@ -11,12 +11,12 @@ import {
 import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
+import { type Actor, PodActions } from '../../clients/pod-control.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { actOnEach } from '../../spine/batches.ts';
-import { BY_NODE } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, PodActions } from '../../spine/pod-actions.ts';
+import { actOnEach } from '../../runtime/batches.ts';
+import { BY_NODE } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { type Health, observe } from './health.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
 import { type Allowance, assessZones, takeToken, type Zones, zoneOf } from './zones.ts';

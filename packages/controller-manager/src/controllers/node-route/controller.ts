@@ -1,10 +1,10 @@
 import { type Node, resources } from '@wherry/api';
 import { familyOf, type IpFamily } from '@wherry/formats';
+import { changeRoutes, presentRoutes } from '../../clients/kernel-routes.ts';
 import { routeCommands } from '../../routes/host-routes.ts';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
-import type { ControllerContext } from '../../spine/context.ts';
-import { changeRoutes, presentRoutes } from '../../spine/kernel-routes.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { planNodeRoutes } from './plan.ts';
 
 /** All routes are planned together. */

@@ -2,8 +2,8 @@ import { isConflict, isNotFound, isPodTerminal, type Node, objectKey, resources 
 import { logPlan } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { actOnEach } from '../../spine/batches.ts';
-import type { ControllerContext } from '../../spine/context.ts';
+import { actOnEach } from '../../runtime/batches.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
 import { type PodGcAction, planPodGc } from './plan.ts';
 
 /** Between two rounds. */

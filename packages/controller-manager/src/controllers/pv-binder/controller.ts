@@ -11,9 +11,9 @@ import {
   resources,
 } from '@wherry/api';
 import type { EventRecorder, Informer, PlanRecord } from '@wherry/client';
-import { BY_CLAIM } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import { BY_CLAIM } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import {
   boundClaim,
   boundStatus,

@@ -1,6 +1,6 @@
 import { type PersistentVolumeClaim, resources } from '@wherry/api';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { wantsMore } from './plan.ts';
 
 /** Upstream's controller without volumes of its own to expand: it says for whom a claim waits. */

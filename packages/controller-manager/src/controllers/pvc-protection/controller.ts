@@ -1,9 +1,9 @@
 import { isConflict, isNotFound, type Pod, resources } from '@wherry/api';
+import { LivePods } from '../../clients/live-pods.ts';
 import { claimsOf } from '../../pods/claims.ts';
-import { BY_CLAIM } from '../../spine/caches.ts';
-import type { ControllerContext } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { LivePods } from '../../spine/live-pods.ts';
+import { BY_CLAIM } from '../../runtime/caches.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { isShutDown, planClaim, usesClaim } from './plan.ts';
 
 /** They mostly wait, and share what they wait for. */

@@ -11,15 +11,15 @@ import {
 } from '@wherry/api';
 import type { Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
+import { confirmCanAdopt } from '../../clients/adoption.ts';
+import { type Actor, PodActions, textOf } from '../../clients/pod-control.ts';
 import { ownerOf } from '../../pods/ownership.ts';
 import { podFromTemplate } from '../../pods/template.ts';
-import { confirmCanAdopt } from '../../spine/adoption.ts';
-import { actOnEach, slowStart } from '../../spine/batches.ts';
-import { BY_CONTROLLER, ORPHANS } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, PodActions, textOf } from '../../spine/pod-actions.ts';
-import { orphanOwners } from '../../spine/pod-owners.ts';
+import { actOnEach, slowStart } from '../../runtime/batches.ts';
+import { BY_CONTROLLER, ORPHANS } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { orphanOwners } from '../../runtime/owner-keys.ts';
 import { planReplicas, type ReplicaFailure, type ReplicaPlan, type ReplicaTarget, replicaStatus } from './plan.ts';
 
 /** How one of the two kinds is read and written; the plan is the same. */

@@ -9,9 +9,9 @@ import {
   resources,
 } from '@wherry/api';
 import type { Change, Informer, Outcome } from '@wherry/client';
-import { BY_NAMESPACE } from '../../spine/caches.ts';
-import type { ControllerContext } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import { BY_NAMESPACE } from '../../runtime/caches.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { changesScope, countedResources, givesBack, planQuota } from './plan.ts';
 
 export function startResourceQuotas(context: ControllerContext): void {

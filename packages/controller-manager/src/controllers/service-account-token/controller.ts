@@ -1,8 +1,8 @@
 import { createPrivateKey } from 'node:crypto';
 import { isConflict, isNotFound, resources, type Secret, type ServiceAccount } from '@wherry/api';
 import { signToken } from '@wherry/pki';
-import type { ControllerContext } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { accountOf, isOfAnother, planTokenSecret, TOKEN_TYPE } from './plan.ts';
 
 const WORKERS = 5;

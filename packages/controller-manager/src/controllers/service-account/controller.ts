@@ -1,6 +1,6 @@
 import { isAlreadyExists, isNamespaceTerminating, resources } from '@wherry/api';
-import type { ControllerContext } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { DEFAULT_ACCOUNT, planServiceAccount } from './plan.ts';
 
 /** Keys are names of namespaces. */

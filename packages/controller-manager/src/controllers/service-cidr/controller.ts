@@ -1,7 +1,7 @@
 import { objectKey, resources } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
-import type { ControllerContext } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { planServiceCidr, SERVICE_CIDR_FINALIZER } from './plan.ts';
 
 const WORKERS = 5;

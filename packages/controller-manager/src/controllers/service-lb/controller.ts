@@ -1,12 +1,12 @@
 import { type EndpointSlice, isConflict, isNotFound, type Node, objectKey, resources, type Service } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { familyOf, type IpBlock, type IpFamily } from '@wherry/formats';
+import { changeRoutes, presentRoutes } from '../../clients/kernel-routes.ts';
+import { textOf } from '../../clients/pod-control.ts';
 import { routeCommands } from '../../routes/host-routes.ts';
-import { BY_SERVICE } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { changeRoutes, presentRoutes } from '../../spine/kernel-routes.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { textOf } from '../../spine/pod-actions.ts';
+import { BY_SERVICE } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { isWithin, parseRanges } from './addresses.ts';
 import { type BalancerPlan, balancerAddresses, CLEANUP_FINALIZER, planBalancer, wantsBalancer } from './plan.ts';
 import { type Balanced, balancingNodes, nodesWithEndpoints, planRoutes } from './routes.ts';

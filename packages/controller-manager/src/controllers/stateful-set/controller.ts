@@ -11,15 +11,15 @@ import {
   type StatefulSetStatus,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
+import { confirmCanAdopt } from '../../clients/adoption.ts';
+import { type Actor, PodActions, textOf, type Wording } from '../../clients/pod-control.ts';
+import { RevisionActions } from '../../clients/revision-control.ts';
 import { claim, ownerOf } from '../../pods/ownership.ts';
-import { confirmCanAdopt } from '../../spine/adoption.ts';
-import { actOnEach, slowStart } from '../../spine/batches.ts';
-import { BY_CONTROLLER, ORPHANS } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, PodActions, textOf, type Wording } from '../../spine/pod-actions.ts';
-import { orphanOwners } from '../../spine/pod-owners.ts';
-import { RevisionActions } from '../../spine/revision-actions.ts';
+import { actOnEach, slowStart } from '../../runtime/batches.ts';
+import { BY_CONTROLLER, ORPHANS } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { orphanOwners } from '../../runtime/owner-keys.ts';
 import { isClaimOf } from './claims.ts';
 import { ordinalOf } from './identity.ts';
 import { planStatefulSet, type StatefulSetPlan } from './plan.ts';

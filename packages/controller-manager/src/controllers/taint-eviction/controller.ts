@@ -1,10 +1,10 @@
 import { isNotFound, objectKey, type Pod, resources } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
+import { type Actor, PodActions } from '../../clients/pod-control.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { BY_NODE } from '../../spine/caches.ts';
-import { type ControllerContext, referenceTo } from '../../spine/context.ts';
-import { anyCache, Keyed } from '../../spine/keyed.ts';
-import { type Actor, PodActions } from '../../spine/pod-actions.ts';
+import { BY_NODE } from '../../runtime/caches.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
+import { anyCache, Keyed } from '../../runtime/controller.ts';
 import { noExecuteTaints, planEviction } from './plan.ts';
 
 /** Pods judged at once (upstream's number of workers). */

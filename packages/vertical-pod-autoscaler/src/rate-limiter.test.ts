@@ -1,6 +1,6 @@
 import { VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
-import { Pace, type Rate } from './pace.ts';
+import { Pace, type Rate } from './rate-limiter.ts';
 
 test.each<[Rate, number[]]>([
   [{ perSecond: -1, burst: 1 }, [0, 0, 0, 0]],

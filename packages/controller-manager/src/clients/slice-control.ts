@@ -1,8 +1,8 @@
 import { type EndpointSlice, isNotFound, objectKey, resources } from '@wherry/api';
-import { actOnEach } from './batches.ts';
-import type { ControllerContext } from './context.ts';
-import type { Keyed } from './keyed.ts';
-import type { Actor } from './pod-actions.ts';
+import { actOnEach } from '../runtime/batches.ts';
+import type { ControllerContext } from '../runtime/context.ts';
+import type { Keyed } from '../runtime/controller.ts';
+import type { Actor } from './pod-control.ts';
 
 /** What becomes of a Service's slices. */
 interface SliceChanges {

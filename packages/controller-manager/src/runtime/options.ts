@@ -1,4 +1,4 @@
-import type { NodeMaskSizes } from '../controllers/node-ipam/mask-sizes.ts';
+import type { IpFamily } from '@wherry/formats';
 
 /** The controllers' settings; see flags.ts for the flags, units and defaults. */
 export interface Options {
@@ -6,7 +6,7 @@ export interface Options {
   readonly clusterCidr: string | undefined;
   readonly serviceCidr: string | undefined;
   readonly allocateNodeCidrs: boolean;
-  readonly nodeMaskSizes: NodeMaskSizes;
+  readonly nodeMaskSizes: Readonly<Record<IpFamily, number>>;
   readonly nodeMonitorPeriodMs: number;
   readonly nodeMonitorGracePeriodMs: number;
   readonly nodeStartupGracePeriodMs: number;

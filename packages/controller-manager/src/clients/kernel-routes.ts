@@ -1,6 +1,6 @@
 import type { IpFamily } from '@wherry/formats';
 import { type HostRoute, parseRoutes, ROUTE_PROTOCOL } from '../routes/host-routes.ts';
-import type { RunHostCommand } from './host-commands.ts';
+import type { RunHostCommand } from '../runtime/host-commands.ts';
 
 /** Routes with our mark in this host's kernel. */
 export async function presentRoutes(

@@ -2,8 +2,8 @@ import { type ApiObject, type Resource, resources, resourceTable } from '@wherry
 import { type Change, type Informer, InformerCache, type InformerFactory } from '@wherry/client';
 import { metadataOnly } from './caches.ts';
 import type { ControllerContext } from './context.ts';
+import { Keyed, type KeyedContext } from './controller.ts';
 import { collectable, type DiscoveredResource, discover } from './discovery.ts';
-import { Keyed, type KeyedContext } from './keyed.ts';
 
 /** How often to ask what is served (upstream's period). */
 const RESYNC_MS = 30_000;

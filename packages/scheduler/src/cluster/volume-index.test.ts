@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { node } from '../testing/cluster-builder.ts';
 import { claim, volume } from '../testing/storage-objects.ts';
-import { placeOf, placesFor } from './volume-places.ts';
+import { placeOf, placesFor } from './volume-index.ts';
 
 it('leads to what is kept for the claim, what is free everywhere, and what is free on the node', () => {
   const kept = (name: string) => ({ claimRef: { namespace: 'default', name } });

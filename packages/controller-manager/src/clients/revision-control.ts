@@ -3,10 +3,10 @@ import type { Informer } from '@wherry/client';
 import { adoptionPatch, type Owner } from '../pods/ownership.ts';
 import { canonicalJson } from '../pods/template-hash.ts';
 import type { CurrentRevision } from '../revisions/revisions.ts';
-import { actOnEach } from './batches.ts';
-import type { ControllerContext } from './context.ts';
-import type { Keyed } from './keyed.ts';
-import type { Actor } from './pod-actions.ts';
+import { actOnEach } from '../runtime/batches.ts';
+import type { ControllerContext } from '../runtime/context.ts';
+import type { Keyed } from '../runtime/controller.ts';
+import type { Actor } from './pod-control.ts';
 
 /** Keeps a set's history of templates as ControllerRevisions. */
 export class RevisionActions {

@@ -10,8 +10,8 @@ import {
 } from '@wherry/api';
 import type { EventRecorder, PlanRecord } from '@wherry/client';
 import { adoptionPatch, type Owner, releasePatch } from '../pods/ownership.ts';
-import type { ControllerContext } from './context.ts';
-import type { Keyed } from './keyed.ts';
+import type { ControllerContext } from '../runtime/context.ts';
+import type { Keyed } from '../runtime/controller.ts';
 
 type Action = PlanRecord['actions'][number];
 

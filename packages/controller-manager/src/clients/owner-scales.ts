@@ -8,8 +8,8 @@ import {
   resources,
   type Scale,
 } from '@wherry/api';
-import type { ControllerContext } from './context.ts';
-import { findScalable } from './discovery.ts';
+import type { ControllerContext } from '../runtime/context.ts';
+import { findScalable } from '../runtime/discovery.ts';
 
 /** How many replicas an owner of pods wants. */
 export interface OwnerScale {

@@ -3,7 +3,6 @@ import 'reflect-metadata';
 import { createPrivateKey, webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
 import type { Random } from '@wherry/daemon';
-import type { RequestedSubject } from '../controllers/certificates/plan.ts';
 
 /** Certificates begin a little earlier than now, for hosts whose clocks are behind. */
 const CLOCK_SKEW_MS = 5 * 60_000;
@@ -27,6 +26,16 @@ const EXTENDED_USAGES: Readonly<Record<string, string>> = {
   timestamping: x509.ExtendedKeyUsage.timeStamping,
   'ocsp signing': x509.ExtendedKeyUsage.ocspSigning,
 };
+
+/** What a PKCS#10 request asks for. */
+export interface RequestedSubject {
+  readonly commonName: string;
+  readonly organizations: readonly string[];
+  readonly dnsNames: readonly string[];
+  readonly ipAddresses: readonly string[];
+  readonly emailAddresses: readonly string[];
+  readonly uris: readonly string[];
+}
 
 /** Reads the PEM of a PKCS#10 request. @throws when it is none, or its signature is not by its own key */
 export async function readRequest(

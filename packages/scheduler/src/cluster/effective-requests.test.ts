@@ -1,7 +1,7 @@
 import type { Pod, PodCondition } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { pod } from '../testing/cluster-builder.ts';
-import { withHeldRequests } from './held-requests.ts';
+import { withHeldRequests } from './effective-requests.ts';
 
 const resized = (wanted: string, actual: string, conditions: readonly PodCondition[] = []): Pod => {
   const status = { name: 'main', image: 'app:1', imageID: '', ready: true, restartCount: 0 };
