@@ -12,7 +12,7 @@ import type { NodeDescription } from './plan/node-object.ts';
 import type { NodeAllocatable } from './plan/resource-ref.ts';
 import { containerSpec, type NodePlace } from './pods/container-spec.ts';
 import type { PodAdmission } from './pods/pod-admission.ts';
-import type { PodEnvironment } from './pods/pod-environment.ts';
+import type { ContainerServices, PodEnvironment } from './pods/pod-environment.ts';
 import { type EventSink, podEvents } from './pods/pod-events.ts';
 import type { PodSource } from './pods/pod-source.ts';
 import { PodWorkers } from './pods/pod-workers.ts';
@@ -24,7 +24,6 @@ import type { StaticPods } from './pods/static-pods.ts';
 import type { StatusManager } from './pods/status-manager.ts';
 import { httpGet } from './probes/http-probe.ts';
 import { ProbeManager } from './probes/probe-manager.ts';
-import { hollowHttpGet, hollowReferences, hollowSpec, hollowVolumes } from './runtime/hollow/hollow-node.ts';
 import { publishDrivers } from './volumes/csi/csi-node.ts';
 import { CsiVolumes } from './volumes/csi/csi-volumes.ts';
 import { PluginRegistry, type RegisteredDriver } from './volumes/csi/plugin-registry.ts';
@@ -56,9 +55,6 @@ export interface Parts {
   readonly volumes: PodVolumes;
 }
 
-/** What depends on whether there is something in the containers. */
-type Insides = Pick<PodEnvironment, 'runtimeHandler' | 'volumes' | 'puller' | 'makeSpec' | 'httpGet' | 'resyncMs'>;
-
 const resyncMs = 60_000;
 const relistMs = 30_000;
 
@@ -69,7 +65,8 @@ export async function assemble(
   surroundings: Surroundings,
   scope: Scope,
 ): Promise<Parts> {
-  const { runtime, clock, random, logger, isHollow } = adapters;
+  const { runtime, clock, random, logger, stubs } = adapters;
+  const isHollow = stubs !== undefined;
   const { services, status, counts } = surroundings;
   const events = podEvents(surroundings.events);
   const place: NodePlace = {
@@ -93,10 +90,13 @@ export async function assemble(
     stateFile: isHollow ? undefined : join(config.rootDirectory, 'last-pod-address'),
   });
   const isOver = (podUid: string) => workers.isOver(podUid) && cache.get(podUid) === undefined;
-  const devices = isHollow
-    ? undefined
-    : new DeviceManager({ rootDirectory: config.rootDirectory, isOver, clock, logger, scope });
-  await devices?.start();
+  let devices: DeviceManager | undefined;
+  let containerServices = stubs?.(events);
+  if (containerServices === undefined) {
+    devices = new DeviceManager({ rootDirectory: config.rootDirectory, isOver, clock, logger, scope });
+    await devices.start();
+    containerServices = await realServices(config, adapters, description, place, services, events, devices, scope);
+  }
   const probes = new ProbeManager({ run: adapters.prober, events, clock, random, logger, scope, onVerdict: wake });
   const environment: PodEnvironment = {
     runtime,
@@ -106,9 +106,7 @@ export async function assemble(
     status,
     events,
     place,
-    ...(devices === undefined
-      ? hollowInsides(adapters, events)
-      : await realInsides(config, adapters, description, place, services, events, devices, scope)),
+    ...containerServices,
     services,
     clock,
     logger,
@@ -125,20 +123,7 @@ export async function assemble(
   return { workers, cache, network, probes, devices, volumes: environment.volumes };
 }
 
-/** Nothing changes in them by itself, so nothing has to be looked at again. */
-function hollowInsides(adapters: KubeletAdapters, events: PodEnvironment['events']): Insides {
-  const { runtime, clock } = adapters;
-  return {
-    volumes: hollowVolumes,
-    puller: new ImagePuller({ runtime, references: hollowReferences, events, clock, keys: new ImageKeys(undefined) }),
-    makeSpec: (inputs) => hollowSpec(inputs, events),
-    runtimeHandler: () => Promise.resolve(undefined),
-    httpGet: hollowHttpGet,
-    resyncMs: Number.POSITIVE_INFINITY,
-  };
-}
-
-async function realInsides(
+async function realServices(
   config: KubeletConfig,
   adapters: KubeletAdapters,
   description: NodeDescription,
@@ -147,7 +132,7 @@ async function realInsides(
   events: PodEnvironment['events'],
   devices: DeviceManager,
   scope: Scope,
-): Promise<Insides> {
+): Promise<ContainerServices> {
   const { client, runtime, clock, run } = adapters;
   const references = apiReferences(client, clock);
   const { cpuMillis, memoryBytes, ephemeralStorageBytes } = description;

@@ -1,4 +1,5 @@
 // What a kubelet is told, and what it is given to work with.
+
 import { milliValue, quantityToNumber, type Taint } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
@@ -8,6 +9,8 @@ import { goArchitecture, hostCapacity } from './node/host-facts.ts';
 import type { Threshold } from './plan/eviction.ts';
 import type { GarbageLimits } from './plan/image-garbage.ts';
 import type { NodeDescription } from './plan/node-object.ts';
+import type { ContainerServices } from './pods/pod-environment.ts';
+import type { PodEvents } from './pods/pod-events.ts';
 import type { RunProbe } from './probes/prober.ts';
 import type { Runtime } from './runtime/port.ts';
 import type { Machine } from './shutdown/graceful-shutdown.ts';
@@ -57,8 +60,8 @@ export interface KubeletAdapters {
   readonly run: RunCommand;
   /** Undefined where nothing waits for the pods when the machine goes off. */
   readonly machine?: Machine;
-  /** Nothing is in the containers: they read no files and answer no requests. */
-  readonly isHollow: boolean;
+  /** Set on a hollow node, whose containers read no files and answer no requests. */
+  readonly stubs?: ((events: PodEvents) => ContainerServices) | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;

@@ -228,7 +228,7 @@ describe('kubelet', () => {
   });
 
   it('tells of pull secrets that are not there, and of resolvers that nobody would read', async () => {
-    const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { isHollow: false } });
+    const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { stubs: undefined } });
     const nameservers = ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4'];
     const spec = { imagePullSecrets: [{ name: 'later' }], dnsConfig: { nameservers } };
     putPod(api, { name: 'a', spec, container: { imagePullPolicy: 'Always' } });
@@ -245,7 +245,7 @@ describe('kubelet', () => {
   });
 
   it('waits for what the environment refers to', async () => {
-    const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { isHollow: false } });
+    const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { stubs: undefined } });
     const env = [{ name: 'X', valueFrom: { configMapKeyRef: { name: 'later', key: 'k' } } }];
     putPod(api, { name: 'a', container: { env } });
     await until('it waits', () => containerOf(api, 'a')?.state?.waiting?.reason === 'CreateContainerConfigError');

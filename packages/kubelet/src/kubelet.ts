@@ -1,5 +1,6 @@
 // Puts a kubelet together from its adapters and starts it. The order matters: files and containers of pods are only
 // touched once the API has said which pods there are.
+
 import { mkdir } from 'node:fs/promises';
 import { type Pod, resources } from '@wherry/api';
 import { EventRecorder, InformerFactory } from '@wherry/client';
@@ -16,12 +17,12 @@ import { newNode, nodeResources } from './plan/node-object.ts';
 import { podCidrsOf } from './plan/node-routes.ts';
 import { keepMirrorPods } from './pods/mirror-pods.ts';
 import { PodAdmission } from './pods/pod-admission.ts';
+import type { PodDirectory } from './pods/pod-directory.ts';
 import { PodsOfNode } from './pods/pods-of-node.ts';
 import { RunningCounts } from './pods/running-counts.ts';
 import type { RuntimeCache } from './pods/runtime-cache.ts';
 import { StaticPods } from './pods/static-pods.ts';
 import { StatusManager } from './pods/status-manager.ts';
-import type { PodDirectory } from './server/pod-lookup.ts';
 import { GracefulShutdown } from './shutdown/graceful-shutdown.ts';
 import { linuxMachine } from './stats/machine.ts';
 import { type NodeStats, nodeStats } from './stats/node-stats.ts';
@@ -35,6 +36,7 @@ export interface Kubelet {
 /** Starts everything and returns at once: the API server may come later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
   const { client, runtime, clock, random, logger } = adapters;
+  const isHollow = adapters.stubs !== undefined;
   // Whatever goes wrong with one pod, one probe or one event must not end the kubelet and with it all others.
   const scope = adapters.scope.child('kubelet', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
@@ -103,7 +105,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
       }),
   });
   if (devices !== undefined) devices.onChange = () => agent.checkNow();
-  if (!adapters.isHollow) {
+  if (!isHollow) {
     const onConditions = () => agent.checkNow();
     pressures = relievePressure(config, adapters, { workers, cache, events, onConditions, scope });
   }
@@ -149,9 +151,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   };
   const { rootDirectory } = config;
   const persistent = (podUid: string) => volumes.persistent(podUid);
-  const place = adapters.isHollow
-    ? undefined
-    : { rootDirectory, persistent, machine: linuxMachine(clock), run: adapters.run };
+  const place = isHollow ? undefined : { rootDirectory, persistent, machine: linuxMachine(clock), run: adapters.run };
   const stats = nodeStats({ description, directory, runtime, clock, probes: () => probes.families(), place });
   return { health: healthOf(cache), directory, stats };
 }

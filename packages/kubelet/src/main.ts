@@ -18,7 +18,7 @@ import { listOf, parseLabels, parseNodeIps, parseTaint } from './plan/node-flags
 import { shownConfiguration } from './plan/shown-configuration.ts';
 import { realProber } from './probes/prober.ts';
 import { connectDocker } from './runtime/docker/connect.ts';
-import { hollowProber, hollowWiring } from './runtime/hollow/hollow-node.ts';
+import { hollowAdapters } from './runtime/hollow/hollow-node.ts';
 import { HollowRuntime } from './runtime/hollow/hollow-runtime.ts';
 import type { Runtime } from './runtime/port.ts';
 import { accessAges } from './server/authorize.ts';
@@ -113,8 +113,7 @@ async function adaptersOf(flags: Flags, config: KubeletConfig, host: Host): Prom
   });
   const common = { client, run: runCommand, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {
-    const runtime = new HollowRuntime({ clock, random });
-    return { ...common, runtime, wiring: hollowWiring, prober: hollowProber(runtime), isHollow: true };
+    return { ...common, ...hollowAdapters(new HollowRuntime({ clock, random }), clock) };
   }
   const runtime = await dockerRuntime(flags, config, host);
   return {
@@ -127,7 +126,6 @@ async function adaptersOf(flags: Flags, config: KubeletConfig, host: Host): Prom
       logger,
     }),
     prober: realProber(runtime, clock),
-    isHollow: false,
     ...(flags['shutdown-grace-period'] > 0 && { machine: new Logind(runCommand) }),
   };
 }
@@ -164,6 +162,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const kubelet = await startKubelet(config, adapters);
   const { clock, logger, metrics, scope } = host;
   const configuration = shownConfiguration(config);
+  const isHollow = flags.runtime === 'hollow';
   const server = new KubeletServer({
     address: flags.address,
     port: flags.port,
@@ -174,8 +173,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
       runtime: adapters.runtime,
       stats: kubelet.stats,
       configuration,
-      logFolder: adapters.isHollow ? undefined : LOG_FOLDER,
-      isHollow: adapters.isHollow,
+      logFolder: isHollow ? undefined : LOG_FOLDER,
+      isHollow,
     }),
     access: new DelegatedAccess(adapters.client, clock, accessAges),
     health: kubelet.health,

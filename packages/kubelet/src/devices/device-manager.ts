@@ -1,11 +1,11 @@
 // Devices that plugins of others tell of (GPUs and the like): what the node has, and which container gets which.
+
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Container, type Pod, quantityToNumber } from '@wherry/api';
+import { type Container, isSidecar, type Pod, quantityToNumber } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { chooseDevices, offerDevices } from '../plan/device-allocation.ts';
 import { ContainerConfigError } from '../plan/environment.ts';
-import { isRestartableInit } from '../plan/restart.ts';
 import type { Device, Mount } from '../runtime/port.ts';
 import { realPath } from '../volumes/csi/node-paths.ts';
 import { KeyedTurns } from '../volumes/keyed-turns.ts';
@@ -116,7 +116,7 @@ export class DeviceManager {
     if (known !== undefined) return known;
     for (const uid of pods.keys()) if (uid !== podUid && this.#options.isOver(uid)) pods.delete(uid);
     const initial = pod.spec?.initContainers ?? [];
-    const predecessors = initial.filter((one) => one.name !== name && !isRestartableInit(one)).map((one) => one.name);
+    const predecessors = initial.filter((one) => one.name !== name && !isSidecar(one)).map((one) => one.name);
     const offer = offerDevices({ podUid, resource, count, predecessors }, plugin.healthy, pods);
     const preferred = await plugin.preferred(offer.available, offer.mustInclude, count);
     const ids = chooseDevices(offer, count, preferred);

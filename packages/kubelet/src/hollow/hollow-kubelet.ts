@@ -12,7 +12,7 @@ import type { NodeDescription } from '../plan/node-object.ts';
 import { podCidrsOf } from '../plan/node-routes.ts';
 import { shownConfiguration } from '../plan/shown-configuration.ts';
 import type { Gate } from '../runtime/gate.ts';
-import { hollowProber, hollowWiring } from '../runtime/hollow/hollow-node.ts';
+import { hollowAdapters } from '../runtime/hollow/hollow-node.ts';
 import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
 import type { ServedNode } from '../server/kubelet-server.ts';
 import { nodeStats } from '../stats/node-stats.ts';
@@ -146,6 +146,5 @@ function describe(config: KubeletConfig): NodeDescription {
 function adaptersOf(options: HollowKubeletOptions, runtime: HollowRuntime): KubeletAdapters {
   const { client, clock, random, logger, metrics, scope } = options;
   const run = () => Promise.reject(new Error('a hollow node runs no programs'));
-  const hollow = { runtime, wiring: hollowWiring, prober: hollowProber(runtime), isHollow: true };
-  return { client, ...hollow, run, clock, random, logger, metrics, scope };
+  return { client, ...hollowAdapters(runtime, clock), run, clock, random, logger, metrics, scope };
 }

@@ -1,12 +1,13 @@
 // Brings a container's image to the node, as its pull policy says. Failures come back as the reasons that upstream
 // shows; each pod and image has a back-off of its own.
+
 import type { Pod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../plan/backoff.ts';
-import type { StartFailure } from '../plan/container-status.ts';
 import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from '../plan/image-reference.ts';
 import { credentialsIn, lookUp, serverAddress } from '../plan/keyring.ts';
+import type { StartFailure } from '../plan/runtime-state.ts';
 import type { EventType, PodEvents } from '../pods/pod-events.ts';
 import type { References } from '../pods/references.ts';
 import { Gate } from '../runtime/gate.ts';

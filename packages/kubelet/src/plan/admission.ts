@@ -3,6 +3,7 @@
 import {
   amounts,
   type Container,
+  isSidecar,
   type Node,
   nodeSuitsPod,
   type Pod,
@@ -15,7 +16,6 @@ import {
 } from '@wherry/api';
 import { everyContainer } from './pod-containers.ts';
 import { isCriticalPod, isStaticPod } from './pod-kind.ts';
-import { isRestartableInit } from './restart.ts';
 import { sysctlRefusal } from './sysctls.ts';
 
 /** What a pod takes away from the others of its node. */
@@ -50,7 +50,7 @@ export interface NodeRoom {
 const anyAddress = '0.0.0.0';
 
 export function claimOf(pod: Pod): Claim {
-  const lasting = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isRestartableInit)];
+  const lasting = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
   const hostPorts = lasting.flatMap((container: Container) =>
     (container.ports ?? []).flatMap(({ hostPort, hostIP, protocol }) =>
       hostPort === undefined || hostPort === 0

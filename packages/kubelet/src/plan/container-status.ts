@@ -1,18 +1,13 @@
 // The API's container statuses, made from what the runtime says, what the API last knew, and why the last start failed.
+
 import type { Container, ContainerState, ContainerStatus, Pod } from '@wherry/api';
+import { isSidecar } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import { ephemeralContainers } from './pod-containers.ts';
 import type { ProbeVerdicts } from './probe-verdicts.ts';
 import { containerResize } from './resize.ts';
-import { initContainerRestartsAfter, isRestartableInit, shouldContainerBeStarted } from './restart.ts';
-import { latestContainer, type RuntimeContainer, type RuntimePod } from './runtime-state.ts';
-
-/** Why a container could not be started; shown as its waiting state until it runs. */
-export interface StartFailure {
-  /** `ErrImagePull`, `ImagePullBackOff`, `CrashLoopBackOff`, `CreateContainerConfigError`, … */
-  readonly reason: string;
-  readonly message: string;
-}
+import { initContainerRestartsAfter, shouldContainerBeStarted } from './restart.ts';
+import { latestContainer, type RuntimeContainer, type RuntimePod, type StartFailure } from './runtime-state.ts';
 
 export interface StatusInputs {
   /** Scheme of container ids: `docker`, `hollow`. */
@@ -91,7 +86,7 @@ function absentStatus(
     ...mountStatuses(container),
   };
   if (old?.state?.terminated !== undefined) return { ...old, ready: old.ready && isInit };
-  if (isInit && inputs.initialized && !isRestartableInit(container)) {
+  if (isInit && inputs.initialized && !isSidecar(container)) {
     const message =
       'Unable to get init container status from container runtime and pod has been initialized, treat it as exited normally';
     return { ...base, ready: true, state: { terminated: { reason: 'Completed', message, exitCode: 0 } } };
@@ -157,7 +152,7 @@ function withStartFailure(
   if (failure === undefined || !shouldContainerBeStarted(pod, container, inputs.runtime)) return status;
   const latest = latestContainer(inputs.runtime, container.name);
   const exited = latest?.phase === 'exited';
-  if (isInit && exited && !isRestartableInit(container)) {
+  if (isInit && exited && !isSidecar(container)) {
     if (!initContainerRestartsAfter(pod, container, latest.exitCode ?? 1)) return status;
   }
   return {
@@ -190,7 +185,7 @@ function statusOf(
       ? absentStatus(pod, container, isInit, old, inputs)
       : presentStatus(pod, container, latest, old, inputs);
   const status = withStartFailure(pod, container, isInit, base, inputs);
-  if (isInit && !isRestartableInit(container)) {
+  if (isInit && !isSidecar(container)) {
     const done = status.state?.terminated?.exitCode === 0;
     return { ...status, ready: done, started: status.state?.running !== undefined };
   }

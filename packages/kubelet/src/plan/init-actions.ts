@@ -1,11 +1,13 @@
 // Init containers in order, sidecars among them. We look at them from the last to the first: earlier ones may have
 // been removed from the runtime, so the newest trace of progress is what counts.
+
 import type { Container, Pod } from '@wherry/api';
+import { isSidecar } from '@wherry/api';
 import { containerHash } from './container-hash.ts';
 import type { ContainerKill, ContainerUpdate } from './pod-actions.ts';
 import type { ProbeVerdicts } from './probe-verdicts.ts';
 import { containerResize } from './resize.ts';
-import { initContainerRestartsAfter, isRestartableInit } from './restart.ts';
+import { initContainerRestartsAfter } from './restart.ts';
 import { latestContainer, type RuntimeContainer, type RuntimePod } from './runtime-state.ts';
 
 export interface InitActions {
@@ -61,7 +63,7 @@ function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeConta
 
 function stepOf(pod: Pod, container: Container, status: RuntimeContainer, probes: ProbeVerdicts): Step {
   const name = container.name;
-  const restartable = isRestartableInit(container);
+  const restartable = isSidecar(container);
   switch (status.phase) {
     case 'created':
       return { startSelf: true, why: `init container ${name} was created but never started` };
@@ -101,7 +103,7 @@ export function computeInitActions(pod: Pod, all: RuntimePod, probes: ProbeVerdi
   for (let index = containers.length - 1; index >= 0; index--) {
     const container = containers[index];
     if (container === undefined) continue;
-    const restartable = isRestartableInit(container);
+    const restartable = isSidecar(container);
     if (laterSeen && !restartable) continue;
     const status = latestContainer(runtime, container.name);
     if (status === undefined) {

@@ -1,8 +1,9 @@
 // The conditions that the kubelet owns, with upstream's reasons and messages.
+
 import type { ContainerStatus, Pod, PodCondition } from '@wherry/api';
+import { isSidecar } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { PodPhase } from './pod-phase.ts';
-import { isRestartableInit } from './restart.ts';
 
 export interface ConditionInputs {
   readonly phase: PodPhase;
@@ -28,7 +29,7 @@ function terminalVerdict(type: string, phase: PodPhase): Verdict | undefined {
 }
 
 function sidecarOf(pod: Pod, name: string): boolean {
-  return (pod.spec?.initContainers ?? []).some((container) => container.name === name && isRestartableInit(container));
+  return (pod.spec?.initContainers ?? []).some((container) => container.name === name && isSidecar(container));
 }
 
 function containersReady(pod: Pod, inputs: ConditionInputs): Verdict {
@@ -38,7 +39,7 @@ function containersReady(pod: Pod, inputs: ConditionInputs): Verdict {
   const unknown: string[] = [];
   const unready: string[] = [];
   const wanted = [
-    ...(pod.spec?.initContainers ?? []).filter(isRestartableInit).map((container) => container.name),
+    ...(pod.spec?.initContainers ?? []).filter(isSidecar).map((container) => container.name),
     ...(pod.spec?.containers ?? []).map((container) => container.name),
   ];
   const statuses = [...inputs.init.filter((status) => sidecarOf(pod, status.name)), ...inputs.regular];
@@ -82,7 +83,7 @@ function podInitialized(pod: Pod, inputs: ConditionInputs): Verdict {
   const incomplete = containers
     .filter((container) => {
       const status = inputs.init.find((one) => one.name === container.name);
-      return isRestartableInit(container) ? status?.started !== true : status?.ready !== true;
+      return isSidecar(container) ? status?.started !== true : status?.ready !== true;
     })
     .map((container) => container.name);
   if (incomplete.length === 0) return { type, status: 'True' };

@@ -1,6 +1,8 @@
 // A pod's phase from its containers' statuses, as upstream's getPhase.
+
 import type { Container, ContainerStatus, Pod } from '@wherry/api';
-import { isRestartableInit, restartsAfterExit } from './restart.ts';
+import { isSidecar } from '@wherry/api';
+import { restartsAfterExit } from './restart.ts';
 
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
 
@@ -33,7 +35,7 @@ function tallyInit(pod: Pod, statuses: readonly ContainerStatus[]): InitTally {
     const status = statuses.find((one) => one.name === container.name);
     const state = status?.state;
     const last = status?.lastState?.terminated;
-    if (isRestartableInit(container)) {
+    if (isSidecar(container)) {
       if (state?.running !== undefined) {
         if (status?.started !== true) tally.sidecarPending++;
         tally.running++;

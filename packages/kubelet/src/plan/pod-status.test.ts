@@ -1,10 +1,9 @@
 import type { Container, Pod } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
-import type { StartFailure } from './container-status.ts';
 import { type PodStatusInputs, podStatus, refusedStatus, statusPatch } from './pod-status.ts';
 import { noVerdicts } from './probe-verdicts.ts';
-import type { RuntimeContainer, RuntimePod } from './runtime-state.ts';
+import type { RuntimeContainer, RuntimePod, StartFailure } from './runtime-state.ts';
 
 const nowMs = Date.UTC(2025, 0, 1, 12);
 const container = (name: string, more: Partial<Container> = {}): Container => ({ name, image: 'x:1', ...more });

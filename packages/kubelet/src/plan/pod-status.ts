@@ -1,16 +1,17 @@
 // The whole status of a pod, and the patch that brings the API's copy to it.
+
 import type { Container, ContainerStatus, Pod, PodStatus } from '@wherry/api';
+import { isSidecar } from '@wherry/api';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import type { Refusal } from './admission.ts';
-import { type ContainerStatuses, containerStatuses, notLocated, type StartFailure } from './container-status.ts';
+import { type ContainerStatuses, containerStatuses, notLocated } from './container-status.ts';
 import { podConditions, type Verdict } from './pod-conditions.ts';
 import { everyContainer } from './pod-containers.ts';
 import { type PodPhase, podPhase } from './pod-phase.ts';
 import type { ProbeVerdicts } from './probe-verdicts.ts';
 import { qosClass } from './qos.ts';
 import { containerResize, type PendingResize } from './resize.ts';
-import { isRestartableInit } from './restart.ts';
-import { latestContainer, type RuntimePod, readySandbox } from './runtime-state.ts';
+import { latestContainer, type RuntimePod, readySandbox, type StartFailure } from './runtime-state.ts';
 
 export interface PodStatusInputs {
   /** Scheme of container ids: `docker`, `hollow`. */
@@ -40,7 +41,7 @@ function initDone(pod: Pod, runtime: RuntimePod): boolean {
   if (begun) return true;
   return (pod.spec?.initContainers ?? []).every((container: Container) => {
     const latest = latestContainer(runtime, container.name);
-    if (isRestartableInit(container)) return latest?.phase === 'running';
+    if (isSidecar(container)) return latest?.phase === 'running';
     return latest?.phase === 'exited' && latest.exitCode === 0;
   });
 }

@@ -1,11 +1,18 @@
 // In-place resize (KEP-1287): a pod asks for other resources than it has, the node grants them when it has room, and its
 // containers get them while they run. What a pod has been granted is its allocation.
-import { amounts, type Container, type Node, type Pod, podRequests, type ResourceRequirements } from '@wherry/api';
+import {
+  amounts,
+  type Container,
+  isSidecar,
+  type Node,
+  type Pod,
+  podRequests,
+  type ResourceRequirements,
+} from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { type Claim, claimOf, shortageMessage, shortageOf } from './admission.ts';
 import { type CgroupNumbers, cgroupNumbers, isSameQuota } from './cgroup.ts';
 import { everyStatus } from './pod-containers.ts';
-import { isRestartableInit } from './restart.ts';
 import type { RuntimeContainer } from './runtime-state.ts';
 
 /** Resources by container name. */
@@ -24,7 +31,7 @@ export interface ResizeOutcome {
 }
 
 function resizable(pod: Pod): readonly Container[] {
-  return [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isRestartableInit)];
+  return [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
 }
 
 function wantedAllocation(pod: Pod): Allocation {

@@ -2,11 +2,6 @@
 import type { Container, ContainerRestartRule, Pod } from '@wherry/api';
 import { latestContainer, type RuntimePod } from './runtime-state.ts';
 
-/** A sidecar: an init container that keeps running beside the others (KEP-753). */
-export function isRestartableInit(container: Container): boolean {
-  return container.restartPolicy === 'Always';
-}
-
 export function shouldRestartOnFailure(pod: Pod): boolean {
   return pod.spec?.restartPolicy !== 'Never';
 }

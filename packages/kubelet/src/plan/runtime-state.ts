@@ -75,3 +75,10 @@ export function latestContainer(runtime: RuntimePod, name: string): RuntimeConta
 export function readySandbox(runtime: RuntimePod): RuntimeSandbox | undefined {
   return runtime.sandboxes.find((sandbox) => sandbox.ready);
 }
+
+/** Why a container could not be started; shown as its waiting state until it runs. */
+export interface StartFailure {
+  /** `ErrImagePull`, `ImagePullBackOff`, `CrashLoopBackOff`, `CreateContainerConfigError`, … */
+  readonly reason: string;
+  readonly message: string;
+}

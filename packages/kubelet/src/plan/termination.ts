@@ -1,6 +1,7 @@
 // How a pod is brought to its end: how long it may take, and who stops before whom.
+
 import type { Container, Pod, Probe } from '@wherry/api';
-import { isRestartableInit } from './restart.ts';
+import { isSidecar } from '@wherry/api';
 import type { RuntimeContainer, RuntimePod } from './runtime-state.ts';
 
 /** Whatever a preStop hook has used up, a process gets this long between SIGTERM and SIGKILL. */
@@ -28,9 +29,7 @@ export function graceAfterHookMs(graceMs: number, hookMs: number): number {
  */
 export function terminationWaves(pod: Pod | undefined, runtime: RuntimePod): readonly (readonly RuntimeContainer[])[] {
   const running = runtime.containers.filter((container) => container.phase !== 'exited');
-  const sidecars = (pod?.spec?.initContainers ?? [])
-    .filter(isRestartableInit)
-    .map((container: Container) => container.name);
+  const sidecars = (pod?.spec?.initContainers ?? []).filter(isSidecar).map((container: Container) => container.name);
   const waves: RuntimeContainer[][] = [running.filter((container) => !sidecars.includes(container.name))];
   for (const name of sidecars.toReversed()) waves.push(running.filter((container) => container.name === name));
   return waves.filter((wave) => wave.length > 0);

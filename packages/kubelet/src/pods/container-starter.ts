@@ -1,13 +1,13 @@
 // Starts one container of a pod: back-off, image, creation, start, postStart. Each way to fail has upstream's reason.
+
 import type { Container, Pod } from '@wherry/api';
 import { formatDuration } from '@wherry/formats';
 import type { ImageOutcome } from '../images/image-puller.ts';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../plan/backoff.ts';
 import { containerHash } from '../plan/container-hash.ts';
-import type { StartFailure } from '../plan/container-status.ts';
 import { ContainerConfigError } from '../plan/environment.ts';
 import { everyStatus } from '../plan/pod-containers.ts';
-import { latestContainer, type RuntimeContainer, type RuntimePod } from '../plan/runtime-state.ts';
+import { latestContainer, type RuntimeContainer, type RuntimePod, type StartFailure } from '../plan/runtime-state.ts';
 import { podGraceSeconds } from '../plan/termination.ts';
 import { RuntimeError } from '../runtime/port.ts';
 import type { HostVolumes } from '../volumes/host-volume.ts';

@@ -1,12 +1,13 @@
 // What the work on a pod needs, and what a pod's worker remembers between two looks at it.
+
 import type { Pod, Service } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import type { ImagePuller } from '../images/image-puller.ts';
 import type { PodNetwork } from '../network/pod-network.ts';
 import type { Claim } from '../plan/admission.ts';
-import type { StartFailure } from '../plan/container-status.ts';
 import type { ClusterDns, ResolverConfig } from '../plan/name-resolution.ts';
 import type { Allocation, PendingResize } from '../plan/resize.ts';
+import type { StartFailure } from '../plan/runtime-state.ts';
 import type { HttpGet } from '../probes/http-probe.ts';
 import type { ProbeManager } from '../probes/probe-manager.ts';
 import type { ContainerSpec, PodIdentity, Runtime } from '../runtime/port.ts';
@@ -147,3 +148,9 @@ export function isOver(pod: Pod): boolean {
   const phase = pod.status?.phase;
   return pod.metadata?.deletionTimestamp !== undefined || phase === 'Succeeded' || phase === 'Failed';
 }
+
+/** The part of the environment that only matters when containers run real processes. Hollow nodes replace it with stubs. */
+export type ContainerServices = Pick<
+  PodEnvironment,
+  'runtimeHandler' | 'volumes' | 'puller' | 'makeSpec' | 'httpGet' | 'resyncMs'
+>;

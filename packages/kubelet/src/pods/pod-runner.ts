@@ -1,6 +1,6 @@
 // One look at a pod that is meant to run: read, report, plan, act. Called again whenever anything may have changed.
 
-import { type Pod, resources } from '@wherry/api';
+import { isSidecar, type Pod, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
 import { exponentialBackoffMs, parseApiTime, rfc3339 } from '@wherry/formats';
 import { computePodActions, type PodActions } from '../plan/pod-actions.ts';
@@ -8,7 +8,6 @@ import { containerNamed } from '../plan/pod-containers.ts';
 import { podStatus, withReported } from '../plan/pod-status.ts';
 import { probeOf } from '../plan/probe-state.ts';
 import { memoryRefusal } from '../plan/resize.ts';
-import { isRestartableInit } from '../plan/restart.ts';
 import { type RuntimePod, readySandbox } from '../plan/runtime-state.ts';
 import { podGraceSeconds, probeGraceSeconds } from '../plan/termination.ts';
 import { VolumeError, VolumePending } from '../plan/volume-payload.ts';
@@ -238,7 +237,7 @@ async function startContainers(
     if (outcome.kind === 'failed') waits.push(outcome.retryAfterMs);
     // What comes after an init container is planned once that one has begun.
     else if (actions.startInit.includes(name)) waits.push(0);
-    if (outcome.kind === 'failed' && actions.startInit.includes(name) && !isRestartableInit(container)) break;
+    if (outcome.kind === 'failed' && actions.startInit.includes(name) && !isSidecar(container)) break;
   }
   return Math.min(...waits);
 }

@@ -1,10 +1,12 @@
 // GET /containerLogs/{namespace}/{pod}/{container}
+
 import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import type { PodDirectory } from '../pods/pod-directory.ts';
 import type { Runtime } from '../runtime/port.ts';
 import { HttpError } from './http-error.ts';
-import { findContainer, loggedContainer, type PodDirectory } from './pod-lookup.ts';
+import { findContainer, loggedContainer } from './pod-lookup.ts';
 
 function positive(query: URLSearchParams, name: string, min: number): number | undefined {
   const text = query.get(name);

@@ -11,13 +11,13 @@ import { createMetrics, Health, silentLogger, systemClock, systemRandom } from '
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { RuntimePod } from '../plan/runtime-state.ts';
+import type { PodDirectory } from '../pods/pod-directory.ts';
 import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
 import type { ExecOptions, LogOptions, Session } from '../runtime/port.ts';
 import { nodeStats } from '../stats/node-stats.ts';
 import { type TestAuthority, type TestPair, testAuthority } from '../testing/certificates.ts';
 import { SpdyTestClient, webSocketMessages } from '../testing/spdy-client.ts';
 import { KubeletServer } from './kubelet-server.ts';
-import type { PodDirectory } from './pod-lookup.ts';
 
 /** Says what it hears, in capitals on standard error, and exits with its last argument; as `head` after one message. */
 class EchoRuntime extends HollowRuntime {

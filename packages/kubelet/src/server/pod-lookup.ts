@@ -1,14 +1,10 @@
 // From the names in a URL to the container of the runtime they mean.
+
 import { type Container, isPodTerminal, type Pod } from '@wherry/api';
 import { containerNamed, everyStatus } from '../plan/pod-containers.ts';
 import type { RuntimeContainer, RuntimePod } from '../plan/runtime-state.ts';
+import type { PodDirectory } from '../pods/pod-directory.ts';
 import { HttpError } from './http-error.ts';
-
-export interface PodDirectory {
-  find(namespace: string, name: string): Pod | undefined;
-  list(): readonly Pod[];
-  runtimePod(uid: string): RuntimePod | undefined;
-}
 
 export interface FoundContainer {
   readonly pod: Pod;

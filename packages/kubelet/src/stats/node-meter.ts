@@ -1,10 +1,11 @@
 // One look at what a node, its pods and their containers use. Everything that is served about it begins here.
+
 import type { Pod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { type InterfaceCounters, type ResourceUsage, sumUsage } from '../plan/resource-usage.ts';
 import { type RuntimeContainer, type RuntimeSandbox, readySandbox } from '../plan/runtime-state.ts';
+import type { PodDirectory } from '../pods/pod-directory.ts';
 import type { Runtime } from '../runtime/port.ts';
-import type { PodDirectory } from '../server/pod-lookup.ts';
 import { CpuRates } from './cpu-rates.ts';
 import type { Machine } from './machine.ts';
 

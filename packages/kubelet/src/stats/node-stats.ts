@@ -1,10 +1,11 @@
 // What :10250 answers about the use of resources: one object for each node.
+
 import type { Clock } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import { exposition, expositionContentType, type Family } from '../plan/exposition.ts';
 import type { NodeDescription } from '../plan/node-object.ts';
+import type { PodDirectory } from '../pods/pod-directory.ts';
 import type { Runtime } from '../runtime/port.ts';
-import type { PodDirectory } from '../server/pod-lookup.ts';
 import { cadvisorMetrics } from './cadvisor-metrics.ts';
 import { DiskUsage } from './disk-usage.ts';
 import type { Machine } from './machine.ts';

@@ -9,7 +9,7 @@ import { runCommand } from '../host/commands.ts';
 import { type Kubelet, startKubelet } from '../kubelet.ts';
 import type { KubeletAdapters, KubeletConfig } from '../kubelet-config.ts';
 import { realProber } from '../probes/prober.ts';
-import { hollowProber, hollowWiring } from '../runtime/hollow/hollow-node.ts';
+import { hollowAdapters, hollowWiring } from '../runtime/hollow/hollow-node.ts';
 import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
 import type { Runtime } from '../runtime/port.ts';
 import { FakeApi } from './fake-api.ts';
@@ -67,11 +67,8 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
     client: new ApiClient(api),
     runtime: options.runtime,
     wiring: hollowWiring,
-    prober:
-      options.runtime instanceof HollowRuntime
-        ? hollowProber(options.runtime)
-        : realProber(options.runtime, systemClock),
-    isHollow: options.runtime.name === 'hollow',
+    prober: realProber(options.runtime, systemClock),
+    ...(options.runtime instanceof HollowRuntime && hollowAdapters(options.runtime, systemClock)),
     run: runCommand,
     clock: systemClock,
     random: systemRandom,

@@ -1,7 +1,7 @@
 // What the kubelet wants, in the words of Docker's create call.
+import { isIpv6 } from '@wherry/formats';
 import type { ContainerCreateOptions, MountSettings } from 'dockerode';
 import type { CgroupNumbers } from '../../plan/cgroup.ts';
-import { ipv6, kernelFamilyOf } from '../../plan/ip-family.ts';
 import type { ProcessUser } from '../../plan/process-user.ts';
 import type { ContainerSpec, Mount, SandboxSpec } from '../port.ts';
 import { containerLabels, type Ownership, sandboxLabels } from './labels.ts';
@@ -48,7 +48,7 @@ export function sandboxOptions(
 ): ContainerCreateOptions {
   const nodeNetwork = settings.anchor === undefined ? 'host' : `container:${settings.anchor}`;
   const joinsAnchor = spec.hostNetwork && settings.anchor !== undefined;
-  const hasIpv6 = spec.ips?.some((ip) => kernelFamilyOf(ip) === ipv6);
+  const hasIpv6 = spec.ips?.some(isIpv6);
   return {
     name: containerName('POD', spec),
     Image: settings.sandboxImage,

@@ -1,4 +1,9 @@
 // The other adapters of a hollow node: nothing to wire, nothing to mount, nobody to ask, containers without insides.
+
+import type { Clock } from '@wherry/daemon';
+import { ImageKeys } from '../../images/image-keys.ts';
+import { ImagePuller } from '../../images/image-puller.ts';
+import type { KubeletAdapters } from '../../kubelet-config.ts';
 import type { Wiring } from '../../network/wiring.ts';
 import { cgroupNumbers } from '../../plan/cgroup.ts';
 import { containerHash } from '../../plan/container-hash.ts';
@@ -14,6 +19,26 @@ import type { PodVolumes } from '../../volumes/pod-volumes.ts';
 import { type ContainerSpec, RuntimeError } from '../port.ts';
 import type { HollowRuntime } from './hollow-runtime.ts';
 
+export function hollowAdapters(
+  runtime: HollowRuntime,
+  clock: Clock,
+): Pick<KubeletAdapters, 'runtime' | 'wiring' | 'prober' | 'stubs'> {
+  return {
+    runtime,
+    wiring: hollowWiring,
+    prober: hollowProber(runtime),
+    stubs: (events) => ({
+      volumes: hollowVolumes,
+      puller: new ImagePuller({ runtime, references: hollowReferences, events, clock, keys: new ImageKeys(undefined) }),
+      makeSpec: (inputs) => hollowSpec(inputs, events),
+      runtimeHandler: () => Promise.resolve(undefined),
+      httpGet: hollowHttpGet,
+      // Simulated containers and volumes never change unnoticed.
+      resyncMs: Number.POSITIVE_INFINITY,
+    }),
+  };
+}
+
 export const hollowWiring: Wiring = {
   prepare: () => Promise.resolve(),
   attach: () => Promise.resolve(),
@@ -25,7 +50,7 @@ export const hollowWiring: Wiring = {
 
 const noPaths: HostVolumes = new Map();
 
-export const hollowVolumes: PodVolumes = {
+const hollowVolumes: PodVolumes = {
   setUp: () => Promise.resolve(noPaths),
   tearDown: () => Promise.resolve(),
   pods: () => Promise.resolve([]),
@@ -37,15 +62,15 @@ export const hollowVolumes: PodVolumes = {
 };
 
 /** Nothing reads ConfigMaps and Secrets, so a hollow node asks for none and needs no right to. */
-export const hollowReferences: References = {
+const hollowReferences: References = {
   configMap: () => Promise.resolve(undefined),
   secret: () => Promise.resolve(undefined),
 };
 
-export const hollowHttpGet: HttpGet = () => Promise.resolve({ status: 200, body: '' });
+const hollowHttpGet: HttpGet = () => Promise.resolve({ status: 200, body: '' });
 
 /** Answers as the pod's annotations say. */
-export function hollowProber(runtime: HollowRuntime): RunProbe {
+function hollowProber(runtime: HollowRuntime): RunProbe {
   return async (_probe, { kind, containerId }) => {
     try {
       const { behaviour, ageMs } = runtime.inspect(containerId);
@@ -74,7 +99,7 @@ const noSecurity: ContainerSpec['security'] = {
 };
 
 /** What is remembered of a container; nothing that only a process would see is worked out. */
-export function hollowSpec(inputs: ContainerInputs, events: PodEvents): Promise<ContainerSpec> {
+function hollowSpec(inputs: ContainerInputs, events: PodEvents): Promise<ContainerSpec> {
   const { pod, container } = inputs;
   for (const mistake of hollowMistakes(pod)) events.pod(pod, 'Warning', 'InvalidHollowAnnotation', mistake);
   const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
