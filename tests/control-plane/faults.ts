@@ -1,6 +1,6 @@
 import { type ApiObject, type Pod, type Resource, resources } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
-import { HollowRuntime } from '../../packages/kubelet/src/runtime/hollow/hollow-runtime.ts';
+import { HollowRuntime } from '../../packages/kubelet/src/hollow/runtime/hollow-runtime.ts';
 import type { Timeline } from '../simulation/store/world/timeline.ts';
 import type { Trace } from '../simulation/store/world/trace.ts';
 import type { User } from './load/user.ts';

@@ -1,7 +1,7 @@
 // A kubelet and its engine against a real registry on loopback.
 import Docker from 'dockerode';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { hollowWiring } from '../../packages/kubelet/src/runtime/hollow/hollow-node.ts';
+import { hollowWiring } from '../../packages/kubelet/src/hollow/adapters.ts';
 import { DockerNode } from '../../packages/kubelet/src/testing/docker-node.ts';
 import { containerOf, isReady, putPod, type TestKubelet } from '../../packages/kubelet/src/testing/test-kubelet.ts';
 import { account, startRegistry } from './registry.ts';

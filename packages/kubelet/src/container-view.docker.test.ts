@@ -7,7 +7,7 @@ import { readProgress, tarPieces } from '@wherry/images';
 import Docker from 'dockerode';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runCommand } from './host/commands.ts';
-import type { LogOptions } from './runtime/port.ts';
+import type { LogOptions } from './runtime/runtime.ts';
 import { DockerNode, removeNodeRules } from './testing/docker-node.ts';
 import { putPod, statusOf, type TestKubelet, until } from './testing/test-kubelet.ts';
 

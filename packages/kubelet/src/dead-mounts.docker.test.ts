@@ -10,7 +10,7 @@ import { runCommand } from './host/commands.ts';
 import { VolumeMeter } from './stats/volume-meter.ts';
 import { DockerNode, removeNodeRules } from './testing/docker-node.ts';
 import { isReady, podOf, putPod, until } from './testing/test-kubelet.ts';
-import { podPaths } from './volumes/paths.ts';
+import { podPaths } from './volumes/mount/paths.ts';
 
 let node: DockerNode;
 const mounted: { readonly path: string; readonly connection: number }[] = [];

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { parseThresholds } from './eviction/plan/eviction.ts';
 import { runCommand } from './host/commands.ts';
-import { parseThresholds } from './plan/eviction.ts';
 import { DockerNode, removeNodeRules } from './testing/docker-node.ts';
 import { containerOf, isReady, putPod, statusOf, until } from './testing/test-kubelet.ts';
-import { podPaths } from './volumes/paths.ts';
+import { podPaths } from './volumes/mount/paths.ts';
 
 let node: DockerNode;
 let rootDirectory: string;

@@ -8,7 +8,7 @@ import { busybox, DockerNode, removeNodeRules } from './testing/docker-node.ts';
 import { containerOf, isReady, putPod, type TestKubelet, until } from './testing/test-kubelet.ts';
 import { unpackImage } from './volumes/image-archive.ts';
 import { mountLayers } from './volumes/image-volume.ts';
-import { unmountBelow } from './volumes/mounts.ts';
+import { unmountBelow } from './volumes/mount/mounts.ts';
 
 const data = 'wherry-test/data:1';
 let node: DockerNode;

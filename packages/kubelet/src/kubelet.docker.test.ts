@@ -5,8 +5,8 @@ import { systemClock, systemRandom } from '@wherry/daemon';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runCommand } from './host/commands.ts';
 import type { DockerRuntime } from './runtime/docker/docker-runtime.ts';
-import { runtimeCases } from './runtime/runtime-cases.ts';
 import { DockerNode, busybox as image, removeNodeRules } from './testing/docker-node.ts';
+import { runtimeCases } from './testing/runtime-cases.ts';
 import {
   containerOf,
   isReady,

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { Lease, Node } from '@wherry/api';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { runCommand } from './host/commands.ts';
-import { HollowRuntime } from './runtime/hollow/hollow-runtime.ts';
 import { FakeApi } from './testing/fake-api.ts';
 import {
   containerOf,
@@ -18,7 +18,7 @@ import {
   type TestKubeletOptions,
   until,
 } from './testing/test-kubelet.ts';
-import { unmountBelow } from './volumes/mounts.ts';
+import { unmountBelow } from './volumes/mount/mounts.ts';
 
 const running: TestKubelet[] = [];
 

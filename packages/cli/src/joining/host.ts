@@ -45,7 +45,7 @@ export function checkNodeName(name: string): string {
   return name;
 }
 
-/** The kubelet's marks in the kernel (packages/kubelet/src/plan, node-ruleset.ts, node-chains.ts and node-routes.ts). */
+/** The kubelet's marks in the kernel (packages/kubelet/src/network/plan, node-ruleset.ts, node-chains.ts and node-routes.ts). */
 const NODE_TABLE = 'wherry-node';
 const NODE_CHAIN_PREFIX = 'WHERRY-NODE-';
 const ROUTE_PROTOCOL = '87';

@@ -7,7 +7,7 @@ import { testAuthority } from '../testing/certificates.ts';
 import { SigningApi } from '../testing/signing-api.ts';
 import { CertificateManager } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
-import type { KnownPair } from './pair.ts';
+import type { KnownPair } from './key-pair.ts';
 
 const template = { commonName: 'system:node:n1', organization: 'system:nodes', ipAddresses: ['10.0.0.1'] };
 const DAY_MS = 86_400_000;

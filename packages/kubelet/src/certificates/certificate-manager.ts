@@ -1,10 +1,10 @@
 import type { ApiClient } from '@wherry/client';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { type CertificateTemplate, renewAtMs } from '../plan/certificate-rotation.ts';
 import type { CertificateStore } from './certificate-store.ts';
-import { type KnownPair, readPair } from './pair.ts';
-import { requestCertificate } from './signing.ts';
+import { type KnownPair, readPair } from './key-pair.ts';
+import { type CertificateTemplate, renewAtMs } from './plan/rotation.ts';
+import { requestCertificate } from './signing-request.ts';
 
 export interface CertificateManagerOptions {
   /** For logs: `client` or `server`. */
@@ -73,7 +73,7 @@ export class CertificateManager {
 
   async #renew(signal: AbortSignal): Promise<void> {
     const { name, store, template, signerName, usages, asking, onChange, clock, random, logger } = this.#options;
-    const { newRequest } = await import('./new-pair.ts');
+    const { newRequest } = await import('./generate.ts');
     const { request, key } = await newRequest(template);
     const usable = this.#current !== undefined && this.#current.facts.notAfterMs > clock.now();
     const wish = { request, signerName, usages };

@@ -4,7 +4,7 @@ import { mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promise
 import { join } from 'node:path';
 import type { Clock } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { type KnownPair, type Pair, readPair, splitPair } from './pair.ts';
+import { type KnownPair, type Pair, readPair, splitPair } from './key-pair.ts';
 
 export class CertificateStore {
   readonly #directory: string;

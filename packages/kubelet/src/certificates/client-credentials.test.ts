@@ -118,7 +118,7 @@ it('asks again with the token when its certificate has expired', async () => {
 it('renews a certificate that a kubeconfig brought, and prefers the renewed one', async () => {
   await rm(bootstrapFile());
   const nowMs = systemClock.now();
-  const { newRequest } = await import('./new-pair.ts');
+  const { newRequest } = await import('./generate.ts');
   const template = { commonName: 'system:node:n1', organization: 'system:nodes', ipAddresses: [] };
   const { request, key } = await newRequest(template);
   // Nine tenths of its life are over.

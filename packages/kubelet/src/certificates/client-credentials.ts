@@ -12,10 +12,10 @@ import {
 } from '@wherry/client';
 import type { Clock, FaultInjector, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { dump } from 'js-yaml';
-import type { CertificateTemplate } from '../plan/certificate-rotation.ts';
 import { CertificateManager } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
-import { type KnownPair, readPair, splitPair } from './pair.ts';
+import { type KnownPair, readPair, splitPair } from './key-pair.ts';
+import type { CertificateTemplate } from './plan/rotation.ts';
 
 export interface ClientCredentialsOptions {
   readonly nodeName: string;

@@ -6,7 +6,7 @@ import { Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { testAuthority } from '../testing/certificates.ts';
 import { SigningApi } from '../testing/signing-api.ts';
-import type { Pair } from './pair.ts';
+import type { Pair } from './key-pair.ts';
 import { servingCredentials } from './serving-credentials.ts';
 
 let folder: string;

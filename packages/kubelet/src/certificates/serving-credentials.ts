@@ -4,10 +4,10 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
-import type { CertificateTemplate } from '../plan/certificate-rotation.ts';
 import { CertificateManager } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
-import { type KnownPair, type Pair, readPair } from './pair.ts';
+import { type KnownPair, type Pair, readPair } from './key-pair.ts';
+import type { CertificateTemplate } from './plan/rotation.ts';
 
 export interface ServingCredentialsOptions {
   readonly nodeName: string;
@@ -91,7 +91,7 @@ async function selfSigned(options: ServingCredentialsOptions, template: Certific
     found.facts.notAfterMs > clock.now() &&
     template.ipAddresses.every((address) => found.facts.ipAddresses.includes(address));
   if (fits) return found;
-  const { newSelfSigned } = await import('./new-pair.ts');
+  const { newSelfSigned } = await import('./generate.ts');
   const pair = await newSelfSigned(template, clock.now(), random);
   await mkdir(certificateDirectory, { recursive: true, mode: 0o700 });
   await writeFile(keyPath ?? '', pair.key, { mode: 0o600 });

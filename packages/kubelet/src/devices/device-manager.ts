@@ -4,15 +4,15 @@ import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Container, isSidecar, type Pod, quantityToNumber } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import { chooseDevices, offerDevices } from '../plan/device-allocation.ts';
-import { ContainerConfigError } from '../plan/environment.ts';
-import type { Device, Mount } from '../runtime/port.ts';
-import { realPath } from '../volumes/csi/node-paths.ts';
-import { KeyedTurns } from '../volumes/keyed-turns.ts';
+import { KeyedTurns } from '../concurrency/keyed-mutex.ts';
+import { realPath } from '../plugins/node-paths.ts';
+import { ContainerConfigError } from '../podspec/environment.ts';
+import type { Device, Mount } from '../runtime/runtime.ts';
+import { type DeviceMemory, readDeviceMemory, writeDeviceMemory } from './checkpoint.ts';
 import type { DevicePlugin } from './device-plugin.ts';
-import { type DeviceMemory, readDeviceMemory, writeDeviceMemory } from './holdings-file.ts';
 import type { ContainerAllocation, RegisterRequest } from './messages.ts';
-import { openRegistration } from './registration-door.ts';
+import { chooseDevices, offerDevices } from './plan/allocation.ts';
+import { openRegistration } from './registration-server.ts';
 
 /** What a container needs to have its devices. */
 export interface GrantedDevices {

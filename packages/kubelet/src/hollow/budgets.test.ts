@@ -1,7 +1,7 @@
 import { createMetrics, type LogFields, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { dampedLogger } from './damped-logger.ts';
-import { LimitedEvents } from './limited-events.ts';
+import { LimitedEvents } from './rate-limited-events.ts';
+import { dampedLogger } from './rate-limited-logger.ts';
 
 it('LimitedEvents lets a burst pass, then so many a second, and counts the rest', async () => {
   const clock = new VirtualClock();

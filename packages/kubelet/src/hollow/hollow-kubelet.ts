@@ -2,20 +2,20 @@
 import { isConditionTrue, milliValue, type Node, type NodeSystemInfo, quantityToNumber } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, jitter, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
-import { assemble, type Surroundings } from '../assemble.ts';
-import type { KubeletAdapters, KubeletConfig } from '../kubelet-config.ts';
-import { goArchitecture } from '../node/host-facts.ts';
-import { NodeAgent } from '../node/node-agent.ts';
+import { assemble, type Surroundings } from '../assembly/assemble.ts';
+import type { Gate } from '../concurrency/semaphore.ts';
+import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
+import { shownConfiguration } from '../config/plan/configz.ts';
+import { goArchitecture } from '../host/machine-info.ts';
+import { podCidrsOf } from '../network/plan/node-routes.ts';
 import { keepNodeLease } from '../node/node-lease.ts';
-import type { HollowDefaults } from '../plan/hollow-behaviour.ts';
-import type { NodeDescription } from '../plan/node-object.ts';
-import { podCidrsOf } from '../plan/node-routes.ts';
-import { shownConfiguration } from '../plan/shown-configuration.ts';
-import type { Gate } from '../runtime/gate.ts';
-import { hollowAdapters } from '../runtime/hollow/hollow-node.ts';
-import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
+import { NodeAgent } from '../node/node-status-manager.ts';
+import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { ServedNode } from '../server/kubelet-server.ts';
 import { nodeStats } from '../stats/node-stats.ts';
+import { hollowAdapters } from './adapters.ts';
+import type { HollowDefaults } from './plan/behaviour.ts';
+import { HollowRuntime } from './runtime/hollow-runtime.ts';
 
 export interface HollowKubeletOptions {
   readonly config: KubeletConfig;

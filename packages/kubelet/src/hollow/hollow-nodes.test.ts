@@ -2,7 +2,7 @@ import type { Lease, Node } from '@wherry/api';
 import type { Transport } from '@wherry/client';
 import { createMetrics, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { systemInfo } from '../node/host-facts.ts';
+import { systemInfo } from '../host/machine-info.ts';
 import { FakeApi } from '../testing/fake-api.ts';
 import { containerOf, isReady, podOf, putPod, statusOf, until } from '../testing/test-kubelet.ts';
 import { type HollowNodes, type HollowNodesConfig, startHollowNodes } from './hollow-nodes.ts';

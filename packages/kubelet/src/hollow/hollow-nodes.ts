@@ -3,20 +3,20 @@
 import { type Node, type NodeSystemInfo, resources, type Taint } from '@wherry/api';
 import { ApiClient, EventRecorder, InformerFactory, type Transport } from '@wherry/client';
 import { type Clock, Health, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
-import type { KubeletConfig } from '../kubelet-config.ts';
-import { hollowAddress } from '../plan/hollow-address.ts';
-import type { HollowDefaults } from '../plan/hollow-behaviour.ts';
+import { Gate } from '../concurrency/semaphore.ts';
+import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { RunningCounts } from '../pods/running-counts.ts';
 import { StatusManager } from '../pods/status-manager.ts';
-import { Gate } from '../runtime/gate.ts';
 import type { ServedNode } from '../server/kubelet-server.ts';
-import { actAsNode } from './act-as-node.ts';
 import { boundedTransport } from './bounded-transport.ts';
-import { dampedLogger } from './damped-logger.ts';
 import { type HollowKubelet, startHollowKubelet } from './hollow-kubelet.ts';
-import { type EventBudget, LimitedEvents } from './limited-events.ts';
+import { actAsNode } from './impersonation.ts';
+import { hollowAddress } from './plan/address.ts';
+import type { HollowDefaults } from './plan/behaviour.ts';
 import { podProjection } from './pod-projection.ts';
 import { PodsByNode, podIndexers } from './pods-by-node.ts';
+import { type EventBudget, LimitedEvents } from './rate-limited-events.ts';
+import { dampedLogger } from './rate-limited-logger.ts';
 
 export interface HollowNodesConfig {
   readonly count: number;

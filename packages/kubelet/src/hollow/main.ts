@@ -4,13 +4,13 @@ import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { ApiClient, DelegatedAccess, loadKubeconfig, undiciTransport } from '@wherry/client';
 import { type FlagValues, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
-import { systemInfo } from '../node/host-facts.ts';
-import { hollowAddress } from '../plan/hollow-address.ts';
-import { parseLabels, parseTaint } from '../plan/node-flags.ts';
+import { parseLabels, parseTaint } from '../config/plan/node-flags.ts';
+import { systemInfo } from '../host/machine-info.ts';
 import { accessAges } from '../server/authorize.ts';
 import { KubeletServer } from '../server/kubelet-server.ts';
 import { hollowFlags } from './flags.ts';
 import { type HollowNodesConfig, startHollowNodes } from './hollow-nodes.ts';
+import { hollowAddress } from './plan/address.ts';
 import { certificatesByAddress } from './serving-certificates.ts';
 
 type Flags = FlagValues<typeof hollowFlags>;

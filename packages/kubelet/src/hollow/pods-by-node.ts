@@ -1,7 +1,7 @@
 // One watch on the pods of all nodes, dealt out: each node sees its own, as if it had an informer to itself.
 import type { Pod } from '@wherry/api';
 import type { Change, IndexFunction, Informer } from '@wherry/client';
-import type { PodSource } from '../pods/pod-source.ts';
+import type { PodSource } from '../apiclient/pod-source.ts';
 
 type Handler = (change: Change<Pod>) => void;
 

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import type { Pod, Secret } from '@wherry/api';
 import { VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type ImageFacts, type RegistryAuth, type Runtime, RuntimeError } from '../runtime/port.ts';
-import { ImageKeys } from './image-keys.ts';
+import { type ImageFacts, type RegistryAuth, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { ImagePuller } from './image-puller.ts';
+import { ImageKeys } from './pull-records.ts';
 
 const own = 'registry.test/private:1';
 const open = 'registry.test/open:1';

@@ -4,15 +4,15 @@
 import type { Pod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
-import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../plan/backoff.ts';
-import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from '../plan/image-reference.ts';
-import { credentialsIn, lookUp, serverAddress } from '../plan/keyring.ts';
-import type { StartFailure } from '../plan/runtime-state.ts';
-import type { EventType, PodEvents } from '../pods/pod-events.ts';
-import type { References } from '../pods/references.ts';
-import { Gate } from '../runtime/gate.ts';
-import type { ImageFacts, PodIdentity, RegistryAuth, Runtime } from '../runtime/port.ts';
-import { type ImageKeys, keysOf } from './image-keys.ts';
+import type { References } from '../apiclient/object-cache.ts';
+import type { EventType, PodEvents } from '../apiclient/pod-events.ts';
+import { Gate } from '../concurrency/semaphore.ts';
+import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/backoff.ts';
+import type { StartFailure } from '../runtime/plan/runtime-state.ts';
+import type { ImageFacts, PodIdentity, RegistryAuth, Runtime } from '../runtime/runtime.ts';
+import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from './plan/image-reference.ts';
+import { credentialsIn, lookUp, serverAddress } from './plan/keyring.ts';
+import { type ImageKeys, keysOf } from './pull-records.ts';
 
 /** An image that something of a pod needs. */
 export interface ImageWish {

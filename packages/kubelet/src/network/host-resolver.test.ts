@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { formatResolvConf, podResolver } from '../plan/name-resolution.ts';
 import { readHostResolver } from './host-resolver.ts';
+import { formatResolvConf, podResolver } from './plan/dns.ts';
 
 const stub = 'nameserver 127.0.0.53\noptions edns0\nsearch lan\n';
 const uplinks = 'nameserver 192.0.2.1\nnameserver fe80::1%2\nsearch lan\n';

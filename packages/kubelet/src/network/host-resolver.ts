@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { parseResolvConf, type ResolverConfig } from '../plan/name-resolution.ts';
+import { parseResolvConf, type ResolverConfig } from './plan/dns.ts';
 
 /** The servers that systemd-resolved itself asks; kubeadm points the kubelet there. */
 const uplinksFile = '/run/systemd/resolve/resolv.conf';

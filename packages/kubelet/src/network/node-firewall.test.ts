@@ -1,7 +1,7 @@
 import { silentLogger } from '@wherry/daemon';
 import { expect, it, vi } from 'vitest';
-import type { HostPort } from '../plan/node-ruleset.ts';
 import { NodeFirewall } from './node-firewall.ts';
+import type { HostPort } from './plan/node-ruleset.ts';
 
 const port: HostPort = { protocol: 'udp', hostIp: '', hostPort: 8125, podIp: '10.244.0.2', containerPort: 1 };
 const rules = (...hostPorts: HostPort[]) => [{ podCidr: '10.244.0.0/24', cluster: [], hostPorts }];

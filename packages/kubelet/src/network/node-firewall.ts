@@ -11,8 +11,8 @@ import {
   removeIptablesChains,
   removeNftTables,
 } from '@wherry/daemon';
-import { ipv4, ipv6, type KernelFamily, kernelFamilyOf } from '../plan/ip-family.ts';
-import { nodeChainPrefix, nodeChains, sampleNodeChains } from '../plan/node-chains.ts';
+import { ipv4, ipv6, type KernelFamily, kernelFamilyOf } from './plan/ip-family.ts';
+import { nodeChainPrefix, nodeChains, sampleNodeChains } from './plan/node-chains.ts';
 import {
   changedUdpPorts,
   type HostPort,
@@ -22,7 +22,7 @@ import {
   nodeRuleset,
   nodeTable,
   sampleNodeRuleset,
-} from '../plan/node-ruleset.ts';
+} from './plan/node-ruleset.ts';
 
 type Backend =
   | { readonly kind: 'nftables'; readonly noHostPorts?: string }

@@ -1,9 +1,9 @@
 import type { Node, Pod } from '@wherry/api';
 import { expect, it } from 'vitest';
-import type { NodeRoute } from '../plan/node-routes.ts';
-import type { NodeRules } from '../plan/node-ruleset.ts';
+import { PeerRouteError, type Wiring } from './network-plugin.ts';
+import type { NodeRoute } from './plan/node-routes.ts';
+import type { NodeRules } from './plan/node-ruleset.ts';
 import { PodNetwork } from './pod-network.ts';
-import { PeerRouteError, type Wiring } from './wiring.ts';
 
 const node = (name: string, podCIDR: string, address: string): Node => ({
   metadata: { name },

@@ -2,12 +2,12 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import type { Node, Pod } from '@wherry/api';
-import { kernelFamilyOf } from '../plan/ip-family.ts';
-import { nextAddresses, type PodRange, podRange } from '../plan/ipam.ts';
-import { routesToNodes } from '../plan/node-routes.ts';
-import type { HostPort, NodeRules } from '../plan/node-ruleset.ts';
-import type { RuntimePod, RuntimeSandbox } from '../plan/runtime-state.ts';
-import { PeerRouteError, type WiredSandbox, type Wiring } from './wiring.ts';
+import type { RuntimePod, RuntimeSandbox } from '../runtime/plan/runtime-state.ts';
+import { PeerRouteError, type WiredSandbox, type Wiring } from './network-plugin.ts';
+import { kernelFamilyOf } from './plan/ip-family.ts';
+import { nextAddresses, type PodRange, podRange } from './plan/ipam.ts';
+import { routesToNodes } from './plan/node-routes.ts';
+import type { HostPort, NodeRules } from './plan/node-ruleset.ts';
 
 /** A pod cannot have an address now. */
 export class NetworkError extends Error {

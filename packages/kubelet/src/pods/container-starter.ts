@@ -2,20 +2,25 @@
 
 import type { Container, Pod } from '@wherry/api';
 import { formatDuration } from '@wherry/formats';
+import { podDescription } from '../apiclient/pod-events.ts';
 import type { ImageOutcome } from '../images/image-puller.ts';
-import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../plan/backoff.ts';
-import { containerHash } from '../plan/container-hash.ts';
-import { ContainerConfigError } from '../plan/environment.ts';
-import { everyStatus } from '../plan/pod-containers.ts';
-import { latestContainer, type RuntimeContainer, type RuntimePod, type StartFailure } from '../plan/runtime-state.ts';
-import { podGraceSeconds } from '../plan/termination.ts';
-import { RuntimeError } from '../runtime/port.ts';
-import type { HostVolumes } from '../volumes/host-volume.ts';
+import { containerHash } from '../podspec/container-hash.ts';
+import { ContainerConfigError } from '../podspec/environment.ts';
+import { everyStatus } from '../podspec/pod-containers.ts';
+import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/backoff.ts';
+import {
+  latestContainer,
+  type RuntimeContainer,
+  type RuntimePod,
+  type StartFailure,
+} from '../runtime/plan/runtime-state.ts';
+import { RuntimeError } from '../runtime/runtime.ts';
+import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { ContainerInputs } from './container-spec.ts';
 import { type ImageVolumesOutcome, withImageVolumes } from './image-volumes.ts';
 import { runHook } from './lifecycle-hooks.ts';
+import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
-import { podDescription } from './pod-events.ts';
 import { killContainer } from './pod-termination.ts';
 
 export interface StartInputs {

@@ -1,7 +1,7 @@
 // Volumes whose files are an image's: brought to the node when the first container that mounts one is about to start.
 import type { Container, Pod } from '@wherry/api';
 import type { ImageOutcome } from '../images/image-puller.ts';
-import type { HostVolumes } from '../volumes/host-volume.ts';
+import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 
 export type ImageVolumesOutcome =

@@ -1,11 +1,11 @@
 import type { LifecycleHandler } from '@wherry/api';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import type { HttpRequest } from '../plan/http-request.ts';
+import { podEvents } from '../apiclient/pod-events.ts';
 import { plainAnswerToTls } from '../probes/http-probe.ts';
-import type { Runtime } from '../runtime/port.ts';
+import type { HttpRequest } from '../probes/plan/http-request.ts';
+import type { Runtime } from '../runtime/runtime.ts';
 import { runHook } from './lifecycle-hooks.ts';
-import { podEvents } from './pod-events.ts';
 
 const port = 8080;
 const container = { name: 'c', ports: [{ name: 'web', containerPort: port }] };

@@ -2,11 +2,11 @@
 import { type Container, type HTTPGetAction, type LifecycleHandler, type Pod, quote } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
-import { httpRequest, withoutHeader } from '../plan/http-request.ts';
+import { type PodEvents, podDescription } from '../apiclient/pod-events.ts';
+import { withDeadline } from '../concurrency/deadline.ts';
 import { type HttpGet, plainAnswerToTls } from '../probes/http-probe.ts';
-import type { Runtime } from '../runtime/port.ts';
-import { withDeadline } from './deadline.ts';
-import { type PodEvents, podDescription } from './pod-events.ts';
+import { httpRequest, withoutHeader } from '../probes/plan/http-request.ts';
+import type { Runtime } from '../runtime/runtime.ts';
 
 export interface HookTarget {
   readonly pod: Pod;

@@ -2,9 +2,9 @@
 import { type Node, type Pod, resources } from '@wherry/api';
 import { type ApiClient, runWorkers, WorkQueue } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import { isMirrorPod } from '../plan/pod-kind.ts';
-import { isMirrorOf, mirrorOf } from '../plan/static-pod.ts';
-import type { PodSource } from './pod-source.ts';
+import type { PodSource } from '../apiclient/pod-source.ts';
+import { isMirrorPod } from '../podspec/pod-kind.ts';
+import { isMirrorOf, mirrorOf } from './plan/static-pod.ts';
 import type { StaticPods } from './static-pods.ts';
 
 export interface MirrorPodsOptions {

@@ -1,6 +1,6 @@
 // Asks whether the node takes a pod; the answer itself is a plan.
 import type { Node, Pod } from '@wherry/api';
-import { admissionRefusal, type Claim, claimOf, type Refusal } from '../plan/admission.ts';
+import { admissionRefusal, type Claim, claimOf, type Refusal } from './plan/admission.ts';
 
 export interface PodAdmissionOptions {
   /** As last seen. */

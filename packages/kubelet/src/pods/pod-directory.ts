@@ -1,5 +1,5 @@
 import type { Pod } from '@wherry/api';
-import type { RuntimePod } from '../plan/runtime-state.ts';
+import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 
 /** Read access to the node's pods, for the kubelet's server and statistics. */
 export interface PodDirectory {

@@ -2,21 +2,21 @@
 
 import type { Pod, Service } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
+import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { ImagePuller } from '../images/image-puller.ts';
+import type { ClusterDns, ResolverConfig } from '../network/plan/dns.ts';
 import type { PodNetwork } from '../network/pod-network.ts';
-import type { Claim } from '../plan/admission.ts';
-import type { ClusterDns, ResolverConfig } from '../plan/name-resolution.ts';
-import type { Allocation, PendingResize } from '../plan/resize.ts';
-import type { StartFailure } from '../plan/runtime-state.ts';
 import type { HttpGet } from '../probes/http-probe.ts';
 import type { ProbeManager } from '../probes/probe-manager.ts';
-import type { ContainerSpec, PodIdentity, Runtime } from '../runtime/port.ts';
-import type { HostVolumes } from '../volumes/host-volume.ts';
+import type { StartFailure } from '../runtime/plan/runtime-state.ts';
+import type { ContainerSpec, PodIdentity, Runtime } from '../runtime/runtime.ts';
+import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodVolumes } from '../volumes/pod-volumes.ts';
 import type { ContainerInputs, NodePlace } from './container-spec.ts';
+import type { Claim } from './plan/admission.ts';
+import type { Allocation, PendingResize } from './plan/resize.ts';
+import type { RuntimeCache } from './pleg.ts';
 import type { PodAdmission } from './pod-admission.ts';
-import type { PodEvents } from './pod-events.ts';
-import type { RuntimeCache } from './runtime-cache.ts';
 import type { RuntimeHandlerOf } from './runtime-handlers.ts';
 import type { StatusManager } from './status-manager.ts';
 

@@ -1,7 +1,7 @@
 // Hooks, restarts and the end of a pod, on a virtual clock.
 import { systemRandom, VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
+import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { containerOf, type PodWish, podOf, putPod, startTestKubelet, statusOf } from '../testing/test-kubelet.ts';
 
 async function run(wish: Omit<PodWish, 'name'>) {

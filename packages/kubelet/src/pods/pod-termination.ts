@@ -2,11 +2,11 @@
 import { type Container, isPodTerminal, labelSelectorMatches, type Pod } from '@wherry/api';
 import { type Clock, pause } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
-import { containerNamed } from '../plan/pod-containers.ts';
-import { podStatus, withReported } from '../plan/pod-status.ts';
-import type { RuntimePod } from '../plan/runtime-state.ts';
-import { drainDelayMs, graceAfterHookMs, podGraceSeconds, terminationWaves } from '../plan/termination.ts';
+import { containerNamed } from '../podspec/pod-containers.ts';
+import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { runHook } from './lifecycle-hooks.ts';
+import { podStatus, withReported } from './plan/pod-status.ts';
+import { drainDelayMs, graceAfterHookMs, podGraceSeconds, terminationWaves } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { withTerminationMessages } from './termination-messages.ts';
 

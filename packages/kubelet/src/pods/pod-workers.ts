@@ -3,15 +3,13 @@
 import type { Pod } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
-import { isStaticPod } from '../plan/pod-kind.ts';
-import type { RuntimePod } from '../plan/runtime-state.ts';
-import type { PodIdentity } from '../runtime/port.ts';
-import { removeLeftVolumes } from './left-volumes.ts';
-import { NodeRoom } from './node-room.ts';
+import type { PodSource } from '../apiclient/pod-source.ts';
+import { isStaticPod } from '../podspec/pod-kind.ts';
+import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
+import type { PodIdentity } from '../runtime/runtime.ts';
+import { NodeRoom } from './allocation-manager.ts';
+import { removeLeftVolumes } from './orphaned-volumes.ts';
 import { isOver, newPodState, type PodEnvironment, type PodState, type PodVerdict } from './pod-environment.ts';
-import { PodMailboxes } from './pod-mailboxes.ts';
-import { syncPod } from './pod-runner.ts';
-import type { PodSource } from './pod-source.ts';
 import {
   currentGraceMs,
   endPod,
@@ -21,6 +19,8 @@ import {
   reportEnding,
 } from './pod-termination.ts';
 import type { StaticPods } from './static-pods.ts';
+import { syncPod } from './sync-pod.ts';
+import { PodMailboxes } from './sync-queue.ts';
 
 export interface PodWorkersOptions {
   readonly pods: PodSource;

@@ -1,6 +1,6 @@
 // kubelet_running_pods and kubelet_running_containers, counted by difference: one process may have thousands of pods.
 import type { Metrics } from '@wherry/daemon';
-import type { ContainerPhase, RuntimePod } from '../plan/runtime-state.ts';
+import type { ContainerPhase, RuntimePod } from '../runtime/plan/runtime-state.ts';
 
 export class RunningCounts {
   readonly #pods: ReturnType<Metrics['gauge']>;

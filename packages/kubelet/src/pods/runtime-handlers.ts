@@ -2,7 +2,7 @@
 import { type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import { ObjectCache } from './references.ts';
+import { ObjectCache } from '../apiclient/object-cache.ts';
 
 /** undefined: the engine's default. @throws Error when there is no such class */
 export type RuntimeHandlerOf = (pod: Pod) => Promise<string | undefined>;

@@ -1,6 +1,7 @@
 // A pod's sandbox: the namespaces its containers share, with addresses and the files that name resolution reads.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import type { Pod } from '@wherry/api';
+import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import {
   fittingResolver,
   formatResolvConf,
@@ -8,12 +9,11 @@ import {
   podHostname,
   podHostsFile,
   podResolver,
-} from '../plan/name-resolution.ts';
-import { podCgroup } from '../plan/pod-cgroup.ts';
-import { normalSysctl } from '../plan/sysctls.ts';
-import { podGraceSeconds } from '../plan/termination.ts';
-import type { PodIdentity, SandboxSpec } from '../runtime/port.ts';
-import { podPaths } from '../volumes/paths.ts';
+} from '../network/plan/dns.ts';
+import { normalSysctl } from '../podspec/sysctls.ts';
+import type { PodIdentity, SandboxSpec } from '../runtime/runtime.ts';
+import { podPaths } from '../volumes/mount/paths.ts';
+import { podGraceSeconds } from './plan/termination.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 
 /** One that runs or is about to: containers can be created for it meanwhile. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Pod } from '@wherry/api';
 import { readYaml } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import { staticPod } from '../plan/static-pod.ts';
+import { staticPod } from './plan/static-pod.ts';
 
 export interface StaticPodsOptions {
   /** Need not exist yet. */

@@ -3,8 +3,8 @@
 import { isConflict, isNotFound, isPodTerminal, type Pod, type PodStatus, resources } from '@wherry/api';
 import { type ApiClient, runWorkers, WorkQueue } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
-import { statusPatch } from '../plan/pod-status.ts';
-import type { PodSource } from './pod-source.ts';
+import type { PodSource } from '../apiclient/pod-source.ts';
+import { statusPatch } from './plan/pod-status.ts';
 
 export interface StatusManagerOptions {
   /** Writes in the name of a node. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
-import { podPaths } from '../volumes/paths.ts';
+import { podPaths } from '../volumes/mount/paths.ts';
 import { newPodState } from './pod-environment.ts';
 import { withTerminationMessages } from './termination-messages.ts';
 

@@ -1,10 +1,10 @@
 // A container's last words: the file it may have written, or the end of its log if it failed without.
 import { open } from 'node:fs/promises';
 import type { Container } from '@wherry/api';
-import { containerNamed, everyContainer } from '../plan/pod-containers.ts';
-import type { RuntimeContainer, RuntimePod } from '../plan/runtime-state.ts';
-import type { Runtime } from '../runtime/port.ts';
-import { podPaths } from '../volumes/paths.ts';
+import { containerNamed, everyContainer } from '../podspec/pod-containers.ts';
+import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
+import type { Runtime } from '../runtime/runtime.ts';
+import { podPaths } from '../volumes/mount/paths.ts';
 import type { PodState } from './pod-environment.ts';
 
 /** Upstream's limits. */

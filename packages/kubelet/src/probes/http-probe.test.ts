@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Runtime } from '../runtime/port.ts';
+import type { Runtime } from '../runtime/runtime.ts';
 import { realProber } from './prober.ts';
 
 /** Probes a server of this test. @returns kind and text of the result, without the request's URL */

@@ -5,8 +5,8 @@ import { addAbortSignal } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { quote } from '@wherry/api';
 import { formatHostPort } from '@wherry/formats';
-import { type HttpRequest, redirected, requestText, requestUrl } from '../plan/http-request.ts';
 import { MalformedResponse, type ResponseHead, ResponseReader } from './http-response.ts';
+import { type HttpRequest, redirected, requestText, requestUrl } from './plan/http-request.ts';
 
 export interface HttpAnswer {
   readonly status: number;

@@ -1,8 +1,10 @@
 // One loop for each probe of each running container, and the verdicts they have come to.
 import type { Container, Pod, Probe } from '@wherry/api';
 import { type Clock, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
-import type { Family } from '../plan/exposition.ts';
-import { everyStatus } from '../plan/pod-containers.ts';
+import type { PodEvents } from '../apiclient/pod-events.ts';
+import { everyStatus } from '../podspec/pod-containers.ts';
+import type { Family } from '../prometheus/exposition.ts';
+import { latestContainer, type RuntimeContainer, type RuntimePod } from '../runtime/plan/runtime-state.ts';
 import {
   firstProbeDelayMs,
   initialProbeState,
@@ -13,10 +15,8 @@ import {
   type ProbeTiming,
   probeOf,
   probeTiming,
-} from '../plan/probe-state.ts';
-import type { ProbeKind, ProbeVerdict, ProbeVerdicts } from '../plan/probe-verdicts.ts';
-import { latestContainer, type RuntimeContainer, type RuntimePod } from '../plan/runtime-state.ts';
-import type { PodEvents } from '../pods/pod-events.ts';
+} from './plan/probe-state.ts';
+import type { ProbeKind, ProbeVerdict, ProbeVerdicts } from './plan/probe-status.ts';
 import type { RunProbe } from './prober.ts';
 
 export interface ProbeManagerOptions {

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import type { Probe } from '@wherry/api';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, describe, expect, it } from 'vitest';
-import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
+import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { testAuthority } from '../testing/certificates.ts';
 import { realProber } from './prober.ts';
 

@@ -3,14 +3,14 @@ import { connect } from 'node:net';
 import type { Container, Probe } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
-import { expandAll } from '../plan/expand.ts';
-import { httpRequest, portNumber } from '../plan/http-request.ts';
-import { type ProbeResult, probeTiming } from '../plan/probe-state.ts';
-import type { ProbeKind } from '../plan/probe-verdicts.ts';
-import { DeadlineExceeded, withDeadline } from '../pods/deadline.ts';
-import { type Runtime, RuntimeError } from '../runtime/port.ts';
+import { DeadlineExceeded, withDeadline } from '../concurrency/deadline.ts';
+import { expandAll } from '../podspec/expand.ts';
+import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { checkHealth, servingNames } from './grpc-probe.ts';
 import { connectionMessage, type HttpAnswer, httpGet } from './http-probe.ts';
+import { httpRequest, portNumber } from './plan/http-request.ts';
+import { type ProbeResult, probeTiming } from './plan/probe-state.ts';
+import type { ProbeKind } from './plan/probe-status.ts';
 
 export interface ProbeTarget {
   readonly kind: ProbeKind;

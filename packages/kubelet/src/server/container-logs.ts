@@ -4,7 +4,7 @@ import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { PodDirectory } from '../pods/pod-directory.ts';
-import type { Runtime } from '../runtime/port.ts';
+import type { Runtime } from '../runtime/runtime.ts';
 import { HttpError } from './http-error.ts';
 import { findContainer, loggedContainer } from './pod-lookup.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { emptyRuntimePod } from '../plan/runtime-state.ts';
+import { emptyRuntimePod } from '../runtime/plan/runtime-state.ts';
 import { loggedContainer } from './pod-lookup.ts';
 
 const terminated = { name: 'c', state: { terminated: { exitCode: 137 } } };

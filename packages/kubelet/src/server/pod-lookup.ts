@@ -1,9 +1,9 @@
 // From the names in a URL to the container of the runtime they mean.
 
 import { type Container, isPodTerminal, type Pod } from '@wherry/api';
-import { containerNamed, everyStatus } from '../plan/pod-containers.ts';
-import type { RuntimeContainer, RuntimePod } from '../plan/runtime-state.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
+import { containerNamed, everyStatus } from '../podspec/pod-containers.ts';
+import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { HttpError } from './http-error.ts';
 
 export interface FoundContainer {

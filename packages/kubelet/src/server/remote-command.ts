@@ -1,7 +1,7 @@
 // exec and attach: a session of the runtime, carried to a client. How streams are told apart is the client's protocol:
 // a number before each message (command-channels.ts) or a stream each (command-spdy.ts).
 import type { Status } from '@wherry/api';
-import { RuntimeError, type Session } from '../runtime/port.ts';
+import { RuntimeError, type Session } from '../runtime/runtime.ts';
 
 export interface RemoteStreams {
   readonly stdin: boolean;

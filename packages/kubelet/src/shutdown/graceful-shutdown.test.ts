@@ -1,7 +1,7 @@
 import type { Node } from '@wherry/api';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, expect, it } from 'vitest';
-import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
+import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { isReady, putPod, startTestKubelet, statusOf, type TestKubelet, until } from '../testing/test-kubelet.ts';
 import type { Machine } from './graceful-shutdown.ts';
 

@@ -2,7 +2,7 @@
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import type { PodVerdict } from '../pods/pod-environment.ts';
 import type { PodWorkers } from '../pods/pod-workers.ts';
-import { type ShutdownGrace, shutdownWaves } from './shutdown-order.ts';
+import { type ShutdownGrace, shutdownWaves } from './plan/shutdown-order.ts';
 
 /** The machine, as far as it tells and can be asked to wait. */
 export interface Machine {

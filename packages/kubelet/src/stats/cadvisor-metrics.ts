@@ -1,12 +1,12 @@
 // GET /metrics/cadvisor: the names that dashboards and rules of Prometheus ask for, as far as we have the figure.
 
 import type { Pod } from '@wherry/api';
-import type { Family, Sample } from '../plan/exposition.ts';
-import { podGroup } from '../plan/pod-cgroup.ts';
-import { qosClass } from '../plan/qos.ts';
-import type { InterfaceCounters, MemoryUsage } from '../plan/resource-usage.ts';
-import { readySandbox } from '../plan/runtime-state.ts';
+import { podGroup } from '../cgroups/plan/pod-cgroup.ts';
+import type { InterfaceCounters, MemoryUsage } from '../cgroups/plan/resource-usage.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
+import { qosClass } from '../podspec/qos.ts';
+import type { Family, Sample } from '../prometheus/exposition.ts';
+import { readySandbox } from '../runtime/plan/runtime-state.ts';
 import type { Measured, MeasuredNode, MeasuredPod } from './node-meter.ts';
 
 const nanosPerSecond = 1e9;

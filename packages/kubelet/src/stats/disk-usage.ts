@@ -2,7 +2,7 @@
 import { lstat, opendir, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Clock, pause } from '@wherry/daemon';
-import { Gate } from '../runtime/gate.ts';
+import { Gate } from '../concurrency/semaphore.ts';
 
 export interface DiskUse {
   readonly bytes: number;

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import type { Clock } from '@wherry/daemon';
-import { type InterfaceCounters, interfaceCounters, type ResourceUsage } from '../plan/resource-usage.ts';
-import { ControlGroups } from '../runtime/docker/control-groups.ts';
+import { ControlGroups } from '../cgroups/cgroup-files.ts';
+import { type InterfaceCounters, interfaceCounters, type ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 
 export interface Machine {
   /** Of everything that runs on it, or in this container if it is one. */

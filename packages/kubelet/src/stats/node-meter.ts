@@ -2,10 +2,10 @@
 
 import type { Pod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { type InterfaceCounters, type ResourceUsage, sumUsage } from '../plan/resource-usage.ts';
-import { type RuntimeContainer, type RuntimeSandbox, readySandbox } from '../plan/runtime-state.ts';
+import { type InterfaceCounters, type ResourceUsage, sumUsage } from '../cgroups/plan/resource-usage.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
-import type { Runtime } from '../runtime/port.ts';
+import { type RuntimeContainer, type RuntimeSandbox, readySandbox } from '../runtime/plan/runtime-state.ts';
+import type { Runtime } from '../runtime/runtime.ts';
 import { CpuRates } from './cpu-rates.ts';
 import type { Machine } from './machine.ts';
 

@@ -1,10 +1,10 @@
 import type { Pod } from '@wherry/api';
 import { seededRandom, VirtualClock } from '@wherry/daemon';
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { ResourceUsage } from '../cgroups/plan/resource-usage.ts';
+import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { runCommand } from '../host/commands.ts';
-import type { ResourceUsage } from '../plan/resource-usage.ts';
-import type { RuntimeContainer } from '../plan/runtime-state.ts';
-import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
+import type { RuntimeContainer } from '../runtime/plan/runtime-state.ts';
 import type { Machine } from './machine.ts';
 import { NodeMeter } from './node-meter.ts';
 import { nodeStats } from './node-stats.ts';

@@ -2,10 +2,10 @@
 
 import type { Clock } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
-import { exposition, expositionContentType, type Family } from '../plan/exposition.ts';
-import type { NodeDescription } from '../plan/node-object.ts';
+import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
-import type { Runtime } from '../runtime/port.ts';
+import { exposition, expositionContentType, type Family } from '../prometheus/exposition.ts';
+import type { Runtime } from '../runtime/runtime.ts';
 import { cadvisorMetrics } from './cadvisor-metrics.ts';
 import { DiskUsage } from './disk-usage.ts';
 import type { Machine } from './machine.ts';

@@ -1,10 +1,10 @@
 // What one pod has written to the disk: its containers' layers and logs, and its volumes.
 import { dirname } from 'node:path';
 import type { Clock } from '@wherry/daemon';
-import type { PodUsage } from '../plan/eviction.ts';
-import type { Runtime } from '../runtime/port.ts';
-import type { HostVolumes } from '../volumes/host-volume.ts';
-import { volumePlaces } from '../volumes/volume-places.ts';
+import type { PodUsage } from '../eviction/plan/eviction.ts';
+import type { Runtime } from '../runtime/runtime.ts';
+import type { HostVolumes } from '../volumes/mount/host-volume.ts';
+import { volumePlaces } from '../volumes/volume-directories.ts';
 import { type DiskUsage, type DiskUse, type FileSystem, soon } from './disk-usage.ts';
 import type { MeasuredContainer, MeasuredPod } from './node-meter.ts';
 import type { VolumeMeter } from './volume-meter.ts';

@@ -1,5 +1,5 @@
 // GET /metrics/resource: what autoscalers and `kubectl top` live on. Names, labels and units are upstream's stable ones.
-import type { Family, Sample } from '../plan/exposition.ts';
+import type { Family, Sample } from '../prometheus/exposition.ts';
 import type { Measured, MeasuredContainer, MeasuredNode } from './node-meter.ts';
 
 const nanosPerSecond = 1e9;

@@ -1,8 +1,8 @@
 // GET /stats/summary, in upstream's shape (stats/v1alpha1).
 import { claimNameOf } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
-import { measure } from '../node/host-facts.ts';
-import type { InterfaceCounters } from '../plan/resource-usage.ts';
+import type { InterfaceCounters } from '../cgroups/plan/resource-usage.ts';
+import { measure } from '../host/machine-info.ts';
 import { type DiskUse, type FileSystem, fileSystemOf, ifThere } from './disk-usage.ts';
 import type { Measured, MeasuredContainer, MeasuredNode, MeasuredPod } from './node-meter.ts';
 import { type NodeDisks, podDisks } from './pod-disks.ts';

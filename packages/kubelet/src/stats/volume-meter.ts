@@ -1,7 +1,7 @@
 // How full persistent volumes are. They may lie with a file server or a driver that never answers, so other processes look.
 import type { Clock } from '@wherry/daemon';
+import { Gate } from '../concurrency/semaphore.ts';
 import { CommandError, type RunCommand } from '../host/commands.ts';
-import { Gate } from '../runtime/gate.ts';
 import type { DiskUse, FileSystem } from './disk-usage.ts';
 
 export interface VolumeFigures {

@@ -1,6 +1,6 @@
 // How full the volumes of claims are: `kubelet_volume_stats_*`, part of the kubelet's own /metrics.
 import { claimNameOf, type Pod } from '@wherry/api';
-import type { Family, Sample } from '../plan/exposition.ts';
+import type { Family, Sample } from '../prometheus/exposition.ts';
 import { soon } from './disk-usage.ts';
 import type { NodeDisks } from './pod-disks.ts';
 import type { VolumeFigures } from './volume-meter.ts';

@@ -3,14 +3,14 @@ import { type Logger, silentLogger, systemClock, systemRandom } from '@wherry/da
 import Docker from 'dockerode';
 import { expect } from 'vitest';
 import { runCommand } from '../host/commands.ts';
-import { KernelWiring } from '../network/kernel-wiring.ts';
-import { ipv4, ipv6 } from '../plan/ip-family.ts';
-import { routeProtocol } from '../plan/node-routes.ts';
-import { nodeTable } from '../plan/node-ruleset.ts';
+import { KernelWiring } from '../network/kernel-plugin.ts';
+import { ipv4, ipv6 } from '../network/plan/ip-family.ts';
+import { routeProtocol } from '../network/plan/node-routes.ts';
+import { nodeTable } from '../network/plan/node-ruleset.ts';
 import { realProber } from '../probes/prober.ts';
 import { connectDocker } from '../runtime/docker/connect.ts';
 import type { DockerRuntime } from '../runtime/docker/docker-runtime.ts';
-import { unmountBelow } from '../volumes/mounts.ts';
+import { unmountBelow } from '../volumes/mount/mounts.ts';
 import { podOf, startTestKubelet, type TestKubelet, type TestKubeletOptions, until } from './test-kubelet.ts';
 
 export const busybox = 'wherry-test/busybox:1';

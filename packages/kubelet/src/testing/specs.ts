@@ -1,6 +1,6 @@
 // What a runtime may be asked for, for tests.
 import type { NodeSettings } from '../runtime/docker/create-options.ts';
-import type { ContainerSpec, SandboxSpec } from '../runtime/port.ts';
+import type { ContainerSpec, SandboxSpec } from '../runtime/runtime.ts';
 
 export const nodeSettings: NodeSettings = {
   owner: { cluster: 'c', node: 'n' },

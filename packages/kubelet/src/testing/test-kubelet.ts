@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import type { ContainerStatus, Pod, PodSpec, PodStatus } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
 import { createMetrics, type Logger, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
+import { hollowAdapters, hollowWiring } from '../hollow/adapters.ts';
+import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { runCommand } from '../host/commands.ts';
 import { type Kubelet, startKubelet } from '../kubelet.ts';
-import type { KubeletAdapters, KubeletConfig } from '../kubelet-config.ts';
 import { realProber } from '../probes/prober.ts';
-import { hollowAdapters, hollowWiring } from '../runtime/hollow/hollow-node.ts';
-import { HollowRuntime } from '../runtime/hollow/hollow-runtime.ts';
-import type { Runtime } from '../runtime/port.ts';
+import type { Runtime } from '../runtime/runtime.ts';
 import { FakeApi } from './fake-api.ts';
 
 export interface TestKubelet extends AsyncDisposable {

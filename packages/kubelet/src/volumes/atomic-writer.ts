@@ -14,7 +14,7 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Payload } from '../plan/volume-payload.ts';
+import type { Payload } from './plan/volume-payload.ts';
 
 const dataLink = '..data';
 const newDataLink = '..data_tmp';

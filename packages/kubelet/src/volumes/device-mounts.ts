@@ -3,9 +3,9 @@
 import { mkdir, readdir, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CommandError, type RunCommand } from '../host/commands.ts';
-import { VolumeError } from '../plan/volume-payload.ts';
-import { mountsBelow, mountTable } from './mounts.ts';
-import { podPaths, podsRoot } from './paths.ts';
+import { mountsBelow, mountTable } from './mount/mounts.ts';
+import { podPaths, podsRoot } from './mount/paths.ts';
+import { VolumeError } from './plan/volume-payload.ts';
 
 /** A large disk takes a while. */
 const formatMsMax = 600_000;

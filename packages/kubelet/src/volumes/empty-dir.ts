@@ -1,8 +1,8 @@
 import { chmod, chown, mkdir, rename, stat } from 'node:fs/promises';
 import { type Container, type EmptyDirVolumeSource, type Pod, quantityValue } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
-import { VolumeError } from '../plan/volume-payload.ts';
-import { mountsBelow, mountTmpfs } from './mounts.ts';
+import { mountsBelow, mountTmpfs } from './mount/mounts.ts';
+import { VolumeError } from './plan/volume-payload.ts';
 
 /** Everybody may write, as upstream; a tmpfs keeps the sticky bit that the kernel gives it. */
 const openToAll = 0o777;

@@ -1,7 +1,7 @@
 // hostPath volumes: a path of the node, checked or made as its type says.
 import { mkdir, open, stat } from 'node:fs/promises';
 import type { HostPathVolumeSource } from '@wherry/api';
-import { VolumeError } from '../plan/volume-payload.ts';
+import { VolumeError } from './plan/volume-payload.ts';
 
 type Kind = 'directory' | 'file' | 'socket' | 'character device' | 'block device' | 'other' | 'nothing';
 

@@ -2,8 +2,8 @@
 import { mkdir, mkdtemp, rm, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { RunCommand } from '../host/commands.ts';
-import type { HostVolume } from './host-volume.ts';
-import { mountsBelow } from './mounts.ts';
+import type { HostVolume } from './mount/host-volume.ts';
+import { mountsBelow } from './mount/mounts.ts';
 
 const options = 'ro,nosuid,nodev,noexec';
 

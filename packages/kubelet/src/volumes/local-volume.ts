@@ -1,10 +1,10 @@
 // PersistentVolumes that are a directory or a device of this node.
 import { stat } from 'node:fs/promises';
 import type { PersistentVolume } from '@wherry/api';
-import { VolumeError } from '../plan/volume-payload.ts';
 import type { DeviceVolume } from './device-mounts.ts';
 import { hostPath } from './host-path.ts';
-import { files, type HostVolume } from './host-volume.ts';
+import { files, type HostVolume } from './mount/host-volume.ts';
+import { VolumeError } from './plan/volume-payload.ts';
 
 /**
  * undefined if the volume is of another kind.

@@ -1,8 +1,8 @@
 import { mkdir } from 'node:fs/promises';
 import type { NFSVolumeSource } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
-import { files, type HostVolume } from './host-volume.ts';
-import { mountsBelow } from './mounts.ts';
+import { files, type HostVolume } from './mount/host-volume.ts';
+import { mountsBelow } from './mount/mounts.ts';
 
 /** A server that does not answer keeps mount(8) for long (upstream's limit is the same). */
 const mountMsMax = 120_000;

@@ -1,7 +1,9 @@
 // Fetches what configMap, secret, downwardAPI and projected volumes are made of.
 import type { Pod, Volume, VolumeProjection } from '@wherry/api';
-import type { NodeAllocatable } from '../plan/resource-ref.ts';
-import { commonUser } from '../plan/security.ts';
+import type { References } from '../apiclient/object-cache.ts';
+import type { NodeAllocatable } from '../podspec/resource-ref.ts';
+import { commonUser } from '../podspec/security.ts';
+import type { ServiceAccountTokens } from './objects/service-account-tokens.ts';
 import {
   cleanPath,
   configMapPayload,
@@ -12,9 +14,7 @@ import {
   type Payload,
   secretPayload,
   VolumeError,
-} from '../plan/volume-payload.ts';
-import type { References } from '../pods/references.ts';
-import type { ServiceAccountTokens } from './service-account-tokens.ts';
+} from './plan/volume-payload.ts';
 
 export interface PayloadSources {
   readonly references: References;

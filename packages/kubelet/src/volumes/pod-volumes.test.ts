@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Pod } from '@wherry/api';
 import { silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import type { HostVolume } from './host-volume.ts';
+import type { HostVolume } from './mount/host-volume.ts';
 import { DiskVolumes, type DiskVolumesOptions } from './pod-volumes.ts';
 
 it('DiskVolumes leaves no work behind when one of several volumes cannot be made', async () => {

@@ -4,22 +4,22 @@ import { dirname, join } from 'node:path';
 import { type Pod, StatusError, type Volume } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
-import { type Payload, type PayloadFile, samePayload, VolumeError, VolumePending } from '../plan/volume-payload.ts';
-import { volumeUse } from '../plan/volume-use.ts';
-import { type ImageFacts, type Runtime, RuntimeError } from '../runtime/port.ts';
+import { realPath } from '../plugins/node-paths.ts';
+import { type ImageFacts, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { currentVersion, writeAtomically } from './atomic-writer.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
-import { realPath } from './csi/node-paths.ts';
-import { mustAnswer } from './distant.ts';
 import { emptyDir } from './empty-dir.ts';
 import { hostPath } from './host-path.ts';
-import { files, type HostVolume, type HostVolumes, relabelled } from './host-volume.ts';
 import { unpackImage } from './image-archive.ts';
 import { mountedImage, mountLayers } from './image-volume.ts';
-import { mountsBelow, mountTmpfs, shareMounts, unmountBelow } from './mounts.ts';
-import { podPaths, podsRoot, secretRoot } from './paths.ts';
+import { files, type HostVolume, type HostVolumes, relabelled } from './mount/host-volume.ts';
+import { mountsBelow, mountTmpfs, shareMounts, unmountBelow } from './mount/mounts.ts';
+import { mustAnswer } from './mount/network-filesystem.ts';
+import { podPaths, podsRoot, secretRoot } from './mount/paths.ts';
 import { type PayloadSources, volumePayload } from './payloads.ts';
-import type { StoredVolumes } from './stored-volumes.ts';
+import type { StoredVolumes } from './persistent-volumes.ts';
+import { type Payload, type PayloadFile, samePayload, VolumeError, VolumePending } from './plan/volume-payload.ts';
+import { volumeUse } from './plan/volume-use.ts';
 
 /** What the pod workers need of volumes; hollow nodes have none. */
 export interface PodVolumes {

@@ -2,17 +2,17 @@
 import { resolve } from 'node:path';
 import type { Container, Pod, VolumeMount } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
-import { ContainerConfigError } from '../plan/environment.ts';
-import { expand } from '../plan/expand.ts';
-import { mountAt } from '../plan/mount-table.ts';
-import { VolumeError } from '../plan/volume-payload.ts';
-import type { Device, Mount } from '../runtime/port.ts';
-import { mustAnswer } from './distant.ts';
-import type { HostVolume, HostVolumes } from './host-volume.ts';
-import { makeMountPoints, visibleMounts } from './mount-points.ts';
-import { mountTable } from './mounts.ts';
-import type { PodPaths } from './paths.ts';
-import { mountSubPath } from './sub-path.ts';
+import { mountAt } from '../host/plan/mount-table.ts';
+import { ContainerConfigError } from '../podspec/environment.ts';
+import { expand } from '../podspec/expand.ts';
+import type { Device, Mount } from '../runtime/runtime.ts';
+import type { HostVolume, HostVolumes } from './mount/host-volume.ts';
+import { makeMountPoints, visibleMounts } from './mount/mount-points.ts';
+import { mountTable } from './mount/mounts.ts';
+import { mustAnswer } from './mount/network-filesystem.ts';
+import type { PodPaths } from './mount/paths.ts';
+import { mountSubPath } from './mount/sub-path.ts';
+import { VolumeError } from './plan/volume-payload.ts';
 
 export interface MountInputs {
   readonly pod: Pod;

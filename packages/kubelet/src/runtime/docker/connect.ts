@@ -5,8 +5,8 @@ import { Agent } from 'node:http';
 import { type Clock, faultBook, faultyConnection, type Logger } from '@wherry/daemon';
 import { sandboxImageReference } from '@wherry/images';
 import Docker from 'dockerode';
+import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
 import { runCommand } from '../../host/commands.ts';
-import type { CgroupLimits } from '../../plan/cgroup.ts';
 import { DockerRuntime } from './docker-runtime.ts';
 import type { Ownership } from './labels.ts';
 

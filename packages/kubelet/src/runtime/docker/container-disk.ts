@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
-import { mountAt, parseMountTable } from '../../plan/mount-table.ts';
-import type { ContainerDisk } from '../port.ts';
-import { read } from './control-groups.ts';
+import { read } from '../../cgroups/cgroup-files.ts';
+import { mountAt, parseMountTable } from '../../host/plan/mount-table.ts';
+import type { ContainerDisk } from '../runtime.ts';
 import { statusOf } from './errors.ts';
 import { logFile } from './logs.ts';
 

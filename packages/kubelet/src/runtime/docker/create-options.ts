@@ -1,9 +1,9 @@
 // What the kubelet wants, in the words of Docker's create call.
 import { isIpv6 } from '@wherry/formats';
 import type { ContainerCreateOptions, MountSettings } from 'dockerode';
-import type { CgroupNumbers } from '../../plan/cgroup.ts';
-import type { ProcessUser } from '../../plan/process-user.ts';
-import type { ContainerSpec, Mount, SandboxSpec } from '../port.ts';
+import type { CgroupNumbers } from '../../cgroups/plan/container-cgroup.ts';
+import type { ProcessUser } from '../../podspec/process-user.ts';
+import type { ContainerSpec, Mount, SandboxSpec } from '../runtime.ts';
 import { containerLabels, type Ownership, sandboxLabels } from './labels.ts';
 import { logConfig } from './logs.ts';
 import { labelOptions, securityOptions } from './security-options.ts';

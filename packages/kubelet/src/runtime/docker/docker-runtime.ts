@@ -6,12 +6,16 @@ import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { architectureOf, createRequest, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { ContainerCreateOptions, ContainerInfo, ContainerInspectInfo } from 'dockerode';
+import { ControlGroups } from '../../cgroups/cgroup-files.ts';
+import { ContainerGroups } from '../../cgroups/container-cgroups.ts';
+import { OomKills } from '../../cgroups/oom-kills.ts';
+import { type CgroupLimits, type CgroupNumbers, roundedQuota } from '../../cgroups/plan/container-cgroup.ts';
+import type { MemoryUsage, ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
+import type { PodGroups } from '../../cgroups/pod-cgroups.ts';
+import { Gate } from '../../concurrency/semaphore.ts';
 import type { RunCommand } from '../../host/commands.ts';
-import { type CgroupLimits, type CgroupNumbers, roundedQuota } from '../../plan/cgroup.ts';
-import { processUser } from '../../plan/process-user.ts';
-import type { MemoryUsage, ResourceUsage } from '../../plan/resource-usage.ts';
-import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../../plan/runtime-state.ts';
-import { Gate } from '../gate.ts';
+import { processUser } from '../../podspec/process-user.ts';
+import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../plan/runtime-state.ts';
 import {
   type ContainerDisk,
   type ContainerSpec,
@@ -27,23 +31,19 @@ import {
   type RuntimeHint,
   type SandboxSpec,
   type Session,
-} from '../port.ts';
+} from '../runtime.ts';
+import { openPodGroups } from './cgroup-setup.ts';
 import { diskOf } from './container-disk.ts';
-import { ContainerGroups } from './container-groups.ts';
-import { ControlGroups } from './control-groups.ts';
 import { containerOptions, limitOptions, type NodeSettings, sandboxOptions } from './create-options.ts';
-import { EndCauses } from './end-causes.ts';
 import { asRuntimeError, statusOf } from './errors.ts';
 import { followEvents } from './event-stream.ts';
+import { EndCauses } from './exit-causes.ts';
 import { HeldImages } from './held-images.ts';
 import { ImageAccountsCache } from './image-accounts.ts';
 import { findImage, listImages, pull, removeImage } from './image-store.ts';
 import { readContainer, readSandbox } from './inspect.ts';
 import { isOwned, isSandbox, type Labels, ownedFilter, podOf } from './labels.ts';
 import { readLogs } from './logs.ts';
-import { OomKills } from './oom-kills.ts';
-import { openPodGroups } from './open-pod-groups.ts';
-import type { PodGroups } from './pod-groups.ts';
 import { execToEnd, openAttach, openExec } from './sessions.ts';
 
 export interface DockerRuntimeOptions extends NodeSettings {

@@ -1,7 +1,7 @@
 import type { ContainerInspectInfo } from 'dockerode';
 import { describe, expect, it } from 'vitest';
 import { containerSpec, sandboxSpec as sandbox, nodeSettings as settings } from '../../testing/specs.ts';
-import type { ContainerSpec } from '../port.ts';
+import type { ContainerSpec } from '../runtime.ts';
 import { containerOptions, sandboxOptions } from './create-options.ts';
 import { frames } from './frames.ts';
 import { readContainer } from './inspect.ts';

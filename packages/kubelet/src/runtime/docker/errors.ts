@@ -1,5 +1,5 @@
 // Docker's refusals by their HTTP status.
-import { RuntimeError, type RuntimeFailure } from '../port.ts';
+import { RuntimeError, type RuntimeFailure } from '../runtime.ts';
 
 export function statusOf(error: unknown): number | undefined {
   return error instanceof Error && 'statusCode' in error && typeof error.statusCode === 'number'

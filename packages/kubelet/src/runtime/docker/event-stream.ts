@@ -3,8 +3,8 @@
 import type { Clock, Logger } from '@wherry/daemon';
 import { pause } from '@wherry/daemon';
 import type Docker from 'dockerode';
-import type { RuntimeHint } from '../port.ts';
-import type { EndCauses } from './end-causes.ts';
+import type { RuntimeHint } from '../runtime.ts';
+import type { EndCauses } from './exit-causes.ts';
 import { isOwned, type Labels, type Ownership, ownedFilter, podOf } from './labels.ts';
 
 const reconnectMs = 1_000;

@@ -3,7 +3,7 @@
 import type { Readable } from 'node:stream';
 import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';
-import type { HeldImage } from '../port.ts';
+import type { HeldImage } from '../runtime.ts';
 import { asRuntimeError, statusOf } from './errors.ts';
 import { heldImageFilter, heldImageLabels, holderOf, type Ownership } from './labels.ts';
 

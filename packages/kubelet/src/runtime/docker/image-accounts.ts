@@ -2,8 +2,8 @@
 import type { IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
-import type { ImageAccounts } from '../../plan/process-user.ts';
-import { RuntimeError } from '../port.ts';
+import type { ImageAccounts } from '../../podspec/process-user.ts';
+import { RuntimeError } from '../runtime.ts';
 import { statusOf } from './errors.ts';
 import type { HeldImages } from './held-images.ts';
 

@@ -3,7 +3,7 @@ import type { Clock } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { readProgress } from '@wherry/images';
 import type Docker from 'dockerode';
-import { type ImageFacts, type RegistryAuth, RuntimeError } from '../port.ts';
+import { type ImageFacts, type RegistryAuth, RuntimeError } from '../runtime.ts';
 import { asRuntimeError, statusOf } from './errors.ts';
 
 interface InspectedImage {

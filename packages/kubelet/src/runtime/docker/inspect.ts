@@ -1,7 +1,7 @@
 // Docker's inspection of a container, as the plans want it.
 import type { ContainerInspectInfo } from 'dockerode';
-import type { CgroupLimits } from '../../plan/cgroup.ts';
-import type { RuntimeContainer, RuntimeSandbox } from '../../plan/runtime-state.ts';
+import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
+import type { RuntimeContainer, RuntimeSandbox } from '../plan/runtime-state.ts';
 import { containerFromLabels, sandboxFromLabels } from './labels.ts';
 
 /** Docker writes year 1 for "never". */

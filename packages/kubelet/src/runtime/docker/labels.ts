@@ -1,7 +1,7 @@
 // Labels are the kubelet's memory: what a restarted kubelet has to know about a container stands in them. The
 // io.kubernetes names are upstream's, so that other tools find pods as they are used to.
-import type { RuntimeContainer, RuntimeSandbox } from '../../plan/runtime-state.ts';
-import type { ContainerSpec, PodIdentity, SandboxSpec } from '../port.ts';
+import type { RuntimeContainer, RuntimeSandbox } from '../plan/runtime-state.ts';
+import type { ContainerSpec, PodIdentity, SandboxSpec } from '../runtime.ts';
 
 export const podUidLabel = 'io.kubernetes.pod.uid';
 const podNameLabel = 'io.kubernetes.pod.name';

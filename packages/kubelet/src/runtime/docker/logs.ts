@@ -5,7 +5,7 @@ import { PassThrough, type Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
-import type { LogOptions } from '../port.ts';
+import type { LogOptions } from '../runtime.ts';
 import { logPieces, logText, type UnterminatedCheck } from './log-pieces.ts';
 
 /**

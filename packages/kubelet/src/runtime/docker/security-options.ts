@@ -1,8 +1,8 @@
 // A container's security context in Docker's create call, with the meaning that upstream's kubelet and containerd give it.
 import type { SELinuxOptions } from '@wherry/api';
 import type { HostConfig } from 'dockerode';
-import type { EffectiveSecurity } from '../../plan/security.ts';
-import type { ContainerSpec } from '../port.ts';
+import type { EffectiveSecurity } from '../../podspec/security.ts';
+import type { ContainerSpec } from '../runtime.ts';
 
 /** Upstream's lists (pkg/securitycontext). Docker's own differ from version to version. */
 const maskedPaths = [

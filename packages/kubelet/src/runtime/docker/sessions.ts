@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { type Duplex, PassThrough, type Readable, Writable } from 'node:stream';
 import type Docker from 'dockerode';
-import { type ExecOptions, type ExecResult, RuntimeError, type Session } from '../port.ts';
+import { type ExecOptions, type ExecResult, RuntimeError, type Session } from '../runtime.ts';
 import { type Frame, frames } from './frames.ts';
 
 async function write(to: Writable, payload: Buffer): Promise<void> {

@@ -7,13 +7,13 @@ import type { CSIDriver, PersistentVolume, Pod } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { pathForPlugin, realPath } from '../../plugins/node-paths.ts';
 import { FakeApi } from '../../testing/fake-api.ts';
-import { ServiceAccountTokens } from '../service-account-tokens.ts';
-import type { StorageObjects } from '../storage-objects.ts';
+import { ServiceAccountTokens } from '../objects/service-account-tokens.ts';
+import type { StorageObjects } from '../objects/storage-objects.ts';
 import { CsiVolumes } from './csi-volumes.ts';
 import type { CsiDriver } from './driver.ts';
 import type { ExpandRequest, PublishRequest } from './messages.ts';
-import { pathForPlugin, realPath } from './node-paths.ts';
 
 const nothing = () => Promise.resolve(undefined);
 

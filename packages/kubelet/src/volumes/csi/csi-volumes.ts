@@ -4,7 +4,17 @@ import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { compareQuantities, type Pod, quantityValue, type SecretReference } from '@wherry/api';
+import type { References } from '../../apiclient/object-cache.ts';
+import { KeyedTurns } from '../../concurrency/keyed-mutex.ts';
 import type { RunCommand } from '../../host/commands.ts';
+import { mountAt } from '../../host/plan/mount-table.ts';
+import type { HostVolume } from '../mount/host-volume.ts';
+import { mountsBelow, mountTable } from '../mount/mounts.ts';
+import { giveToGroup } from '../mount/ownership.ts';
+import { podPaths, podsRoot } from '../mount/paths.ts';
+import type { ClaimedVolume } from '../objects/claimed-volume.ts';
+import type { ServiceAccountTokens } from '../objects/service-account-tokens.ts';
+import type { StorageObjects } from '../objects/storage-objects.ts';
 import {
   type CsiSource,
   capabilityOf,
@@ -12,18 +22,8 @@ import {
   ephemeralProblem,
   persistentSource,
   podAttributes,
-} from '../../plan/csi-request.ts';
-import { mountAt } from '../../plan/mount-table.ts';
-import { VolumeError, VolumePending } from '../../plan/volume-payload.ts';
-import type { References } from '../../pods/references.ts';
-import type { ClaimedVolume } from '../claimed-volume.ts';
-import type { HostVolume } from '../host-volume.ts';
-import { KeyedTurns } from '../keyed-turns.ts';
-import { mountsBelow, mountTable } from '../mounts.ts';
-import { giveToGroup } from '../ownership.ts';
-import { podPaths, podsRoot } from '../paths.ts';
-import type { ServiceAccountTokens } from '../service-account-tokens.ts';
-import type { StorageObjects } from '../storage-objects.ts';
+} from '../plan/csi-request.ts';
+import { VolumeError, VolumePending } from '../plan/volume-payload.ts';
 import type { TextMap } from './messages.ts';
 import type { PluginRegistry, RegisteredDriver } from './plugin-registry.ts';
 

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { isNotFound } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
+import { pathForPlugin, realPath } from '../../plugins/node-paths.ts';
 import type { CsiDriver } from './driver.ts';
 import type { NodeInfo } from './messages.ts';
-import { pathForPlugin, realPath } from './node-paths.ts';
 
 export interface RegisteredDriver {
   readonly name: string;

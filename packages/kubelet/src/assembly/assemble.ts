@@ -1,0 +1,182 @@
+// Builds everything that works on the pods of one node and joins it together.
+import { join } from 'node:path';
+import type { Container, Pod, Service } from '@wherry/api';
+import type { Scope } from '@wherry/daemon';
+import { apiReferences, type References } from '../apiclient/object-cache.ts';
+import { type EventSink, podEvents } from '../apiclient/pod-events.ts';
+import type { PodSource } from '../apiclient/pod-source.ts';
+import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
+import { DeviceManager } from '../devices/device-manager.ts';
+import { ImagePuller } from '../images/image-puller.ts';
+import { ImageKeys } from '../images/pull-records.ts';
+import { readHostResolver } from '../network/host-resolver.ts';
+import { PodNetwork } from '../network/pod-network.ts';
+import type { NodeDescription } from '../node/plan/node-object.ts';
+import { containerSpec, type NodePlace } from '../pods/container-spec.ts';
+import { RuntimeCache } from '../pods/pleg.ts';
+import type { PodAdmission } from '../pods/pod-admission.ts';
+import type { ContainerServices, PodEnvironment } from '../pods/pod-environment.ts';
+import { PodWorkers } from '../pods/pod-workers.ts';
+import type { RunningCounts } from '../pods/running-counts.ts';
+import { runtimeHandlers } from '../pods/runtime-handlers.ts';
+import type { StaticPods } from '../pods/static-pods.ts';
+import type { StatusManager } from '../pods/status-manager.ts';
+import type { NodeAllocatable } from '../podspec/resource-ref.ts';
+import { httpGet } from '../probes/http-probe.ts';
+import { ProbeManager } from '../probes/probe-manager.ts';
+import { publishDrivers } from '../volumes/csi/csi-node.ts';
+import { CsiVolumes } from '../volumes/csi/csi-volumes.ts';
+import { PluginRegistry, type RegisteredDriver } from '../volumes/csi/plugin-registry.ts';
+import { ServiceAccountTokens } from '../volumes/objects/service-account-tokens.ts';
+import { apiStorageObjects } from '../volumes/objects/storage-objects.ts';
+import { StoredVolumes } from '../volumes/persistent-volumes.ts';
+import { DiskVolumes, type PodVolumes } from '../volumes/pod-volumes.ts';
+
+/** What a node shares with the other nodes of its process, if there are any. */
+export interface Surroundings {
+  readonly pods: PodSource;
+  readonly services: () => readonly Service[];
+  readonly events: EventSink;
+  readonly status: StatusManager;
+  readonly counts: RunningCounts;
+  readonly statics?: StaticPods | undefined;
+  readonly apiReady?: (signal: AbortSignal) => Promise<void>;
+  /** undefined: pods are taken as they are bound. */
+  readonly admission: PodAdmission | undefined;
+}
+
+export interface Parts {
+  readonly workers: PodWorkers;
+  readonly cache: RuntimeCache;
+  readonly network: PodNetwork;
+  readonly probes: ProbeManager;
+  /** Undefined on hollow nodes. */
+  readonly devices: DeviceManager | undefined;
+  readonly volumes: PodVolumes;
+}
+
+const resyncMs = 60_000;
+const relistMs = 30_000;
+
+export async function assemble(
+  config: KubeletConfig,
+  adapters: KubeletAdapters,
+  description: NodeDescription,
+  surroundings: Surroundings,
+  scope: Scope,
+): Promise<Parts> {
+  const { runtime, clock, random, logger, stubs } = adapters;
+  const isHollow = stubs !== undefined;
+  const { services, status, counts } = surroundings;
+  const events = podEvents(surroundings.events);
+  const place: NodePlace = {
+    hostIps: config.nodeIps,
+    rootDirectory: isHollow ? undefined : config.rootDirectory,
+  };
+  const wake = (uid: string): void => workers.wake(uid);
+  const cache = new RuntimeCache({
+    runtime,
+    clock,
+    logger,
+    scope,
+    counts,
+    relistMs: isHollow ? undefined : relistMs,
+    onChange: wake,
+  });
+  const network = new PodNetwork({
+    wiring: adapters.wiring,
+    nodeName: config.nodeName,
+    clusterCidrs: config.clusterCidrs,
+    stateFile: isHollow ? undefined : join(config.rootDirectory, 'last-pod-address'),
+  });
+  const isOver = (podUid: string) => workers.isOver(podUid) && cache.get(podUid) === undefined;
+  let devices: DeviceManager | undefined;
+  let containerServices = stubs?.(events);
+  if (containerServices === undefined) {
+    devices = new DeviceManager({ rootDirectory: config.rootDirectory, isOver, clock, logger, scope });
+    await devices.start();
+    containerServices = await realServices(config, adapters, description, place, services, events, devices, scope);
+  }
+  const probes = new ProbeManager({ run: adapters.prober, events, clock, random, logger, scope, onVerdict: wake });
+  const environment: PodEnvironment = {
+    runtime,
+    cache,
+    network,
+    probes,
+    status,
+    events,
+    place,
+    ...containerServices,
+    services,
+    clock,
+    logger,
+    dns: { nameservers: config.clusterDns, domain: config.clusterDomain },
+    hostResolver: () => readHostResolver(config.resolvConf),
+    drainMs: config.drainMs,
+    admission: surroundings.admission,
+  };
+  const { pods, statics, apiReady } = surroundings;
+  const workers: PodWorkers = new PodWorkers(
+    { pods, statics, ...(apiReady !== undefined && { apiReady }), scope, podsMax: config.podsMax },
+    environment,
+  );
+  return { workers, cache, network, probes, devices, volumes: environment.volumes };
+}
+
+async function realServices(
+  config: KubeletConfig,
+  adapters: KubeletAdapters,
+  description: NodeDescription,
+  place: NodePlace,
+  services: () => readonly Service[],
+  events: PodEnvironment['events'],
+  devices: DeviceManager,
+  scope: Scope,
+): Promise<ContainerServices> {
+  const { client, runtime, clock, run } = adapters;
+  const references = apiReferences(client, clock);
+  const { cpuMillis, memoryBytes, ephemeralStorageBytes } = description;
+  const allocatable = (): NodeAllocatable => ({ cpuMillis, memoryBytes, ephemeralStorageBytes });
+  const runtimeHandler = runtimeHandlers(client, clock);
+  const sources = {
+    place,
+    references,
+    runtimeHandler,
+    services,
+    allocatable,
+    memoryCapacityBytes: memoryBytes,
+    run,
+    devices: (pod: Pod, container: Container) => devices.grant(pod, container),
+  };
+  const keys = new ImageKeys(join(config.rootDirectory, 'image-keys.json'));
+  return {
+    volumes: await diskVolumes(config, adapters, allocatable, references, scope),
+    puller: new ImagePuller({ runtime, references, events, clock, keys }),
+    makeSpec: (inputs) => containerSpec(inputs, sources),
+    runtimeHandler,
+    httpGet,
+    resyncMs,
+  };
+}
+
+async function diskVolumes(
+  config: KubeletConfig,
+  adapters: KubeletAdapters,
+  allocatable: () => NodeAllocatable,
+  references: References,
+  scope: Scope,
+): Promise<PodVolumes> {
+  const { client, clock, random, run, runtime, logger } = adapters;
+  const tokens = new ServiceAccountTokens(client, clock, random);
+  const sources = { references, tokens, hostIps: config.nodeIps, allocatable };
+  const { rootDirectory, nodeName } = config;
+  const objects = apiStorageObjects(client, clock, nodeName);
+  const publish = (drivers: readonly RegisteredDriver[]) => publishDrivers(client, nodeName, drivers);
+  const registry = new PluginRegistry({ rootDirectory, publish, clock, logger, scope });
+  const csi = new CsiVolumes({ rootDirectory, nodeName, registry, references, objects, tokens, run });
+  const stored = new StoredVolumes({ rootDirectory, objects, csi, run });
+  const volumes = new DiskVolumes({ rootDirectory, sources, csi, stored, runtime, run, clock, logger });
+  await volumes.prepare();
+  await registry.start();
+  return volumes;
+}

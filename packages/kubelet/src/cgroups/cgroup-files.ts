@@ -1,0 +1,116 @@
+// What containers use, read from the kernel's own files: the engine's stats call takes ten times as long for one container
+// as this takes for a whole node.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  type CgroupMount,
+  type CgroupPlace,
+  cgroupMounts,
+  cgroupPlace,
+  containerPlace,
+  cpuNanosOfVersion2,
+  memoryOfVersion1,
+  memoryOfVersion2,
+  type ResourceUsage,
+} from './plan/resource-usage.ts';
+
+/** These files are in memory: a read takes some 10 µs, a tenth of what sending it to another thread would. */
+export function read(folder: string, name: string): string {
+  return readFileSync(join(folder, name), 'utf8');
+}
+
+export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
+  return error instanceof Error && 'code' in error && codes.includes(String(error.code));
+}
+
+/** @returns undefined when the cgroup is gone, or goes meanwhile */
+export function ifThere<T>(look: () => T): T | undefined {
+  try {
+    return look();
+  } catch (error) {
+    if (hasCode(error, 'ENOENT', 'ENODEV', 'ESRCH')) return undefined;
+    throw error;
+  }
+}
+
+/** AT_PAGESZ in linux/auxvec.h. */
+const pageSizeEntry = 6n;
+
+/** The kernel's page size: 4 KiB on amd64; 4, 16 or 64 KiB on arm64. */
+export function pageBytes(): number {
+  const auxv = readFileSync('/proc/self/auxv');
+  for (let at = 0; at + 16 <= auxv.length; at += 16) {
+    if (auxv.readBigUInt64LE(at) === pageSizeEntry) return Number(auxv.readBigUInt64LE(at + 8));
+  }
+  throw new Error('/proc/self/auxv names no page size');
+}
+
+function processesIn(folder: string): number {
+  const text = read(folder, 'cgroup.procs');
+  return text === '' ? 0 : text.split('\n').length - 1;
+}
+
+export function usageAt(place: CgroupPlace): Omit<ResourceUsage, 'atMs'> {
+  if (place.version === 1) {
+    const { cpu, memory } = place;
+    return {
+      cpuNanos: Number(read(cpu, 'cpuacct.usage')),
+      memory: memoryOfVersion1(
+        read(memory, 'memory.usage_in_bytes'),
+        read(memory, 'memory.limit_in_bytes'),
+        read(memory, 'memory.stat'),
+      ),
+      processes: processesIn(cpu),
+    };
+  }
+  const { path } = place;
+  return {
+    cpuNanos: cpuNanosOfVersion2(read(path, 'cpu.stat')),
+    memory: memoryOfVersion2(read(path, 'memory.current'), read(path, 'memory.max'), read(path, 'memory.stat')),
+    processes: processesIn(path),
+  };
+}
+
+export class ControlGroups {
+  #mounts: readonly CgroupMount[] | undefined;
+  readonly #places = new Map<string, CgroupPlace>();
+
+  /** @returns undefined when the process has gone, or nothing counts for it */
+  usage(id: string, pid: number, atMs: number): ResourceUsage | undefined {
+    try {
+      const place = this.#places.get(id) ?? this.#find(pid);
+      if (place === undefined) return undefined;
+      this.#places.set(id, place);
+      return { atMs, ...usageAt(place) };
+    } catch (error) {
+      this.#places.delete(id);
+      // ESRCH, ENODEV: it went while it was read.
+      if (error instanceof Error && 'code' in error) return undefined;
+      throw error;
+    }
+  }
+
+  /** @returns what everything in this container uses; undefined outside of one: the machine's topmost group has no figures of memory */
+  container(atMs: number): ResourceUsage | undefined {
+    try {
+      const place = containerPlace(this.#allMounts());
+      return place && { atMs, ...usageAt(place) };
+    } catch (error) {
+      if (error instanceof Error && 'code' in error) return undefined;
+      throw error;
+    }
+  }
+
+  forget(id: string): void {
+    this.#places.delete(id);
+  }
+
+  #find(pid: number): CgroupPlace | undefined {
+    return cgroupPlace(this.#allMounts(), read(`/proc/${pid}`, 'cgroup'));
+  }
+
+  #allMounts(): readonly CgroupMount[] {
+    this.#mounts ??= cgroupMounts(read('/proc/self', 'mountinfo'));
+    return this.#mounts;
+  }
+}

@@ -1,0 +1,41 @@
+// Labels, taints and addresses as flags give them.
+import type { Taint } from '@wherry/api';
+import ipaddr from 'ipaddr.js';
+import { kernelFamilyOf } from '../../network/plan/ip-family.ts';
+
+const effects: readonly string[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
+
+/** @param flags each `key=value` */
+export function parseLabels(flags: readonly string[]): Readonly<Record<string, string>> {
+  return Object.fromEntries(flags.map((label) => label.split('=', 2)).map(([key = '', value = '']) => [key, value]));
+}
+
+/** @param flag `key=value:effect` or `key:effect` @throws Error when it is neither */
+export function parseTaint(flag: string): Taint {
+  const [, key = '', value, effect = ''] = /^([^=:]+)(?:=([^:]*))?:(.+)$/.exec(flag) ?? [];
+  if (key === '' || !effects.includes(effect)) {
+    throw new Error(
+      `Cannot read taint "${flag}": write key=value:effect, with one of the effects ${effects.join(', ')}`,
+    );
+  }
+  return { key, ...(value !== undefined && value !== '' && { value }), effect };
+}
+
+/** @param flag of --node-ip: an address, or one of each family with a comma between @throws Error in upstream's words */
+export function parseNodeIps(flag: string): readonly string[] {
+  const ips = listOf(flag);
+  const wrong = ips.find((ip) => !ipaddr.isValid(ip));
+  if (wrong !== undefined) throw new Error(`bad --node-ip "${flag}": could not parse "${wrong}"`);
+  const families = new Set(ips.map(kernelFamilyOf));
+  if (ips.length === 0 || families.size !== ips.length)
+    throw new Error(`bad --node-ip "${flag}": must contain either a single IP or a dual-stack pair of IPs`);
+  return ips.map((ip) => ipaddr.parse(ip).toString());
+}
+
+/** What stands between commas; none if nothing was given. */
+export function listOf(flag: string | undefined): readonly string[] {
+  return (flag ?? '')
+    .split(',')
+    .map((text) => text.trim())
+    .filter((text) => text !== '');
+}

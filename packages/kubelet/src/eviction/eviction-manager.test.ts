@@ -1,0 +1,89 @@
+import type { Pod } from '@wherry/api';
+import { silentLogger, VirtualClock } from '@wherry/daemon';
+import { describe, expect, it } from 'vitest';
+import { EvictionManager } from './eviction-manager.ts';
+import { type Observations, type PodUsage, parseThresholds } from './plan/eviction.ts';
+
+const well = { available: 90, capacity: 100 };
+
+function world(hard: readonly string[], soft: readonly string[] = []) {
+  const clock = new VirtualClock();
+  const state = {
+    disk: 90,
+    reclaims: 0,
+    evicted: [] as string[],
+    graces: [] as number[],
+    events: [] as string[],
+    changes: 0,
+  };
+  const pods: readonly Pod[] = [
+    { metadata: { uid: 'system' }, spec: { priority: 2e9, containers: [] } },
+    { metadata: { uid: 'small' }, spec: { containers: [] } },
+    { metadata: { uid: 'large' }, spec: { containers: [] } },
+  ];
+  const usageOf = (pod: Pod): PodUsage => {
+    const diskBytes = { system: 900, small: 10, large: 500 }[pod.metadata?.uid ?? ''] ?? 0;
+    return { pod, memoryBytes: 0, diskBytes, inodes: 0, processes: 0, containers: [], emptyDirs: new Map() };
+  };
+  const manager = new EvictionManager({
+    thresholds: [...parseThresholds(hard), ...parseThresholds(soft, ['nodefs.available=1m'])],
+    transitionMs: 300_000,
+    softGraceMs: 7_000,
+    observe: (): Promise<Observations> =>
+      Promise.resolve({
+        'memory.available': well,
+        'nodefs.available': { available: state.disk, capacity: 100 },
+        'nodefs.inodesFree': well,
+        'pid.available': well,
+      }),
+    pods: () => pods,
+    usage: (asked) => Promise.resolve(asked.map(usageOf)),
+    evict: (uid, _verdict, graceMs) => {
+      state.evicted.push(uid);
+      state.graces.push(graceMs);
+    },
+    reclaimDisk: () => {
+      state.reclaims++;
+      return Promise.resolve(false);
+    },
+    onConditions: () => void state.changes++,
+    events: { event: (_node, _type, reason) => void state.events.push(reason) },
+    nodeName: 'n1',
+    clock,
+    logger: silentLogger,
+  });
+  return { manager, state, clock };
+}
+
+describe('EvictionManager', () => {
+  it('leaves everybody alone while there is enough', async () => {
+    const { manager, state } = world(['nodefs.available<10%']);
+    await manager.look();
+    expect(state).toMatchObject({ evicted: [], events: [], changes: 0 });
+  });
+
+  it('evicts the one that uses most, never the system, and keeps the condition for a while', async () => {
+    const { manager, state, clock } = world(['nodefs.available<10%']);
+    state.disk = 5;
+    await manager.look();
+    expect(state).toMatchObject({ reclaims: 1, evicted: ['large'], graces: [1_000], events: ['EvictionThresholdMet'] });
+    expect(manager.pressures()).toEqual(['DiskPressure']);
+    state.disk = 50;
+    await manager.look();
+    expect(manager.pressures()).toEqual(['DiskPressure']);
+    await clock.advance(300_001);
+    await manager.look();
+    expect(manager.pressures()).toEqual([]);
+  });
+
+  it('waits for the grace period of a soft threshold', async () => {
+    const { manager, state, clock } = world([], ['nodefs.available<20%']);
+    state.disk = 15;
+    await manager.look();
+    expect(state.evicted).toEqual([]);
+    expect(manager.pressures()).toEqual(['DiskPressure']);
+    await clock.advance(60_000);
+    await manager.look();
+    expect(state).toMatchObject({ evicted: ['large'], graces: [7_000] });
+  });
+});

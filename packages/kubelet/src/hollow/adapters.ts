@@ -1,0 +1,133 @@
+// The other adapters of a hollow node: nothing to wire, nothing to mount, nobody to ask, containers without insides.
+
+import type { Clock } from '@wherry/daemon';
+import type { References } from '../apiclient/object-cache.ts';
+import type { PodEvents } from '../apiclient/pod-events.ts';
+import { cgroupNumbers } from '../cgroups/plan/container-cgroup.ts';
+import type { KubeletAdapters } from '../config/kubelet-config.ts';
+import { ImagePuller } from '../images/image-puller.ts';
+import { ImageKeys } from '../images/pull-records.ts';
+import type { Wiring } from '../network/network-plugin.ts';
+import type { ContainerInputs } from '../pods/container-spec.ts';
+import { podGraceSeconds } from '../pods/plan/termination.ts';
+import { containerHash } from '../podspec/container-hash.ts';
+import type { HttpGet } from '../probes/http-probe.ts';
+import type { RunProbe } from '../probes/prober.ts';
+import { type ContainerSpec, RuntimeError } from '../runtime/runtime.ts';
+import { files, type HostVolumes } from '../volumes/mount/host-volume.ts';
+import type { PodVolumes } from '../volumes/pod-volumes.ts';
+import { hollowAnswer, hollowMistakes } from './plan/behaviour.ts';
+import type { HollowRuntime } from './runtime/hollow-runtime.ts';
+
+export function hollowAdapters(
+  runtime: HollowRuntime,
+  clock: Clock,
+): Pick<KubeletAdapters, 'runtime' | 'wiring' | 'prober' | 'stubs'> {
+  return {
+    runtime,
+    wiring: hollowWiring,
+    prober: hollowProber(runtime),
+    stubs: (events) => ({
+      volumes: hollowVolumes,
+      puller: new ImagePuller({ runtime, references: hollowReferences, events, clock, keys: new ImageKeys(undefined) }),
+      makeSpec: (inputs) => hollowSpec(inputs, events),
+      runtimeHandler: () => Promise.resolve(undefined),
+      httpGet: hollowHttpGet,
+      // Simulated containers and volumes never change unnoticed.
+      resyncMs: Number.POSITIVE_INFINITY,
+    }),
+  };
+}
+
+export const hollowWiring: Wiring = {
+  prepare: () => Promise.resolve(),
+  attach: () => Promise.resolve(),
+  reattach: () => Promise.resolve(),
+  detach: () => Promise.resolve(),
+  setRoutes: () => Promise.resolve(),
+  setRules: () => Promise.resolve(),
+};
+
+const noPaths: HostVolumes = new Map();
+
+const hollowVolumes: PodVolumes = {
+  setUp: () => Promise.resolve(noPaths),
+  tearDown: () => Promise.resolve(),
+  pods: () => Promise.resolve([]),
+  release: () => Promise.resolve(),
+  persistent: () => noPaths,
+  image: () => Promise.resolve(undefined),
+  mountImage: () => Promise.resolve(files('')),
+  inUse: [],
+};
+
+/** Nothing reads ConfigMaps and Secrets, so a hollow node asks for none and needs no right to. */
+const hollowReferences: References = {
+  configMap: () => Promise.resolve(undefined),
+  secret: () => Promise.resolve(undefined),
+};
+
+const hollowHttpGet: HttpGet = () => Promise.resolve({ status: 200, body: '' });
+
+/** Answers as the pod's annotations say. */
+function hollowProber(runtime: HollowRuntime): RunProbe {
+  return async (_probe, { kind, containerId }) => {
+    try {
+      const { behaviour, ageMs } = runtime.inspect(containerId);
+      return hollowAnswer(kind, behaviour, ageMs);
+    } catch (error) {
+      if (!(error instanceof RuntimeError)) throw error;
+      return { kind: 'error', message: error.message };
+    }
+  };
+}
+
+const noEnvironment: ReadonlyMap<string, string> = new Map();
+const noSecurity: ContainerSpec['security'] = {
+  user: undefined,
+  group: undefined,
+  supplementalGroups: [],
+  nonRoot: false,
+  privileged: false,
+  readOnlyRoot: false,
+  noNewPrivileges: false,
+  addCapabilities: [],
+  dropCapabilities: [],
+  seccomp: 'unconfined',
+  appArmor: undefined,
+  isProcUnmasked: false,
+};
+
+/** What is remembered of a container; nothing that only a process would see is worked out. */
+function hollowSpec(inputs: ContainerInputs, events: PodEvents): Promise<ContainerSpec> {
+  const { pod, container } = inputs;
+  for (const mistake of hollowMistakes(pod)) events.pod(pod, 'Warning', 'InvalidHollowAnnotation', mistake);
+  const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
+  return Promise.resolve({
+    pod: { uid, name, namespace },
+    sandboxId: inputs.sandboxId,
+    name: container.name,
+    attempt: inputs.attempt,
+    specHash: containerHash(container),
+    backoffMs: inputs.backoffMs,
+    graceSeconds: podGraceSeconds(pod),
+    image: inputs.imageReference,
+    imageId: inputs.image.reference,
+    imageFacts: inputs.image,
+    command: undefined,
+    args: undefined,
+    environment: noEnvironment,
+    workingDir: undefined,
+    mounts: [],
+    devices: [],
+    cgroup: cgroupNumbers(pod, container, 0),
+    security: noSecurity,
+    tty: false,
+    stdin: false,
+    stdinOnce: false,
+    stopSignal: undefined,
+    runtimeHandler: undefined,
+    processes: 'own',
+    hostIpc: false,
+  });
+}

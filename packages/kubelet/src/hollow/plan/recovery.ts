@@ -1,0 +1,90 @@
+// A hollow node's memory is the API: what its pods show is what runs. So a process that was killed goes on where it
+// stopped, and restarts nothing.
+
+import type { Container, ContainerStateTerminated, ContainerStatus, Pod } from '@wherry/api';
+import { exponentialBackoffMs, parseApiTime } from '@wherry/formats';
+import { podGraceSeconds } from '../../pods/plan/termination.ts';
+import { containerHash } from '../../podspec/container-hash.ts';
+import { everyContainer, everyStatus } from '../../podspec/pod-containers.ts';
+import { defaultBackoff } from '../../runtime/plan/backoff.ts';
+import type { RuntimeContainer, RuntimePod } from '../../runtime/plan/runtime-state.ts';
+
+function bareId(containerId: string): string {
+  return containerId.slice(containerId.indexOf('://') + 3);
+}
+
+/** The back-off that was in force when this attempt began. */
+function backoffBefore(attempt: number): number {
+  if (attempt === 0) return 0;
+  return exponentialBackoffMs(defaultBackoff.initialMs, defaultBackoff.maxMs, attempt - 1);
+}
+
+function ended(base: RuntimeContainer, terminated: ContainerStateTerminated): RuntimeContainer {
+  const startedAtMs = parseApiTime(terminated.startedAt ?? '') ?? base.createdAtMs;
+  return {
+    ...base,
+    id: bareId(terminated.containerID ?? ''),
+    phase: 'exited',
+    createdAtMs: startedAtMs,
+    startedAtMs,
+    finishedAtMs: parseApiTime(terminated.finishedAt ?? '') ?? startedAtMs,
+    exitCode: terminated.exitCode,
+    ...(terminated.reason !== undefined && { reason: terminated.reason }),
+    ...(terminated.message !== undefined && { message: terminated.message }),
+  };
+}
+
+function containersOf(pod: Pod, spec: Container, status: ContainerStatus, sandboxId: string): RuntimeContainer[] {
+  const { containerID, state, lastState, restartCount } = status;
+  if (containerID === undefined) return [];
+  const base: RuntimeContainer = {
+    id: bareId(containerID),
+    podUid: pod.metadata?.uid ?? '',
+    name: spec.name,
+    attempt: restartCount,
+    specHash: containerHash(spec),
+    phase: 'created',
+    createdAtMs: parseApiTime(pod.status?.startTime ?? '') ?? 0,
+    image: status.image,
+    imageId: status.imageID,
+    sandboxId,
+    backoffMs: backoffBefore(restartCount),
+    graceSeconds: podGraceSeconds(pod),
+  };
+  const before = lastState?.terminated;
+  const previous = { ...base, attempt: restartCount - 1, backoffMs: backoffBefore(restartCount - 1) };
+  if (state?.running !== undefined) {
+    const startedAtMs = parseApiTime(state.running.startedAt ?? '') ?? base.createdAtMs;
+    const now: RuntimeContainer = { ...base, phase: 'running', createdAtMs: startedAtMs, startedAtMs };
+    return before?.containerID === undefined || restartCount === 0 ? [now] : [now, ended(previous, before)];
+  }
+  if (state?.terminated?.containerID !== undefined) return [ended(base, state.terminated)];
+  // It waits to be started again: its last run is the newest there is.
+  return before?.containerID === undefined ? [] : [ended(base, before)];
+}
+
+/** What runs of a pod as its status says; undefined if nothing of it does, or never will again. */
+export function recoveredPod(pod: Pod): RuntimePod | undefined {
+  const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
+  const { phase, podIPs = [] } = pod.status ?? {};
+  if (phase === 'Succeeded' || phase === 'Failed') return undefined;
+  const sandboxId = uid.replaceAll('-', '').repeat(2);
+  const statuses = everyStatus(pod);
+  const containers = everyContainer(pod).flatMap((spec) => {
+    const status = statuses.find((one) => one.name === spec.name);
+    return status === undefined ? [] : containersOf(pod, spec, status, sandboxId);
+  });
+  const hostNetwork = pod.spec?.hostNetwork === true;
+  if (containers.length === 0 && (podIPs.length === 0 || hostNetwork)) return undefined;
+  const sandbox = {
+    id: sandboxId,
+    podUid: uid,
+    attempt: 0,
+    ready: true,
+    createdAtMs: parseApiTime(pod.status?.startTime ?? '') ?? 0,
+    hostNetwork,
+    pid: 1,
+    ...(!hostNetwork && podIPs.length > 0 && { ips: podIPs.map(({ ip }) => ip) }),
+  };
+  return { uid, name, namespace, sandboxes: [sandbox], containers };
+}

@@ -1,0 +1,34 @@
+import { silentLogger, systemRandom, VirtualClock } from '@wherry/daemon';
+import { expect, it } from 'vitest';
+import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
+import { ImageCollector } from './image-gc-manager.ts';
+
+it('ImageCollector removes unused images when the disk is full, and only where it may', async () => {
+  const clock = new VirtualClock();
+  const runtime = new HollowRuntime({ clock, random: systemRandom });
+  for (const name of ['a:1', 'b:1']) await runtime.pullImage(name);
+  const disk = { usedBytes: 50, capacityBytes: 100 };
+  const events: string[] = [];
+  const collector = (high: number) =>
+    new ImageCollector({
+      limits: { high, low: 0.5, ageMsMin: 60_000 },
+      runtime,
+      disk: () => Promise.resolve(disk),
+      events: { event: (_node, _type, reason) => void events.push(reason) },
+      nodeName: 'n1',
+      clock,
+      logger: silentLogger,
+    });
+  const names = async () => (await runtime.images()).map((image) => image.names[0]);
+  const on = collector(0.85);
+  await on.collect();
+  disk.usedBytes = 90;
+  await on.collect();
+  // Both are too young.
+  expect(await names()).toEqual(['a:1', 'b:1']);
+  expect(events).toEqual(['FreeDiskSpaceFailed']);
+  await clock.advance(60_000);
+  expect(await collector(1).removeUnused()).toBe(false);
+  await on.collect();
+  expect(await names()).toEqual(['b:1']);
+});

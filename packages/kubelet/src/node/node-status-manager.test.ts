@@ -1,0 +1,52 @@
+import type { Node, NodeSystemInfo } from '@wherry/api';
+import { ApiClient } from '@wherry/client';
+import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
+import { expect, it } from 'vitest';
+import type { Runtime } from '../runtime/runtime.ts';
+import { FakeApi } from '../testing/fake-api.ts';
+import { until } from '../testing/test-kubelet.ts';
+import { NodeAgent } from './node-status-manager.ts';
+
+it('NodeAgent tells that the engine is down also when that refuses to say which images it has', async () => {
+  const clock = new VirtualClock();
+  const api = new FakeApi();
+  const scope = new Scope('test', silentLogger);
+  const problems: string[] = [];
+  let images = async (): Promise<readonly []> => [];
+  const node = () => api.get('nodes', '', 'n1') as Node | undefined;
+  const agent = new NodeAgent({
+    client: new ApiClient(api),
+    nodes: { get: node },
+    runtime: { images: () => images() } as unknown as Runtime,
+    clock,
+    logger: silentLogger,
+    events: { event: () => undefined },
+    description: {
+      name: 'n1',
+      ips: ['10.0.0.1', 'fd00::1'],
+      architecture: 'amd64',
+      labels: {},
+      taints: [],
+      cpuMillis: 1000,
+      memoryBytes: 1000,
+      ephemeralStorageBytes: 0,
+      podsMax: 1,
+      kubeletPort: 1,
+    },
+    register: true,
+    checkMs: 10_000,
+    systemInfo: () => Promise.resolve({} as NodeSystemInfo),
+    facts: () => Promise.resolve({ pressures: [], problems }),
+  });
+  const ready = () => node()?.status?.conditions?.find(({ type }) => type === 'Ready');
+  scope.run('agent', (signal) => agent.run(signal));
+  await until('the node is ready', () => ready()?.status === 'True');
+  images = () => Promise.reject(new Error('connect ECONNREFUSED'));
+  await clock.advance(70_000);
+  problems.push('container runtime is down');
+  await clock.advance(20_000);
+  await until('the node is not ready', () => ready()?.status === 'False');
+  expect(ready()?.message).toContain('container runtime is down');
+  expect(node()?.status?.addresses?.map(({ address }) => address)).toEqual(['10.0.0.1', 'fd00::1', 'n1']);
+  await scope.close();
+});

@@ -1,0 +1,227 @@
+// The API's container statuses, made from what the runtime says, what the API last knew, and why the last start failed.
+
+import type { Container, ContainerState, ContainerStatus, Pod } from '@wherry/api';
+import { isSidecar } from '@wherry/api';
+import { rfc3339 } from '@wherry/formats';
+import { ephemeralContainers } from '../../podspec/pod-containers.ts';
+import type { ProbeVerdicts } from '../../probes/plan/probe-status.ts';
+import {
+  latestContainer,
+  type RuntimeContainer,
+  type RuntimePod,
+  type StartFailure,
+} from '../../runtime/plan/runtime-state.ts';
+import { containerResize } from './resize.ts';
+import { initContainerRestartsAfter, shouldContainerBeStarted } from './restart.ts';
+
+export interface StatusInputs {
+  /** Scheme of container ids: `docker`, `hollow`. */
+  readonly runtimeName: string;
+  readonly runtime: RuntimePod;
+  readonly probes: ProbeVerdicts;
+  /** By container name. */
+  readonly startFailures: ReadonlyMap<string, StartFailure>;
+  /** Whether all init containers have done their part. */
+  readonly initialized: boolean;
+}
+
+export const notLocated = {
+  exitCode: 137,
+  reason: 'ContainerStatusUnknown',
+  message: 'The container could not be located when the pod was terminated',
+};
+
+function stateOf(container: RuntimeContainer, runtimeName: string): ContainerState {
+  const containerID = `${runtimeName}://${container.id}`;
+  switch (container.phase) {
+    case 'created':
+      return { waiting: {} };
+    case 'unknown':
+      return { terminated: { ...notLocated, containerID } };
+    case 'running':
+      return { running: { startedAt: rfc3339(container.startedAtMs ?? container.createdAtMs) } };
+    case 'exited':
+      return {
+        terminated: {
+          exitCode: container.exitCode ?? 0,
+          reason: container.reason ?? (container.exitCode === 0 ? 'Completed' : 'Error'),
+          ...(container.message !== undefined && container.message !== '' && { message: container.message }),
+          startedAt: rfc3339(container.startedAtMs ?? container.createdAtMs),
+          finishedAt: rfc3339(container.finishedAtMs ?? container.createdAtMs),
+          containerID,
+        },
+      };
+  }
+}
+
+const lost = {
+  exitCode: 137,
+  reason: 'ContainerStatusUnknown',
+  message: 'The container could not be located when the pod was deleted.  The container used to be Running',
+};
+
+function mountStatuses({ volumeMounts }: Container): Pick<ContainerStatus, 'volumeMounts'> {
+  if (volumeMounts === undefined) return {};
+  return {
+    volumeMounts: volumeMounts.map(({ name, mountPath, readOnly }) => ({
+      name,
+      mountPath,
+      ...(readOnly === true && { readOnly, recursiveReadOnly: 'Disabled' }),
+    })),
+  };
+}
+
+/** A container that the runtime does not have: not begun yet, or lost. */
+function absentStatus(
+  pod: Pod,
+  container: Container,
+  isInit: boolean,
+  old: ContainerStatus | undefined,
+  inputs: StatusInputs,
+): ContainerStatus {
+  const hasInit = (pod.spec?.initContainers ?? []).length > 0;
+  const reason = hasInit ? 'PodInitializing' : 'ContainerCreating';
+  const base = {
+    name: container.name,
+    image: container.image ?? '',
+    imageID: old?.imageID ?? '',
+    ready: false,
+    restartCount: old?.restartCount ?? 0,
+    ...(old?.lastState !== undefined && { lastState: old.lastState }),
+    ...mountStatuses(container),
+  };
+  if (old?.state?.terminated !== undefined) return { ...old, ready: old.ready && isInit };
+  if (isInit && inputs.initialized && !isSidecar(container)) {
+    const message =
+      'Unable to get init container status from container runtime and pod has been initialized, treat it as exited normally';
+    return { ...base, ready: true, state: { terminated: { reason: 'Completed', message, exitCode: 0 } } };
+  }
+  if (old?.state?.running !== undefined) {
+    const deleted = pod.metadata?.deletionTimestamp !== undefined;
+    return {
+      ...base,
+      restartCount: base.restartCount + (deleted ? 0 : 1),
+      state: { waiting: { reason } },
+      lastState: { terminated: lost },
+    };
+  }
+  return { ...base, state: { waiting: { reason } } };
+}
+
+/** Only those who saw a container end may know that the kernel killed it: a kubelet that starts later believes the API. */
+function withKnownEnd(container: RuntimeContainer, old: ContainerStatus | undefined): RuntimeContainer {
+  const ends = [old?.state?.terminated, old?.lastState?.terminated];
+  const known = ends.find((end) => end?.containerID?.endsWith(`://${container.id}`));
+  return known?.reason === 'OOMKilled' ? { ...container, reason: known.reason } : container;
+}
+
+function presentStatus(
+  pod: Pod,
+  container: Container,
+  latest: RuntimeContainer,
+  old: ContainerStatus | undefined,
+  inputs: StatusInputs,
+): ContainerStatus {
+  const { runtime, runtimeName } = inputs;
+  const previous = runtime.containers.find((other) => other.name === latest.name && other.id !== latest.id);
+  const isBehind = latest.phase === 'running' && containerResize(pod, container, latest) !== undefined;
+  // Until a resize has been carried out, what was true before it still is.
+  const resources = isBehind ? (old?.resources ?? container.resources) : container.resources;
+  const previousState = previous === undefined ? {} : stateOf(withKnownEnd(previous, old), runtimeName);
+  return {
+    name: container.name,
+    image: latest.image,
+    imageID: latest.imageId,
+    containerID: `${runtimeName}://${latest.id}`,
+    ready: false,
+    restartCount: latest.attempt,
+    state: stateOf(withKnownEnd(latest, old), runtimeName),
+    lastState: previousState,
+    ...(latest.user !== undefined && {
+      user: { linux: { ...latest.user, supplementalGroups: [...latest.user.supplementalGroups] } },
+    }),
+    ...(resources !== undefined && { resources }),
+    ...(container.resources?.requests !== undefined && { allocatedResources: container.resources.requests }),
+    ...mountStatuses(container),
+  };
+}
+
+function withStartFailure(
+  pod: Pod,
+  container: Container,
+  isInit: boolean,
+  status: ContainerStatus,
+  inputs: StatusInputs,
+) {
+  const failure = inputs.startFailures.get(container.name);
+  if (failure === undefined || !shouldContainerBeStarted(pod, container, inputs.runtime)) return status;
+  const latest = latestContainer(inputs.runtime, container.name);
+  const exited = latest?.phase === 'exited';
+  if (isInit && exited && !isSidecar(container)) {
+    if (!initContainerRestartsAfter(pod, container, latest.exitCode ?? 1)) return status;
+  }
+  return {
+    ...status,
+    ...(status.state?.terminated !== undefined && { lastState: status.state }),
+    state: { waiting: { reason: failure.reason, message: failure.message } },
+  };
+}
+
+function startedOf(container: Container, latest: RuntimeContainer | undefined, probes: ProbeVerdicts): boolean {
+  if (latest?.phase !== 'running') return false;
+  return container.startupProbe === undefined || probes.startup(latest.id) === 'success';
+}
+
+function readyOf(container: Container, latest: RuntimeContainer | undefined, probes: ProbeVerdicts): boolean {
+  if (latest === undefined || !startedOf(container, latest, probes)) return false;
+  return container.readinessProbe === undefined || probes.readiness(latest.id) === 'success';
+}
+
+function statusOf(
+  pod: Pod,
+  container: Container,
+  isInit: boolean,
+  old: ContainerStatus | undefined,
+  inputs: StatusInputs,
+): ContainerStatus {
+  const latest = latestContainer(inputs.runtime, container.name);
+  const base =
+    latest === undefined
+      ? absentStatus(pod, container, isInit, old, inputs)
+      : presentStatus(pod, container, latest, old, inputs);
+  const status = withStartFailure(pod, container, isInit, base, inputs);
+  if (isInit && !isSidecar(container)) {
+    const done = status.state?.terminated?.exitCode === 0;
+    return { ...status, ready: done, started: status.state?.running !== undefined };
+  }
+  const started = startedOf(container, latest, inputs.probes);
+  return { ...status, ready: readyOf(container, latest, inputs.probes), started };
+}
+
+export interface ContainerStatuses {
+  readonly init: readonly ContainerStatus[];
+  readonly regular: readonly ContainerStatus[];
+  readonly ephemeral: readonly ContainerStatus[];
+}
+
+function byName(containers: readonly Container[]): readonly Container[] {
+  return containers.toSorted((left, right) => (left.name < right.name ? -1 : 1));
+}
+
+/** Statuses of all containers of the pod. As upstream: init containers in the order of the spec, the others by name. */
+export function containerStatuses(pod: Pod, inputs: StatusInputs): ContainerStatuses {
+  const oldOf = (list: readonly ContainerStatus[] | undefined, name: string) => list?.find((old) => old.name === name);
+  return {
+    init: (pod.spec?.initContainers ?? []).map((container) =>
+      statusOf(pod, container, true, oldOf(pod.status?.initContainerStatuses, container.name), inputs),
+    ),
+    regular: byName(pod.spec?.containers ?? []).map((container) =>
+      statusOf(pod, container, false, oldOf(pod.status?.containerStatuses, container.name), inputs),
+    ),
+    ephemeral: byName(ephemeralContainers(pod)).map((container) => {
+      const old = oldOf(pod.status?.ephemeralContainerStatuses, container.name);
+      const { started: _, ...status } = statusOf(pod, container, false, old, inputs);
+      return { ...status, ready: false };
+    }),
+  };
+}

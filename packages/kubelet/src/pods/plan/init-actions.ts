@@ -1,0 +1,133 @@
+// Init containers in order, sidecars among them. We look at them from the last to the first: earlier ones may have
+// been removed from the runtime, so the newest trace of progress is what counts.
+
+import type { Container, Pod } from '@wherry/api';
+import { isSidecar } from '@wherry/api';
+import { containerHash } from '../../podspec/container-hash.ts';
+import type { ProbeVerdicts } from '../../probes/plan/probe-status.ts';
+import { latestContainer, type RuntimeContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
+import type { ContainerKill, ContainerUpdate } from './pod-actions.ts';
+import { containerResize } from './resize.ts';
+import { initContainerRestartsAfter } from './restart.ts';
+
+export interface InitActions {
+  /** Whether the pod's containers may run. */
+  readonly initialized: boolean;
+  /** An init container failed for good. */
+  readonly podFailed: boolean;
+  readonly kill: readonly ContainerKill[];
+  readonly update: readonly ContainerUpdate[];
+  readonly start: readonly string[];
+  readonly why: string;
+}
+
+interface Step {
+  readonly startSelf?: boolean;
+  readonly startNext?: boolean;
+  readonly kill?: ContainerKill;
+  readonly update?: ContainerUpdate;
+  readonly podFailed?: boolean;
+  readonly why: string;
+}
+
+function killOf(status: RuntimeContainer, reason: ContainerKill['reason'], message: string): ContainerKill {
+  return { id: status.id, name: status.name, reason, message };
+}
+
+function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeContainer, probes: ProbeVerdicts): Step {
+  const name = container.name;
+  if (status.specHash !== containerHash(container)) {
+    const kill = killOf(status, 'definition-changed', `Init container ${name} definition changed`);
+    return { startSelf: true, startNext: true, kill, why: kill.message };
+  }
+  if (container.startupProbe !== undefined) {
+    const startup = probes.startup(status.id);
+    if (startup === undefined) return { why: `waiting for the startup probe of ${name}` };
+    if (startup === 'failure') {
+      const kill = killOf(status, 'startup-probe', `Init container ${name} failed startup probe`);
+      return { startSelf: true, kill, why: kill.message };
+    }
+  }
+  if (container.livenessProbe !== undefined && probes.liveness(status.id) === 'failure') {
+    const kill = killOf(status, 'liveness-probe', `Init container ${name} failed liveness probe`);
+    return { startSelf: true, startNext: true, kill, why: kill.message };
+  }
+  const resize = containerResize(pod, container, status);
+  if (resize?.needsRestart === true) {
+    const kill = killOf(status, 'resize', `Container ${name} resize requires restart`);
+    return { startSelf: true, startNext: true, kill, why: kill.message };
+  }
+  const update = resize === undefined ? {} : { update: { id: status.id, name, cgroup: resize.cgroup } };
+  return { startNext: true, why: `sidecar ${name} has started`, ...update };
+}
+
+function stepOf(pod: Pod, container: Container, status: RuntimeContainer, probes: ProbeVerdicts): Step {
+  const name = container.name;
+  const restartable = isSidecar(container);
+  switch (status.phase) {
+    case 'created':
+      return { startSelf: true, why: `init container ${name} was created but never started` };
+    case 'running':
+      if (restartable) return stepRunningSidecar(pod, container, status, probes);
+      return { why: `init container ${name} is running` };
+    case 'exited': {
+      const exitCode = status.exitCode ?? 1;
+      if (restartable) return { startSelf: true, why: `sidecar ${name} exited` };
+      if (exitCode === 0) return { startNext: true, why: `init container ${name} completed` };
+      if (!initContainerRestartsAfter(pod, container, exitCode)) {
+        return { podFailed: true, why: `init container ${name} failed with exit code ${exitCode}` };
+      }
+      return { startSelf: true, why: `init container ${name} failed with exit code ${exitCode}` };
+    }
+    case 'unknown': {
+      const message = 'Init container is in "Unknown" state, try killing it before restart';
+      return { startSelf: true, kill: killOf(status, 'unknown-state', message), why: message };
+    }
+  }
+}
+
+/** What the init containers need next. A pod without any is initialized. */
+export function computeInitActions(pod: Pod, all: RuntimePod, probes: ProbeVerdicts): InitActions {
+  const containers = pod.spec?.initContainers ?? [];
+  if (containers.length === 0) {
+    return { initialized: true, podFailed: false, kill: [], update: [], start: [], why: 'no init containers' };
+  }
+  // What ran in an earlier sandbox, as before a reboot, does not count: init containers prepare the sandbox, too.
+  const runtime = { ...all, containers: all.containers.filter(({ sandboxId }) => sandboxId === all.sandboxes[0]?.id) };
+  let initialized = (pod.spec?.containers ?? []).some(({ name }) => latestContainer(runtime, name) !== undefined);
+  let laterSeen = initialized;
+  const kill: ContainerKill[] = [];
+  const update: ContainerUpdate[] = [];
+  const start: string[] = [];
+  const reasons: string[] = [];
+  for (let index = containers.length - 1; index >= 0; index--) {
+    const container = containers[index];
+    if (container === undefined) continue;
+    const restartable = isSidecar(container);
+    if (laterSeen && !restartable) continue;
+    const status = latestContainer(runtime, container.name);
+    if (status === undefined) {
+      if (laterSeen) start.push(container.name);
+      continue;
+    }
+    const step = stepOf(pod, container, status, probes);
+    if (step.podFailed === true)
+      return { initialized: false, podFailed: true, kill, update: [], start: [], why: step.why };
+    if (step.startSelf === true) start.push(container.name);
+    if (step.kill !== undefined) kill.push(step.kill);
+    if (step.update !== undefined) update.push(step.update);
+    if (step.startNext === true && !laterSeen) {
+      const next = containers[index + 1];
+      if (next === undefined) initialized = true;
+      else start.push(next.name);
+    }
+    reasons.push(step.why);
+    laterSeen = true;
+  }
+  const first = containers[0];
+  if (!laterSeen && first !== undefined) {
+    start.push(first.name);
+    reasons.push(`init container ${first.name} comes first`);
+  }
+  return { initialized, podFailed: false, kill, update, start: start.reverse(), why: reasons.join('; ') };
+}

@@ -1,0 +1,219 @@
+// What to do next for one pod, decided from its spec, the runtime and the probes. Same decisions as upstream's
+// computePodActions; the shell in pods/ carries the value out.
+import type { Container, Pod } from '@wherry/api';
+import type { CgroupNumbers } from '../../cgroups/plan/container-cgroup.ts';
+import { type PodResize, podCgroup, podResize } from '../../cgroups/plan/pod-cgroup.ts';
+import { containerHash } from '../../podspec/container-hash.ts';
+import { ephemeralContainers } from '../../podspec/pod-containers.ts';
+import type { ProbeVerdicts } from '../../probes/plan/probe-status.ts';
+import { latestContainer, type RuntimeContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
+import { computeInitActions } from './init-actions.ts';
+import { containerResize } from './resize.ts';
+import { restartsAfterExit, shouldContainerBeStarted, shouldRestartOnFailure } from './restart.ts';
+
+export type KillReason = 'definition-changed' | 'resize' | 'liveness-probe' | 'startup-probe' | 'unknown-state';
+
+export interface ContainerKill {
+  readonly id: string;
+  readonly name: string;
+  readonly reason: KillReason;
+  /** Text of the `Killing` event. */
+  readonly message: string;
+}
+
+/** Other limits for a container that goes on running. */
+export interface ContainerUpdate {
+  readonly id: string;
+  readonly name: string;
+  readonly cgroup: CgroupNumbers;
+}
+
+export interface PodActions {
+  /** One sentence for the plan's log line. */
+  readonly why: string;
+  /** Stop all containers and the sandbox first; with `createSandbox` the pod then begins anew. */
+  readonly killPod: boolean;
+  readonly createSandbox: boolean;
+  /** Attempt number of the sandbox to create, or of the one in use. */
+  readonly attempt: number;
+  readonly sandboxId?: string;
+  readonly kill: readonly ContainerKill[];
+  readonly update: readonly ContainerUpdate[];
+  /** Other limits for the pod as a whole. */
+  readonly podResize?: PodResize;
+  /** Names, in order. Init containers and containers never stand in one plan while the first still run. */
+  readonly startInit: readonly string[];
+  readonly start: readonly string[];
+  /** They need a sandbox and nothing else: whoever debugs an init container cannot wait for the others. */
+  readonly startEphemeral: readonly string[];
+}
+
+export interface SandboxDecision {
+  readonly create: boolean;
+  readonly attempt: number;
+  readonly sandboxId?: string;
+  readonly why: string;
+}
+
+/** Whether the pod needs a (new) sandbox. */
+export function decideSandbox(pod: Pod, runtime: RuntimePod): SandboxDecision {
+  const latest = runtime.sandboxes[0];
+  if (latest === undefined) return { create: true, attempt: 0, why: 'no sandbox exists' };
+  const next = { create: true, attempt: latest.attempt + 1, sandboxId: latest.id };
+  const readyCount = runtime.sandboxes.filter((sandbox) => sandbox.ready).length;
+  if (readyCount > 1) return { ...next, why: 'more than one sandbox is ready' };
+  if (!latest.ready) return { ...next, why: 'the sandbox is not ready' };
+  const hostNetwork = pod.spec?.hostNetwork === true;
+  if (latest.hostNetwork !== hostNetwork) return { ...next, why: 'the network namespace mode changed' };
+  if (!hostNetwork && latest.ips === undefined) return { ...next, why: 'the sandbox has no address' };
+  return { create: false, attempt: latest.attempt, sandboxId: latest.id, why: 'the sandbox is ready' };
+}
+
+/** Whether a pod whose sandbox is gone starts anew: one container that would be restarted is enough. */
+function mayRunAgain(pod: Pod, runtime: RuntimePod): boolean {
+  if (shouldRestartOnFailure(pod)) return true;
+  return (pod.spec?.containers ?? []).some((container) =>
+    restartsAfterExit(pod, container, latestContainer(runtime, container.name)?.exitCode ?? killedExitCode),
+  );
+}
+
+function containersForNewSandbox(pod: Pod, runtime: RuntimePod): readonly string[] {
+  return (pod.spec?.containers ?? [])
+    .filter((container) => {
+      const latest = latestContainer(runtime, container.name);
+      const succeeded = latest?.phase === 'exited' && latest.exitCode === 0;
+      return !(succeeded && !restartsAfterExit(pod, container, 0) && shouldRestartOnFailure(pod));
+    })
+    .map((container) => container.name);
+}
+
+function planNewSandbox(pod: Pod, runtime: RuntimePod, sandbox: SandboxDecision): PodActions {
+  const base: PodActions = {
+    why: sandbox.why,
+    killPod: true,
+    createSandbox: true,
+    attempt: sandbox.attempt,
+    ...(sandbox.sandboxId !== undefined && { sandboxId: sandbox.sandboxId }),
+    kill: [],
+    update: [],
+    startInit: [],
+    start: [],
+    startEphemeral: [],
+  };
+  if (!mayRunAgain(pod, runtime) && sandbox.attempt !== 0 && runtime.containers.length > 0) {
+    return { ...base, createSandbox: false, why: `${sandbox.why}; restartPolicy Never forbids another run` };
+  }
+  const start = containersForNewSandbox(pod, runtime);
+  if (start.length === 0) return { ...base, createSandbox: false, why: 'all containers have completed' };
+  const firstInit = pod.spec?.initContainers?.[0];
+  if (firstInit !== undefined) return { ...base, startInit: [firstInit.name] };
+  return { ...base, start };
+}
+
+type ContainerDecision =
+  | { readonly kind: 'keep'; readonly update?: ContainerUpdate }
+  | { readonly kind: 'start'; readonly kill?: ContainerKill }
+  | { readonly kind: 'kill'; readonly kill: ContainerKill; readonly restart: boolean }
+  | { readonly kind: 'leave' };
+
+function killOf(container: RuntimeContainer, reason: KillReason, message: string): ContainerKill {
+  return { id: container.id, name: container.name, reason, message };
+}
+
+/** What a container ends with that has to be killed; only rules on exit codes can tell the difference. */
+const killedExitCode = 137;
+
+function decideContainer(
+  pod: Pod,
+  container: Container,
+  runtime: RuntimePod,
+  probes: ProbeVerdicts,
+): ContainerDecision {
+  const latest = latestContainer(runtime, container.name);
+  if (latest === undefined || latest.phase !== 'running') {
+    if (!shouldContainerBeStarted(pod, container, runtime)) return { kind: 'leave' };
+    if (latest?.phase !== 'unknown') return { kind: 'start' };
+    const message = 'Container is in "Unknown" state, try killing it before restart';
+    return { kind: 'start', kill: killOf(latest, 'unknown-state', message) };
+  }
+  const name = container.name;
+  const restart = restartsAfterExit(pod, container, killedExitCode);
+  if (latest.specHash !== containerHash(container)) {
+    return {
+      kind: 'kill',
+      kill: killOf(latest, 'definition-changed', `Container ${name} definition changed`),
+      restart: true,
+    };
+  }
+  if (probes.liveness(latest.id) === 'failure') {
+    return { kind: 'kill', kill: killOf(latest, 'liveness-probe', `Container ${name} failed liveness probe`), restart };
+  }
+  if (probes.startup(latest.id) === 'failure') {
+    return { kind: 'kill', kill: killOf(latest, 'startup-probe', `Container ${name} failed startup probe`), restart };
+  }
+  const resize = containerResize(pod, container, latest);
+  if (resize?.needsRestart === true) {
+    return { kind: 'start', kill: killOf(latest, 'resize', `Container ${name} resize requires restart`) };
+  }
+  return resize === undefined
+    ? { kind: 'keep' }
+    : { kind: 'keep', update: { id: latest.id, name, cgroup: resize.cgroup } };
+}
+
+/** The plan for a pod that is meant to run. */
+export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeVerdicts): PodActions {
+  const sandbox = decideSandbox(pod, runtime);
+  if (sandbox.create) return planNewSandbox(pod, runtime, sandbox);
+  const group = runtime.sandboxes[0]?.cgroup;
+  const resize = group && podResize(podCgroup(pod).limits, group);
+  const base = {
+    createSandbox: false,
+    attempt: sandbox.attempt,
+    ...(resize !== undefined && { podResize: resize }),
+    ...(sandbox.sandboxId !== undefined && { sandboxId: sandbox.sandboxId }),
+    startEphemeral: ephemeralContainers(pod)
+      .map(({ name }) => name)
+      .filter((name) => latestContainer(runtime, name) === undefined),
+  };
+  const ending = { ...base, killPod: true, update: [], startInit: [], start: [], startEphemeral: [] };
+  const init = computeInitActions(pod, runtime, probes);
+  if (init.podFailed) {
+    return { ...ending, why: init.why, kill: [] };
+  }
+  if (!init.initialized) {
+    const { why, kill, update } = init;
+    return { ...base, why, killPod: false, kill, update, startInit: init.start, start: [] };
+  }
+  const kill: ContainerKill[] = [...init.kill];
+  const update: ContainerUpdate[] = [...init.update];
+  const start: string[] = [];
+  const reasons: string[] = [];
+  let kept = 0;
+  for (const container of pod.spec?.containers ?? []) {
+    const decision = decideContainer(pod, container, runtime, probes);
+    if (decision.kind === 'keep') {
+      kept++;
+      if (decision.update !== undefined) update.push(decision.update);
+    }
+    if (decision.kind === 'start') {
+      start.push(container.name);
+      if (decision.kill !== undefined) kill.push(decision.kill);
+      reasons.push(decision.kill?.message ?? `${container.name} is not running`);
+    }
+    if (decision.kind === 'kill') {
+      const { message } = decision.kill;
+      kill.push(decision.restart ? { ...decision.kill, message: `${message}, will be restarted` } : decision.kill);
+      if (decision.restart) start.push(container.name);
+      reasons.push(message);
+    }
+  }
+  if (kept === 0 && start.length === 0) {
+    // Sidecars must not keep a pod alive whose containers are all done.
+    return { ...ending, why: 'all containers have completed', kill };
+  }
+  if (base.startEphemeral.length > 0) reasons.push(`debugging with ${base.startEphemeral.join(', ')}`);
+  if (update.length > 0) reasons.push(`resizing ${update.map(({ name }) => name).join(', ')}`);
+  if (resize !== undefined) reasons.push('resizing the pod');
+  const why = [...reasons, ...(init.start.length > 0 ? [init.why] : [])].join('; ') || 'nothing to do';
+  return { ...base, why, killPod: false, kill, update, startInit: init.start, start };
+}

@@ -1,0 +1,89 @@
+// Pods from files of the node (static pods), and what the API shows of them (mirror pods).
+import { applyDefaults, type Node, type Pod } from '@wherry/api';
+import { fnv1a64, rfc3339 } from '@wherry/formats';
+import {
+  configHashAnnotation,
+  configMirrorAnnotation,
+  configSeenAnnotation,
+  configSourceAnnotation,
+} from '../../podspec/pod-kind.ts';
+
+export interface ManifestOrigin {
+  readonly file: string;
+  readonly nodeName: string;
+  readonly nowMs: number;
+}
+
+function isPodManifest(value: unknown): value is Pod {
+  return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'Pod' && 'spec' in value;
+}
+
+/** The pod that a manifest means on this node. A changed manifest is another pod. @throws Error when it is none */
+export function staticPod(manifest: unknown, { file, nodeName, nowMs }: ManifestOrigin): Pod {
+  if (!isPodManifest(manifest)) throw new Error(`Cannot run ${file}: it holds no Pod`);
+  const { name, namespace, uid: given, annotations, creationTimestamp: _made, ...metadata } = manifest.metadata ?? {};
+  if (name === undefined) throw new Error(`Cannot run ${file}: its pod has no name`);
+  const text = `${nodeName} ${file} ${JSON.stringify(manifest)}`;
+  const uid = given ?? fnv1a64(text) + fnv1a64(`again ${text}`);
+  const anyTaint = { operator: 'Exists', effect: 'NoExecute' };
+  return applyDefaults('', 'v1', 'Pod', {
+    ...manifest,
+    metadata: {
+      ...metadata,
+      name: `${name}-${nodeName}`.toLowerCase(),
+      namespace: namespace ?? 'default',
+      uid,
+      annotations: {
+        ...annotations,
+        [configHashAnnotation]: uid,
+        [configSeenAnnotation]: rfc3339(nowMs),
+        [configSourceAnnotation]: 'file',
+      },
+    },
+    spec: {
+      containers: [],
+      ...manifest.spec,
+      nodeName,
+      // Nobody can move it elsewhere.
+      tolerations: [...(manifest.spec?.tolerations ?? []), anyTaint],
+    },
+    status: { phase: 'Pending' },
+  });
+}
+
+/** The same, for everybody to see. It goes with its node. */
+export function mirrorOf(pod: Pod, node: Node): Pod {
+  const { uid: _uid, resourceVersion: _version, ...metadata } = pod.metadata ?? {};
+  const { name = '', uid = '' } = node.metadata ?? {};
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: {
+      ...metadata,
+      annotations: {
+        ...metadata.annotations,
+        [configMirrorAnnotation]: metadata.annotations?.[configHashAnnotation] ?? '',
+      },
+      ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid, controller: true }],
+    },
+    ...(pod.spec !== undefined && { spec: pod.spec }),
+  };
+}
+
+export function isMirrorOf(mirror: Pod, pod: Pod): boolean {
+  return (
+    mirror.metadata?.annotations?.[configMirrorAnnotation] === pod.metadata?.annotations?.[configHashAnnotation] &&
+    mirror.metadata?.deletionTimestamp === undefined
+  );
+}
+
+/** A static pod with the status that its mirror shows. */
+export function withMirror(pod: Pod, mirror: Pod | undefined): Pod {
+  if (mirror === undefined) return pod;
+  const { resourceVersion } = mirror.metadata ?? {};
+  return {
+    ...pod,
+    metadata: { ...pod.metadata, ...(resourceVersion !== undefined && { resourceVersion }) },
+    ...(mirror.status !== undefined && { status: mirror.status }),
+  };
+}

@@ -1,0 +1,37 @@
+import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
+import { expect, test } from 'vitest';
+import type { Runtime } from '../runtime/runtime.ts';
+import { RuntimeCache } from './pleg.ts';
+import { RunningCounts } from './running-counts.ts';
+
+test('an engine that hangs or refuses makes the node not ready, until it answers again', async () => {
+  const clock = new VirtualClock();
+  let list: () => Promise<readonly []> = async () => [];
+  const runtime = { list: () => list(), watch: () => new Promise<void>(() => undefined) };
+  const scope = new Scope('test', silentLogger);
+  const cache = new RuntimeCache({
+    runtime: runtime as unknown as Runtime,
+    clock,
+    logger: silentLogger,
+    scope,
+    counts: new RunningCounts(createMetrics()),
+    relistMs: 30_000,
+    onChange: () => undefined,
+  });
+  await cache.refreshAll();
+  expect(cache.problem).toBeUndefined();
+  const hung = Promise.withResolvers<readonly []>();
+  list = () => hung.promise;
+  const asked = cache.refreshAll();
+  await clock.advance(29_000);
+  expect(cache.problem).toBeUndefined();
+  await clock.advance(2_000);
+  expect(cache.problem).toBe('container runtime is down');
+  hung.resolve([]);
+  await asked;
+  expect(cache.problem).toBeUndefined();
+  list = () => Promise.reject(new Error('connection refused'));
+  await expect(cache.refreshAll()).rejects.toThrow('refused');
+  await clock.advance(31_000);
+  expect(cache.problem).toBe('container runtime is down');
+});

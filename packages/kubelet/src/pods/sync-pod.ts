@@ -1,0 +1,383 @@
+// One look at a pod that is meant to run: read, report, plan, act. Called again whenever anything may have changed.
+
+import { isSidecar, type Pod, resources } from '@wherry/api';
+import { logPlan } from '@wherry/client';
+import { exponentialBackoffMs, parseApiTime, rfc3339 } from '@wherry/formats';
+import { containerNamed } from '../podspec/pod-containers.ts';
+import { probeOf } from '../probes/plan/probe-state.ts';
+import { type RuntimePod, readySandbox } from '../runtime/plan/runtime-state.ts';
+import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
+import type { HostVolumes } from '../volumes/mount/host-volume.ts';
+import { VolumeError, VolumePending } from '../volumes/plan/volume-payload.ts';
+import { type StartInputs, startContainer } from './container-starter.ts';
+import { computePodActions, type PodActions } from './plan/pod-actions.ts';
+import { podStatus, withReported } from './plan/pod-status.ts';
+import { memoryRefusal } from './plan/resize.ts';
+import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
+import type { PodEnvironment, PodState } from './pod-environment.ts';
+import { killContainer, stopAllContainers } from './pod-termination.ts';
+import { beginSandbox, type SandboxInUse } from './sandbox.ts';
+import { withTerminationMessages } from './termination-messages.ts';
+
+export type SyncOutcome =
+  /** The pod has come to its end by itself, or the kubelet decided so. */
+  { readonly kind: 'ended' } | { readonly kind: 'again'; readonly afterMs: number };
+
+const sandboxRetryMs = 2_000;
+const resizeRetryMs = 10_000;
+const volumeRetryMsMin = 500;
+const volumeRetryMsMax = 122_000;
+/** What somebody else is seeing to is looked for more often, and a user is told of it only when it takes long. */
+const volumePendingMsMax = 2_000;
+const pendingQuietly = 8;
+/** Ended containers kept of each name: the newest for its status, one before for `logs --previous`. */
+const keptPerName = 2;
+/** Answers this fresh may be shared between pods that refresh at the same time. */
+const shareMs = 5_000;
+
+export async function syncPod(
+  state: PodState,
+  pod: Pod,
+  environment: PodEnvironment,
+  signal: AbortSignal,
+): Promise<SyncOutcome> {
+  const runtime = await read(state, environment);
+  environment.probes.sync(pod, runtime, podIpsOf(pod, runtime, environment)[0] ?? '');
+  const phase = report(state, pod, runtime, environment);
+  if (phase === 'Succeeded' || phase === 'Failed') return { kind: 'ended' };
+  const deadlineMs = untilDeadline(pod, environment);
+  if (deadlineMs !== undefined && deadlineMs <= 0) {
+    state.verdict = {
+      reason: 'DeadlineExceeded',
+      message: 'Pod was active on the node longer than the specified deadline',
+    };
+    environment.events.pod(pod, 'Normal', 'DeadlineExceeded', state.verdict.message);
+    return { kind: 'ended' };
+  }
+  const actions = computePodActions(
+    withReported(pod, environment.status.get(state.identity.uid)),
+    runtime,
+    environment.probes,
+  );
+  const waits: number[] = [environment.resyncMs, ...(deadlineMs === undefined ? [] : [deadlineMs])];
+  if (!isEmpty(actions)) log(state, pod, actions, environment);
+  waits.push(await carryOut(state, pod, runtime, actions, environment, signal));
+  return { kind: 'again', afterMs: Math.min(...waits) };
+}
+
+async function read(state: PodState, environment: PodEnvironment): Promise<RuntimePod> {
+  const { cache, runtime, place } = environment;
+  return withTerminationMessages(state, await cache.refresh(state.identity), runtime, place.rootDirectory);
+}
+
+function podIpsOf(pod: Pod, runtime: RuntimePod, environment: PodEnvironment): readonly string[] {
+  if (pod.spec?.hostNetwork === true) return environment.place.hostIps;
+  return readySandbox(runtime)?.ips ?? [];
+}
+
+/** Tells the API what is; returns the phase. */
+function report(state: PodState, pod: Pod, runtime: RuntimePod, environment: PodEnvironment): string | undefined {
+  const { probes, clock, status, place } = environment;
+  const base = withReported(pod, status.get(state.identity.uid));
+  const next = podStatus(base, {
+    runtimeName: environment.runtime.name,
+    runtime,
+    probes,
+    startFailures: state.startFailures,
+    terminal: false,
+    pendingResize: state.pendingResize,
+    resizeError: state.resizeError,
+    hostIps: place.hostIps,
+    nowMs: clock.now(),
+  });
+  status.set(pod, next);
+  return next.phase;
+}
+
+/**
+ * Tells a new sandbox's address before anything runs in it: NetworkPolicies let nobody talk whose address they do not
+ * know, and a first question for a name that gets lost costs an application five seconds. Hollow pods do not talk.
+ */
+function reportAddress(
+  state: PodState,
+  pod: Pod,
+  runtime: RuntimePod,
+  sandbox: { readonly id: string; readonly ips: readonly string[]; readonly attempt: number },
+  environment: PodEnvironment,
+): void {
+  if (pod.spec?.hostNetwork === true || environment.place.rootDirectory === undefined) return;
+  const made = {
+    ...sandbox,
+    podUid: state.identity.uid,
+    ready: true,
+    hostNetwork: false,
+    createdAtMs: environment.clock.now(),
+  };
+  report(state, pod, { ...runtime, sandboxes: [made, ...runtime.sandboxes] }, environment);
+}
+
+function untilDeadline(pod: Pod, environment: PodEnvironment): number | undefined {
+  const seconds = pod.spec?.activeDeadlineSeconds;
+  if (seconds === undefined) return undefined;
+  const known = environment.status.get(pod.metadata?.uid ?? '')?.startTime ?? pod.status?.startTime;
+  const startMs = parseApiTime(known ?? rfc3339(environment.clock.now())) ?? environment.clock.now();
+  return startMs + seconds * 1000 - environment.clock.now();
+}
+
+function isEmpty(actions: PodActions): boolean {
+  return (
+    !actions.killPod &&
+    !actions.createSandbox &&
+    actions.kill.length === 0 &&
+    actions.update.length === 0 &&
+    actions.podResize === undefined &&
+    startsOf(actions).length === 0
+  );
+}
+
+/** Names of containers to start, in order. */
+function startsOf(actions: PodActions): readonly string[] {
+  return [...actions.startEphemeral, ...actions.startInit, ...actions.start];
+}
+
+function log(state: PodState, pod: Pod, actions: PodActions, environment: PodEnvironment): void {
+  const { namespace, name } = state.identity;
+  const key = `${resources.pods.resource}/${namespace}/${name}`;
+  logPlan(environment.logger, {
+    controller: 'kubelet',
+    key: `${namespace}/${name}`,
+    inputs: [{ key, resourceVersion: pod.metadata?.resourceVersion }],
+    why: actions.why,
+    actions: [
+      ...(actions.killPod ? [{ verb: 'kill-pod', key }] : []),
+      ...(actions.createSandbox ? [{ verb: 'create-sandbox', key }] : []),
+      ...actions.kill.map((kill) => ({ verb: 'kill-container', key: `${key}/${kill.name}` })),
+      ...(actions.podResize === undefined ? [] : [{ verb: 'resize-pod', key }]),
+      ...actions.update.map(({ name }) => ({ verb: 'resize-container', key: `${key}/${name}` })),
+      ...startsOf(actions).map((container) => ({
+        verb: 'start-container',
+        key: `${key}/${container}`,
+      })),
+    ],
+  });
+}
+
+/** @returns milliseconds after which the pod has to be looked at again */
+async function carryOut(
+  state: PodState,
+  pod: Pod,
+  runtime: RuntimePod,
+  actions: PodActions,
+  environment: PodEnvironment,
+  signal: AbortSignal,
+): Promise<number> {
+  if (actions.createSandbox && runtime.sandboxes.length > 0) {
+    environment.events.pod(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
+    // Their address has gone with the sandbox.
+    environment.probes.stop(state.identity.uid);
+  }
+  if (actions.killPod) await killForRestart(state, pod, runtime, environment, signal);
+  if (actions.killPod && !actions.createSandbox) return 0;
+  const now = await killSome(state, pod, runtime, actions, environment, signal);
+  const volumes = await setUpVolumes(state, pod, environment);
+  if (volumes === undefined) return volumeRetryMs(state);
+  const resizeWaitMs = await resize(state, pod, actions, environment);
+  if (!actions.createSandbox && startsOf(actions).length === 0) {
+    if (actions.update.length > 0) report(state, pod, await read(state, environment), environment);
+    await removeOld(runtime, environment);
+    return resizeWaitMs;
+  }
+  const { attempt } = actions;
+  const tellAddress = (id: string, ips: readonly string[]) =>
+    reportAddress(state, pod, now, { id, ips, attempt }, environment);
+  const sandbox = actions.createSandbox
+    ? await beginSandbox(pod, state.identity, attempt, environment, tellAddress, signal)
+    : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
+  if (sandbox === undefined) return sandboxRetryMs;
+  try {
+    const inputs = { runtime: now, planned: runtime, volumes, sandbox };
+    const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
+    if (!(await sandbox.runs)) return sandboxRetryMs;
+    const after = await read(state, environment);
+    environment.probes.sync(pod, after, sandbox.podIps[0] ?? '');
+    const phase = report(state, pod, after, environment);
+    await removeOld(after, environment);
+    return phase === 'Succeeded' || phase === 'Failed' ? 0 : Math.min(waitMs, resizeWaitMs);
+  } finally {
+    // Also when the pod is to end meanwhile: nobody may meet a sandbox that is about to start.
+    if (!(await sandbox.runs)) await environment.runtime.remove(sandbox.id);
+  }
+}
+
+interface StartsInputs extends Pick<StartInputs, 'runtime' | 'planned' | 'volumes'> {
+  readonly sandbox: SandboxInUse;
+}
+
+/** @returns milliseconds after which the pod has to be looked at again */
+async function startContainers(
+  state: PodState,
+  pod: Pod,
+  actions: PodActions,
+  { sandbox, ...inputs }: StartsInputs,
+  environment: PodEnvironment,
+  signal: AbortSignal,
+): Promise<number> {
+  const waits = [environment.resyncMs];
+  for (const name of startsOf(actions)) {
+    signal.throwIfAborted();
+    const container = containerNamed(pod, name);
+    if (container === undefined) continue;
+    const outcome = await startContainer(
+      state,
+      { ...inputs, pod, container, sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs },
+      environment,
+      signal,
+    );
+    if (!(await sandbox.runs)) break;
+    if (outcome.kind === 'failed') waits.push(outcome.retryAfterMs);
+    // What comes after an init container is planned once that one has begun.
+    else if (actions.startInit.includes(name)) waits.push(0);
+    if (outcome.kind === 'failed' && actions.startInit.includes(name) && !isSidecar(container)) break;
+  }
+  return Math.min(...waits);
+}
+
+/** Everything of a sandbox that is of no use any more stops before another is made. */
+async function killForRestart(
+  state: PodState,
+  pod: Pod,
+  runtime: RuntimePod,
+  environment: PodEnvironment,
+  signal: AbortSignal,
+): Promise<void> {
+  const options = {
+    graceMs: podGraceSeconds(pod) * 1000,
+    message: (name: string) => `Stopping container ${name}`,
+    drain: false,
+  };
+  await stopAllContainers(state, runtime, options, environment, signal);
+  await Promise.all(runtime.sandboxes.map(({ id }) => environment.runtime.remove(id)));
+  await environment.network.release(state.identity.uid, runtime.sandboxes);
+}
+
+/** @returns the pod as it is afterwards: a start planned after a kill depends on how the container ended */
+async function killSome(
+  state: PodState,
+  pod: Pod,
+  runtime: RuntimePod,
+  actions: PodActions,
+  environment: PodEnvironment,
+  signal: AbortSignal,
+): Promise<RuntimePod> {
+  const kills = actions.kill.map((kill) => {
+    const container = containerNamed(pod, kill.name);
+    const kind =
+      kill.reason === 'liveness-probe' ? 'liveness' : kill.reason === 'startup-probe' ? 'startup' : undefined;
+    const seconds =
+      kind !== undefined && container !== undefined
+        ? probeGraceSeconds(pod, probeOf(container, kind))
+        : podGraceSeconds(pod);
+    const { id, name, message } = kill;
+    return killContainer(
+      state,
+      pod,
+      { id, name, message, graceMs: seconds * 1000, runPreStop: true },
+      environment,
+      signal,
+    );
+  });
+  await Promise.all(kills);
+  return kills.length > 0 ? environment.cache.refresh(state.identity) : runtime;
+}
+
+/** @returns milliseconds after which a resize that failed is tried again */
+async function resize(state: PodState, pod: Pod, actions: PodActions, environment: PodEnvironment): Promise<number> {
+  const { events, resyncMs } = environment;
+  state.resizeError = undefined;
+  try {
+    await resizeInOrder(actions, environment.runtime);
+  } catch (error) {
+    if (!(error instanceof RuntimeError)) throw error;
+    state.resizeError = error.message;
+  }
+  if (state.resizeError !== undefined) {
+    events.pod(pod, 'Warning', 'ResizeError', state.resizeError);
+    return resizeRetryMs;
+  }
+  const { generation } = pod.metadata ?? {};
+  if (actions.update.length > 0) {
+    const containers = actions.update.map(({ name }) => ({
+      name,
+      resources: containerNamed(pod, name)?.resources ?? {},
+    }));
+    events.pod(pod, 'Normal', 'ResizeCompleted', `Pod resize completed: ${JSON.stringify({ containers, generation })}`);
+  }
+  return resyncMs;
+}
+
+/** A pod has at least what its containers have, at any moment. */
+async function resizeInOrder(actions: PodActions, runtime: Runtime): Promise<void> {
+  const { podResize, update, sandboxId = '' } = actions;
+  const refusal = memoryRefusal([
+    ...(podResize === undefined
+      ? []
+      : [
+          {
+            what: 'pod',
+            limitBytes: podResize.after.memoryBytes,
+            usageBytes: runtime.podUsage(sandboxId)?.memory.usageBytes ?? 0,
+          },
+        ]),
+    ...update.map(({ id, name, cgroup }) => ({
+      what: `container "${name}"`,
+      limitBytes: cgroup.memoryBytes,
+      usageBytes: runtime.usage(id)?.memory.usageBytes ?? 0,
+    })),
+  ]);
+  if (refusal !== undefined) throw new RuntimeError('refused', refusal);
+  if (podResize !== undefined) await runtime.resizePod(sandboxId, podResize.before);
+  for (const { id, name, cgroup } of update) {
+    try {
+      await runtime.updateContainer(id, cgroup);
+    } catch (error) {
+      if (!(error instanceof RuntimeError)) throw error;
+      throw new RuntimeError(error.failure, `failed to resize container "${name}": ${error.message}`, { cause: error });
+    }
+  }
+  if (podResize !== undefined) await runtime.resizePod(sandboxId, podResize.after);
+}
+
+/** The pod's volumes; undefined if they cannot be made yet. Running pods get them refreshed once in a while. */
+async function setUpVolumes(state: PodState, pod: Pod, environment: PodEnvironment): Promise<HostVolumes | undefined> {
+  const { clock, volumes, events, logger } = environment;
+  const nowMs = clock.monotonicMs();
+  const first = state.volumePaths === undefined && state.volumeFailures === 0;
+  try {
+    state.volumePaths = await volumes.setUp(pod, first ? state.knownAtMs : Math.max(state.knownAtMs, nowMs - shareMs));
+    state.volumeFailures = 0;
+  } catch (error) {
+    if (!(error instanceof VolumeError)) throw error;
+    state.volumesPending = error instanceof VolumePending;
+    const isNews = !state.volumesPending || state.volumeFailures >= pendingQuietly;
+    const words = 'cannot bring the volumes of a pod up to date';
+    logger[isNews ? 'warn' : 'info']({ err: error, pod: state.identity }, words);
+    if (isNews) events.pod(pod, 'Warning', 'FailedMount', error.message);
+    if (state.volumePaths === undefined) state.volumeFailures++;
+  }
+  return state.volumePaths;
+}
+
+function volumeRetryMs(state: PodState): number {
+  const most = state.volumesPending ? volumePendingMsMax : volumeRetryMsMax;
+  return exponentialBackoffMs(volumeRetryMsMin, most, state.volumeFailures - 1);
+}
+
+/** Ended containers and sandboxes that nobody asks for any more. */
+async function removeOld(runtime: RuntimePod, environment: PodEnvironment): Promise<void> {
+  const names = new Set(runtime.containers.map((container) => container.name));
+  const excess = [...names]
+    .flatMap((name) => runtime.containers.filter((container) => container.name === name).slice(keptPerName))
+    .filter((container) => container.phase !== 'running');
+  const sandboxes = runtime.sandboxes.slice(1).filter((sandbox) => !sandbox.ready);
+  await Promise.all([...excess, ...sandboxes].map(({ id }) => environment.runtime.remove(id)));
+}

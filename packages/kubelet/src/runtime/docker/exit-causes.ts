@@ -1,0 +1,56 @@
+// What killed a container. The engine sets OOMKilled when the container ends, but may learn of the kill a moment later, or
+// never: then its events tell, or the pod's cgroup does.
+import type { Clock } from '@wherry/daemon';
+import type { ContainerInspectInfo } from 'dockerode';
+import type { OomKills } from '../../cgroups/oom-kills.ts';
+
+/** How long the engine may need to report why a container ended that has ended just now. */
+const lateMs = 1_000;
+const justNowMs = 10_000;
+const checkMs = 20;
+/** Exit code after SIGKILL. */
+const killedExitCode = 137;
+
+export class EndCauses {
+  readonly #clock: Clock;
+  readonly #oomKills: OomKills;
+  /** By container; `kill` is a signal sent through the engine, `other` an end that was found to be neither. */
+  readonly #causes = new Map<string, 'oom' | 'kill' | 'other'>();
+
+  constructor(clock: Clock, oomKills: OomKills) {
+    this.#clock = clock;
+    this.#oomKills = oomKills;
+  }
+
+  /** @param action of an event of Docker's */
+  note(id: string, action: string | undefined): void {
+    if (action === 'oom' || (action === 'kill' && !this.#causes.has(id))) this.#causes.set(id, action);
+    if (action === 'destroy') this.forget(id);
+  }
+
+  forget(id: string): void {
+    this.#causes.delete(id);
+    this.#oomKills.forget(id);
+  }
+
+  /** The inspection with `OOMKilled` corrected. Waits only for a container that was killed just now for an unknown reason. */
+  async settled(info: ContainerInspectInfo): Promise<ContainerInspectInfo> {
+    const { State: state, Id: id } = info;
+    if (state.Running) return info;
+    const oomKilled = { ...info, State: { ...state, OOMKilled: true, ExitCode: killedExitCode } };
+    if (state.ExitCode !== killedExitCode) {
+      // It outlived a killed child while memory.oom.group was not set. A privileged one may have nested cgroups, which the
+      // engine counts too.
+      const isOom = state.OOMKilled || this.#causes.get(id) === 'oom';
+      return isOom && this.#oomKills.isTracked(id) && info.HostConfig.Privileged !== true ? oomKilled : info;
+    }
+    if (state.OOMKilled) return info;
+    if (!this.#causes.has(id) && this.#oomKills.happenedInPod(id)) this.#causes.set(id, 'oom');
+    const nowMs = this.#clock.now();
+    const untilMs = nowMs - Date.parse(state.FinishedAt) < justNowMs ? nowMs + lateMs : nowMs;
+    while (!this.#causes.has(id) && this.#clock.now() < untilMs) await this.#clock.sleep(checkMs);
+    // Later OOM kills in the pod are not this container's.
+    if (!this.#causes.has(id)) this.#causes.set(id, 'other');
+    return this.#causes.get(id) === 'oom' ? oomKilled : info;
+  }
+}
