@@ -50,7 +50,7 @@ export const hollowWiring: Wiring = {
 
 const noPaths: HostVolumes = new Map();
 
-const hollowVolumes: PodVolumes = {
+export const hollowVolumes: PodVolumes = {
   setUp: () => Promise.resolve(noPaths),
   tearDown: () => Promise.resolve(),
   pods: () => Promise.resolve([]),
