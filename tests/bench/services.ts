@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { ADDRESSES, NetnsWorld } from '../../packages/proxy/src/dataplane/netns-world.test-support.ts';
 import type { ServiceRule } from '../../packages/proxy/src/plan/service-rules.ts';
+import { ADDRESSES, NetnsWorld } from '../../packages/proxy/src/testing/netns-world.ts';
 import { ruleTo } from '../../packages/proxy/src/testing/service-rule.ts';
 import { printRows, type Row } from './figures.ts';
 

@@ -4,7 +4,7 @@ import type { EndpointSlice, Endpoints, Ingress, Node, Pod, Service, ServiceSpec
 import { decode } from 'dns-packet';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startWebhookServer } from '../../packages/apiserver/src/testing/webhook-server.ts';
-import { askUdp, question } from '../../packages/dns/src/testing/ask.ts';
+import { askUdp, question } from '../../packages/dns/src/testing/query.ts';
 import { ControlPlane } from '../harness/control-plane.ts';
 import { eventually } from '../harness/eventually.ts';
 import { freePorts } from '../harness/store-processes.ts';

@@ -7,7 +7,7 @@ import { parseHostPort } from '@wherry/formats';
 import { BY_SERVICE, ClusterView, serviceKeyOf } from './cluster/cluster-view.ts';
 import { openConnections } from './forward/connections.ts';
 import { followGatewayApi } from './gateway/gateway-api.ts';
-import { Doors } from './server/doors.ts';
+import { Doors } from './server/listeners.ts';
 import { createRequestMetrics } from './server/request-metrics.ts';
 import { RequestRouter } from './server/request-router.ts';
 import { StatusPublisher } from './status/status-publisher.ts';

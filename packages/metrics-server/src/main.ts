@@ -12,7 +12,7 @@ import {
   ownSlice,
 } from '@wherry/client';
 import { Health, type Host, pause, runDaemon } from '@wherry/daemon';
-import { type Authorities, authoritiesIn } from './access/callers.ts';
+import { type Authorities, authoritiesIn } from './access/delegated-auth.ts';
 import { MetricsServer } from './api/server.ts';
 import { type Flags, flags } from './flags.ts';
 import { Kubelets } from './scrape/kubelets.ts';

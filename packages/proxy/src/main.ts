@@ -14,8 +14,8 @@ import {
   startOpsServer,
 } from '@wherry/daemon';
 import { bitsOf, familyOf, IP_FAMILIES, rfc3339Micro } from '@wherry/formats';
-import { chooseDataplane, removeRules } from './dataplane/choose.ts';
 import type { ProxyMode } from './dataplane/dataplane.ts';
+import { chooseDataplane, removeRules } from './mode/choose-dataplane.ts';
 import { addressesOf, cidrOf, familiesOf } from './plan/addresses.ts';
 import { startEnforcement } from './policy/enforcement.ts';
 import { POLICY_TABLES } from './policy/plan/policy-table.ts';

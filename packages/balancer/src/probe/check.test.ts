@@ -2,7 +2,7 @@ import { VirtualClock } from '@wherry/daemon';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Verdict } from '../health/backend-health.ts';
 import { check } from './check.ts';
-import type { Answer, Asker } from './https-asker.ts';
+import type { Answer, Asker } from './https-checker.ts';
 
 type Script = Readonly<Record<string, { readonly afterMs: number; readonly answer: Answer } | undefined>>;
 

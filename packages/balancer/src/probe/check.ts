@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '@wherry/daemon';
 import type { Verdict } from '../health/backend-health.ts';
 import { setDeadline } from '../timing/deadline.ts';
-import type { Answer, Asker } from './https-asker.ts';
+import type { Answer, Asker } from './https-checker.ts';
 
 export interface CheckOptions {
   readonly asker: Asker;

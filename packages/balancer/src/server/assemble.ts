@@ -3,9 +3,9 @@ import type { Config, flags } from '../config/config.ts';
 import { createBalancerMetrics } from '../pool/balancer-metrics.ts';
 import { type Backend, Pool } from '../pool/pool.ts';
 import { check } from '../probe/check.ts';
-import { HttpsAsker } from '../probe/https-asker.ts';
+import { HttpsAsker } from '../probe/https-checker.ts';
 import { Prober } from '../probe/prober.ts';
-import { tcpAsker } from '../probe/tcp-asker.ts';
+import { tcpAsker } from '../probe/tcp-checker.ts';
 import { Balancer } from './balancer.ts';
 
 export interface Assembled {

@@ -4,7 +4,6 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createForwardMetrics } from '../forward/forward-metrics.ts';
 import { Forwarder } from '../forward/forwarder.ts';
 import type { Upstream } from '../forward/upstreams.ts';
-import { askTcp, askUdp, opt, question, summary } from '../testing/ask.ts';
 import {
   emptyCluster,
   type FixtureCluster,
@@ -14,6 +13,7 @@ import {
   zoneConfig,
 } from '../testing/cluster-fixture.ts';
 import { type FakeUpstream, startFakeUpstream, type UpstreamAnswer } from '../testing/fake-upstream.ts';
+import { askTcp, askUdp, opt, question, summary } from '../testing/query.ts';
 import { type DnsServer, startDnsServer } from './dns-server.ts';
 import { Handler } from './handler.ts';
 import { createServerMetrics } from './server-metrics.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { opt, question } from '../testing/ask.ts';
+import { opt, question } from '../testing/query.ts';
 import { parseQuery, RCODE } from './query.ts';
 
 /** A request with one two-byte field of its header changed. */

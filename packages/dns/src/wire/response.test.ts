@@ -1,6 +1,6 @@
 import { type Answer, decode, encode } from 'dns-packet';
 import { describe, expect, it } from 'vitest';
-import { opt, question } from '../testing/ask.ts';
+import { opt, question } from '../testing/query.ts';
 import { parseQuery, type Query } from './query.ts';
 import { finish, relayed } from './response.ts';
 

@@ -7,7 +7,7 @@ import { WebSocket, WebSocketServer } from 'ws';
 import { openConnections } from '../forward/connections.ts';
 import type { Destination } from '../routing/endpoints.ts';
 import { planRoutes } from '../routing/routing-table.ts';
-import { Doors } from './doors.ts';
+import { Doors } from './listeners.ts';
 import { createRequestMetrics } from './request-metrics.ts';
 import { RequestRouter } from './request-router.ts';
 

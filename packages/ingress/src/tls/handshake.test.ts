@@ -6,7 +6,7 @@ import * as x509 from '@peculiar/x509';
 import type { Secret } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterEach, expect, it } from 'vitest';
-import { Doors } from '../server/doors.ts';
+import { Doors } from '../server/listeners.ts';
 import type { RequestRouter } from '../server/request-router.ts';
 import { Certificates, planCertificates } from './certificates.ts';
 

@@ -6,8 +6,8 @@ import { forbidden, internalError, type StatusError, statusErrorOf, unauthorized
 import type { Access, Wanted } from '@wherry/client';
 import type { Health, Logger, Metrics } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
-import { type Authorities, callerOf } from '../access/callers.ts';
-import { answer, documentAt, type Known, type Target, targetOf, verbOf } from './answer.ts';
+import { type Authorities, callerOf } from '../access/delegated-auth.ts';
+import { answer, documentAt, type Known, type Target, targetOf, verbOf } from './handler.ts';
 import { GROUP, VERSION } from './resources.ts';
 
 export interface MetricsServerOptions {

@@ -3,8 +3,8 @@ import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { endpointsOf, ruleChanges } from '../plan/difference.ts';
 import type { ServiceRule, Target } from '../plan/service-rules.ts';
+import { ADDRESSES, DATAPLANES, NetnsWorld, type Place, type Pod } from '../testing/netns-world.ts';
 import { ruleTo } from '../testing/service-rule.ts';
-import { ADDRESSES, DATAPLANES, NetnsWorld, type Place, type Pod } from './netns-world.test-support.ts';
 
 /** Where the services of these tests are. */
 const SERVED = {

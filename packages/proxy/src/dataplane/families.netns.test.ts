@@ -3,8 +3,8 @@ import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ruleChanges } from '../plan/difference.ts';
 import type { ServiceRule } from '../plan/service-rules.ts';
+import { ADDRESSES, NetnsWorld } from '../testing/netns-world.ts';
 import { ruleTo } from '../testing/service-rule.ts';
-import { ADDRESSES, NetnsWorld } from './netns-world.test-support.ts';
 
 const CLUSTER_IPS = { IPv4: '10.96.7.7', IPv6: 'fd00:10:96::707' };
 

@@ -3,7 +3,7 @@
 import { networkInterfaces } from 'node:os';
 import { createInterface } from 'node:readline';
 import { commandRunner, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
-import { chooseDataplane } from './choose.ts';
+import { chooseDataplane } from '../mode/choose-dataplane.ts';
 import { IptablesRules } from './iptables/iptables-rules.ts';
 import { KernelDataplane } from './kernel-dataplane.ts';
 import { NftablesRules } from './nftables/nftables-rules.ts';

@@ -1,7 +1,7 @@
 import { fnv1a64 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { type Endpoint, endpointKey, placeEndpoints } from './endpoints.ts';
-import { NFT_WORDS, type NftWords } from './nft-words.ts';
+import { NFT_WORDS, type NftWords } from './nft-syntax.ts';
 import type { ServiceRule, Target } from './service-rules.ts';
 import {
   type DoorKind,

@@ -1,6 +1,6 @@
 import type { IpFamily } from '@wherry/formats';
 import { cidrsOf } from './addresses.ts';
-import { NFT_WORDS } from './nft-words.ts';
+import { NFT_WORDS } from './nft-syntax.ts';
 import type { Protocol } from './service-rules.ts';
 
 /** Our own table of that family; no rule of anybody else is ever read, changed or removed. */

@@ -11,9 +11,9 @@ import { familyOf, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { contributionOf } from '../../plan/contribution.ts';
 import type { RuleChange } from '../../plan/difference.ts';
 import { RuleTable, removeTable } from '../../plan/rule-table.ts';
-import { sampleTable } from '../../plan/sample-table.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 import { type SlotSource, tableName, tableOptions } from '../../plan/skeleton.ts';
+import { sampleTable } from '../../testing/sample-table.ts';
 import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts';
 import { NftSession } from './nft-session.ts';
 

@@ -6,12 +6,12 @@ import type { RuleChange } from '../../plan/difference.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 import type { Ranges } from '../../plan/skeleton.ts';
 import type { Dataplane, Unserved } from '../dataplane.ts';
-import { type Door, Load } from './door.ts';
 import { EndpointChooser } from './endpoint-chooser.ts';
+import { type Door, Load } from './listener.ts';
 import { LoopbackAddresses } from './loopback-addresses.ts';
 import { ReadMemory } from './read-memory.ts';
-import { TcpDoor } from './tcp-door.ts';
-import { UdpDoor } from './udp-door.ts';
+import { TcpDoor } from './tcp-listener.ts';
+import { UdpDoor } from './udp-listener.ts';
 
 /** TCP connections and UDP clients served at once; more are reset or ignored. */
 const CLIENTS_MAX = 10_000;

@@ -7,7 +7,7 @@ import {
 } from '@wherry/api';
 import { familyOf, fnv1a64, type IpFamily } from '@wherry/formats';
 import { blockContains, blockElements } from '../../plan/address-ranges.ts';
-import { NFT_WORDS, type NftWords } from '../../plan/nft-words.ts';
+import { NFT_WORDS, type NftWords } from '../../plan/nft-syntax.ts';
 import type { PodPort, PolicyPod, PolicyView } from './policy-view.ts';
 import type { SetContent } from './table-content.ts';
 

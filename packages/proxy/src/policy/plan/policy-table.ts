@@ -1,7 +1,7 @@
 import type { NetworkPolicy } from '@wherry/api';
 import { fnv1a64, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { cidrsOf } from '../../plan/addresses.ts';
-import { NFT_WORDS } from '../../plan/nft-words.ts';
+import { NFT_WORDS } from '../../plan/nft-syntax.ts';
 import { type Direction, governs, policyRules, selectsPod } from './policy-rules.ts';
 import type { PolicyPod, PolicyView } from './policy-view.ts';
 import type { ChainContent, SetContent, TableContent } from './table-content.ts';

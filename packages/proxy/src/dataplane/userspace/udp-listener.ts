@@ -3,7 +3,7 @@ import type { Timer } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
 import { endpointKey } from '../../plan/endpoints.ts';
 import { validEndpoints } from '../../plan/flows.ts';
-import type { Door, DoorOptions } from './door.ts';
+import type { Door, DoorOptions } from './listener.ts';
 
 /** A client that is silent this long is a new one when it speaks again; the kernel's figure for answered flows. */
 const IDLE_MS = 120_000;

@@ -1,8 +1,8 @@
 import type { IpFamily } from '@wherry/formats';
-import { contributionOf } from './contribution.ts';
-import { RuleTable } from './rule-table.ts';
-import type { ServiceRule, Target } from './service-rules.ts';
-import { type SlotSource, tableName } from './skeleton.ts';
+import { contributionOf } from '../plan/contribution.ts';
+import { RuleTable } from '../plan/rule-table.ts';
+import type { ServiceRule, Target } from '../plan/service-rules.ts';
+import { type SlotSource, tableName } from '../plan/skeleton.ts';
 
 /** From the ranges for documentation (RFC 5737, RFC 3849). */
 const ADDRESSES = {

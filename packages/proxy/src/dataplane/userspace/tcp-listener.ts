@@ -1,7 +1,7 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Clock } from '@wherry/daemon';
 import type { Endpoint } from '../../plan/endpoints.ts';
-import type { Door, DoorOptions } from './door.ts';
+import type { Door, DoorOptions } from './listener.ts';
 import type { ConnectionMemory } from './read-memory.ts';
 
 /** How long each endpoint in turn may take to accept; upstream's userspace mode had the same steps. */

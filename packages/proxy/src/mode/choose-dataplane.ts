@@ -1,12 +1,12 @@
 import type { IptablesVariant, RunCommand } from '@wherry/daemon';
 import { IP_FAMILIES } from '@wherry/formats';
+import type { Dataplane, ProxyMode } from '../dataplane/dataplane.ts';
+import { IptablesRules, probeIptables, removeIptablesRules } from '../dataplane/iptables/iptables-rules.ts';
+import { KernelDataplane, type KernelDataplaneOptions } from '../dataplane/kernel-dataplane.ts';
+import { NftablesRules, probeNftables, removeNftablesRules } from '../dataplane/nftables/nftables-rules.ts';
+import { LoopbackAddresses } from '../dataplane/userspace/loopback-addresses.ts';
+import { UserspaceDataplane, type UserspaceDataplaneOptions } from '../dataplane/userspace/userspace-dataplane.ts';
 import { familiesOf } from '../plan/addresses.ts';
-import type { Dataplane, ProxyMode } from './dataplane.ts';
-import { IptablesRules, probeIptables, removeIptablesRules } from './iptables/iptables-rules.ts';
-import { KernelDataplane, type KernelDataplaneOptions } from './kernel-dataplane.ts';
-import { NftablesRules, probeNftables, removeNftablesRules } from './nftables/nftables-rules.ts';
-import { LoopbackAddresses } from './userspace/loopback-addresses.ts';
-import { UserspaceDataplane, type UserspaceDataplaneOptions } from './userspace/userspace-dataplane.ts';
 
 export type DataplaneOptions = KernelDataplaneOptions & UserspaceDataplaneOptions;
 

@@ -1,5 +1,5 @@
 import { connect } from 'node:net';
-import type { Answer, Asker } from './https-asker.ts';
+import type { Answer, Asker } from './https-checker.ts';
 
 /** For backends that are no API servers: one that accepts a connection at this port is ready. */
 export function tcpAsker(host: string, port: number): Asker {

@@ -3,10 +3,10 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, expect, it } from 'vitest';
 import { ruleTo } from '../../testing/service-rule.ts';
-import { Load } from './door.ts';
 import { EndpointChooser } from './endpoint-chooser.ts';
+import { Load } from './listener.ts';
 import { ReadMemory } from './read-memory.ts';
-import { TcpDoor } from './tcp-door.ts';
+import { TcpDoor } from './tcp-listener.ts';
 
 const closers: (() => void)[] = [];
 afterEach(() => {
