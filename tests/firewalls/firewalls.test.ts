@@ -13,7 +13,7 @@ const cluster = new Cluster({
   name: 'net-firewalls',
   nodes: 1,
   port: 17_611,
-  expectedErrors: ['cannot bring network policies into force', 'cannot bring service rules into force'],
+  expectedErrors: ['cannot program network policies', 'cannot program service rules'],
 });
 const programs = join(cluster.home, 'programs');
 let nodeIp = '';

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { type EndpointSlice, type Pod, resources } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { type ApiClient, createClient } from '@wherry/client';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { AcknowledgedWriter, clientOf } from '../harness/acknowledged-writer.ts';
 import { Cluster, onEtcd } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
@@ -108,7 +108,11 @@ describe('three stores, two API servers, two schedulers, two controller-managers
       const { metadata } = await client.list(resources.configmaps, { namespace: 'default' });
       const stop = new AbortController();
       const seen = new Set<string>();
-      const watch = client.watch(resources.configmaps, {
+      // Not through the balancer, which resets the connections of an API server that stalls on a busy machine.
+      const [server] = (await statusOf(cluster)).filter(({ kind }) => kind === 'apiserver');
+      const direct = createClient({ ...cluster.credentials(), server: `https://${server?.addresses[0]}` });
+      onTestFinished(() => direct.close());
+      const watch = direct.watch(resources.configmaps, {
         namespace: 'default',
         resourceVersion: metadata?.resourceVersion ?? '',
         signal: stop.signal,

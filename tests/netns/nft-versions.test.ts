@@ -65,7 +65,7 @@ describe('the proxy', () => {
     ['no-numgen', 'nftables', 'Cannot use --proxy-mode=nftables: nft refused: Error: Could not process rule'],
     ['refusing', 'iptables', 'Cannot use --proxy-mode=iptables: iptables-save refused: Operation not permitted'],
   ])('on %s, --proxy-mode=%s fails and leaves the rules alone', async (machine, wanted, message) => {
-    const runner = new URL('../../packages/proxy/src/dataplane/netns-runner.mjs', import.meta.url).pathname;
+    const runner = new URL('../../packages/proxy/src/testing/netns-runner.mjs', import.meta.url).pathname;
     const { code, stderr } = await runWith(machine)([process.execPath, runner, wanted]);
     expect([code, stderr]).toEqual([1, expect.stringContaining(message)]);
     expect(await answering()).toBe('pod2');

@@ -19,7 +19,7 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
   scope.onClose(() => balancer.close(config.graceMs));
 }
 
-/** A wrong file would else only be noticed as backends that are never ready. */
+/** Validates the CA file at the start. Otherwise a wrong file would only show as backends that never become ready. */
 function readAuthority(path: string | undefined): string {
   if (path === undefined) return '';
   try {

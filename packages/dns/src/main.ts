@@ -25,27 +25,31 @@ import { Handler, type Protocol } from './server/handler.ts';
 import { createServerMetrics } from './server/server-metrics.ts';
 import type { Address } from './zone/names.ts';
 
-/** kubeadm's Corefile; the kubernetes plugin alone would use 5. */
+/** As in kubeadm's Corefile. The default of CoreDNS's kubernetes plugin is 5. */
 const TTL_SECONDS = 30;
-/** How soon a laptop that changed networks is noticed. */
+/** How often resolv.conf is read again, since a laptop changes networks. */
 const RESOLV_CONF_MS = 5_000;
 
 const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
-  'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses to answer on' },
-  port: { kind: 'integer', default: 53, min: 0, max: 65_535, help: 'UDP and TCP port to answer on' },
+  'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses to listen on' },
+  port: { kind: 'integer', default: 53, min: 0, max: 65_535, help: 'UDP and TCP port to listen on' },
   'publish-address': {
     kind: 'list',
     optional: true,
-    help: 'addresses to enter into the endpoints of Service kube-system/kube-dns, one of each IP family; those it answers on when not given',
+    help: 'addresses to publish as endpoints of Service kube-system/kube-dns, one for each IP family; by default the bind addresses',
   },
   'publish-name': {
     kind: 'string',
     default: 'kube-dns-wherry',
-    help: 'name of the EndpointSlice of this server; several servers need several',
+    help: 'name of the EndpointSlice of this server; each server needs its own',
   },
   'cluster-domain': { kind: 'string', default: 'cluster.local', help: 'domain of the cluster' },
-  'resolv-conf': { kind: 'string', default: '/etc/resolv.conf', help: 'file with the resolvers for all other names' },
+  'resolv-conf': {
+    kind: 'string',
+    default: '/etc/resolv.conf',
+    help: 'resolv.conf with the resolvers for names outside the cluster',
+  },
   'healthz-bind-address': {
     kind: 'string',
     default: '127.0.0.1:10054',
@@ -100,7 +104,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     const handle = (request: Buffer, protocol: Protocol) => handler.handle(request, protocol);
     const server = await startDnsServer({ host: address, port, handle, clock, logger });
     scope.onClose(() => server.close());
-    // Where the system chose it, all others have the same.
+    // With --port=0, the other addresses use the port that the kernel chose for the first.
     port = server.port;
   }
   logger.info({ addresses: flags['bind-address'], port }, 'serving DNS');
@@ -116,7 +120,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   new PeerWatch({ client, slices, ownKeys: own.map(objectKey), clock, random, logger }).run(scope);
 }
 
-/** Stub domains and upstream servers may change at any time; without the ConfigMap the host's resolvers are asked. */
+/** Watches the ConfigMap with stub domains and upstream servers. Without it, the host's resolvers are used. */
 function followConfig(informers: InformerFactory, logger: Logger): () => DnsConfig {
   const maps = informers.informer(resources.configmaps, {
     namespace: 'kube-system',
@@ -127,12 +131,12 @@ function followConfig(informers: InformerFactory, logger: Logger): () => DnsConf
     config = readDnsConfig(kind === 'deleted' ? undefined : object);
     const { problems, stubDomains } = config;
     logger.info({ stubDomains: [...stubDomains.keys()] }, 'configuration read from ConfigMap kube-system/kube-dns');
-    if (problems.length > 0) logger.warn({ problems }, 'parts of ConfigMap kube-system/kube-dns make no sense');
+    if (problems.length > 0) logger.warn({ problems }, 'ConfigMap kube-system/kube-dns has invalid entries');
   });
   return () => config;
 }
 
-/** Reads the file now and whenever it may have changed. */
+/** Reads resolv.conf now and periodically. @returns a function that gives the current resolvers */
 function followUpstreams(
   flags: Flags,
   { clock, logger, scope }: Host,
@@ -160,7 +164,7 @@ function followUpstreams(
   return () => upstreams;
 }
 
-/** A file that is being replaced may be missing for a moment: what was known stays. */
+/** Keeps the known content on an error, since the file is briefly missing while it is replaced. */
 function readResolvConf(path: string, logger: Logger, known: string | undefined): string | undefined {
   try {
     return readFileSync(path, 'utf8');
@@ -170,15 +174,15 @@ function readResolvConf(path: string, logger: Logger, known: string | undefined)
   }
 }
 
-/** Also CoreDNS's own paths, `/health` and `/ready`. */
+/** Serves the usual health endpoints, and CoreDNS's `/health` and `/ready`. */
 async function serveHealth(flags: Flags, { metrics, scope }: Host, view: InformerView): Promise<void> {
   const text = flags['healthz-bind-address'];
-  const place = parseHostPort(text, 0);
-  if (place === undefined) throw new Error(`--healthz-bind-address is "${text}", no address and port`);
+  const address = parseHostPort(text, 0);
+  if (address === undefined) throw new Error(`--healthz-bind-address is "${text}", must be HOST:PORT`);
   const health = new Health();
   health.addReady('kubernetes', () => (view.isComplete ? undefined : 'services and endpoints are not known yet'));
   const ops = await startOpsServer({
-    ...place,
+    ...address,
     health,
     metrics,
     extra: (request, response) => {

@@ -7,28 +7,28 @@ import { parseHostPort } from '@wherry/formats';
 import { BY_SERVICE, ClusterView, serviceKeyOf } from './cluster/cluster-view.ts';
 import { openConnections } from './forward/connections.ts';
 import { followGatewayApi } from './gateway/gateway-api.ts';
-import { Doors } from './server/listeners.ts';
+import { Listeners } from './server/listeners.ts';
 import { createRequestMetrics } from './server/request-metrics.ts';
 import { RequestRouter } from './server/request-router.ts';
 import { StatusPublisher } from './status/status-publisher.ts';
 import { Certificates, type ListenerCertificate, planCertificates } from './tls/certificates.ts';
 
-/** What is under way when the process is told to stop has this long. */
+/** How long requests in progress may continue after a stop signal. */
 const GRACE_MS = 8_000;
-/** Ingresses wait so long at the start for what is known of Gateways; this controller may not be allowed to see any. */
+/** How long the start waits for the Gateway API. The controller may lack the permission to read it. */
 const GATEWAYS_MS_MAX = 5_000;
 
 const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
-  'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses to answer on' },
+  'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses to listen on' },
   'http-port': { kind: 'integer', default: 80, min: 1, max: 65_535, help: 'port for HTTP' },
   'https-port': { kind: 'integer', default: 443, min: 1, max: 65_535, help: 'port for HTTPS' },
   'publish-status-address': {
     kind: 'list',
     optional: true,
-    help: 'addresses to tell in the status of Ingresses; those it answers on when not given',
+    help: 'addresses for the status of Ingresses and Gateways; by default the bind addresses',
   },
-  'watch-ingress-without-class': { kind: 'boolean', default: true, help: 'serve also Ingresses that name no class' },
+  'watch-ingress-without-class': { kind: 'boolean', default: true, help: 'also serve Ingresses without a class' },
   'default-ssl-certificate': {
     kind: 'string',
     optional: true,
@@ -37,9 +37,9 @@ const flags = {
   'proxy-read-timeout': {
     kind: 'duration',
     default: 60_000,
-    help: 'how long an endpoint may take to begin its answer',
+    help: 'timeout for the response headers of an endpoint',
   },
-  'max-connections': { kind: 'integer', default: 10_000, min: 1, help: 'client connections open at once' },
+  'max-connections': { kind: 'integer', default: 10_000, min: 1, help: 'maximum number of client connections' },
   'access-log': { kind: 'boolean', default: true, help: 'log each request' },
   'healthz-bind-address': { kind: 'string', default: '127.0.0.1:10254', help: 'address of health and metrics' },
 } as const satisfies FlagSpec;
@@ -48,11 +48,11 @@ type Flags = FlagValues<typeof flags>;
 
 runDaemon({ name: 'ingress-controller', flags, start });
 
-async function start(given: Flags, host: Host): Promise<void> {
+async function start(options: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
-  const folder = dirname(given.kubeconfig);
+  const folder = dirname(options.kubeconfig);
   const read = (path: string): string => readFileSync(resolve(folder, path), 'utf8');
-  const { connection } = loadKubeconfig(readFileSync(given.kubeconfig), read);
+  const { connection } = loadKubeconfig(readFileSync(options.kubeconfig), read);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'ingress-controller' });
   scope.onClose(() => client.close());
   const factory = new InformerFactory({ client, clock, random, logger, scope });
@@ -63,10 +63,10 @@ async function start(given: Flags, host: Host): Promise<void> {
     indexers: { [BY_SERVICE]: (slice) => [serviceKeyOf(slice)] },
   });
   const secrets = factory.informer(resources.secrets, { fieldSelector: 'type=kubernetes.io/tls' });
-  const withoutClass = given['watch-ingress-without-class'];
+  const withoutClass = options['watch-ingress-without-class'];
   const view = new ClusterView({ ingresses, classes, services, slices, withoutClass });
-  const certificates = new Certificates((key) => secrets.get(key), given['default-ssl-certificate'], logger);
-  const connections = openConnections(given['proxy-read-timeout']);
+  const certificates = new Certificates((key) => secrets.get(key), options['default-ssl-certificate'], logger);
+  const connections = openConnections(options['proxy-read-timeout']);
   scope.onClose(() => connections.destroy());
   const router = new RequestRouter({
     table: (scheme) => view.table(scheme),
@@ -75,25 +75,25 @@ async function start(given: Flags, host: Host): Promise<void> {
     clock,
     random,
     logger,
-    metrics: createRequestMetrics(metrics, () => doors.connections),
-    accessLog: given['access-log'],
+    metrics: createRequestMetrics(metrics, () => listeners.connections),
+    accessLog: options['access-log'],
   });
-  const doors: Doors = new Doors({
-    addresses: given['bind-address'],
-    httpPort: given['http-port'],
-    httpsPort: given['https-port'],
-    connectionsMax: given['max-connections'],
+  const listeners: Listeners = new Listeners({
+    addresses: options['bind-address'],
+    httpPort: options['http-port'],
+    httpsPort: options['https-port'],
+    connectionsMax: options['max-connections'],
     certificateFor: (name) => certificates.for(name),
     unnamedCertificate: () => certificates.unnamed,
     router,
     clock,
   });
   const caches = [ingresses, classes, services, slices, secrets];
-  await serveHealth(given, host, () => caches.every(({ hasSynced }) => hasSynced));
-  // Half a list of Ingresses would answer 404 for hosts that are well.
+  await serveHealth(options, host, () => caches.every(({ hasSynced }) => hasSynced));
+  // With a partial list of Ingresses, valid hosts would get 404.
   await Promise.all(caches.map((cache) => cache.synced(scope.signal)));
-  const addresses = given['publish-status-address'] ?? given['bind-address'];
-  const isOurs = (one: Ingress) => view.isOurs(one);
+  const addresses = options['publish-status-address'] ?? options['bind-address'];
+  const isOurs = (ingress: Ingress) => view.isOurs(ingress);
   const status = new StatusPublisher({ client, ingresses, isOurs, addresses, clock, logger });
   let listenerCertificates: readonly ListenerCertificate[] = [];
   const replan = () => {
@@ -104,10 +104,10 @@ async function start(given: Flags, host: Host): Promise<void> {
     replan();
     status.checkAll();
   });
-  const ports = { http: given['http-port'], https: given['https-port'] };
+  const ports = { http: options['http-port'], https: options['https-port'] };
   const gateways = followGatewayApi(
     {
-      ...{ client, clock, random, logger, services, secrets, doors: { ports, addresses } },
+      ...{ client, clock, random, logger, services, secrets, frontend: { ports, addresses } },
       hasCertificate: (secret) => certificates.has(secret),
       onPlan: (plan) => {
         view.gatewayClaims = plan?.claims;
@@ -118,18 +118,18 @@ async function start(given: Flags, host: Host): Promise<void> {
     scope,
   );
   await Promise.race([gateways, clock.sleep(GATEWAYS_MS_MAX, scope.signal)]);
-  await doors.listen();
-  scope.onClose(() => doors.close(GRACE_MS));
-  logger.info({ addresses: given['bind-address'], ...ports }, 'serving');
+  await listeners.listen();
+  scope.onClose(() => listeners.close(GRACE_MS));
+  logger.info({ addresses: options['bind-address'], ...ports }, 'serving');
   status.run(scope);
 }
 
-async function serveHealth(given: Flags, { metrics, scope }: Host, isSynced: () => boolean): Promise<void> {
-  const text = given['healthz-bind-address'];
-  const place = parseHostPort(text, 0);
-  if (place === undefined) throw new Error(`--healthz-bind-address is "${text}", no address and port`);
+async function serveHealth(options: Flags, { metrics, scope }: Host, isSynced: () => boolean): Promise<void> {
+  const text = options['healthz-bind-address'];
+  const address = parseHostPort(text, 0);
+  if (address === undefined) throw new Error(`--healthz-bind-address is "${text}", must be HOST:PORT`);
   const health = new Health();
   health.addReady('caches', () => (isSynced() ? undefined : 'Ingresses and Services are not known yet'));
-  const ops = await startOpsServer({ ...place, health, metrics });
+  const ops = await startOpsServer({ ...address, health, metrics });
   scope.onClose(() => ops.close());
 }

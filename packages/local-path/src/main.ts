@@ -1,4 +1,3 @@
-// The provisioner as a process.
 import { readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
@@ -9,11 +8,11 @@ import { Provisioner } from './provisioner.ts';
 
 const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
-  path: { kind: 'string', help: 'folder for the directories of volumes; the nodes must see it under the same path' },
-  nodes: { kind: 'list', default: [], help: 'nodes that see the folder; all when not given' },
-  provisioner: { kind: 'string', default: 'wherry.io/local-path', help: 'name that storage classes call it by' },
+  path: { kind: 'string', help: 'parent directory of the volumes; the nodes must have it at the same path' },
+  nodes: { kind: 'list', default: [], help: 'nodes that have this directory; by default all' },
+  provisioner: { kind: 'string', default: 'wherry.io/local-path', help: 'provisioner name, as in StorageClasses' },
   'healthz-bind-address': { kind: 'string', default: '127.0.0.1', help: 'address of /healthz, /readyz and /metrics' },
-  'healthz-port': { kind: 'integer', default: 10262, min: 0, max: 65_535, help: 'port of the same' },
+  'healthz-port': { kind: 'integer', default: 10262, min: 0, max: 65_535, help: 'port for health checks and metrics' },
 } as const satisfies FlagSpec;
 
 type Flags = FlagValues<typeof flags>;

@@ -25,17 +25,17 @@ export interface ProvisionerOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
-  /** Name in storage classes. */
+  /** The provisioner name in StorageClasses. */
   readonly name: string;
   readonly folder: string;
-  /** Nodes whose files we see; empty: all. */
+  /** The nodes that share this process's file system; empty for all. */
   readonly nodes: readonly string[];
 }
 
 const VOLUME = 'volume ';
 const workers = 4;
 
-/** Follows claims and volumes until its scope closes. Keys are claims, and volumes with a prefix. */
+/** Reconciles claims and volumes until its scope closes. Both share one queue, in which volume keys have a prefix. */
 export class Provisioner {
   readonly #options: ProvisionerOptions;
   readonly #queue: WorkQueue;
@@ -53,7 +53,7 @@ export class Provisioner {
     volumes.onChange(({ kind, key }) => {
       if (kind !== 'deleted') this.#queue.add(VOLUME + key);
     });
-    // Each watch has a pace of its own: the class may be news after the claim that asks for it.
+    // Watches are independent, so a StorageClass may reach the cache after a claim that uses it.
     classes.onChange(({ key }) => {
       for (const claim of claims.list()) if (claimClass(claim) === key) this.#queue.add(objectKey(claim));
     });
@@ -77,7 +77,7 @@ export class Provisioner {
         : this.#reconcileClaim(key, signal));
     } catch (error) {
       if (isNotFound(error)) return undefined;
-      // The cache is behind: it brings the key back when it has caught up.
+      // The cache is stale. The retry reads the newer object.
       if (isConflict(error)) return { requeueAfterMs: 500 };
       throw error;
     }
@@ -107,25 +107,25 @@ export class Provisioner {
     }
   }
 
-  async #provision(claim: PersistentVolumeClaim, storageClass: StorageClass, on: string, signal: AbortSignal) {
+  async #provision(claim: PersistentVolumeClaim, storageClass: StorageClass, nodeName: string, signal: AbortSignal) {
     const { client, events, logger, folder, name } = this.#options;
     const key = objectKey(claim);
     const regarding = aboutClaim(claim);
     events.event(regarding, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
-    const node = await client.get(resources.nodes, on, { signal });
+    const node = await client.get(resources.nodes, nodeName, { signal });
     const path = join(folder, directoryName(claim));
     await mkdir(path, { recursive: true });
-    // Whatever the umask is: pods run as any user.
+    // mkdir applies the umask, and pods may run as any user.
     await chmod(path, 0o777);
     const volume = newVolume(claim, storageClass, node, path, name);
     try {
       await client.create(resources.persistentvolumes, volume, { signal });
     } catch (error) {
-      // Ours, from before a restart.
+      // This provisioner created it before a restart.
       if (!isAlreadyExists(error)) throw error;
     }
     const made = volume.metadata?.name ?? '';
-    logger.info({ claim: key, volume: made, node: on, path }, 'made a volume');
+    logger.info({ claim: key, volume: made, node: nodeName, path }, 'made a volume');
     events.event(regarding, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${made}`);
   }
 
@@ -172,7 +172,7 @@ function aboutClaim({ metadata }: PersistentVolumeClaim) {
   return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: metadata ?? {} };
 }
 
-/** Another provisioner may serve other hosts, with the same folder there. */
+/** Whether the volume is on one of these nodes. Another host's provisioner may use the same path. */
 function isOn({ spec }: PersistentVolume, nodes: readonly string[]): boolean {
   const [term] = spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   const values = term?.matchExpressions?.[0]?.values ?? [];

@@ -1,18 +1,18 @@
 import type { FlagSpec, FlagValues } from '@wherry/daemon';
 
-/** Upstream's names, with the values of its manifests. */
+/** The flags of upstream's metrics-server, with the values of its manifests as defaults. */
 export const flags = {
-  kubeconfig: { kind: 'string', help: 'kubeconfig of the API server; its identity is also shown to kubelets' },
+  kubeconfig: { kind: 'string', help: 'kubeconfig of the API server; its credentials are also used for kubelets' },
   'bind-address': { kind: 'string', default: '0.0.0.0', help: 'address to listen on' },
-  'secure-port': { kind: 'integer', default: 10_250, min: 0, max: 65_535, help: 'port of HTTPS' },
+  'secure-port': { kind: 'integer', default: 10_250, min: 0, max: 65_535, help: 'HTTPS port' },
   'tls-cert-file': { kind: 'string', help: 'serving certificate (PEM)' },
   'tls-private-key-file': { kind: 'string', help: 'key of the serving certificate (PEM)' },
-  'metric-resolution': { kind: 'duration', default: 15_000, help: 'how often nodes are asked what they use' },
-  'kubelet-request-timeout': { kind: 'duration', default: 10_000, help: 'how long a kubelet may take to answer' },
+  'metric-resolution': { kind: 'duration', default: 15_000, help: 'how often kubelets are scraped' },
+  'kubelet-request-timeout': { kind: 'duration', default: 10_000, help: 'timeout of one scrape' },
   'kubelet-certificate-authority': {
     kind: 'string',
     optional: true,
-    help: 'CA of the kubelets (PEM); that of the API server without',
+    help: 'CA of the kubelets (PEM); by default that of the API server',
   },
   'kubelet-insecure-tls': { kind: 'boolean', default: false, help: "do not check kubelets' certificates" },
   'kubelet-preferred-address-types': {
@@ -23,12 +23,12 @@ export const flags = {
   'publish-address': {
     kind: 'string',
     optional: true,
-    help: 'address to enter into the endpoints of Service kube-system/metrics-server; the bind address when not given',
+    help: 'address to publish as endpoint of Service kube-system/metrics-server; by default the bind address',
   },
   'publish-name': {
     kind: 'string',
     default: 'metrics-server-wherry',
-    help: 'name of the EndpointSlice of this server; several servers need several',
+    help: 'name of the EndpointSlice of this server; each server needs its own',
   },
 } as const satisfies FlagSpec;
 

@@ -22,7 +22,7 @@ import { Readings } from './usage/readings.ts';
 runDaemon({ name: 'metrics-server', flags, start });
 
 const retryMs = 500;
-/** How soon a changed authority is believed. */
+/** How often the CAs are read again. */
 const authoritiesMs = 60_000;
 
 async function start(flags: Flags, host: Host): Promise<void> {
@@ -62,7 +62,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const scraper = new Scraper({ nodes, read, readings, resolutionMs, clock, logger, metrics });
   scope.run('scrape', (signal) => scraper.run(signal));
   const health = new Health();
-  health.addReady('metric-storage-ready', () => (scraper.isReady ? undefined : 'no node has been asked yet'));
+  health.addReady('metric-storage-ready', () => (scraper.isReady ? undefined : 'no node has been scraped yet'));
   health.addReady('metadata-informer-sync', () => (pods.hasSynced ? undefined : 'pods are not known yet'));
   const [cert, key] = (await Promise.all(
     [flags['tls-cert-file'], flags['tls-private-key-file']].map((path) => readFile(path, 'utf8')),
@@ -73,7 +73,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     tls: { cert, key },
     authorities: { clients: connection.ca ?? '', frontProxy: undefined },
     access: new DelegatedAccess(client, clock),
-    known: { nodes, pods, readings },
+    sources: { nodes, pods, readings },
     health,
     metrics,
     logger,
@@ -85,7 +85,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     let isPublished = false;
     for await (const authorities of followAuthorities(client, host, signal)) {
       server.trust(authorities);
-      // From now on the API server is believed, so its clients may come.
+      // The endpoint is published only once the front proxy's CA is trusted.
       if (!isPublished) publish(flags, server.port, client, informers, host);
       isPublished = true;
     }
@@ -95,7 +95,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
 function publish(flags: Flags, port: number, client: ApiClient, informers: InformerFactory, host: Host): void {
   const { clock, logger, scope } = host;
   const address = flags['publish-address'] ?? flags['bind-address'];
-  // No endpoint may be a loopback address: such a server is found through a Service of type ExternalName.
+  // An endpoint may not be a loopback address. Such a server is reached through an ExternalName Service.
   if (address.startsWith('127.')) return;
   const name = flags['publish-name'];
   const namespace = 'kube-system';
@@ -110,7 +110,7 @@ function publish(flags: Flags, port: number, client: ApiClient, informers: Infor
   new EndpointPublisher({ name: 'metrics-server-endpoint', client, slices, wanted, clock, logger }).run(scope);
 }
 
-/** Whom to believe, now and whenever it has changed. */
+/** Yields the trusted CAs, at first and after each change. */
 async function* followAuthorities(
   client: ApiClient,
   { clock, logger }: Host,
@@ -126,25 +126,25 @@ async function* followAuthorities(
       known = text;
     } catch (error) {
       if (signal.aborted) return;
-      logger.warn({ err: error }, 'cannot read whom to believe');
+      logger.warn({ err: error }, 'cannot read ConfigMap extension-apiserver-authentication');
     }
   } while (await pause(clock, known === '' ? retryMs : authoritiesMs, signal));
 }
 
-/** Labels, and where it is. */
+/** Keeps a node's labels, addresses and kubelet port. */
 function nodeProjection({ metadata = {}, status }: Node): Node {
   const { addresses, daemonEndpoints } = status ?? {};
   return {
-    metadata: essence(metadata),
+    metadata: minimalMetadata(metadata),
     status: { ...(addresses && { addresses }), ...(daemonEndpoints && { daemonEndpoints }) },
   };
 }
 
 function podProjection({ metadata = {}, spec }: Pod): Pod {
-  return { metadata: essence(metadata), spec: { containers: [], nodeName: spec?.nodeName ?? '' } };
+  return { metadata: minimalMetadata(metadata), spec: { containers: [], nodeName: spec?.nodeName ?? '' } };
 }
 
-function essence(metadata: NonNullable<Pod['metadata']>): NonNullable<Pod['metadata']> {
+function minimalMetadata(metadata: NonNullable<Pod['metadata']>): NonNullable<Pod['metadata']> {
   const { name = '', namespace, uid = '', resourceVersion = '', labels } = metadata;
   return { name, uid, resourceVersion, ...(namespace !== undefined && { namespace }), ...(labels && { labels }) };
 }

@@ -1,3 +1,4 @@
+// Upstream: cmd/kube-proxy/app/server.go.
 import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { dirname, resolve } from 'node:path';
@@ -24,7 +25,7 @@ import { ServiceHealth } from './server/service-health.ts';
 import { BY_SERVICE, ServiceProxy, serviceKeyOf } from './sync/service-proxy.ts';
 import { createSyncMetrics } from './sync/sync-metrics.ts';
 
-/** Rules that lag longer than this make the node unfit for load balancers, as upstream's. */
+/** /healthz fails when a change has waited this long, so that load balancers avoid the node, as with kube-proxy. */
 const LAG_MS_MAX = 120_000;
 const CHECK_PERIOD_MS = 10_000;
 
@@ -40,12 +41,12 @@ const flags = {
   'cluster-cidr': {
     kind: 'list',
     default: [],
-    help: 'addresses of pods, a CIDR of each family in use; service traffic from elsewhere is masqueraded',
+    help: 'pod CIDRs, one for each family; Service traffic from other sources is masqueraded',
   },
   'nodeport-addresses': {
     kind: 'list',
     default: [],
-    help: 'CIDRs of the node addresses NodePorts answer on, or "primary" for the node\'s own ones; none of a family: all of that but loopback',
+    help: 'CIDRs of the node addresses that serve NodePorts, or "primary"; by default all addresses except loopback',
   },
   'healthz-bind-address': { kind: 'string', default: '0.0.0.0:10256', help: 'address of /healthz and /livez' },
   'metrics-bind-address': { kind: 'string', default: '127.0.0.1:10249', help: 'address of /metrics and /proxyMode' },
@@ -54,7 +55,11 @@ const flags = {
     default: CHECK_PERIOD_MS,
     help: 'how often nftables rules and the addresses of userspace mode are checked, and restored if they were flushed',
   },
-  'iptables-sync-period': { kind: 'duration', default: CHECK_PERIOD_MS, help: 'the same for iptables rules' },
+  'iptables-sync-period': {
+    kind: 'duration',
+    default: CHECK_PERIOD_MS,
+    help: 'how often iptables rules are checked, and restored if they were flushed',
+  },
   'network-policy': {
     kind: 'boolean',
     default: true,
@@ -65,7 +70,7 @@ const flags = {
 
 type Flags = FlagValues<typeof flags>;
 
-/** Stands for the node's own addresses, one of each family. */
+/** The value of --nodeport-addresses that means the node's primary address of each family. */
 const PRIMARY = 'primary';
 
 runDaemon({ name: 'kube-proxy', flags, start });
@@ -89,7 +94,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const directory = dirname(flags.kubeconfig);
   const readBeside = (path: string): string => readFileSync(resolve(directory, path), 'utf8');
-  // On a node that joined by token these are the node's own credentials, which its kubelet renews.
+  // On a node that joined by token these are the node's credentials, which the kubelet rotates.
   const read = () => ({
     ...loadKubeconfig(readFileSync(flags.kubeconfig), readBeside).connection,
     userAgent: 'kube-proxy',
@@ -97,7 +102,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const client = createFollowingClient({ read, clock, logger, scope, faults: host.faults });
   const informers = new InformerFactory({ client, clock, random, logger, scope });
   const nodes = informers.informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` });
-  // Upstream leaves services of other proxies and headless ones to the server's filter; so few that ours sees all.
+  // kube-proxy filters out headless Services and those of other proxies by selector; here planService does.
   const services = informers.informer(resources.services);
   const slices = informers.informer(resources.endpointslices, {
     indexers: { [BY_SERVICE]: (slice) => [serviceKeyOf(slice)].filter((key) => key !== undefined) },
@@ -162,7 +167,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     };
   });
   proxy.run(scope);
-  scope.onClose(serviceCidrs.onChange(() => proxy.remake()));
+  scope.onClose(serviceCidrs.onChange(() => proxy.requestResync()));
 }
 
 function servicesProblem({ problem, lastUpdatedMs, oldestWaitMs }: ServiceProxy): string | undefined {
@@ -173,7 +178,7 @@ function servicesProblem({ problem, lastUpdatedMs, oldestWaitMs }: ServiceProxy)
 
 function checkCidrs(flag: string, given: readonly string[]): void {
   const wrong = given.find((text) => cidrOf(familyOf(text), text) === undefined);
-  if (wrong !== undefined) throw new Error(`--${flag} contains "${wrong}", which is no CIDR`);
+  if (wrong !== undefined) throw new Error(`--${flag} contains "${wrong}", which is not a CIDR`);
 }
 
 async function nodePortCidrs(
@@ -199,10 +204,14 @@ async function nodePortCidrs(
   });
 }
 
-async function serve(flags: Flags, { metrics, scope }: Host, look: () => ProxyHealth): Promise<void> {
+async function serve(flags: Flags, { metrics, scope }: Host, currentHealth: () => ProxyHealth): Promise<void> {
   const health = bindAddress(flags['healthz-bind-address']);
-  // Upstream takes the default for all addresses of both families.
-  const healthServer = await startHealthServer(health.host === '0.0.0.0' ? undefined : health.host, health.port, look);
+  // kube-proxy treats 0.0.0.0 as all addresses of both families.
+  const healthServer = await startHealthServer(
+    health.host === '0.0.0.0' ? undefined : health.host,
+    health.port,
+    currentHealth,
+  );
   scope.onClose(() => healthServer.close());
   const ops = await startOpsServer({
     ...bindAddress(flags['metrics-bind-address']),
@@ -210,7 +219,7 @@ async function serve(flags: Flags, { metrics, scope }: Host, look: () => ProxyHe
     metrics,
     extra: (request, response) => {
       response.writeHead(request.url === '/proxyMode' ? 200 : 404);
-      response.end(request.url === '/proxyMode' ? look().proxyMode : '404 page not found\n');
+      response.end(request.url === '/proxyMode' ? currentHealth().proxyMode : '404 page not found\n');
     },
   });
   scope.onClose(() => ops.close());
@@ -219,7 +228,7 @@ async function serve(flags: Flags, { metrics, scope }: Host, look: () => ProxyHe
 function bindAddress(text: string): { readonly host: string; readonly port: number } {
   const cut = text.lastIndexOf(':');
   const port = Number(text.slice(cut + 1));
-  if (cut === -1 || !Number.isInteger(port)) throw new Error(`"${text}" is no address and port`);
+  if (cut === -1 || !Number.isInteger(port)) throw new Error(`"${text}" is not HOST:PORT`);
   return { host: text.slice(0, cut).replace(/^\[|\]$/g, ''), port };
 }
 

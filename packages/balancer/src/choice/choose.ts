@@ -1,7 +1,7 @@
 import type { Random } from '@wherry/daemon';
 import type { BackendState } from '../health/backend-health.ts';
 
-/** What the choice knows of a backend. */
+/** The properties of a backend that the choice depends on. */
 export interface Candidate {
   readonly state: BackendState;
   /** Open connections, those being dialed included. */
@@ -9,10 +9,10 @@ export interface Candidate {
 }
 
 /**
- * The ready candidate with the fewest connections, one of several such at random. When none is ready and
- * `unreadyFallback` is set, one that is alive: without a store API servers are not ready, yet they answer watches and
- * health questions, and a client learns more from their error than from a reset.
- * @returns undefined when there is none to use
+ * Chooses the ready backend with the fewest connections; ties are broken at random. If none is ready and
+ * `unreadyFallback` is set, it chooses one that is alive. API servers without a store are not ready but still serve
+ * watches and health checks, and their error tells a client more than a reset would.
+ * @returns undefined when no backend is usable
  */
 export function choose<T extends Candidate>(
   candidates: readonly T[],

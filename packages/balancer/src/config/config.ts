@@ -3,9 +3,9 @@ import { formatDuration, type HostPort, parseHostPort } from '@wherry/formats';
 import type { Thresholds } from '../health/backend-health.ts';
 
 export const BACKENDS_MAX = 64;
-/** The host gives a daemon 10 s to end; what is left is for closing. */
+/** A daemon has 10 s to stop. The last second is for closing. */
 const SHUTDOWN_GRACE_MS_MAX = 9_000;
-/** Below, a healthy server on a busy machine would be called silent. */
+/** With less, a healthy server on a busy machine would time out. */
 const CHECK_TIMEOUT_MS_MIN = 20;
 const CHECK_INTERVAL_MS_MIN = 10;
 
@@ -15,34 +15,50 @@ export const flags = {
   'backend-ca-file': {
     kind: 'string',
     optional: true,
-    help: 'authority that must have signed the certificates of backends',
+    help: 'CA that signs the serving certificates of the backends',
   },
   'health-check-tcp-port': {
     kind: 'integer',
     default: 0,
     min: 0,
     max: 65_535,
-    help: 'for backends of any protocol: check them by connecting to this port of theirs; 0 checks by HTTPS',
+    help: 'check backends by a TCP connection to this port instead of by HTTPS; 0 uses HTTPS',
   },
   'backend-server-name': {
     kind: 'string',
     optional: true,
-    help: "name the backends' certificates are checked for; the host of --backend when not given",
+    help: "name to verify in the backends' certificates; by default the host of --backend",
   },
-  'health-check-path': { kind: 'string', default: '/readyz', help: 'answers 200 when a backend wants clients' },
+  'health-check-path': { kind: 'string', default: '/readyz', help: 'path that returns 200 when a backend is ready' },
   'liveness-check-path': {
     kind: 'string',
     default: '/livez',
-    help: 'asked when the health check is slow: tells a waiting backend from a dead one',
+    help: 'path requested when the readiness check is slow, to distinguish an unready backend from a dead one',
   },
-  'health-check-interval': { kind: 'duration', default: 250, help: 'between the starts of two checks of a backend' },
-  'health-check-timeout': { kind: 'duration', default: 650, help: 'a backend that is silent for so long is down' },
-  'unhealthy-threshold': { kind: 'integer', default: 2, min: 1, max: 100, help: 'bad answers in a row that matter' },
-  'healthy-threshold': { kind: 'integer', default: 2, min: 1, max: 100, help: 'good answers in a row that matter' },
+  'health-check-interval': { kind: 'duration', default: 250, help: 'interval between the checks of a backend' },
+  'health-check-timeout': {
+    kind: 'duration',
+    default: 650,
+    help: 'a backend that does not respond within this time is down',
+  },
+  'unhealthy-threshold': {
+    kind: 'integer',
+    default: 2,
+    min: 1,
+    max: 100,
+    help: 'consecutive failed checks that change the state of a backend',
+  },
+  'healthy-threshold': {
+    kind: 'integer',
+    default: 2,
+    min: 1,
+    max: 100,
+    help: 'consecutive successful checks that change the state of a backend',
+  },
   'unready-fallback': {
     kind: 'boolean',
     default: true,
-    help: 'when no backend is ready, use those that are alive (without, their clients are refused)',
+    help: 'when no backend is ready, use those that are alive instead of refusing clients',
   },
   'end-streams-when-down': {
     kind: 'boolean',
@@ -54,10 +70,10 @@ export const flags = {
     default: 10_000,
     min: 1,
     max: 1_000_000,
-    help: 'clients at once; more are refused',
+    help: 'maximum number of client connections',
   },
-  'connect-timeout': { kind: 'duration', default: 2_000, help: 'for a connection to a backend' },
-  'tcp-keepalive': { kind: 'duration', default: 30_000, help: 'silence after which the kernel asks if a peer lives' },
+  'connect-timeout': { kind: 'duration', default: 2_000, help: 'timeout for connecting to a backend' },
+  'tcp-keepalive': { kind: 'duration', default: 30_000, help: 'idle time before the first TCP keepalive probe' },
   'shutdown-grace-period': {
     kind: 'duration',
     default: 3_000,
@@ -84,7 +100,7 @@ export interface Config {
   readonly graceMs: number;
 }
 
-/** @throws Error with a line for every flag that makes no sense */
+/** @throws Error with one line for each invalid flag */
 export function readConfig(values: FlagValues<typeof flags>): Config {
   const problems: string[] = [];
   const address = (flag: string, text: string, portMin: number): HostPort => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { nextHealth, unknownHealth, type Verdict } from './backend-health.ts';
+import { type CheckResult, nextHealth, unknownHealth } from './backend-health.ts';
 
-const verdicts: Readonly<Record<string, Verdict>> = {
+const verdicts: Readonly<Record<string, CheckResult>> = {
   R: { kind: 'ready' },
   u: { kind: 'unready', why: 'waits' },
   x: { kind: 'refused', why: 'nobody' },

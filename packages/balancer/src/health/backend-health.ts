@@ -1,30 +1,30 @@
-/** What one check, or one attempt to connect, says about a backend. */
-export type Verdict =
+/** The result of one health check or connection attempt. */
+export type CheckResult =
   | { readonly kind: 'ready' }
-  /** It answers, but not that it is ready: it starts, drains, or has lost its store. */
+  /** The backend responds but is not ready: it is starting, draining, or has lost its store. */
   | { readonly kind: 'unready'; readonly why: string }
-  /** Nobody listens there. */
+  /** The connection was refused. */
   | { readonly kind: 'refused'; readonly why: string }
-  /** No answer to anything in time: paused, hanging or unreachable. */
+  /** No response in time: the backend is paused, hung or unreachable. */
   | { readonly kind: 'silent'; readonly why: string }
-  /** Reset, wrong certificate, no route: may be an accident, so it takes several. */
+  /** A reset, a wrong certificate or no route. This may be transient, so the threshold applies. */
   | { readonly kind: 'failed'; readonly why: string };
 
-/** From worst to best; `unknown` until the first verdict. */
+/** `unknown` until the first result. */
 export type BackendState = 'unknown' | 'down' | 'unready' | 'ready';
 
 export interface BackendHealth {
   readonly state: BackendState;
-  /** Verdicts in a row that disagree with `state` in the same direction. */
+  /** Consecutive results that differ from `state` in the same direction. */
   readonly run: { readonly direction: 'better' | 'worse'; readonly count: number } | undefined;
   /** Why it is not ready; empty when it is. */
   readonly why: string;
 }
 
 export interface Thresholds {
-  /** Verdicts in a row that make a backend better: at least 1. */
+  /** Consecutive results needed to move to a better state; at least 1. */
   readonly healthy: number;
-  /** Verdicts in a row that make it worse: at least 1. Refusal and silence are believed at once. */
+  /** Consecutive results needed to move to a worse state; at least 1. A refusal or timeout takes effect at once. */
   readonly unhealthy: number;
 }
 
@@ -36,17 +36,19 @@ const stateOf = {
   refused: 'down',
   silent: 'down',
   failed: 'down',
-} as const satisfies Record<Verdict['kind'], BackendState>;
+} as const satisfies Record<CheckResult['kind'], BackendState>;
 
 const rank: Readonly<Record<BackendState, number>> = { unknown: 0, down: 0, unready: 1, ready: 2 };
 
-/** The health after one more verdict. The first is believed whatever it says: a start must not wait for thresholds. */
-export function nextHealth(health: BackendHealth, verdict: Verdict, thresholds: Thresholds): BackendHealth {
-  const state = stateOf[verdict.kind];
-  const why = verdict.kind === 'ready' ? '' : verdict.why;
+/**
+ * The health after one more result. The first result always takes effect, so that a start does not wait for thresholds.
+ */
+export function nextHealth(health: BackendHealth, result: CheckResult, thresholds: Thresholds): BackendHealth {
+  const state = stateOf[result.kind];
+  const why = result.kind === 'ready' ? '' : result.why;
   const settled: BackendHealth = { state, run: undefined, why };
   if (health.state === 'unknown' || health.state === state) return settled;
-  if (verdict.kind === 'refused' || verdict.kind === 'silent') return settled;
+  if (result.kind === 'refused' || result.kind === 'silent') return settled;
   const direction = rank[state] > rank[health.state] ? 'better' : 'worse';
   const count = health.run?.direction === direction ? health.run.count + 1 : 1;
   const needed = direction === 'better' ? thresholds.healthy : thresholds.unhealthy;

@@ -1,11 +1,11 @@
 import { createMetrics, seededRandom, silentLogger } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { expect, test } from 'vitest';
-import type { Verdict } from '../health/backend-health.ts';
+import type { CheckResult } from '../health/backend-health.ts';
 import { createBalancerMetrics } from './balancer-metrics.ts';
 import { type Backend, Pool } from './pool.ts';
 
-const silent: Verdict = { kind: 'silent', why: 'no answer' };
+const silent: CheckResult = { kind: 'silent', why: 'no answer' };
 
 function world() {
   const address = (port: number) => ({ host: '127.0.0.1', port, text: formatHostPort('127.0.0.1', port) });

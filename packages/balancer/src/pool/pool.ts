@@ -3,16 +3,19 @@ import type { HostPort } from '@wherry/formats';
 import { choose } from '../choice/choose.ts';
 import {
   type BackendHealth,
+  type CheckResult,
   nextHealth,
   type Thresholds,
   unknownHealth,
-  type Verdict,
 } from '../health/backend-health.ts';
 import type { BalancerMetrics } from './balancer-metrics.ts';
 
-/** A connection as its backend sees it. */
+/** A client connection that is assigned to a backend. */
 export interface PooledStream {
-  /** The backend is down. @param end also when it was in use; one that is only being opened goes elsewhere anyway */
+  /**
+   * Called when the backend goes down. A connection that is still opening moves to another backend.
+   * @param end whether to close an established connection
+   */
   backendDied(end: boolean): void;
 }
 
@@ -26,7 +29,7 @@ interface Entry {
   readonly address: HostPort;
   readonly streams: Set<PooledStream>;
   health: BackendHealth;
-  /** It is down because it said nothing, and may only be slow. */
+  /** Whether it is down because of a timeout, in which case it may only be slow. */
   silent: boolean;
 }
 
@@ -40,7 +43,7 @@ export interface PoolOptions {
   readonly metrics: BalancerMetrics;
 }
 
-/** The backends, what is known of their health, and who is connected to which. */
+/** The backends, with their health and their connections. */
 export class Pool {
   readonly #options: PoolOptions;
   readonly #entries: readonly Entry[];
@@ -69,7 +72,7 @@ export class Pool {
     return this.#entries.map(({ address, health }) => `${address.text} is ${health.state}: ${health.why}`).join('; ');
   }
 
-  /** @param tried these are left out */
+  /** @param tried backends to exclude */
   choose(tried: ReadonlySet<Backend>): Backend | undefined {
     const candidates = this.#entries
       .filter((entry) => !tried.has(entry))
@@ -89,11 +92,11 @@ export class Pool {
     this.#options.metrics.open.set({ backend: entry.address.text }, entry.streams.size);
   }
 
-  observe(backend: Backend, verdict: Verdict): void {
+  observe(backend: Backend, result: CheckResult): void {
     const { thresholds, logger, metrics } = this.#options;
     const entry = this.#entry(backend);
     const before = entry.health.state;
-    entry.health = nextHealth(entry.health, verdict, thresholds);
+    entry.health = nextHealth(entry.health, result, thresholds);
     const { state, why } = entry.health;
     if (state === before) return;
     metrics.up.set({ backend: entry.address.text }, state === 'ready' ? 1 : 0);
@@ -101,21 +104,22 @@ export class Pool {
     if (state === 'ready') logger.info(fields, 'backend is ready');
     else logger.warn({ ...fields, why }, `backend is ${state}`);
     if (state === 'down') {
-      entry.silent = verdict.kind === 'silent';
-      this.#leave(entry);
+      entry.silent = result.kind === 'silent';
+      this.#evictStreams(entry);
     } else {
-      // Whoever waited for a silent backend has somewhere to go now.
-      for (const other of this.#entries) if (other !== entry && other.health.state === 'down') this.#leave(other);
+      // Connections that were kept on a timed-out backend can move to this one now.
+      for (const other of this.#entries)
+        if (other !== entry && other.health.state === 'down') this.#evictStreams(other);
     }
   }
 
   /**
-   * Takes clients off a backend that is down. Where all are silent, the machine is more likely busy than all servers hung: their
-   * clients keep their connections, for to connect anew would cost the servers more than what they are late with.
+   * Moves clients off a backend that is down. If all backends timed out, the machine is probably overloaded.
+   * Connections are kept then, because reconnecting would add to the load.
    */
-  #leave(entry: Entry): void {
-    const isAnywhere = this.#entries.some(({ health }) => health.state === 'ready' || health.state === 'unready');
-    const end = this.#options.endStreamsWhenDown && (!entry.silent || isAnywhere);
+  #evictStreams(entry: Entry): void {
+    const hasAlternative = this.#entries.some(({ health }) => health.state === 'ready' || health.state === 'unready');
+    const end = this.#options.endStreamsWhenDown && (!entry.silent || hasAlternative);
     for (const stream of [...entry.streams]) stream.backendDied(end);
   }
 

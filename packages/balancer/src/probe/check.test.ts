@@ -1,8 +1,8 @@
 import { VirtualClock } from '@wherry/daemon';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Verdict } from '../health/backend-health.ts';
+import type { CheckResult } from '../health/backend-health.ts';
 import { check } from './check.ts';
-import type { Answer, Asker } from './https-checker.ts';
+import type { Answer, Checker } from './https-checker.ts';
 
 type Script = Readonly<Record<string, { readonly afterMs: number; readonly answer: Answer } | undefined>>;
 
@@ -21,7 +21,7 @@ describe('check', () => {
     aborted = [];
   });
 
-  const asker = (script: Script): Asker => ({
+  const checker = (script: Script): Checker => ({
     ask: (path, signal) =>
       new Promise((resolve) => {
         asked.push(`${path} at ${clock.now()}`);
@@ -34,14 +34,14 @@ describe('check', () => {
       }),
     close() {},
   });
-  const run = async (script: Script): Promise<Verdict> => {
-    const options = { clock, readyPath: '/readyz', livePath: '/livez', timeoutMs: 650, patienceMs: 250 };
-    const verdict = check({ ...options, asker: asker(script) }, new AbortController().signal);
+  const run = async (script: Script): Promise<CheckResult> => {
+    const options = { clock, readyPath: '/readyz', livePath: '/livez', timeoutMs: 650, livenessAfterMs: 250 };
+    const result = check({ ...options, checker: checker(script) }, new AbortController().signal);
     await clock.advance(1000);
-    return verdict;
+    return result;
   };
 
-  it.each<[string, Script, Verdict]>([
+  it.each<[string, Script, CheckResult]>([
     ['a ready one', { '/readyz': { afterMs: 5, answer: ok } }, { kind: 'ready' }],
     [
       'an unready one, with the reasons',
@@ -83,10 +83,10 @@ describe('check', () => {
 
   it('ends with its caller', async () => {
     const stop = new AbortController();
-    const options = { clock, readyPath: '/readyz', livePath: '/livez', timeoutMs: 650, patienceMs: 250 };
-    const verdict = check({ ...options, asker: asker({}) }, stop.signal);
+    const options = { clock, readyPath: '/readyz', livePath: '/livez', timeoutMs: 650, livenessAfterMs: 250 };
+    const result = check({ ...options, checker: checker({}) }, stop.signal);
     stop.abort();
-    expect((await verdict).kind).toBe('failed');
+    expect((await result).kind).toBe('failed');
     expect(clock.pendingTimers).toBe(0);
   });
 });

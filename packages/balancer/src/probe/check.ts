@@ -1,39 +1,39 @@
 import type { Clock, Timer } from '@wherry/daemon';
-import type { Verdict } from '../health/backend-health.ts';
+import type { CheckResult } from '../health/backend-health.ts';
 import { setDeadline } from '../timing/deadline.ts';
-import type { Answer, Asker } from './https-checker.ts';
+import type { Answer, Checker } from './https-checker.ts';
 
 export interface CheckOptions {
-  readonly asker: Asker;
+  readonly checker: Checker;
   readonly clock: Clock;
   readonly readyPath: string;
   readonly livePath: string;
-  /** All of it; then the backend is silent. */
+  /** The timeout of the whole check. */
   readonly timeoutMs: number;
-  /** When readiness has not answered for so long, life is asked for as well: above 0, below `timeoutMs`. */
-  readonly patienceMs: number;
+  /** When readiness has not responded after this long, liveness is requested too. Between 0 and `timeoutMs`. */
+  readonly livenessAfterMs: number;
 }
 
-/** One for all: the reason that an abort makes by itself, with its stack, was a sixth of an idle balancer's work. */
-const over = new Error('the check is over');
+/** A shared abort reason. The default one captures a stack trace for each check, which is costly. */
+const checkFinished = new Error('the check is over');
 
 /**
- * One check of a backend. Readiness alone cannot tell a paused server from one whose store is away, because it waits for
- * the store: hence the second question, which costs nothing while all is well.
+ * Checks a backend once. /readyz waits for the store, so it cannot distinguish a paused server from one whose store is
+ * down. If it is slow, /livez is requested too.
  */
-export function check(options: CheckOptions, signal: AbortSignal): Promise<Verdict> {
-  const { asker, clock, readyPath, livePath, timeoutMs, patienceMs } = options;
+export function check(options: CheckOptions, signal: AbortSignal): Promise<CheckResult> {
+  const { checker, clock, readyPath, livePath, timeoutMs, livenessAfterMs } = options;
   return new Promise((resolve, reject) => {
-    const asking = new AbortController();
+    const requests = new AbortController();
     const timers: Timer[] = [];
     let finished = false;
-    const finish = (verdict: Verdict) => {
+    const finish = (result: CheckResult) => {
       if (finished) return;
       finished = true;
       for (const timer of timers) timer.cancel();
       signal.removeEventListener('abort', stop);
-      asking.abort(over);
-      resolve(verdict);
+      requests.abort(checkFinished);
+      resolve(result);
     };
     const stop = () => finish({ kind: 'failed', why: 'the check was stopped' });
     if (signal.aborted) {
@@ -41,15 +41,15 @@ export function check(options: CheckOptions, signal: AbortSignal): Promise<Verdi
       return;
     }
     signal.addEventListener('abort', stop, { once: true });
-    const ask = (path: string, judge: (answer: Answer) => Verdict) => {
-      asker.ask(path, asking.signal).then((answer) => finish(judge(answer)), reject);
+    const ask = (path: string, toResult: (answer: Answer) => CheckResult) => {
+      checker.ask(path, requests.signal).then((answer) => finish(toResult(answer)), reject);
     };
     ask(readyPath, (answer) => readiness(readyPath, answer));
     timers.push(
-      setDeadline(clock, patienceMs, () => {
+      setDeadline(clock, livenessAfterMs, () => {
         ask(livePath, (answer) =>
           answer.kind === 'answered'
-            ? { kind: 'unready', why: `${readyPath} gave no answer within ${patienceMs} ms` }
+            ? { kind: 'unready', why: `${readyPath} gave no answer within ${livenessAfterMs} ms` }
             : failure(answer),
         );
       }),
@@ -58,13 +58,13 @@ export function check(options: CheckOptions, signal: AbortSignal): Promise<Verdi
   });
 }
 
-function readiness(path: string, answer: Answer): Verdict {
+function readiness(path: string, answer: Answer): CheckResult {
   if (answer.kind === 'failed') return failure(answer);
   if (answer.status === 200) return { kind: 'ready' };
   const failing = answer.body.split('\n').filter((line) => line.startsWith('[-]'));
   return { kind: 'unready', why: [`${path} says ${answer.status}`, ...failing].join('; ') };
 }
 
-function failure({ code, message }: Extract<Answer, { kind: 'failed' }>): Verdict {
+function failure({ code, message }: Extract<Answer, { kind: 'failed' }>): CheckResult {
   return code === 'ECONNREFUSED' ? { kind: 'refused', why: message } : { kind: 'failed', why: message };
 }

@@ -2,41 +2,41 @@ import { Agent, request } from 'node:https';
 import type { Socket } from 'node:net';
 import type { HostPort } from '@wherry/formats';
 
-/** Of an answer's text, for the reason in logs. */
+/** How much of a response body is kept for the log. */
 const BODY_CHARS_MAX = 2048;
-/** One for each path: a slow readiness check must not hold up the question for life. */
+/** One for each path, so that a slow readiness check does not delay the liveness check. */
 const CONNECTIONS_MAX = 2;
 
 export type Answer =
   | { readonly kind: 'answered'; readonly status: number; readonly body: string }
   | { readonly kind: 'failed'; readonly code: string; readonly message: string };
 
-/** Asks one backend. Never rejects. */
-export interface Asker {
-  /** An aborted question ends as failed. */
+/** Sends health requests to one backend. Never rejects. */
+export interface Checker {
+  /** An aborted request resolves as failed. */
   ask(path: string, signal: AbortSignal): Promise<Answer>;
   close(): void;
 }
 
-export interface HttpsAskerOptions {
+export interface HttpsCheckerOptions {
   readonly address: HostPort;
-  /** PEM text of the authorities that are trusted. */
+  /** The trusted CAs, as PEM. */
   readonly authority: string;
   readonly serverName: string | undefined;
-  /** A kept connection was closed by the backend: news that it may have died, long before the next check. */
+  /** Called when the backend closes a keep-alive connection, which suggests before the next check that it died. */
   readonly onLost: () => void;
 }
 
-/** Keeps its connections: a handshake four times a second would cost both sides more than the rest of the check. */
-export class HttpsAsker implements Asker {
-  readonly #options: HttpsAskerOptions;
+/** Reuses its connections, since a TLS handshake would cost both sides more than the rest of a check. */
+export class HttpsChecker implements Checker {
+  readonly #options: HttpsCheckerOptions;
   readonly #agent: Agent;
   readonly #known = new WeakSet<Socket>();
-  /** Their end is no news: it was announced, or the answer told of it. */
+  /** Sockets whose close is expected, because this side or the response asked for it. */
   readonly #dropped = new WeakSet<Socket>();
   #closed = false;
 
-  constructor(options: HttpsAskerOptions) {
+  constructor(options: HttpsCheckerOptions) {
     this.#options = options;
     this.#agent = new Agent({
       keepAlive: true,
@@ -50,7 +50,7 @@ export class HttpsAsker implements Asker {
   }
 
   async ask(path: string, signal: AbortSignal): Promise<Answer> {
-    // Each failure takes a kept connection away, so this ends with a fresh one.
+    // Each failure discards one stale connection, so the loop ends with a new one.
     for (;;) {
       const { answer, reused } = await this.#askOnce(path, signal);
       const wasStale = reused && answer.kind === 'failed' && !signal.aborted;
@@ -66,22 +66,22 @@ export class HttpsAsker implements Asker {
   #askOnce(path: string, signal: AbortSignal): Promise<{ readonly answer: Answer; readonly reused: boolean }> {
     return new Promise((resolve) => {
       const { host, port } = this.#options.address;
-      const asked = request({ agent: this.#agent, host, port, path, headers: { 'user-agent': 'wherry-balancer' } });
+      const outgoing = request({ agent: this.#agent, host, port, path, headers: { 'user-agent': 'wherry-balancer' } });
       const drop = () => {
-        if (asked.socket !== null) this.#dropped.add(asked.socket);
-        asked.destroy(new Error('no longer waited for'));
+        if (outgoing.socket !== null) this.#dropped.add(outgoing.socket);
+        outgoing.destroy(new Error('no longer waited for'));
       };
       const finish = (answer: Answer) => {
         signal.removeEventListener('abort', drop);
-        resolve({ answer, reused: asked.reusedSocket });
+        resolve({ answer, reused: outgoing.reusedSocket });
       };
       const fail = (error: Error & { readonly code?: string }) => {
-        if (asked.socket !== null) this.#dropped.add(asked.socket);
+        if (outgoing.socket !== null) this.#dropped.add(outgoing.socket);
         finish({ kind: 'failed', code: error.code ?? '', message: error.message });
       };
-      asked.on('socket', (socket) => this.#follow(socket));
-      asked.on('error', fail);
-      asked.on('response', (response) => {
+      outgoing.on('socket', (socket) => this.#follow(socket));
+      outgoing.on('error', fail);
+      outgoing.on('response', (response) => {
         if (response.headers.connection?.toLowerCase() === 'close') this.#dropped.add(response.socket);
         let body = '';
         response.setEncoding('utf8');
@@ -93,7 +93,7 @@ export class HttpsAsker implements Asker {
       });
       if (signal.aborted) drop();
       else signal.addEventListener('abort', drop, { once: true });
-      asked.end();
+      outgoing.end();
     });
   }
 

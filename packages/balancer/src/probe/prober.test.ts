@@ -16,7 +16,7 @@ it('checks at its interval, sooner when somebody suspects a death, and never in 
       await clock.sleep(10);
       return { kind: 'ready' };
     },
-    onVerdict: () => verdicts++,
+    onResult: () => verdicts++,
   });
   prober.run(scope);
   await clock.advance(600);

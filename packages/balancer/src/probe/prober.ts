@@ -1,18 +1,18 @@
 import type { Clock, Scope, Timer } from '@wherry/daemon';
-import type { Verdict } from '../health/backend-health.ts';
+import type { CheckResult } from '../health/backend-health.ts';
 
-/** Between the starts of two checks, however many suspicions are reported. */
-const HURRY_MS_MIN = 50;
+/** The least time between the starts of two checks, however often `suspect` is called. */
+const INTERVAL_MS_MIN = 50;
 
 export interface ProberOptions {
   readonly name: string;
   readonly clock: Clock;
   readonly intervalMs: number;
-  readonly check: (signal: AbortSignal) => Promise<Verdict>;
-  readonly onVerdict: (verdict: Verdict) => void;
+  readonly check: (signal: AbortSignal) => Promise<CheckResult>;
+  readonly onResult: (result: CheckResult) => void;
 }
 
-/** Checks one backend regularly, and at once when somebody suspects that it died. */
+/** Checks one backend periodically, and early when a connection to it fails. */
 export class Prober {
   readonly #options: ProberOptions;
   #startedMs = Number.NEGATIVE_INFINITY;
@@ -24,22 +24,22 @@ export class Prober {
   }
 
   run(scope: Scope): void {
-    const { name, clock, check, onVerdict } = this.#options;
+    const { name, clock, check, onResult } = this.#options;
     scope.run(`checks of ${name}`, async (signal) => {
       const onAbort = () => this.#wait?.end();
       signal.addEventListener('abort', onAbort, { once: true });
       while (!signal.aborted) {
         this.#startedMs = clock.monotonicMs();
         this.#suspected = false;
-        const verdict = await check(signal);
+        const result = await check(signal);
         if (signal.aborted) return;
-        onVerdict(verdict);
+        onResult(result);
         await this.#untilDue();
       }
     });
   }
 
-  /** Asks for a check now; one that runs may have started too early to see it, so another follows. */
+  /** Requests a check now. A check in progress may have started too early, so another follows it. */
   suspect(): void {
     if (this.#suspected) return;
     this.#suspected = true;
@@ -50,7 +50,7 @@ export class Prober {
 
   #remainingMs(): number {
     const { clock, intervalMs } = this.#options;
-    const gapMs = this.#suspected ? Math.min(HURRY_MS_MIN, intervalMs) : intervalMs;
+    const gapMs = this.#suspected ? Math.min(INTERVAL_MS_MIN, intervalMs) : intervalMs;
     return Math.max(0, this.#startedMs + gapMs - clock.monotonicMs());
   }
 

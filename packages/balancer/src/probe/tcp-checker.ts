@@ -1,8 +1,8 @@
 import { connect } from 'node:net';
-import type { Answer, Asker } from './https-checker.ts';
+import type { Answer, Checker } from './https-checker.ts';
 
-/** For backends that are no API servers: one that accepts a connection at this port is ready. */
-export function tcpAsker(host: string, port: number): Asker {
+/** For backends that are not API servers: a backend is ready when it accepts a connection on this port. */
+export function tcpChecker(host: string, port: number): Checker {
   return {
     ask: (_path, signal) =>
       new Promise<Answer>((resolve) => {

@@ -3,9 +3,9 @@ import type { Config, flags } from '../config/config.ts';
 import { createBalancerMetrics } from '../pool/balancer-metrics.ts';
 import { type Backend, Pool } from '../pool/pool.ts';
 import { check } from '../probe/check.ts';
-import { HttpsAsker } from '../probe/https-checker.ts';
+import { HttpsChecker } from '../probe/https-checker.ts';
 import { Prober } from '../probe/prober.ts';
-import { tcpAsker } from '../probe/tcp-checker.ts';
+import { tcpChecker } from '../probe/tcp-checker.ts';
 import { Balancer } from './balancer.ts';
 
 export interface Assembled {
@@ -13,7 +13,7 @@ export interface Assembled {
   readonly balancer: Balancer;
 }
 
-/** Puts the parts together and starts the checks; `balancer.listen()` is left to the caller. */
+/** Creates the pool and the balancer and starts the health checks. The caller calls `balancer.listen()`. */
 export function assemble(
   config: Config,
   values: FlagValues<typeof flags>,
@@ -35,31 +35,31 @@ export function assemble(
   const suspect = (backend: Backend) => probers.get(backend)?.suspect();
   for (const backend of pool.backends) {
     const tcpPort = values['health-check-tcp-port'];
-    const asker =
+    const checker =
       tcpPort !== 0
-        ? tcpAsker(backend.address.host, tcpPort)
-        : new HttpsAsker({
+        ? tcpChecker(backend.address.host, tcpPort)
+        : new HttpsChecker({
             address: backend.address,
             authority,
             serverName: values['backend-server-name'],
             onLost: () => suspect(backend),
           });
-    scope.onClose(() => asker.close());
+    scope.onClose(() => checker.close());
     const { intervalMs, timeoutMs } = config.check;
     const options = {
-      asker,
+      checker,
       clock,
       readyPath: values['health-check-path'],
       livePath: values['liveness-check-path'],
       timeoutMs,
-      patienceMs: Math.min(intervalMs, Math.floor(timeoutMs / 2)),
+      livenessAfterMs: Math.min(intervalMs, Math.floor(timeoutMs / 2)),
     };
     const prober = new Prober({
       name: backend.address.text,
       clock,
       intervalMs,
       check: (signal) => check(options, signal),
-      onVerdict: (verdict) => pool.observe(backend, verdict),
+      onResult: (result) => pool.observe(backend, result),
     });
     probers.set(backend, prober);
     prober.run(scope);

@@ -6,7 +6,7 @@ import type { Backend, Pool } from '../pool/pool.ts';
 import { BUFFER_BYTES_MAX } from '../stream/relay.ts';
 import { Stream } from '../stream/stream.ts';
 
-/** Clients that may wait in the kernel to be accepted, for example while this process is paused. */
+/** The listen backlog, which holds clients for example while this process is paused. */
 const BACKLOG_MAX = 1024;
 
 export interface BalancerOptions {
@@ -33,7 +33,7 @@ export class Balancer {
     this.#options = options;
   }
 
-  /** @throws when an address cannot be listened on; then none is */
+  /** @throws when an address cannot be bound; the other listeners are closed then */
   async listen(): Promise<void> {
     try {
       for (const address of this.#options.listen) this.#servers.push(await this.#listenOn(address));
@@ -51,7 +51,7 @@ export class Balancer {
     return this.#streams.size;
   }
 
-  /** Takes no more clients, lets the others go on for `graceMs`, then ends them. */
+  /** Stops accepting, lets open connections continue for `graceMs`, and then resets them. */
   async close(graceMs: number): Promise<void> {
     const { clock, logger } = this.#options;
     for (const server of this.#servers) server.close();
@@ -75,7 +75,7 @@ export class Balancer {
     const server = createServer(
       {
         allowHalfOpen: true,
-        // Nothing is read before a backend is there to take it.
+        // Nothing is read before a backend is connected.
         pauseOnConnect: true,
         noDelay: true,
         keepAlive: true,

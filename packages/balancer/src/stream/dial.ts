@@ -16,8 +16,8 @@ export type Dialed =
   | { readonly kind: 'failed'; readonly code: string; readonly message: string };
 
 /**
- * Connects to a backend; `onEnd` is called once, later, unless cancelled before.
- * @returns cancels the attempt
+ * Connects to a backend. `onEnd` is called once, asynchronously, unless the attempt is cancelled.
+ * @returns a function that cancels it
  */
 export function dial(options: DialOptions, onEnd: (dialed: Dialed) => void): () => void {
   const { address, clock, timeoutMs, keepAliveMs } = options;
@@ -36,13 +36,13 @@ export function dial(options: DialOptions, onEnd: (dialed: Dialed) => void): () 
     socket.off('connect', onConnect);
     socket.off('error', onError);
   };
-  const give = (code: string, message: string) => {
+  const fail = (code: string, message: string) => {
     abandon();
     onEnd({ kind: 'failed', code, message });
   };
   const abandon = () => {
     release();
-    // A late failure of an attempt nobody waits for is no news.
+    // An abandoned socket may still emit an error, which no longer matters.
     socket.on('error', () => {});
     socket.destroy();
   };
@@ -50,8 +50,8 @@ export function dial(options: DialOptions, onEnd: (dialed: Dialed) => void): () 
     release();
     onEnd({ kind: 'connected', socket });
   };
-  const onError = (error: Error & { readonly code?: string }) => give(error.code ?? 'unknown', error.message);
-  const timer = setDeadline(clock, timeoutMs, () => give('ETIMEDOUT', `no connection within ${timeoutMs} ms`));
+  const onError = (error: Error & { readonly code?: string }) => fail(error.code ?? 'unknown', error.message);
+  const timer = setDeadline(clock, timeoutMs, () => fail('ETIMEDOUT', `no connection within ${timeoutMs} ms`));
   socket.once('connect', onConnect);
   socket.once('error', onError);
   return abandon;

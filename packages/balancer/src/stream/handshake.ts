@@ -1,8 +1,8 @@
-/** RFC 8446, section 5.1: type, version and length come before each record. */
+/** The type, version and length of a TLS record (RFC 8446, section 5.1). */
 const HEADER_BYTES = 5;
 const HANDSHAKE = 22;
 
-/** Whether these are only (parts of) handshake records of TLS, so that no application data can be among them. */
+/** Whether the bytes are only TLS handshake records, possibly incomplete, and so contain no application data. */
 export function isHandshake(bytes: Uint8Array): boolean {
   let at = 0;
   while (at < bytes.length) {

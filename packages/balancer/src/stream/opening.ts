@@ -1,33 +1,33 @@
 import type { Socket } from 'node:net';
 import { isHandshake } from './handshake.ts';
 
-/** What a client says before it is answered: a ClientHello with long keys fits several times. */
+/** The most that is buffered for a replay. A ClientHello with large key shares fits several times. */
 const GREETING_BYTES_MAX = 16 * 1024;
 
 export interface OpeningEvents {
-  /** The two belong together from now on: the backend has spoken, or what was sent must not be sent twice. */
+  /** The backend has responded, or the client's bytes must not be sent twice. No other backend can be tried now. */
   readonly onCommitted: () => void;
-  /** The backend went away without a word: another may be given `greeting`. */
+  /** The backend closed without sending anything. `greeting` may be replayed to another. */
   readonly onLost: (greeting: Buffer) => void;
 }
 
 export interface Opening {
-  /** Stops listening, to both. @returns what the client has said so far */
+  /** Detaches from both sockets. @returns what the client has sent so far */
   release(): Buffer;
 }
 
 /**
- * The time between the connection to a backend and its first byte. The kernel accepts for a server that is paused or about
- * to be killed, so being connected proves nothing; but as long as a client has sent no more than the beginning of a TLS
- * handshake, and has got nothing, no request can have been carried out and another backend may be asked instead.
- * @param greeting what an earlier backend was told in vain
+ * Relays a new connection until the backend's first byte. The kernel accepts connections for a paused or dying server,
+ * so a connection proves nothing. As long as the client has sent only the start of a TLS handshake and received
+ * nothing, no request can have been executed, and another backend may be tried.
+ * @param greeting the bytes that were sent to a backend that failed
  */
 export function openWith(client: Socket, backend: Socket, greeting: Buffer, events: OpeningEvents): Opening {
-  let said = greeting;
+  let sent = greeting;
   const release = (): Buffer => {
-    client.off('data', onSaid).off('end', commit).pause();
+    client.off('data', onClientData).off('end', commit).pause();
     backend.off('data', onFirst).off('end', onLost).off('error', onLost).pause();
-    return said;
+    return sent;
   };
   const commit = () => {
     release();
@@ -39,14 +39,14 @@ export function openWith(client: Socket, backend: Socket, greeting: Buffer, even
     backend.unshift(first);
     commit();
   };
-  const onSaid = (more: Buffer) => {
-    said = said.length === 0 ? more : Buffer.concat([said, more]);
+  const onClientData = (more: Buffer) => {
+    sent = sent.length === 0 ? more : Buffer.concat([sent, more]);
     backend.write(more);
-    if (said.length > GREETING_BYTES_MAX || !isHandshake(said)) commit();
+    if (sent.length > GREETING_BYTES_MAX || !isHandshake(sent)) commit();
   };
   backend.on('data', onFirst).on('end', onLost).on('error', onLost);
-  client.on('data', onSaid).on('end', commit);
-  if (said.length > 0) backend.write(said);
+  client.on('data', onClientData).on('end', commit);
+  if (sent.length > 0) backend.write(sent);
   client.resume();
   return { release };
 }

@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net';
 
-/** Waiting in this process for each direction of a connection; more stays with the sender. */
+/** The buffer for each direction of a connection. Beyond it, TCP back-pressure stops the sender. */
 export const BUFFER_BYTES_MAX = 64 * 1024;
 
 /**
- * Joins two connections until both are closed: bytes, the end of one direction (FIN) while the other goes on, and
- * breaks (RST) are passed on both ways. Both sockets must allow half-open.
- * @param onError told of a break before it is passed on
+ * Pipes two sockets into each other until both are closed. Data, half-close (FIN) and resets (RST) are passed on in
+ * both directions. Both sockets must have `allowHalfOpen`.
+ * @param onError called before a reset is passed on
  */
 export function relay(
   client: Socket,
@@ -29,15 +29,17 @@ export function relay(
   backend.pipe(client);
 }
 
-/** The other side is gone: what it had finished saying is delivered, an unfinished message is broken visibly. */
+/**
+ * Closes a socket whose other side is gone. After a FIN the remaining data is flushed; otherwise the socket is reset.
+ */
 export function passOnEnd(socket: Socket): void {
   if (socket.writableEnded) socket.destroySoon();
   else abort(socket);
 }
 
-/** Breaks a connection with RST, so that its peer cannot take it for a regular end. */
+/** Resets a connection, so that its peer cannot mistake a partial response for a complete one. */
 export function abort(socket: Socket): void {
-  // A reset is refused while a FIN waits to be sent.
+  // Node refuses a reset while a FIN is pending.
   if (socket.writableEnded) socket.destroy();
   else socket.resetAndDestroy();
 }

@@ -7,7 +7,7 @@ import { type Opening, openWith } from './opening.ts';
 import { abort, passOnEnd, relay } from './relay.ts';
 
 export interface StreamOptions {
-  /** Paused: nothing was read from it. */
+  /** Still paused: nothing has been read from it. */
   readonly client: Socket;
   readonly pool: Pool;
   readonly clock: Clock;
@@ -15,7 +15,7 @@ export interface StreamOptions {
   readonly metrics: BalancerMetrics;
   readonly connectTimeoutMs: number;
   readonly keepAliveMs: number;
-  /** A backend behaved as if it had died. */
+  /** Called when a connection to a backend fails, to trigger a health check. */
   readonly onSuspicion: (backend: Backend) => void;
   readonly onClosed: () => void;
 }
@@ -27,12 +27,12 @@ type Phase =
   | { readonly kind: 'joined'; readonly backend: Backend; readonly socket: Socket }
   | { readonly kind: 'closed' };
 
-/** One client: finds it a backend, trying the others as long as none has answered, then joins the two. */
+/** One client connection. It tries backends until one responds, and then relays between the two. */
 export class Stream implements PooledStream {
   readonly #options: StreamOptions;
   readonly #tried = new Set<Backend>();
   #phase: Phase = { kind: 'new' };
-  /** What the client has said to backends that did not answer. */
+  /** The bytes to replay, because the backends that received them did not respond. */
   #greeting: Buffer = Buffer.alloc(0);
 
   constructor(options: StreamOptions) {
@@ -46,7 +46,7 @@ export class Stream implements PooledStream {
     this.#dialNext();
   }
 
-  /** Ends both sides now. */
+  /** Resets both sides. */
   abort(): void {
     const phase = this.#phase;
     abort(this.#options.client);
@@ -64,7 +64,7 @@ export class Stream implements PooledStream {
       this.#lost(phase.backend, phase.socket, phase.opening.release());
     } else if (phase.kind === 'joined' && end) {
       metrics.ended.inc({ backend: phase.backend.address.text });
-      // Its answer may be complete and still on the way to a slow client.
+      // The response may be complete and still buffered for a slow client.
       passOnEnd(client);
       abort(phase.socket);
     }
@@ -113,7 +113,7 @@ export class Stream implements PooledStream {
     this.#phase = { kind: 'opening', backend, socket, opening };
   }
 
-  /** A backend that was connected, but never answered. */
+  /** Moves on from a backend that accepted the connection but never responded. */
   #lost(backend: Backend, socket: Socket, greeting: Buffer): void {
     this.#greeting = greeting;
     this.#drop(socket);
@@ -121,7 +121,7 @@ export class Stream implements PooledStream {
     this.#dialNext();
   }
 
-  /** Its late complaints are no news. */
+  /** Resets a backend's socket and ignores its later errors. */
   #drop(socket: Socket): void {
     socket.on('error', () => {});
     abort(socket);

@@ -1,12 +1,12 @@
-// A stand-in for an API server, as a process of its own: tests kill and pause it. Told what to do by its parent.
+// A fake API server in its own process, so that tests can kill and pause it. Its parent controls it over IPC.
 import { createServer } from 'node:https';
 import { type AddressInfo, Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { systemClock } from '@wherry/daemon';
 
-/** Between two words of an endless answer. */
-const WORD_MS = 20;
-/** Slow, but not so slow that it matters. */
+/** The interval between the chunks of an endless response. */
+const CHUNK_MS = 20;
+/** The delay of a slow /readyz, which is still below the balancer's timeouts. */
 const SLOW_MS = 180;
 
 export interface BackendSettings {
@@ -19,7 +19,7 @@ export interface BackendSettings {
 
 export type BackendOrder = { readonly kind: 'start'; readonly settings: BackendSettings } | BackendBehaviour;
 
-/** How the readiness question is answered; `hang` leaves it open, as a server does that waits for its store. */
+/** How /readyz responds. `hang` never does, like a server that waits for its store. */
 export interface BackendBehaviour {
   readonly kind: 'behave';
   readonly readyz: 'ok' | 'slow' | 'fail' | 'hang';
@@ -54,12 +54,12 @@ function start({ name, port, cert, key, ca }: BackendSettings): void {
         return;
       }
       default: {
-        const talk = () => {
+        const sendChunk = () => {
           if (response.destroyed) return;
           response.write(`${name} `);
-          systemClock.setTimer(WORD_MS, talk);
+          systemClock.setTimer(CHUNK_MS, sendChunk);
         };
-        talk();
+        sendChunk();
       }
     }
   });

@@ -1,11 +1,11 @@
 import type { Clock, Timer } from '@wherry/daemon';
 
-/** A timer that fires so much too late says that this process stood still, not its peer. */
+/** A timer that fires this much too late shows that this process was stalled. */
 const LATE_MS_MAX = 100;
 
 /**
- * Like `clock.setTimer`, but fair to the peer: after this process was paused or starved, its timers are due before it has
- * read what arrived meanwhile. Such a late firing only starts the time anew.
+ * Like `clock.setTimer`, for timeouts on a peer. After this process was paused or starved, timers fire before it has
+ * read what arrived meanwhile. A timer that fires late is therefore restarted.
  */
 export function setDeadline(clock: Clock, ms: number, onDue: () => void): Timer {
   const arm = (): Timer => {

@@ -8,7 +8,7 @@ const BY_NAMESPACE = 'namespace';
 const BY_ADDRESS = 'address';
 const BY_SERVICE = 'service';
 
-/** How the cache of services is kept: what names need, by namespace and by address. */
+/** Informer options for Services: only the fields that DNS needs, indexed by namespace and cluster IP. */
 export const serviceCache = {
   indexers: {
     [BY_NAMESPACE]: (service: Service) => [service.metadata?.namespace ?? ''],
@@ -16,18 +16,18 @@ export const serviceCache = {
   },
   project: ({ metadata, spec }: Service): Service => ({
     metadata: identity(metadata),
-    spec: kept({
+    spec: withoutUndefined({
       type: spec?.type,
       clusterIP: spec?.clusterIP,
       clusterIPs: spec?.clusterIPs,
       externalName: spec?.externalName,
       publishNotReadyAddresses: spec?.publishNotReadyAddresses,
-      ports: spec?.ports?.map(({ name, protocol, port }) => ({ port, ...kept({ name, protocol }) })),
+      ports: spec?.ports?.map(({ name, protocol, port }) => ({ port, ...withoutUndefined({ name, protocol }) })),
     }),
   }),
 };
 
-/** How the cache of EndpointSlices is kept: by service and by the addresses in them. */
+/** Informer options for EndpointSlices: only the fields that DNS needs, indexed by Service and address. */
 export const sliceCache = {
   indexers: {
     [BY_SERVICE]: (slice: EndpointSlice) => {
@@ -38,17 +38,17 @@ export const sliceCache = {
       canonical((slice.endpoints ?? []).flatMap(({ addresses }) => addresses ?? [])),
   },
   project: ({ metadata, addressType, endpoints, ports }: EndpointSlice): EndpointSlice => ({
-    metadata: { ...identity(metadata), ...kept({ labels: metadata?.labels }) },
+    metadata: { ...identity(metadata), ...withoutUndefined({ labels: metadata?.labels }) },
     addressType,
     endpoints: (endpoints ?? []).map(({ addresses, hostname, conditions }) => ({
       addresses,
-      ...kept({ hostname, conditions }),
+      ...withoutUndefined({ hostname, conditions }),
     })),
-    ...kept({ ports }),
+    ...withoutUndefined({ ports }),
   }),
 };
 
-/** The zone's view of the two caches. */
+/** Implements the zone's view of the cluster on the two informer caches. */
 export class InformerView implements ClusterView {
   readonly #services: Informer<Service>;
   readonly #slices: Informer<EndpointSlice>;
@@ -69,7 +69,7 @@ export class InformerView implements ClusterView {
     return this.#serial;
   }
 
-  /** Before the first complete lists a missing name means nothing. */
+  /** Whether both informers have synced. Until then, a missing name does not justify NXDOMAIN. */
   get isComplete(): boolean {
     return this.#services.hasSynced && this.#slices.hasSynced;
   }
@@ -105,11 +105,11 @@ function canonical(addresses: readonly string[]): readonly string[] {
 
 function identity(metadata: Service['metadata']) {
   const { name, namespace, uid, resourceVersion } = metadata ?? {};
-  return kept({ name, namespace, uid, resourceVersion });
+  return withoutUndefined({ name, namespace, uid, resourceVersion });
 }
 
-type Kept<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
+type Defined<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
 
-function kept<T extends object>(fields: T): Kept<T> {
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Kept<T>;
+function withoutUndefined<T extends object>(fields: T): Defined<T> {
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Defined<T>;
 }

@@ -4,13 +4,13 @@ import { MANAGER } from '../peers/peer-watch.ts';
 import { type Address, parseAddress } from '../zone/names.ts';
 
 /**
- * Where the cluster reaches this server: an address, or one of each family.
- * @throws Error for an address that no node can mean
+ * Validates the addresses to publish as this server's endpoints: at most one of each family.
+ * @throws Error for an invalid or unspecified address, or two of one family
  */
 export function publishedAddresses(texts: readonly string[]): readonly Address[] {
   const addresses = texts.map((text) => {
     const address = parseAddress(text);
-    if (address === undefined) throw new Error(`Cannot publish "${text}": it is no IP address`);
+    if (address === undefined) throw new Error(`Cannot publish "${text}": it is not an IP address`);
     if (address.text === '0.0.0.0' || address.text === '::') {
       throw new Error(`Cannot publish ${text}: --publish-address must name the address nodes reach this server at`);
     }
@@ -21,7 +21,9 @@ export function publishedAddresses(texts: readonly string[]): readonly Address[]
   throw new Error(`Cannot publish ${texts.join(' and ')}: there may be one address of each IP family`);
 }
 
-/** An EndpointSlice for each address, since it holds one family; the first has the name that was given. */
+/**
+ * One EndpointSlice for each address, since a slice holds one family. The first has `name`; the second gets a suffix.
+ */
 export function ownSlices(name: string, addresses: readonly Address[], port: number): readonly EndpointSlice[] {
   return addresses.map(({ family, text }, index) =>
     ownSlice({

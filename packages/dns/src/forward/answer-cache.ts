@@ -1,11 +1,12 @@
+// Upstream: CoreDNS, plugin/cache.
 import type { Clock } from '@wherry/daemon';
 import { RCODE } from '../wire/query.ts';
 import { scanMessage } from '../wire/scan.ts';
 
-/** kubeadm's `cache 30`: nothing is remembered for longer. */
+/** `cache 30` of kubeadm's Corefile. */
 const TTL_SECONDS_MAX = 30;
 const ENTRIES_MAX = 9984;
-/** Longest-lived kind of answer that is worth memory; larger ones are asked for again. */
+/** Larger responses are not cached. */
 const ENTRY_BYTES_MAX = 16 * 1024;
 const TYPE_SOA = 6;
 
@@ -22,11 +23,11 @@ interface Entry {
   readonly endsAtMs: number;
 }
 
-/** Upstream's answers for as long as they may be kept; when full, the one used longest ago makes room. */
+/** An LRU cache of upstream responses, which expire by their TTL. */
 export class AnswerCache {
   readonly #clock: Clock;
   readonly #entriesMax: number;
-  /** In order of use. */
+  /** Least recently used first. */
   readonly #entries = new Map<string, Entry>();
 
   constructor(clock: Clock, entriesMax = ENTRIES_MAX) {
@@ -65,7 +66,9 @@ export class AnswerCache {
   }
 }
 
-/** RFC 2308: data for its smallest TTL, a denial for its SOA's; all else is not to be remembered. */
+/**
+ * RFC 2308: an answer is cached for its smallest TTL, a negative answer for its SOA's. Other responses are not cached.
+ */
 function lifetimeOf(message: Buffer): { readonly kind: CachedAnswer['kind']; readonly ttlSeconds: number } | undefined {
   const scanned = scanMessage(message);
   if (scanned === undefined) return undefined;
@@ -74,14 +77,14 @@ function lifetimeOf(message: Buffer): { readonly kind: CachedAnswer['kind']; rea
   const answers = records.filter(({ section }) => section === 'answer');
   const ttls = answers.map(({ ttl }) => ttl);
   const isAnswered = answers.some(({ type }) => type === question?.type);
-  if (rcode === RCODE.NOERROR && isAnswered) return positive('success', ttls);
+  if (rcode === RCODE.NOERROR && isAnswered) return unlessExpired('success', ttls);
   if (rcode !== RCODE.NOERROR && rcode !== RCODE.NXDOMAIN) return undefined;
   const soa = records.find(({ section, type }) => section === 'authority' && type === TYPE_SOA);
   if (soa === undefined || soa.end - soa.dataStart < 22) return undefined;
-  return positive('denial', [...ttls, soa.ttl, message.readUInt32BE(soa.end - 4)]);
+  return unlessExpired('denial', [...ttls, soa.ttl, message.readUInt32BE(soa.end - 4)]);
 }
 
-function positive(kind: CachedAnswer['kind'], ttls: readonly number[]) {
+function unlessExpired(kind: CachedAnswer['kind'], ttls: readonly number[]) {
   const ttlSeconds = Math.min(TTL_SECONDS_MAX, ...ttls);
   return ttlSeconds > 0 ? { kind, ttlSeconds } : undefined;
 }

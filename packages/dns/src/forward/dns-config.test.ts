@@ -24,7 +24,7 @@ it.each([
 });
 
 it('says what it cannot use, and goes on with the rest', () => {
-  expect(config.problems).toEqual(['upstreamNameservers: "not an address" is no address of a name server']);
+  expect(config.problems).toEqual(['upstreamNameservers: "not an address" is not the address of a name server']);
   const broken = readDnsConfig({ data: { stubDomains: '{', upstreamNameservers: '[]' } });
   expect(broken.problems).toHaveLength(1);
   expect(serversFor('example.com', broken, host)).toBe(host);

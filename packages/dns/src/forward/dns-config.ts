@@ -3,26 +3,27 @@ import { parseHostPort } from '@wherry/formats';
 import { parseAddress } from '../zone/names.ts';
 import type { Upstream } from './upstreams.ts';
 
-/** Who is asked for names outside the cluster, as the ConfigMap `kube-system/kube-dns` says it. */
+/** The resolvers for names outside the cluster, from the ConfigMap `kube-system/kube-dns`. */
 export interface DnsConfig {
   /** By domain, in lower case. */
   readonly stubDomains: ReadonlyMap<string, readonly Upstream[]>;
-  /** In place of the host's resolvers; undefined: those. */
+  /** Replace the host's resolvers; undefined when not configured. */
   readonly upstreamNameservers: readonly Upstream[] | undefined;
-  /** What makes no sense, in words. */
+  /** A message for each invalid entry. */
   readonly problems: readonly string[];
 }
 
 const DNS_PORT = 53;
 
-/** Reads the two settings that kube-dns had, in its format: JSON texts in `stubDomains` and `upstreamNameservers`. */
+/** Parses the JSON values `stubDomains` and `upstreamNameservers`, in kube-dns's format. */
 export function readDnsConfig(map: ConfigMap | undefined): DnsConfig {
   const problems: string[] = [];
   const servers = (value: unknown, where: string): readonly Upstream[] => {
     const texts = Array.isArray(value) ? value : [value];
     return texts.flatMap((text: unknown) => {
       const upstream = typeof text === 'string' ? parseServer(text) : undefined;
-      if (upstream === undefined) problems.push(`${where}: ${JSON.stringify(text)} is no address of a name server`);
+      if (upstream === undefined)
+        problems.push(`${where}: ${JSON.stringify(text)} is not the address of a name server`);
       return upstream === undefined ? [] : [upstream];
     });
   };
@@ -50,7 +51,7 @@ export function readDnsConfig(map: ConfigMap | undefined): DnsConfig {
   };
 }
 
-/** Who is asked for a name: the most specific stub domain's servers, the configured ones, or the host's resolvers. */
+/** The resolvers for a name: those of the longest matching stub domain, else the configured ones, else the host's. */
 export function serversFor(name: string, config: DnsConfig, resolvers: readonly Upstream[]): readonly Upstream[] {
   for (let domain = name.toLowerCase().replace(/\.$/, ''); domain !== ''; ) {
     const servers = config.stubDomains.get(domain);
@@ -61,11 +62,11 @@ export function serversFor(name: string, config: DnsConfig, resolvers: readonly 
   return config.upstreamNameservers ?? resolvers;
 }
 
-/** `address` or `address:port`. */
+/** Parses `address` or `address:port`. */
 function parseServer(text: string): Upstream | undefined {
   const whole = parseAddress(text);
   if (whole !== undefined) return { address: whole.text, port: DNS_PORT };
-  const place = parseHostPort(text);
-  const address = parseAddress(place?.host ?? '');
-  return place === undefined || address === undefined ? undefined : { address: address.text, port: place.port };
+  const hostPort = parseHostPort(text);
+  const address = parseAddress(hostPort?.host ?? '');
+  return hostPort === undefined || address === undefined ? undefined : { address: address.text, port: hostPort.port };
 }

@@ -9,13 +9,16 @@ export interface ExchangeOptions {
   readonly request: Buffer;
   readonly timeoutMs: number;
   readonly clock: Clock;
-  /** Says whether a message is the answer; others are skipped over UDP and end the exchange over TCP. */
+  /**
+   * Whether a message is the response to the request. Over UDP other messages are skipped; over TCP they fail the
+   * exchange.
+   */
   readonly accepts: (response: Buffer) => boolean;
 }
 
-/** One question over UDP, from a socket (and so a port) of its own: guessing both port and id is hard. */
+/** Sends one query over UDP from a new socket. With a random port and ID, a response is hard to spoof (RFC 5452). */
 export function exchangeUdp({ upstream, request, timeoutMs, clock, accepts }: ExchangeOptions): Promise<Buffer> {
-  const where = formatHostPort(upstream.address, upstream.port);
+  const server = formatHostPort(upstream.address, upstream.port);
   return new Promise((resolve, reject) => {
     const socket = createSocket(isIPv6(upstream.address.replace(/%.*$/, '')) ? 'udp6' : 'udp4');
     let ended = false;
@@ -27,27 +30,27 @@ export function exchangeUdp({ upstream, request, timeoutMs, clock, accepts }: Ex
       act();
     };
     const fail = (why: string, cause?: Error) =>
-      end(() => reject(new Error(`Cannot ask ${where} over UDP: ${why}`, { cause })));
+      end(() => reject(new Error(`Cannot ask ${server} over UDP: ${why}`, { cause })));
     const timer = clock.setTimer(timeoutMs, () => fail(`no answer in ${timeoutMs} ms`));
     socket.on('error', (cause) => fail(cause.message, cause));
     socket.on('message', (response) => {
       if (accepts(response)) end(() => resolve(response));
     });
-    // Connected: the kernel drops what others send, and reports an upstream that refuses at once.
+    // On a connected socket the kernel drops datagrams from other sources, and reports a closed port at once.
     socket.once('connect', () => socket.send(request));
     socket.connect(upstream.port, upstream.address);
   });
 }
 
-/** One question over a TCP connection of its own, for answers too large for UDP. */
+/** Sends one query over a new TCP connection, for responses that are too large for UDP. */
 export function exchangeTcp({ upstream, request, timeoutMs, clock, accepts }: ExchangeOptions): Promise<Buffer> {
-  const where = formatHostPort(upstream.address, upstream.port);
+  const server = formatHostPort(upstream.address, upstream.port);
   return new Promise((resolve, reject) => {
     const socket = connect(upstream.port, upstream.address);
     const fail = (why: string, cause?: Error) => {
       timer.cancel();
       socket.destroy();
-      reject(new Error(`Cannot ask ${where} over TCP: ${why}`, { cause }));
+      reject(new Error(`Cannot ask ${server} over TCP: ${why}`, { cause }));
     };
     const timer = clock.setTimer(timeoutMs, () => fail(`no answer in ${timeoutMs} ms`));
     let received = Buffer.alloc(0);
@@ -55,7 +58,7 @@ export function exchangeTcp({ upstream, request, timeoutMs, clock, accepts }: Ex
     socket.on('end', () => fail('connection closed'));
     socket.on('data', (chunk) => {
       received = Buffer.concat([received, chunk]);
-      // A length of two bytes bounds what is collected here.
+      // The two-byte length prefix limits this buffer to 64 KiB.
       const message = firstMessage(received);
       if (message === undefined) return;
       if (!accepts(message)) {
@@ -70,14 +73,14 @@ export function exchangeTcp({ upstream, request, timeoutMs, clock, accepts }: Ex
   });
 }
 
-/** A message as TCP carries it: with its length before it. */
+/** Prefixes a message with its length, for TCP (RFC 1035, section 4.2.2). */
 export function framed(message: Buffer): Buffer {
   const length = Buffer.alloc(2);
   length.writeUInt16BE(message.length);
   return Buffer.concat([length, message]);
 }
 
-/** The first complete message in a TCP stream's bytes; `2 + length` of them are used up. */
+/** The first complete message of a TCP stream. It occupies `2 + length` of the bytes. */
 export function firstMessage(bytes: Buffer): Buffer | undefined {
   if (bytes.length < 2) return undefined;
   const end = 2 + bytes.readUInt16BE(0);

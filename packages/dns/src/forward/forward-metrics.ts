@@ -8,7 +8,7 @@ const DURATION_BUCKETS_SECONDS = [
 
 /** CoreDNS's `cache` and `forward` metrics. */
 export interface ForwardMetrics {
-  follow(entries: () => number): void;
+  trackCacheSize(entries: () => number): void;
   hit(type: CachedAnswer['kind']): void;
   missed(): void;
   rejected(): void;
@@ -40,8 +40,8 @@ export function createForwardMetrics(metrics: Metrics, server: string): ForwardM
   let size: () => number = () => 0;
   const measure = () => entries.set(common, size());
   return {
-    follow: (of) => {
-      size = of;
+    trackCacheSize: (currentSize) => {
+      size = currentSize;
       measure();
     },
     hit: (type) => hits.inc({ ...common, type }),

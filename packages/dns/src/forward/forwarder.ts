@@ -1,3 +1,4 @@
+// Upstream: CoreDNS, plugin/forward.
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import { FLAG, type Query, RCODE, TYPE_OPT } from '../wire/query.ts';
 import { EDNS_BYTES, optRecord, withRecords } from '../wire/response.ts';
@@ -7,26 +8,26 @@ import { exchangeTcp, exchangeUdp } from './exchange.ts';
 import type { ForwardMetrics } from './forward-metrics.ts';
 import type { Upstream } from './upstreams.ts';
 
-/** Questions that wait for upstreams at once (kubeadm's `max_concurrent`); more are refused. */
+/** Concurrent upstream queries, as `max_concurrent` in kubeadm's Corefile. Further ones get REFUSED. */
 const IN_FLIGHT_MAX = 1000;
-/** CoreDNS's read timeout of one try, and of all tries: clients give up after 5 s. */
+/** Timeouts of one attempt and of all attempts, as in CoreDNS. Clients give up after 5 s. */
 const TRY_MS_MAX = 2_000;
 const TOTAL_MS_MAX = 5_000;
-/** For how long an upstream that did not answer is asked last. */
-const SHUN_MS = 10_000;
+/** How long an upstream that failed is tried last. */
+const UNHEALTHY_MS = 10_000;
 
 export type Forwarded =
   | { readonly kind: 'answer'; readonly message: Buffer; readonly ageSeconds: number }
   | { readonly kind: 'failed'; readonly reason: string }
-  /** Nobody is known who could be asked. */
-  | { readonly kind: 'alone' }
+  /** No upstream is configured. */
+  | { readonly kind: 'noUpstream' }
   | { readonly kind: 'overloaded' };
 
-/** What is asked; the client's id and flags stay behind. */
+/** The parts of a query that are forwarded. The client's ID and other flags are not. */
 export type ForwardQuestion = Pick<Query, 'question' | 'name' | 'type' | 'edns' | 'checkingDisabled'>;
 
 export interface ForwarderOptions {
-  /** Who may be asked for a name, in order of preference; read for each question. */
+  /** The upstreams for a name, in order of preference. Called for each query. */
   readonly upstreams: (name: string) => readonly Upstream[];
   readonly clock: Clock;
   readonly random: Random;
@@ -38,17 +39,17 @@ export interface ForwarderOptions {
   readonly tryMsMax?: number;
 }
 
-/** Asks the host's resolvers for names that are not the cluster's. Equal questions under way are asked once. */
+/** Resolves names outside the cluster through upstream resolvers. Identical concurrent queries are sent once. */
 export class Forwarder {
   readonly #options: ForwarderOptions;
   readonly #cache: AnswerCache;
   readonly #inFlight = new Map<string, Promise<Forwarded>>();
-  readonly #shunnedUntilMs = new Map<string, number>();
+  readonly #unhealthyUntilMs = new Map<string, number>();
 
   constructor(options: ForwarderOptions) {
     this.#options = options;
     this.#cache = new AnswerCache(options.clock);
-    options.metrics.follow(() => this.#cache.size);
+    options.metrics.trackCacheSize(() => this.#cache.size);
   }
 
   async resolve(question: ForwardQuestion): Promise<Forwarded> {
@@ -60,41 +61,41 @@ export class Forwarder {
       return { kind: 'answer', message: cached.message, ageSeconds: cached.ageSeconds };
     }
     metrics.missed();
-    const underWay = this.#inFlight.get(key);
-    if (underWay !== undefined) return underWay;
+    const pending = this.#inFlight.get(key);
+    if (pending !== undefined) return pending;
     if (this.#inFlight.size >= inFlightMax) {
       metrics.rejected();
       return { kind: 'overloaded' };
     }
-    const asked = this.#ask(key, question).finally(() => this.#inFlight.delete(key));
+    const asked = this.#forward(key, question).finally(() => this.#inFlight.delete(key));
     this.#inFlight.set(key, asked);
     return asked;
   }
 
-  async #ask(key: string, question: ForwardQuestion): Promise<Forwarded> {
+  async #forward(key: string, question: ForwardQuestion): Promise<Forwarded> {
     const { clock, logger, tryMsMax = TRY_MS_MAX } = this.#options;
     const deadlineMs = clock.monotonicMs() + TOTAL_MS_MAX;
     let refusal: Buffer | undefined;
     let reason = '';
     const upstreams = this.#inOrder(question.name.join('.'));
-    if (upstreams.length === 0) return { kind: 'alone' };
+    if (upstreams.length === 0) return { kind: 'noUpstream' };
     for (const upstream of upstreams) {
       const leftMs = deadlineMs - clock.monotonicMs();
       if (leftMs <= 0) break;
       try {
-        const message = await this.#askOne(upstream, question, Math.min(tryMsMax, leftMs));
+        const message = await this.#queryUpstream(upstream, question, Math.min(tryMsMax, leftMs));
         const rcode = message.readUInt16BE(2) & 0xf;
-        // Another resolver may know better than one that failed or does not want to.
+        // After SERVFAIL or REFUSED the next upstream may still have an answer.
         if (rcode === RCODE.SERVFAIL || rcode === RCODE.REFUSED) {
           refusal ??= message;
           continue;
         }
-        this.#shunnedUntilMs.delete(hostPort(upstream));
+        this.#unhealthyUntilMs.delete(hostPort(upstream));
         this.#cache.put(key, message);
         return { kind: 'answer', message, ageSeconds: 0 };
       } catch (error) {
         reason = error instanceof Error ? error.message : String(error);
-        this.#shunnedUntilMs.set(hostPort(upstream), clock.monotonicMs() + SHUN_MS);
+        this.#unhealthyUntilMs.set(hostPort(upstream), clock.monotonicMs() + UNHEALTHY_MS);
         logger.debug({ upstream, reason }, 'upstream did not answer');
       }
     }
@@ -103,13 +104,13 @@ export class Forwarder {
 
   #inOrder(name: string): readonly Upstream[] {
     const nowMs = this.#options.clock.monotonicMs();
-    const isShunned = (upstream: Upstream) => (this.#shunnedUntilMs.get(hostPort(upstream)) ?? 0) > nowMs;
+    const isUnhealthy = (upstream: Upstream) => (this.#unhealthyUntilMs.get(hostPort(upstream)) ?? 0) > nowMs;
     const upstreams = this.#options.upstreams(name);
-    return [...upstreams.filter((upstream) => !isShunned(upstream)), ...upstreams.filter(isShunned)];
+    return [...upstreams.filter((upstream) => !isUnhealthy(upstream)), ...upstreams.filter(isUnhealthy)];
   }
 
-  /** @returns the response without its OPT record, complete even if that takes TCP */
-  async #askOne(upstream: Upstream, question: ForwardQuestion, timeoutMs: number): Promise<Buffer> {
+  /** Queries one upstream, and repeats over TCP if the response is truncated. @returns it without its OPT record */
+  async #queryUpstream(upstream: Upstream, question: ForwardQuestion, timeoutMs: number): Promise<Buffer> {
     const { clock, random, metrics } = this.#options;
     const request = requestFor(question, random.integer(0x1_0000));
     const startMs = clock.monotonicMs();
@@ -128,9 +129,9 @@ function hostPort({ address, port }: Upstream): string {
   return `${address}:${port}`;
 }
 
-/** Answers differ by DNSSEC wishes, not by who asks or how large a message they take. */
+/** The cache key. Responses depend on the DNSSEC flags, but not on the client or its UDP size. */
 function keyOf({ name, type, edns, checkingDisabled }: ForwardQuestion): string {
-  // The separator cannot be confused with a dot inside a label.
+  // A label may contain a dot, so the separator is NUL.
   return `${name.join('\0')} ${type} ${edns?.dnssecOk === true} ${checkingDisabled}`;
 }
 
@@ -157,7 +158,7 @@ function isResponseTo(request: Buffer, response: Buffer): boolean {
   );
 }
 
-/** EDNS0 is between neighbours. What follows the OPT record, which is usually nothing, goes with it. */
+/** EDNS0 is hop-by-hop, so the OPT record is removed, together with any records after it. */
 function withoutOpt(response: Buffer): Buffer {
   const scanned = scanMessage(response);
   if (scanned === undefined) throw new Error('Cannot use a response: it is malformed');

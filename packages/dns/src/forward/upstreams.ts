@@ -5,19 +5,19 @@ export interface Upstream {
   readonly port: number;
 }
 
-/** Docker's resolver inside containers. It forwards to the host's resolvers, so others that are named spare a hop. */
+/** Docker's embedded resolver. It forwards to the host's resolvers, so any other listed resolver saves a hop. */
 const DOCKER_RESOLVER = '127.0.0.11';
 const DNS_PORT = 53;
 /** CoreDNS's limit. */
 const UPSTREAMS_MAX = 15;
 
-/** @returns what is written there that can be asked: never this server, and Docker's resolver only if there is no other */
+/** The name servers in resolv.conf, without this server itself. Docker's resolver is used only if there is no other. */
 export function upstreamsOf(resolvConf: string, own: readonly Upstream[]): readonly Upstream[] {
   const upstreams: Upstream[] = [];
   for (const line of resolvConf.split('\n')) {
     const [keyword, value = ''] = line.trim().split(/\s+/);
     if (keyword !== 'nameserver') continue;
-    // A zone index (fe80::1%eth0) belongs to the address for the socket, but not for comparing.
+    // The zone index of fe80::1%eth0 is needed to connect, but is ignored when comparing.
     const address = parseAddress(value.replace(/%.*$/, ''))?.text;
     if (address === undefined) continue;
     const upstream = { address: value.includes('%') ? value : address, port: DNS_PORT };

@@ -10,8 +10,8 @@ const MANAGED_BY_LABEL = 'endpointslice.kubernetes.io/managed-by';
 
 const PERIOD_MS = 1_000;
 const ANSWER_MS_MAX = 1_000;
-/** In a row; a busy machine may well miss one. */
-const SILENCES_MAX = 3;
+/** Consecutive failed probes before a peer is removed. A busy machine may miss one. */
+const FAILURES_MAX = 3;
 
 export interface PeerWatchOptions {
   readonly client: ApiClient;
@@ -24,12 +24,12 @@ export interface PeerWatchOptions {
 }
 
 /**
- * Takes name servers that died out of the Service: a killed process cannot do so itself, and no kubelet watches it. One
- * that lives after all enters itself again at once.
+ * Probes the other DNS servers and deletes the EndpointSlice of one that does not respond. A killed server cannot
+ * remove itself, and no kubelet probes it. A server that is alive after all publishes itself again at once.
  */
 export class PeerWatch {
   readonly #options: PeerWatchOptions;
-  readonly #silences = new Map<string, number>();
+  readonly #failures = new Map<string, number>();
 
   constructor(options: PeerWatchOptions) {
     this.#options = options;
@@ -38,45 +38,45 @@ export class PeerWatch {
   run(scope: Scope): void {
     scope.run('watch other name servers', async (signal) => {
       await this.#options.slices.synced(signal);
-      while (await pause(this.#options.clock, PERIOD_MS, signal)) await this.#look(signal);
+      while (await pause(this.#options.clock, PERIOD_MS, signal)) await this.#probeAll(signal);
     });
   }
 
-  async #look(signal: AbortSignal): Promise<void> {
+  async #probeAll(signal: AbortSignal): Promise<void> {
     const { slices, ownKeys } = this.#options;
     const peers = slices
       .list()
       .filter((slice) => slice.metadata?.labels?.[MANAGED_BY_LABEL] === MANAGER && !ownKeys.includes(objectKey(slice)));
     const known = new Set(peers.map(objectKey));
-    for (const key of this.#silences.keys()) if (!known.has(key)) this.#silences.delete(key);
-    await Promise.all(peers.map((slice) => this.#ask(slice, signal)));
+    for (const key of this.#failures.keys()) if (!known.has(key)) this.#failures.delete(key);
+    await Promise.all(peers.map((slice) => this.#probe(slice, signal)));
   }
 
-  async #ask(slice: EndpointSlice, signal: AbortSignal): Promise<void> {
+  async #probe(slice: EndpointSlice, signal: AbortSignal): Promise<void> {
     const key = objectKey(slice);
     const address = slice.endpoints?.[0]?.addresses[0];
     const port = slice.ports?.find(({ protocol }) => protocol === 'UDP')?.port;
     if (address === undefined || port === undefined) return;
-    if (await this.#answers({ address, port })) {
-      this.#silences.delete(key);
+    if (await this.#responds({ address, port })) {
+      this.#failures.delete(key);
       return;
     }
-    const silences = (this.#silences.get(key) ?? 0) + 1;
-    this.#silences.set(key, silences);
-    if (silences >= SILENCES_MAX && !signal.aborted) await this.#remove(slice, signal);
+    const failures = (this.#failures.get(key) ?? 0) + 1;
+    this.#failures.set(key, failures);
+    if (failures >= FAILURES_MAX && !signal.aborted) await this.#remove(slice, signal);
   }
 
-  async #answers(upstream: Upstream): Promise<boolean> {
+  async #responds(upstream: Upstream): Promise<boolean> {
     const { clock, random } = this.#options;
     const id = random.integer(0x1_0000);
-    // Any answer will do, a refusal too.
+    // Any response counts, also an error.
     const request = encode({ type: 'query', id, questions: [{ type: 'A', name: 'localhost' }] });
     const accepts = (response: Buffer) => response.length >= 2 && response.readUInt16BE(0) === id;
     try {
       await exchangeUdp({ upstream, request, timeoutMs: ANSWER_MS_MAX, clock, accepts });
       return true;
     } catch {
-      // Silence is what this looks for; it is told once the endpoint goes.
+      // The failure is logged when the endpoint is removed.
       return false;
     }
   }
@@ -91,12 +91,12 @@ export class PeerWatch {
         controller: 'dns-peers',
         key,
         inputs: [{ key: `endpointslices/${key}`, resourceVersion }],
-        why: `this name server has not answered ${SILENCES_MAX} times`,
+        why: `this name server has not answered ${FAILURES_MAX} times`,
         actions: [{ verb: 'delete', key: `endpointslices/${key}` }],
       });
     } catch (error) {
       if (!isNotFound(error) && !isConflict(error))
-        logger.warn({ err: error, key }, 'cannot take out a dead name server');
+        logger.warn({ err: error, key }, 'cannot remove the endpoint of a dead name server');
     }
   }
 }

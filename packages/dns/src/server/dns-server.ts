@@ -4,18 +4,18 @@ import type { Clock, Logger } from '@wherry/daemon';
 import { firstMessage, framed } from '../forward/exchange.ts';
 import type { Protocol } from './handler.ts';
 
-/** TCP clients at once; more are turned away. */
+/** Concurrent TCP connections; further ones are closed. */
 const CONNECTIONS_MAX = 512;
-/** A connection that says nothing for so long is closed (CoreDNS's idle timeout). */
+/** CoreDNS's idle timeout for TCP connections. */
 const IDLE_MS_MAX = 10_000;
-/** Questions of one connection that are worked on at once; the rest waits in the socket. */
+/** Concurrent queries of one connection. Reading pauses beyond that. */
 const PIPELINED_MAX = 64;
-/** Questions over UDP that are worked on at once; more are dropped, and their clients ask again. */
+/** Concurrent UDP queries. Further ones are dropped, and their clients retry. */
 const DATAGRAMS_MAX = 4096;
 
 export interface DnsServerOptions {
   readonly host: string;
-  /** 0 lets the system choose; see `DnsServer.port`. */
+  /** With 0 the kernel chooses; see `DnsServer.port`. */
   readonly port: number;
   readonly handle: (request: Buffer, protocol: Protocol) => Promise<Buffer | undefined>;
   readonly clock: Clock;
@@ -27,7 +27,7 @@ export interface DnsServer {
   close(): Promise<void>;
 }
 
-/** Answers on one address over UDP and TCP. */
+/** Listens on one address over UDP and TCP. */
 export async function startDnsServer(options: DnsServerOptions): Promise<DnsServer> {
   const connections = new Set<Socket>();
   const tcp = createServer({ allowHalfOpen: true }, (socket) => {
@@ -83,14 +83,14 @@ function bindUdp(socket: UdpSocket, host: string, port: number): Promise<void> {
   });
 }
 
-/** @returns closes the socket */
+/** @returns a function that closes the socket */
 function serveDatagrams({ handle, logger }: DnsServerOptions, socket: UdpSocket): () => Promise<void> {
-  let working = 0;
+  let inFlight = 0;
   let closed = false;
   socket.on('error', (error) => logger.error({ err: error }, 'UDP listener failed'));
   socket.on('message', (request: Buffer, from: RemoteInfo) => {
-    if (working >= DATAGRAMS_MAX) return;
-    working++;
+    if (inFlight >= DATAGRAMS_MAX) return;
+    inFlight++;
     handle(request, 'udp')
       .then((response) => {
         if (response === undefined || closed) return;
@@ -99,7 +99,7 @@ function serveDatagrams({ handle, logger }: DnsServerOptions, socket: UdpSocket)
         });
       })
       .catch((error: unknown) => logger.error({ err: error, from: from.address }, 'cannot answer'))
-      .finally(() => working--);
+      .finally(() => inFlight--);
   });
   return () =>
     new Promise((resolve) => {
@@ -110,10 +110,10 @@ function serveDatagrams({ handle, logger }: DnsServerOptions, socket: UdpSocket)
 
 function serveConnection({ handle, clock, logger }: DnsServerOptions, socket: Socket): void {
   let received: Buffer = Buffer.alloc(0);
-  let working = 0;
+  let inFlight = 0;
   let ended = false;
   let idle = clock.setTimer(IDLE_MS_MAX, () => socket.destroy());
-  const stayAwake = () => {
+  const resetIdleTimer = () => {
     idle.cancel();
     if (!socket.destroyed) idle = clock.setTimer(IDLE_MS_MAX, () => socket.destroy());
   };
@@ -121,35 +121,35 @@ function serveConnection({ handle, clock, logger }: DnsServerOptions, socket: So
     const response = await handle(request, 'tcp');
     if (response !== undefined && socket.writable) socket.write(framed(response));
   };
-  const work = () => {
-    while (working < PIPELINED_MAX) {
+  const processQueries = () => {
+    while (inFlight < PIPELINED_MAX) {
       const request = firstMessage(received);
       if (request === undefined) break;
       received = received.subarray(2 + request.length);
-      working++;
+      inFlight++;
       answer(request)
         .catch((error: unknown) => {
           logger.error({ err: error, from: socket.remoteAddress }, 'cannot answer');
           socket.destroy();
         })
         .finally(() => {
-          working--;
-          work();
+          inFlight--;
+          processQueries();
         });
     }
-    if (working >= PIPELINED_MAX) socket.pause();
+    if (inFlight >= PIPELINED_MAX) socket.pause();
     else if (socket.isPaused()) socket.resume();
-    if (ended && working === 0) socket.end();
+    if (ended && inFlight === 0) socket.end();
   };
   socket.on('data', (chunk: Buffer) => {
-    stayAwake();
+    resetIdleTimer();
     received = received.length === 0 ? chunk : Buffer.concat([received, chunk]);
-    work();
+    processQueries();
   });
-  // The client may end its side and still wait for answers.
+  // A client may half-close its connection and still wait for responses.
   socket.on('end', () => {
     ended = true;
-    work();
+    processQueries();
   });
   socket.on('error', (error) => logger.debug({ err: error, from: socket.remoteAddress }, 'TCP client failed'));
   socket.on('close', () => idle.cancel());

@@ -11,7 +11,7 @@ import type { ServerMetrics } from './server-metrics.ts';
 
 export interface HandlerOptions {
   readonly view: ClusterView;
-  /** Whether the view shows the whole cluster yet; until then its names are answered with SERVFAIL. */
+  /** Whether the informers have synced. Until then, cluster names get SERVFAIL. */
   readonly isComplete: () => boolean;
   readonly zone: ZoneConfig;
   readonly forwarder: Forwarder;
@@ -23,7 +23,7 @@ export interface HandlerOptions {
 
 export type Protocol = 'udp' | 'tcp';
 
-/** From a request's bytes to its response's: the cluster's names from memory, all others from upstream. */
+/** Answers a DNS request: cluster names from the caches, and all others through the forwarder. */
 export class Handler {
   readonly #options: HandlerOptions;
   readonly #zoneLabels: Labels;
@@ -33,7 +33,7 @@ export class Handler {
     this.#zoneLabels = labelsOf(options.zone.clusterDomain);
   }
 
-  /** @returns nothing for what is no request */
+  /** @returns undefined when the message must be ignored */
   async handle(request: Buffer, protocol: Protocol): Promise<Buffer | undefined> {
     const { clock, metrics } = this.#options;
     const startMs = clock.monotonicMs();
@@ -49,7 +49,7 @@ export class Handler {
     return response;
   }
 
-  /** The label of metrics: the zone that is responsible. */
+  /** The `zone` label of the metrics. */
   #zoneOf(query: Query | undefined): string {
     const isOurs = query !== undefined && labelsBelow(query.name, this.#zoneLabels) !== undefined;
     return isOurs ? `${this.#options.zone.clusterDomain}.` : '.';
@@ -71,7 +71,7 @@ export class Handler {
       case 'failed':
         this.#options.logger.warn({ name: query.name.join('.'), reason: forwarded.reason }, 'cannot forward');
         return failure(query, RCODE.SERVFAIL);
-      case 'alone':
+      case 'noUpstream':
         return failure(query, RCODE.SERVFAIL);
     }
   }
@@ -87,7 +87,7 @@ export class Handler {
     });
   }
 
-  /** Clients take us for a recursor and expect the addresses behind an alias, too. */
+  /** Resolves the external target of a CNAME too, because stub resolvers expect a recursive answer. */
   async #chase(query: Query, { answers, target }: Extract<ZoneAnswer, { kind: 'alias' }>): Promise<Buffer> {
     const respond = (rcode: number, more: readonly Answer[] = [], authorities: readonly Answer[] = []) =>
       encodeResponse(query, {
@@ -102,8 +102,8 @@ export class Handler {
       name: target,
       question: questionBytes(target, query.type),
     });
-    // The alias itself is known, and all there is when nobody can be asked where it leads.
-    if (forwarded.kind === 'alone') return respond(RCODE.NOERROR);
+    // Without an upstream, the CNAME alone is the answer.
+    if (forwarded.kind === 'noUpstream') return respond(RCODE.NOERROR);
     const found = forwarded.kind === 'answer' ? decoded(forwarded.message) : undefined;
     return found === undefined ? respond(RCODE.SERVFAIL) : respond(found.rcode, found.answers, found.authorities);
   }
@@ -113,7 +113,7 @@ function failure(query: Query, rcode: number): Buffer {
   return encodeResponse(query, { rcode, authoritative: false, answers: [], authorities: [], additionals: [] });
 }
 
-/** Spreads clients that take the first address over all (CoreDNS's `loadbalance`); aliases stay in front. */
+/** Shuffles A and AAAA records, as CoreDNS's `loadbalance` does. CNAMEs stay first. */
 function shuffledAddresses(records: readonly ZoneRecord[], random: Random): readonly ZoneRecord[] {
   const isAddress = ({ type }: ZoneRecord) => type === 'A' || type === 'AAAA';
   const addresses = records.filter(isAddress);
@@ -137,7 +137,7 @@ interface Decoded {
   readonly authorities: readonly Answer[];
 }
 
-/** An upstream's records taken apart, since pointers in them are of no use in another message. */
+/** Decodes an upstream's records, since their compression pointers are invalid in another message. */
 function decoded(message: Buffer): Decoded | undefined {
   try {
     const { answers = [], authorities = [], flags = 0 } = decode(message);

@@ -34,7 +34,7 @@ export function askUdp(port: number, request: Buffer, host = '127.0.0.1'): Promi
   });
 }
 
-/** Sends all requests at once. @returns as many responses, in the order they came */
+/** Sends all requests on one connection. @returns the responses in the order of their arrival */
 export function askTcp(port: number, ...requests: readonly Buffer[]): Promise<readonly Buffer[]> {
   return new Promise((resolve, reject) => {
     const responses: Buffer[] = [];
@@ -52,7 +52,7 @@ export function askTcp(port: number, ...requests: readonly Buffer[]): Promise<re
   });
 }
 
-/** `RCODE flags | answers | authorities`, and `#id` when it is not the usual one. */
+/** `RCODE flags | answers | authorities`, preceded by `#id` when the ID is not the default. */
 export function summary(bytes: Buffer): string {
   const packet: DecodedPacket = decode(bytes);
   const flags = [packet.flag_aa && 'aa', packet.flag_tc && 'tc', packet.flag_rd && 'rd', packet.flag_ra && 'ra'];

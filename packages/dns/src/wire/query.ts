@@ -1,23 +1,23 @@
 import { HEADER_BYTES, type Scanned, scanMessage } from './scan.ts';
 
-/** One question that can be answered. */
+/** A well-formed query with one question. */
 export interface Query {
   readonly id: number;
   readonly recursionDesired: boolean;
   readonly checkingDisabled: boolean;
-  /** The bytes of the question as the client wrote them. */
+  /** The question section as the client sent it. */
   readonly question: Buffer;
   /** Lower-case labels. */
   readonly name: readonly string[];
   readonly type: number;
-  /** Absent when the client does not speak EDNS0. */
+  /** Undefined when the query has no OPT record. */
   readonly edns: { readonly sizeBytes: number; readonly dnssecOk: boolean } | undefined;
 }
 
 export type ParsedQuery =
   | { readonly kind: 'query'; readonly query: Query }
   | { readonly kind: 'refused'; readonly rcode: number; readonly query: Query | undefined; readonly header: Header }
-  /** No request at all: answering it could start an endless exchange. */
+  /** Not a query. Answering a response could start an endless exchange. */
   | { readonly kind: 'ignored' };
 
 export interface Header {
@@ -64,10 +64,10 @@ export function parseQuery(bytes: Buffer): ParsedQuery {
   if (scanned?.question === undefined || query === undefined) return refused(RCODE.FORMERR);
   const options = scanned.records.filter(({ type }) => type === TYPE_OPT);
   if (options.length > 1) return refused(RCODE.FORMERR);
-  // The version is the second byte of what is the TTL of other records.
+  // In an OPT record, the second byte of the TTL field is the EDNS version.
   if ((((options[0]?.ttl ?? 0) >> 16) & 0xff) !== 0) return refused(RCODE.BADVERS);
-  const { type, class: asked } = scanned.question;
-  if (asked !== CLASS_IN || type === TYPE_AXFR || type === TYPE_IXFR) return refused(RCODE.REFUSED);
+  const { type, class: queryClass } = scanned.question;
+  if (queryClass !== CLASS_IN || type === TYPE_AXFR || type === TYPE_IXFR) return refused(RCODE.REFUSED);
   return { kind: 'query', query };
 }
 

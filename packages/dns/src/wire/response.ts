@@ -2,12 +2,12 @@ import { type Answer, encode } from 'dns-packet';
 import { FLAG, type Header, type Query, RCODE, TYPE_OPT } from './query.ts';
 import { HEADER_BYTES, type Scanned, type ScannedRecord, scanMessage } from './scan.ts';
 
-/** What UDP clients without EDNS0 can take. */
+/** The UDP size limit of clients without EDNS0. */
 const UDP_BYTES_MIN = 512;
-/** The most that is sent in one UDP message, whatever the client would take (CoreDNS). */
+/** The largest UDP response, whatever size the client advertises; as in CoreDNS. */
 const UDP_BYTES_MAX = 4096;
 const TCP_BYTES_MAX = 65_535;
-/** What we tell others about ourselves; larger ones would be fragmented on most paths. */
+/** The UDP size that this server advertises. Larger datagrams are fragmented on most paths. */
 export const EDNS_BYTES = 1232;
 const OPT_BYTES = 11;
 /** Compression pointers have 14 bits. */
@@ -21,7 +21,7 @@ export interface Sections {
   readonly additionals: readonly Answer[];
 }
 
-/** A response to `query` made of records of ours; see `finish` for what is still missing. */
+/** Encodes a response from local records. `finish` must still be applied to it. */
 export function encodeResponse(query: Query, sections: Sections): Buffer {
   const { rcode, authoritative, answers, authorities, additionals } = sections;
   const plain = encode({
@@ -36,7 +36,7 @@ export function encodeResponse(query: Query, sections: Sections): Buffer {
   return compressed(plain, scanned, query.question);
 }
 
-/** Puts the client's question in and replaces repeated owner names by pointers: dns-packet writes all in full. */
+/** Inserts the client's question and compresses repeated owner names, which dns-packet writes in full. */
 function compressed(plain: Buffer, { records }: Scanned, question: Buffer): Buffer {
   const header = Buffer.from(plain.subarray(0, HEADER_BYTES));
   header.writeUInt16BE(1, 4);
@@ -59,7 +59,7 @@ function nameKey(name: Buffer): string {
   return name.toString('latin1').toLowerCase();
 }
 
-/** A response without records, for requests that are not answered. */
+/** An error response without records. */
 export function encodeRefusal(rcode: number, header: Header, query: Query | undefined): Buffer {
   const bytes = Buffer.alloc(HEADER_BYTES + (query?.question.length ?? 0));
   bytes.writeUInt16BE((header.opcode << 11) | (rcode & 0xf), 2);
@@ -70,7 +70,7 @@ export function encodeRefusal(rcode: number, header: Header, query: Query | unde
   return finish(bytes, header, query, 'udp', rcode);
 }
 
-/** An upstream's response, as old as it is, under the question of this client. */
+/** Adapts an upstream's response to this client: copies its question, and subtracts the cache age from the TTLs. */
 export function relayed(message: Buffer, query: Query, ageSeconds: number): Buffer {
   const bytes = Buffer.from(message);
   query.question.copy(bytes, HEADER_BYTES);
@@ -80,7 +80,9 @@ export function relayed(message: Buffer, query: Query, ageSeconds: number): Buff
   return bytes;
 }
 
-/** Gives a response its id and flags, cuts it to what the client can take, and adds the EDNS0 record it expects. */
+/**
+ * Sets a response's ID and flags, truncates it to the client's size limit, and adds an OPT record if the query had one.
+ */
 export function finish(
   response: Buffer,
   request: Pick<Header, 'id' | 'recursionDesired'>,
@@ -91,7 +93,7 @@ export function finish(
   const edns = query?.edns;
   const offered = Math.min(UDP_BYTES_MAX, Math.max(UDP_BYTES_MIN, edns?.sizeBytes ?? 0));
   const sizeMax = (transport === 'udp' ? offered : TCP_BYTES_MAX) - (edns === undefined ? 0 : OPT_BYTES);
-  const cut = response.length <= sizeMax ? Buffer.from(response) : cutTo(response, sizeMax);
+  const cut = response.length <= sizeMax ? Buffer.from(response) : truncate(response, sizeMax);
   cut.writeUInt16BE(request.id, 0);
   const kept = cut.readUInt16BE(2) & ~(FLAG.RECURSION_DESIRED | FLAG.CHECKING_DISABLED);
   const copied =
@@ -111,8 +113,11 @@ export function optRecord(sizeBytes: number, extendedRcode: number, dnssecOk: bo
   return record;
 }
 
-/** Drops records from the end until it fits. Additional records are a courtesy; all others are missed, and TC says so. */
-function cutTo(response: Buffer, sizeMax: number): Buffer {
+/**
+ * Drops records from the end until the response fits. Sets TC unless only additional records were dropped (RFC 2181,
+ * section 9).
+ */
+function truncate(response: Buffer, sizeMax: number): Buffer {
   const scanned = scanMessage(response);
   if (scanned === undefined) throw new Error('Cannot cut a response: it is malformed');
   const kept = scanned.records.filter(({ end }) => end <= sizeMax);
@@ -122,7 +127,7 @@ function cutTo(response: Buffer, sizeMax: number): Buffer {
   return bytes;
 }
 
-/** The message with only its first records, `kept`. */
+/** Cuts the message after `kept`, which must be its first records, and corrects the counts. */
 export function withRecords(message: Buffer, { questionEnd }: Scanned, kept: readonly ScannedRecord[]): Buffer {
   const bytes = Buffer.from(message.subarray(0, kept.at(-1)?.end ?? questionEnd));
   const count = (wanted: ScannedRecord['section']) => kept.filter(({ section }) => section === wanted).length;

@@ -1,15 +1,15 @@
-/** Where things are in a message, so that it can be passed on, aged and cut without being understood. */
+/** The offsets of a message's parts. They are enough to forward, age and truncate it without decoding record data. */
 export interface Scanned {
   readonly id: number;
   readonly flags: number;
-  /** End of the only question; 12 when there is none. */
+  /** The end of the question section; 12 when it is empty. */
   readonly questionEnd: number;
   readonly question: ScannedQuestion | undefined;
   readonly records: readonly ScannedRecord[];
 }
 
 export interface ScannedQuestion {
-  /** As sent, with its case. */
+  /** In the case that the client sent. */
   readonly labels: readonly string[];
   readonly type: number;
   readonly class: number;
@@ -19,7 +19,7 @@ export interface ScannedRecord {
   readonly section: 'answer' | 'authority' | 'additional';
   readonly start: number;
   readonly type: number;
-  /** For OPT records the sender's largest UDP message. */
+  /** In an OPT record, the sender's UDP size limit. */
   readonly class: number;
   readonly ttlOffset: number;
   readonly ttl: number;
@@ -33,12 +33,12 @@ const NAME_BYTES_MAX = 255;
 
 class Malformed extends Error {}
 
-/** @returns undefined when the bytes are no DNS message with at most one question */
+/** @returns undefined when the message is malformed or has more than one question */
 export function scanMessage(bytes: Buffer): Scanned | undefined {
   try {
     return scan(bytes);
   } catch (error) {
-    // Reads behind the end of a buffer throw RangeError: a message that ends too early is malformed too.
+    // Reading past the end of the buffer throws a RangeError, which means that the message is cut short.
     if (error instanceof Malformed || error instanceof RangeError) return undefined;
     throw error;
   }
@@ -50,9 +50,9 @@ function scan(bytes: Buffer): Scanned {
   let offset = HEADER_BYTES;
   let question: ScannedQuestion | undefined;
   if (questions === 1) {
-    const { labels, end, pointed } = readName(bytes, offset);
-    // There is nothing before the question to point to, and its bytes are used in other messages.
-    if (pointed) throw new Malformed();
+    const { labels, end, isCompressed } = readName(bytes, offset);
+    // A pointer in the question has nothing to refer to, and would be wrong when the question is copied to a response.
+    if (isCompressed) throw new Malformed();
     question = { labels, type: bytes.readUInt16BE(end), class: bytes.readUInt16BE(end + 2) };
     offset = end + 4;
   }
@@ -88,18 +88,18 @@ function readRecord(bytes: Buffer, start: number, section: ScannedRecord['sectio
 interface ScannedName {
   readonly labels: readonly string[];
   readonly end: number;
-  readonly pointed: boolean;
+  readonly isCompressed: boolean;
 }
 
-/** Reads a name without following compression pointers: they end it here. */
+/** Reads a name up to its end or its first compression pointer, which is not followed. */
 function readName(bytes: Buffer, start: number): ScannedName {
   const labels: string[] = [];
   for (let offset = start; ; ) {
     const length = bytes.readUInt8(offset);
-    if (length === 0) return { labels, end: offset + 1, pointed: false };
+    if (length === 0) return { labels, end: offset + 1, isCompressed: false };
     if (length >= 0xc0) {
       bytes.readUInt8(offset + 1);
-      return { labels, end: offset + 2, pointed: true };
+      return { labels, end: offset + 2, isCompressed: true };
     }
     const end = offset + 1 + length;
     if (length > 63 || end > bytes.length || end - start >= NAME_BYTES_MAX) throw new Malformed();

@@ -1,4 +1,4 @@
-/** Record types that are answered or shown in metrics by name (IANA's numbers). */
+/** The IANA numbers of the record types that are answered or named in metrics. */
 const NAMES: ReadonlyMap<number, string> = new Map([
   [1, 'A'],
   [2, 'NS'],
@@ -17,7 +17,7 @@ const NAMES: ReadonlyMap<number, string> = new Map([
   [255, 'ANY'],
 ]);
 
-/** The mnemonic, or `other`: as CoreDNS does, to bound the values of metric labels. */
+/** The type's mnemonic. Other types are `other`, as in CoreDNS, to limit the values of the metric label. */
 export function typeName(type: number): string {
   return NAMES.get(type) ?? 'other';
 }

@@ -1,3 +1,4 @@
+// Upstream: CoreDNS, plugin/kubernetes/handler.go.
 import type { SoaAnswer, SrvAnswer, StringAnswer, TxtAnswer } from 'dns-packet';
 import { type ClusterView, SERVICE_NAME_LABEL } from './cluster-view.ts';
 import { type Found, lookUp } from './lookup.ts';
@@ -16,26 +17,26 @@ export interface ZoneConfig {
   /** For example `cluster.local`. */
   readonly clusterDomain: string;
   readonly ttlSeconds: number;
-  /** Where this server is reached: the addresses of `ns.dns.<zone>`. */
+  /** This server's addresses, which are those of `ns.dns.<zone>`. */
   readonly nameServers: readonly Address[];
 }
 
 export type ZoneAnswer =
-  /** Not the cluster's name: for the upstream resolvers. */
+  /** The name is outside the cluster and must be forwarded. */
   | { readonly kind: 'elsewhere' }
   | { readonly kind: 'records'; readonly answers: readonly ZoneRecord[]; readonly additionals: readonly ZoneRecord[] }
-  /** The aliases found so far lead out of the zone, to `target`. */
+  /** The CNAME chain so far leads out of the zone, to `target`. */
   | { readonly kind: 'alias'; readonly answers: readonly ZoneRecord[]; readonly target: Labels }
-  /** NOERROR without data, or NXDOMAIN; after the aliases that lead there. */
+  /** NODATA or NXDOMAIN. `answers` holds the CNAMEs that led there. */
   | { readonly kind: 'noData' | 'noName'; readonly answers: readonly ZoneRecord[]; readonly soa: SoaAnswer };
 
 /** Version of the DNS schema, from kubernetes/dns docs/specification.md. */
 const SCHEMA_VERSION = '1.1.0';
 const SCHEMA_VERSION_TTL_SECONDS = 28_800;
-/** Aliases followed inside the zone (CoreDNS). */
+/** The longest CNAME chain inside the zone, as in CoreDNS. */
 const ALIAS_LENGTH_MAX = 8;
 
-/** Answers one question of class IN from what is known of the cluster. */
+/** Answers one question of class IN from the cluster's Services and EndpointSlices. */
 export function answerQuestion(question: ZoneQuestion, view: ClusterView, config: ZoneConfig): ZoneAnswer {
   if (question.type === 'PTR') {
     const address = addressOfReverseName(question.name);
@@ -139,7 +140,7 @@ function addressRecord(owner: string, { family, text }: Address, config: ZoneCon
   return { type: family, name: owner, ttl: config.ttlSeconds, data: text };
 }
 
-/** All targets are equal: each gets its share of CoreDNS's 100. The addresses of the names come along. */
+/** SRV records with equal weights that add up to 100, as in CoreDNS. The targets' addresses are additional records. */
 function serviceRecords(owner: string, targets: readonly Target[], config: ZoneConfig): Sections {
   const withPort = targets.filter(({ port }) => port !== undefined);
   const weight = Math.max(1, Math.floor(100 / targets.length));
@@ -157,7 +158,10 @@ function serviceRecords(owner: string, targets: readonly Target[], config: ZoneC
   };
 }
 
-/** A service's own address names the service, any other address the endpoints there; unknown ones are not ours. */
+/**
+ * PTR records: a cluster IP maps to its Service, and an endpoint's address to the endpoint. Unknown addresses are
+ * forwarded.
+ */
 function answerReverse(owner: string, address: Address, view: ClusterView, config: ZoneConfig): ZoneAnswer {
   const service = view.servicesAt(address.text)[0];
   const hosts =
@@ -165,8 +169,8 @@ function answerReverse(owner: string, address: Address, view: ClusterView, confi
       ? [serviceHost(service)]
       : view.slicesAt(address.text).flatMap((slice) => {
           const { namespace = '', labels = {} } = slice.metadata ?? {};
-          const of = view.service(namespace, labels[SERVICE_NAME_LABEL] ?? '');
-          return of === undefined ? [] : endpointHostsAt(of, slice, address);
+          const owningService = view.service(namespace, labels[SERVICE_NAME_LABEL] ?? '');
+          return owningService === undefined ? [] : endpointHostsAt(owningService, slice, address);
         });
   if (hosts.length === 0) return { kind: 'elsewhere' };
   const answers = unique(hosts, (host) => host).map(
@@ -180,7 +184,7 @@ function answerReverse(owner: string, address: Address, view: ClusterView, confi
   return { kind: 'records', answers, additionals: [] };
 }
 
-/** CoreDNS's figures; the last one is how long a resolver may remember that something is not there. */
+/** CoreDNS's SOA values. `minimum` is the TTL of negative answers. */
 function soaOf(view: ClusterView, { clusterDomain, ttlSeconds }: ZoneConfig): SoaAnswer {
   return {
     type: 'SOA',

@@ -1,18 +1,18 @@
 import type { EndpointSlice, Service } from '@wherry/api';
 
-/** What the zone is made from: the daemon's caches, by the keys that questions come with. */
+/** The lookups that the zone needs from the informer caches. */
 export interface ClusterView {
   service(namespace: string, name: string): Service | undefined;
   slicesOf(namespace: string, name: string): readonly EndpointSlice[];
-  /** Whether any service lives in the namespace. */
+  /** Whether the namespace has any Service. */
   hasServicesIn(namespace: string): boolean;
-  /** @param address in canonical spelling */
+  /** @param address in canonical form */
   servicesAt(address: string): readonly Service[];
   /** Slices with an endpoint at this address. */
   slicesAt(address: string): readonly EndpointSlice[];
-  /** Seconds since the epoch of the last change: the zone's SOA serial. */
+  /** The SOA serial: the time of the last change, in seconds since the epoch. */
   readonly serial: number;
 }
 
-/** Which Service a slice belongs to. */
+/** The label that names an EndpointSlice's Service. */
 export const SERVICE_NAME_LABEL = 'kubernetes.io/service-name';

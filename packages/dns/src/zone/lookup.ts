@@ -1,11 +1,12 @@
+// Upstream: CoreDNS, plugin/kubernetes/parse.go and kubernetes.go.
 import type { ClusterView } from './cluster-view.ts';
 import { type Address, isEncodableName, type Labels, labelsOf, parseAddress, undashed } from './names.ts';
 import { type Selection, type Target, targetsOf } from './targets.ts';
 
-/** What a name below the cluster's domain stands for, whatever type was asked. */
+/** What a name in the cluster domain refers to, independent of the query type. */
 export type Found =
   | { readonly kind: 'nothing' }
-  /** The name exists, but has no records of its own. */
+  /** An empty non-terminal: the name exists, but has no records. */
   | { readonly kind: 'empty' }
   | { readonly kind: 'targets'; readonly targets: readonly Target[] }
   | { readonly kind: 'addresses'; readonly addresses: readonly Address[] }
@@ -53,7 +54,7 @@ function lookUpService(labels: Labels, view: ClusterView): Found {
   return targets.length === 0 ? NOTHING : { kind: 'targets', targets };
 }
 
-/** One more label is an endpoint's name, two are `_port._protocol`; there is nothing deeper. */
+/** Parses the labels before the Service's name: one is an endpoint, two are `_port._protocol`, and more are invalid. */
 function selectionOf(labels: Labels): Selection | undefined {
   const [first = '', second = ''] = labels;
   if (labels.length === 0) return {};
@@ -62,7 +63,10 @@ function selectionOf(labels: Labels): Selection | undefined {
   return { port: first.replace(/^_/, ''), protocol: second.replace(/^_/, '') };
 }
 
-/** Pod names are arithmetic: whether such a pod exists is not looked up (kubeadm's `pods insecure`). */
+/**
+ * A pod's name encodes its address. Whether the pod exists is not checked, as with `pods insecure` in kubeadm's
+ * Corefile.
+ */
 function lookUpPod(labels: Labels): Found {
   const [namespace, pod, ...deeper] = labels.toReversed();
   if (namespace === undefined || pod === undefined) return EMPTY;

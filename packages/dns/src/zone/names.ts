@@ -3,7 +3,7 @@ import ipaddr from 'ipaddr.js';
 /** A name as its labels, leftmost first, in lower case; the root is empty. */
 export type Labels = readonly string[];
 
-/** One IP address in its canonical spelling, so that equal addresses are equal texts. */
+/** An IP address in canonical form, so that equal addresses have equal texts. */
 export interface Address {
   readonly family: 'A' | 'AAAA';
   readonly text: string;
@@ -25,7 +25,7 @@ export function labelsBelow(name: Labels, zone: Labels): Labels | undefined {
   return cut >= 0 && zone.every((label, index) => name[cut + index] === label) ? name.slice(0, cut) : undefined;
 }
 
-/** Whether a text from the API can be written as a name at all. */
+/** Whether a name from the API fits the length limits of DNS. */
 export function isEncodableName(name: string): boolean {
   const labels = labelsOf(name);
   return (
@@ -33,7 +33,7 @@ export function isEncodableName(name: string): boolean {
   );
 }
 
-/** @returns undefined when the text is no IP address */
+/** @returns undefined when the text is not an IP address */
 export function parseAddress(text: string): Address | undefined {
   if (ipaddr.IPv4.isValidFourPartDecimal(text)) return { family: 'A', text: ipaddr.IPv4.parse(text).toString() };
   if (text.includes(':') && !text.includes('%') && ipaddr.IPv6.isValid(text)) {
@@ -42,12 +42,12 @@ export function parseAddress(text: string): Address | undefined {
   return undefined;
 }
 
-/** The label that stands for an address in names of pods and of endpoints without a hostname. */
+/** An address as a label, as used in the names of pods and of endpoints without a hostname. */
 export function dashed(address: string): string {
   return address.replaceAll(/[.:]/g, '-');
 }
 
-/** The address a pod's label stands for: three single dashes are an IPv4 address, all else is tried as IPv6. */
+/** The inverse of `dashed`. A label with three single dashes is IPv4; any other is tried as IPv6. */
 export function undashed(label: string): Address | undefined {
   const isIpv4 = label.split('-').length === 4 && !label.includes('--');
   return parseAddress(label.replaceAll('-', isIpv4 ? '.' : ':'));

@@ -2,16 +2,16 @@ import type { Endpoint, EndpointSlice, Service } from '@wherry/api';
 import type { ClusterView } from './cluster-view.ts';
 import { type Address, dashed, parseAddress } from './names.ts';
 
-/** One address (with one port) a name leads to. */
+/** An address and port that a name resolves to. */
 export interface Target {
   readonly address: Address;
-  /** Labels of the name that has only this address, relative to `svc.<zone>`. */
+  /** The name that resolves to only this address, relative to `svc.<zone>`. */
   readonly host: string;
-  /** Absent when nothing declares a port: then there is no SRV record either. */
+  /** Undefined when no port is declared. There is no SRV record then. */
   readonly port: number | undefined;
 }
 
-/** What the labels left of `name.namespace.svc` ask for; absent parts match all. */
+/** The endpoint, port and protocol that a query names before `name.namespace.svc`. An absent part matches all. */
 export interface Selection {
   readonly endpoint?: string;
   readonly port?: string;
@@ -28,7 +28,7 @@ export function isHeadless(service: Service): boolean {
   return service.spec?.clusterIP === 'None';
 }
 
-/** Endpoint names and headless services lead to endpoints, all others to the service's own addresses. */
+/** An endpoint's name and a headless Service resolve to endpoints; any other Service resolves to its cluster IPs. */
 export function targetsOf(view: ClusterView, service: Service, selection: Selection): readonly Target[] {
   if (isHeadless(service) || selection.endpoint !== undefined) {
     const { namespace = '', name = '' } = service.metadata ?? {};
@@ -69,7 +69,7 @@ export function serviceHost(service: Service): string {
   return `${service.metadata?.name ?? ''}.${service.metadata?.namespace ?? ''}`;
 }
 
-/** An endpoint that does not say whether it is ready is. */
+/** An endpoint without a `ready` condition counts as ready. */
 function isPublished(service: Service, endpoint: Endpoint): boolean {
   return endpoint.conditions?.ready !== false || service.spec?.publishNotReadyAddresses === true;
 }

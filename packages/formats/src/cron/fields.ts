@@ -1,4 +1,4 @@
-// The text of a schedule, read as robfig/cron v3 reads it and refused in its words.
+// Upstream: parser.go in robfig/cron v3, including its error messages.
 import { parseGoDuration } from '../time/duration.ts';
 
 export class ScheduleError extends Error {
@@ -7,7 +7,7 @@ export class ScheduleError extends Error {
 
 interface Field {
   readonly values: ReadonlySet<number>;
-  /** Written as `*` or `?`: does not restrict. */
+  /** Whether the field was `*` or `?`. */
   readonly any: boolean;
 }
 
@@ -22,7 +22,7 @@ export interface CronFields {
 interface Bounds {
   readonly min: number;
   readonly max: number;
-  /** Of the values from `min` on. */
+  /** Names for the values, starting at `min`. */
   readonly names?: readonly string[];
 }
 
@@ -93,7 +93,7 @@ function parseNumber(text: string): number {
 }
 
 /**
- * The period of `@every <duration>`, a duration as Go writes it: in whole seconds, and at least one.
+ * The period of `@every <duration>`, rounded down to whole seconds, and at least one second.
  * @throws ScheduleError
  */
 export function parsePeriodMs(duration: string): number {

@@ -1,3 +1,4 @@
+// Upstream: spec.go in robfig/cron v3.
 import { type CronFields, parseFields, parsePeriodMs, ScheduleError } from './fields.ts';
 
 /** A cron schedule: the next time it fires after a given one. */
@@ -24,8 +25,8 @@ const YEARS_MAX = 5;
 
 /**
  * Reads five cron fields, a descriptor such as `@daily`, or `@every 1h30m`. Validation and controller both use this,
- * so what is accepted runs.
- * @param timeZone IANA name; a `TZ=` or `CRON_TZ=` before the schedule takes its place
+ * so every accepted schedule runs.
+ * @param timeZone IANA name; a `TZ=` or `CRON_TZ=` prefix overrides it
  * @throws ScheduleError
  */
 export function parseSchedule(text: string, timeZone = 'UTC'): Schedule {
@@ -48,8 +49,8 @@ export function parseSchedule(text: string, timeZone = 'UTC'): Schedule {
 }
 
 /**
- * Searches in local wall time, written as if it were UTC. A wall time that a change of the clocks skips is left out;
- * one that comes twice counts at its first coming that lies ahead.
+ * Searches in local wall time, written as if it were UTC. A wall time that daylight saving time skips never fires;
+ * one that occurs twice fires at its next occurrence.
  */
 function nextMatch(cron: CronFields, afterMs: number, offsetOf: (ms: number) => number): number | undefined {
   let local = Math.floor((afterMs + offsetOf(afterMs)) / MINUTE_MS) * MINUTE_MS;

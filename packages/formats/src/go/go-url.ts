@@ -1,9 +1,9 @@
-// What Go's url.Parse refuses, in its words.
+// Upstream: Parse in Go's net/url. Validation messages quote its errors.
 
 const parts = /^(?:([^:/?#]*):)?(?:\/\/([^/?#]*))?([^?#]*)/s;
 const hostCharacter = /^[A-Za-z0-9\-._~!$&'()*+,;=:[\]<>"%]|[^\x20-\x7f]$/;
 
-/** Undefined: it is a URL, if a strange one. */
+/** Go's error for a malformed URL; undefined when Go accepts it. */
 export function urlProblem(url: string): string | undefined {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
   if (/[\x00-\x1f\x7f]/.test(url)) return 'net/url: invalid control character in URL';
@@ -26,8 +26,8 @@ function authorityProblem(authority: string): string | undefined {
   if (!/^(?::\d*)?$/.test(port)) return `invalid port ${JSON.stringify(port)} after host`;
   const plain = isBracketed ? null : /%[0-7][0-9a-fA-F]/.exec(host);
   if (plain !== null) return `invalid URL escape ${JSON.stringify(plain[0])}`;
-  const stranger = [...host].find((character) => !hostCharacter.test(character));
-  return escapeProblem(host) ?? (stranger && `invalid character ${JSON.stringify(stranger)} in host name`);
+  const invalid = [...host].find((character) => !hostCharacter.test(character));
+  return escapeProblem(host) ?? (invalid && `invalid character ${JSON.stringify(invalid)} in host name`);
 }
 
 function escapeProblem(text: string): string | undefined {

@@ -1,7 +1,7 @@
 import { setOwn } from './own-keys.ts';
 import { isList, type Json } from './values.ts';
 
-/** A value that shares nothing with the original, faster than by way of its text. */
+/** A deep copy. Faster than `JSON.parse(JSON.stringify(value))`, and it keeps bigints. */
 export function privateCopy(value: Json): Json {
   if (isList(value)) return value.map(privateCopy);
   if (typeof value !== 'object' || value === null) return value;

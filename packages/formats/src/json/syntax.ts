@@ -1,5 +1,6 @@
-/** Where in a JSON text the scanner is: what may come next, and Go's name for the place. */
-type Place = 'value' | 'valueOrEnd' | 'keyOrEnd' | 'key' | 'colon' | 'afterValue';
+// Upstream: scanner.go in Go's encoding/json.
+/** What the scanner expects next. */
+type State = 'value' | 'valueOrEnd' | 'keyOrEnd' | 'key' | 'colon' | 'afterValue';
 
 const END = 'unexpected end of JSON input';
 const literals: Readonly<Record<string, string>> = { t: 'true', f: 'false', n: 'null' };
@@ -7,9 +8,9 @@ const literals: Readonly<Record<string, string>> = { t: 'true', f: 'false', n: '
 class SyntaxProblem extends Error {}
 
 /**
- * What is wrong with a text that is no JSON, in the words of Go's decoder, which clients of upstream know:
- * `invalid character '}' looking for beginning of value`.
- * @returns undefined for a text without an error
+ * The syntax error of a JSON text, with the message of Go's decoder, for example `invalid character '}' looking for
+ * beginning of value`.
+ * @returns undefined for valid JSON
  */
 export function jsonSyntaxProblem(text: string): string | undefined {
   try {
@@ -23,7 +24,7 @@ export function jsonSyntaxProblem(text: string): string | undefined {
   }
 }
 
-/** Goes through the text byte by byte, as Go does, with a stack of its own: bodies may be nested without end. */
+/** Scans byte by byte, as Go does. It keeps its own stack, because the nesting of a request body is not limited yet. */
 class Scanner {
   readonly #text: string;
   #at = 0;
@@ -34,7 +35,7 @@ class Scanner {
 
   scan(): void {
     const open: ('{' | '[')[] = [];
-    let place: Place = 'value';
+    let place: State = 'value';
     do {
       this.#skipSpace();
       place = this.#step(place, open);
@@ -45,7 +46,7 @@ class Scanner {
     }
   }
 
-  #step(place: Place, open: ('{' | '[')[]): Place {
+  #step(place: State, open: ('{' | '[')[]): State {
     const character = this.#text[this.#at];
     const ends = character === '}' ? '{' : character === ']' ? '[' : undefined;
     if (ends !== undefined && ends === open.at(-1) && place !== 'key' && place !== 'colon' && place !== 'value') {
@@ -73,7 +74,7 @@ class Scanner {
     }
   }
 
-  #value(open: ('{' | '[')[]): Place {
+  #value(open: ('{' | '[')[]): State {
     const character = this.#text[this.#at] ?? '';
     if (character === '{' || character === '[') {
       this.#at += 1;
@@ -186,7 +187,7 @@ class Scanner {
     }
   }
 
-  /** @param back how far behind the scanner the wrong character lies */
+  /** @param back how many bytes before the current position the invalid character is */
   #fail(context: string, back = 0): never {
     const character = this.#text[this.#at - back];
     throw new SyntaxProblem(character === undefined ? END : `invalid character ${quoted(character)} ${context}`);
@@ -209,7 +210,7 @@ const escapes: Readonly<Record<string, string>> = {
   '\v': '\\v',
 };
 
-/** One byte as Go shows it. */
+/** Quotes one byte as Go's error messages do. */
 function quoted(character: string): string {
   const code = character.charCodeAt(0);
   const hex = code.toString(16).padStart(2, '0');

@@ -1,8 +1,9 @@
+// Upstream: staging/src/k8s.io/apimachinery/pkg/util/duration/duration.go, HumanDuration.
 const secondMs = 1_000;
 const minuteMs = 60 * secondMs;
 const hourMs = 60 * minuteMs;
 
-/** A duration in the two largest useful units, as `kubectl get` shows ages: "45s", "3m10s", "5d4h", "2y30d". */
+/** A duration in at most two units, as `kubectl get` shows ages: "45s", "3m10s", "5d4h", "2y30d". */
 export function humanDuration(durationMs: number): string {
   if (Number.isNaN(durationMs)) return '<unknown>';
   const seconds = Math.trunc(durationMs / secondMs);
@@ -23,7 +24,7 @@ export function humanDuration(durationMs: number): string {
   return `${years}y`;
 }
 
-/** Time since a timestamp in words; `<unknown>` when there is none. */
+/** The age of a timestamp; `<unknown>` when it is absent or malformed. */
 export function since(timestamp: string | null | undefined, nowMs: number): string {
   return humanDuration(nowMs - Date.parse(timestamp ?? ''));
 }

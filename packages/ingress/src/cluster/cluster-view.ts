@@ -21,10 +21,10 @@ export interface ClusterViewOptions {
   readonly withoutClass: boolean;
 }
 
-/** What Gateways serve at the door for each scheme. */
+/** The hosts and routes of Gateways, by scheme. */
 export type GatewayClaims = Readonly<Record<'http' | 'https', readonly HostClaim[]>>;
 
-/** What the caches say, in the form requests need; worked out again only after a change. */
+/** Routing tables and endpoints, computed from the informer caches on first use and invalidated by changes. */
 export class ClusterView {
   readonly #options: ClusterViewOptions;
   readonly #destinations = new Map<string, Map<string, Destination>>();
@@ -35,12 +35,12 @@ export class ClusterView {
   constructor(options: ClusterViewOptions) {
     this.#options = options;
     const { ingresses, classes, services, slices } = options;
-    const forget = () => {
+    const invalidate = () => {
       this.#own = undefined;
       this.#tables = undefined;
     };
-    ingresses.onChange(forget);
-    classes.onChange(forget);
+    ingresses.onChange(invalidate);
+    classes.onChange(invalidate);
     services.onChange(({ key }) => this.#destinations.delete(key));
     slices.onChange(({ object }) => this.#destinations.delete(serviceKeyOf(object)));
   }
@@ -55,7 +55,7 @@ export class ClusterView {
     return this.#own;
   }
 
-  /** undefined: the cluster has no Gateway API. */
+  /** Undefined when the Gateway API is not installed. */
   set gatewayClaims(claims: GatewayClaims | undefined) {
     this.#gatewayClaims = claims;
     this.#tables = undefined;
@@ -68,7 +68,7 @@ export class ClusterView {
 
   #planTables(): Readonly<Record<'http' | 'https', RoutingTable>> {
     const http = planRoutes(this.ingresses, this.#gatewayClaims?.http);
-    // Ingresses are the same at both doors.
+    // Ingresses have the same routes for HTTP and HTTPS.
     if (this.#gatewayClaims === undefined) return { http, https: http };
     return { http, https: planRoutes(this.ingresses, this.#gatewayClaims.https) };
   }

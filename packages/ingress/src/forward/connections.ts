@@ -1,14 +1,14 @@
 import { Agent } from 'undici';
 
-/** Requests to one endpoint at once; more wait. */
+/** Concurrent requests to one endpoint; further ones are queued. */
 const CONNECTIONS_MAX = 256;
 const CONNECT_MS_MAX = 2_000;
-/** Under the 5 s after which Node.js servers close: a request must not meet a connection that is just ending. */
+/** Below the 5 s idle timeout of Node.js servers, so that no request is sent on a connection that is being closed. */
 const KEEP_ALIVE_MS = 4_000;
 
 /**
- * Connections to endpoints, kept between requests.
- * @param answerMsMax how long an endpoint may take until its answer begins
+ * Creates the pool of keep-alive connections to endpoints.
+ * @param answerMsMax the timeout for response headers
  */
 export function openConnections(answerMsMax: number): Agent {
   return new Agent({
@@ -17,9 +17,9 @@ export function openConnections(answerMsMax: number): Agent {
     allowH2: false,
     keepAliveTimeout: KEEP_ALIVE_MS,
     headersTimeout: answerMsMax,
-    // A stream of events may be silent for long.
+    // A streaming response may be idle for a long time.
     bodyTimeout: 0,
-    // Certificates of pods mean nothing here, as with other controllers: they are named after nobody.
+    // Backend certificates are not verified, as in other ingress controllers: they rarely name the pod's IP.
     connect: { timeout: CONNECT_MS_MAX, rejectUnauthorized: false },
   });
 }

@@ -3,28 +3,28 @@ import type { Dispatcher } from 'undici';
 import type { HeaderChanges } from '../routing/target.ts';
 import { responseHeaders } from './headers.ts';
 
-/** Asking twice does no harm. */
+/** Safe methods (RFC 9110, section 9.2.1), which may be retried. */
 const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 export type Outcome =
   | { readonly kind: 'answered'; readonly status: number; readonly origin: string }
-  /** The answer had begun and broke off, or the client left. */
+  /** The response broke off after it had started, or the client disconnected. */
   | { readonly kind: 'broken'; readonly status: number; readonly origin: string; readonly error: Error }
   /** Nothing was sent to the client yet. */
   | { readonly kind: 'failed'; readonly origin: string; readonly error: Error; readonly maySendAgain: boolean };
 
-/** What an endpoint gets in place of what the client has sent. */
+/** The request as it is sent to the endpoint. */
 export interface Message {
   readonly url: string;
-  /** Names and values in turn. */
+  /** Alternating names and values. */
   readonly headers: string[];
-  /** What the client's route does to the answer's headers. */
-  readonly answerChanges: HeaderChanges | undefined;
-  /** Ends the request when it takes too long, in place of the usual limit for the begin of an answer. */
+  /** The route's changes to the response headers. */
+  readonly responseChanges: HeaderChanges | undefined;
+  /** Aborts the request on the route's timeout, which replaces the default timeout for response headers. */
   readonly limit: AbortSignal | undefined;
 }
 
-/** Sends a request to one endpoint and its answer to the client. Never rejects. */
+/** Proxies a request to one endpoint, and its response to the client. Never rejects. */
 export function forward(
   connections: Dispatcher,
   origin: string,
@@ -41,7 +41,7 @@ export function forward(
     try {
       connections.dispatch({ origin, path: url, method, headers, body, ...limits }, relay);
     } catch (error) {
-      // A method or target that Node.js' server takes and undici does not.
+      // undici rejects some methods and targets that Node's server accepts.
       resolve({ kind: 'failed', origin, error: error as Error, maySendAgain: false });
     }
   });
@@ -57,8 +57,8 @@ class Relay implements Dispatcher.DispatchHandler {
   readonly #response: ServerResponse;
   readonly #isRepeatable: boolean;
   readonly #settle: (outcome: Outcome) => void;
-  readonly #gone: () => void;
-  readonly #late: () => void;
+  readonly #onClientClose: () => void;
+  readonly #onTimeout: () => void;
   #controller: Dispatcher.DispatchController | undefined;
   #status = 0;
 
@@ -74,21 +74,21 @@ class Relay implements Dispatcher.DispatchHandler {
     this.#response = response;
     this.#isRepeatable = isRepeatable;
     this.#settle = settle;
-    this.#gone = () => this.#controller?.abort(new Error('the client has left'));
-    response.once('close', this.#gone);
-    this.#late = () => {
+    this.#onClientClose = () => this.#controller?.abort(new Error('the client has left'));
+    response.once('close', this.#onClientClose);
+    this.#onTimeout = () => {
       const error = message.limit?.reason as Error;
       this.#controller?.abort(error);
-      // While there is no connection nobody else would say so.
+      // Before a connection exists there is no controller, so undici would not report the timeout.
       if (this.#controller === undefined) this.onResponseError(undefined, error);
     };
-    message.limit?.addEventListener('abort', this.#late, { once: true });
+    message.limit?.addEventListener('abort', this.#onTimeout, { once: true });
   }
 
   onRequestStart(controller: Dispatcher.DispatchController): void {
     this.#controller = controller;
-    if (this.#response.destroyed) this.#gone();
-    if (this.#message.limit?.aborted) this.#late();
+    if (this.#response.destroyed) this.#onClientClose();
+    if (this.#message.limit?.aborted) this.#onTimeout();
   }
 
   onResponseStart(
@@ -100,8 +100,8 @@ class Relay implements Dispatcher.DispatchHandler {
     if (status < 200) return;
     this.#status = status;
     this.#response.on('drain', () => controller.resume());
-    this.#response.writeHead(status, statusText, responseHeaders(headers, this.#message.answerChanges));
-    // A stream's first words may come much later than its headers.
+    this.#response.writeHead(status, statusText, responseHeaders(headers, this.#message.responseChanges));
+    // The body of a streaming response may start long after its headers.
     this.#response.flushHeaders();
   }
 
@@ -110,27 +110,27 @@ class Relay implements Dispatcher.DispatchHandler {
   }
 
   onResponseEnd(): void {
-    this.#leave();
+    this.#removeListeners();
     this.#response.end();
     this.#settle({ kind: 'answered', status: this.#status, origin: this.#origin });
   }
 
   onResponseError(_: Dispatcher.DispatchController | undefined, error: Error): void {
-    this.#leave();
+    this.#removeListeners();
     const origin = this.#origin;
     if (this.#status !== 0 || this.#response.destroyed) {
-      // Only a connection that breaks tells the client that the answer is not whole.
+      // Only closing the connection shows the client that the response is incomplete.
       this.#response.destroy();
       this.#settle({ kind: 'broken', status: this.#status, origin, error });
       return;
     }
-    // Without a connection nothing was sent.
+    // Without a connection nothing was sent, so a retry is safe.
     const maySendAgain = this.#controller === undefined || this.#isRepeatable;
     this.#settle({ kind: 'failed', origin, error, maySendAgain });
   }
 
-  #leave(): void {
-    this.#response.off('close', this.#gone);
-    this.#message.limit?.removeEventListener('abort', this.#late);
+  #removeListeners(): void {
+    this.#response.off('close', this.#onClientClose);
+    this.#message.limit?.removeEventListener('abort', this.#onTimeout);
   }
 }

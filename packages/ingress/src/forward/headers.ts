@@ -1,6 +1,6 @@
 import type { HeaderChanges } from '../routing/target.ts';
 
-/** Headers that speak of one connection, not of the request. */
+/** Hop-by-hop headers (RFC 9110, section 7.6.1), which are not forwarded. */
 const HOP_BY_HOP = new Set([
   'connection',
   'keep-alive',
@@ -11,11 +11,11 @@ const HOP_BY_HOP = new Set([
   'trailer',
   'transfer-encoding',
   'upgrade',
-  // Answered by this server already.
+  // This server has already sent 100 Continue.
   'expect',
 ]);
 
-/** What this server says about the client itself; a client's own words are not passed on. */
+/** Headers that describe the client. A client could forge them, so its own are dropped. */
 const FORWARDED = new Set([
   'forwarded',
   'x-forwarded-for',
@@ -36,8 +36,8 @@ export interface ClientFacts {
 }
 
 /**
- * The request's headers as the backend gets them, names and values in turn.
- * @param raw names and values in turn, as they came
+ * The request headers for the backend, as alternating names and values.
+ * @param raw the client's headers, in the same form
  */
 export function requestHeaders(raw: readonly string[], client: ClientFacts): string[] {
   const dropped = connectionHeaders(raw);
@@ -59,7 +59,7 @@ export function requestHeaders(raw: readonly string[], client: ClientFacts): str
   return headers;
 }
 
-/** Names and values in turn, as a route wants them. */
+/** Applies a route's RequestHeaderModifier to alternating names and values. */
 export function changedHeaders(headers: string[], changes: HeaderChanges | undefined): string[] {
   if (changes === undefined) return headers;
   const gone = new Set([...changes.remove, ...changes.set.map(([name]) => name)]);
@@ -71,7 +71,7 @@ export function changedHeaders(headers: string[], changes: HeaderChanges | undef
   return [...kept, ...changes.set.flat(), ...changes.add.flat()];
 }
 
-/** The answer's headers as the client gets them. */
+/** The response headers for the client. */
 export function responseHeaders(
   headers: Readonly<Record<string, string | readonly string[] | undefined>>,
   changes?: HeaderChanges,
@@ -87,7 +87,7 @@ export function responseHeaders(
   return Object.fromEntries(kept);
 }
 
-/** The Connection header names further headers that end here. */
+/** The headers that the Connection header declares as hop-by-hop. */
 function connectionHeaders(raw: readonly string[]): ReadonlySet<string> {
   const names = new Set<string>();
   for (let index = 0; index + 1 < raw.length; index += 2) {

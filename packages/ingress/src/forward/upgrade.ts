@@ -8,22 +8,23 @@ import { responseHeaders } from './headers.ts';
 const ANSWER_MS_MAX = 10_000;
 
 /**
- * Joins a client that wants to speak another protocol (WebSocket) to an endpoint, as far as that agrees.
- * @returns the endpoint's status @throws when it cannot be reached; nothing was sent to the client then
+ * Proxies an Upgrade request (WebSocket). If the endpoint switches protocols, the two sockets are piped together.
+ * @returns the endpoint's status
+ * @throws when the endpoint cannot be reached; nothing was sent to the client then
  */
 export function forwardUpgrade(
   origin: string,
   request: IncomingMessage,
-  { url, headers, answerChanges }: Omit<Message, 'limit'>,
+  { url, headers, responseChanges }: Omit<Message, 'limit'>,
   client: Duplex,
   head: Buffer,
 ): Promise<number> {
   return new Promise((resolve, reject) => {
     const send = origin.startsWith('https:') ? httpsRequest : httpRequest;
-    const wish = ['connection', 'Upgrade', 'upgrade', request.headers.upgrade ?? ''];
+    const upgradeHeaders = ['connection', 'Upgrade', 'upgrade', request.headers.upgrade ?? ''];
     const outgoing = send(`${origin}${url}`, {
       method: request.method,
-      headers: [...headers, ...wish],
+      headers: [...headers, ...upgradeHeaders],
       agent: false,
       rejectUnauthorized: false,
       timeout: ANSWER_MS_MAX,
@@ -34,17 +35,17 @@ export function forwardUpgrade(
     outgoing.once('upgrade', (response, endpoint, endpointHead) => {
       endpoint.setTimeout(0);
       const agreed = { connection: 'Upgrade', upgrade: response.headers.upgrade ?? '' };
-      client.write(statusAndHeaders(response, answerChanges, agreed));
+      client.write(statusAndHeaders(response, responseChanges, agreed));
       if (endpointHead.length > 0) client.write(endpointHead);
       if (head.length > 0) endpoint.write(head);
       join(client, endpoint);
       resolve(101);
     });
     outgoing.once('response', (response) => {
-      // It stays with HTTP: its answer is passed on, and the connection ends with it.
+      // The endpoint declined the upgrade. Its response is relayed, and the connection is closed after it.
       outgoing.setTimeout(0);
-      client.write(statusAndHeaders(response, answerChanges, { connection: 'close' }));
-      // One that breaks off breaks off for the client too.
+      client.write(statusAndHeaders(response, responseChanges, { connection: 'close' }));
+      // On an error, `pipeline` destroys the client's socket too.
       pipeline(response, client, () => undefined);
       resolve(response.statusCode ?? 502);
     });
@@ -58,7 +59,9 @@ function statusAndHeaders(
   more: Readonly<Record<string, string>>,
 ): string {
   const headers = { ...responseHeaders(response.headers, changes), ...more };
-  const lines = Object.entries(headers).flatMap(([name, value]) => [value].flat().map((one) => `${name}: ${one}`));
+  const lines = Object.entries(headers).flatMap(([name, value]) =>
+    [value].flat().map((single) => `${name}: ${single}`),
+  );
   return [`HTTP/1.1 ${response.statusCode} ${response.statusMessage}`, ...lines, '', ''].join('\r\n');
 }
 

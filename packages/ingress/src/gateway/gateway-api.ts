@@ -4,13 +4,16 @@ import type { Scope } from '@wherry/daemon';
 import { GATEWAY_GROUP } from './plan/types.ts';
 import type { GatewayOptions } from './serve-gateways.ts';
 
-/** Routes are nothing without the others, and official manifests bring them late. */
+/**
+ * The CRD that shows that the Gateway API is installed. The official manifests create it after the others that it
+ * needs.
+ */
 const DEFINITION = `httproutes.${GATEWAY_GROUP}`;
 
 /**
- * Serves the Gateway API as long as its definitions are installed. Until then it is one quiet watch: the rest is not even
+ * Serves the Gateway API while its CRDs are installed. Until then it runs one watch, and the rest of the code is not
  * loaded.
- * @returns resolves when it is known whether Gateways are served, and by what plan
+ * @returns a promise that resolves once the CRD is known to be absent, or the first plan is made
  */
 export function followGatewayApi(options: GatewayOptions, parent: Scope): Promise<void> {
   const definitions = new InformerFactory({ ...options, scope: parent }).informer(resources.customresourcedefinitions, {
@@ -22,7 +25,7 @@ export function followGatewayApi(options: GatewayOptions, parent: Scope): Promis
   const follow = () => {
     const isInstalled = definitions.list().some(({ status }) => isConditionTrue(status?.conditions, 'Established'));
     if (isInstalled === (running !== undefined)) return;
-    options.logger.info({ isInstalled }, 'the Gateway API has come or gone');
+    options.logger.info({ isInstalled }, 'the Gateway API was installed or removed');
     if (running !== undefined) {
       void running.close();
       running = undefined;

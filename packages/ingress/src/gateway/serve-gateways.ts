@@ -1,13 +1,13 @@
 import { type ApiObject, resources, type Secret, type Service } from '@wherry/api';
 import { type ApiClient, type Change, type Informer, InformerFactory } from '@wherry/client';
 import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
-import type { Doors } from './plan/listeners.ts';
+import type { Frontend } from './plan/listeners.ts';
 import { type GatewayPlan, planGateways } from './plan/plan-gateways.ts';
 import { gatewayResources } from './plan/types.ts';
 import { runStatusWriter } from './status-writer.ts';
 
-/** Changes that come together are planned together. */
-const GATHER_MS = 50;
+/** Changes within this delay are planned together. */
+const BATCH_MS = 50;
 
 export interface GatewayOptions {
   readonly client: ApiClient;
@@ -17,14 +17,14 @@ export interface GatewayOptions {
   readonly services: Informer<Service>;
   readonly secrets: Informer<Secret>;
   readonly hasCertificate: (secret: string) => boolean;
-  readonly doors: Doors;
-  /** undefined: the cluster has no Gateway API any more. */
+  readonly frontend: Frontend;
+  /** Called with undefined when the Gateway API is removed. */
   readonly onPlan: (plan: GatewayPlan | undefined) => void;
 }
 
-/** Plans for Gateways and their routes until the scope closes. Resolves when the first plan is made. */
+/** Watches and plans Gateways and their routes until the scope closes. Resolves after the first plan. */
 export async function serveGateways(options: GatewayOptions, scope: Scope): Promise<void> {
-  const { clock, services, secrets, hasCertificate, doors, onPlan } = options;
+  const { clock, services, secrets, hasCertificate, frontend, onPlan } = options;
   const factory = new InformerFactory({ ...options, scope });
   const classes = factory.informer(gatewayResources.classes);
   const gateways = factory.informer(gatewayResources.gateways);
@@ -34,14 +34,14 @@ export async function serveGateways(options: GatewayOptions, scope: Scope): Prom
   const caches = [classes, gateways, routes, grants, namespaces];
   await Promise.all(caches.map((cache) => cache.synced(scope.signal)));
   const common = { ...options, scope };
-  const tellClasses = runStatusWriter({ ...common, resource: gatewayResources.classes, cache: classes });
-  const tellGateways = runStatusWriter({ ...common, resource: gatewayResources.gateways, cache: gateways });
-  const tellRoutes = runStatusWriter({ ...common, resource: gatewayResources.routes, cache: routes });
+  const updateClasses = runStatusWriter({ ...common, resource: gatewayResources.classes, cache: classes });
+  const updateGateways = runStatusWriter({ ...common, resource: gatewayResources.gateways, cache: gateways });
+  const updateRoutes = runStatusWriter({ ...common, resource: gatewayResources.routes, cache: routes });
   let timer: ReturnType<Clock['setTimer']> | undefined;
   const replan = () => {
     timer = undefined;
     const plan = planGateways({
-      doors,
+      frontend,
       classes: classes.list(),
       gateways: gateways.list(),
       routes: routes.list(),
@@ -51,20 +51,20 @@ export async function serveGateways(options: GatewayOptions, scope: Scope): Prom
       hasCertificate,
     });
     onPlan(plan);
-    tellClasses(plan.statuses.classes);
-    tellGateways(plan.statuses.gateways);
-    tellRoutes(plan.statuses.routes);
+    updateClasses(plan.statuses.classes);
+    updateGateways(plan.statuses.gateways);
+    updateRoutes(plan.statuses.routes);
   };
-  const soon = () => {
-    // In the scope, because a plan that fails must not end the process: the last one stays.
-    timer ??= clock.setTimer(GATHER_MS, () => scope.run('plan Gateways', replan));
+  const scheduleReplan = () => {
+    // Runs in the scope, so that a failing plan is logged and the previous one stays in use.
+    timer ??= clock.setTimer(BATCH_MS, () => scope.run('plan Gateways', replan));
   };
-  const follow = <T extends ApiObject>(cache: Informer<T>, seenOf: (object: T) => unknown) => {
+  const follow = <T extends ApiObject>(cache: Informer<T>, relevantPart: (object: T) => unknown) => {
     const changed = ({ kind, object, previous }: Change<T>) =>
-      kind !== 'updated' || previous === undefined || seenOf(object) !== seenOf(previous);
-    scope.onClose(cache.onChange((change) => changed(change) && soon()));
+      kind !== 'updated' || previous === undefined || relevantPart(object) !== relevantPart(previous);
+    scope.onClose(cache.onChange((change) => changed(change) && scheduleReplan()));
   };
-  // A status says nothing new, least of all one that was written here.
+  // Only a new generation triggers a plan, so that this controller's own status updates do not.
   for (const cache of [classes, gateways, routes, grants]) {
     follow<ApiObject>(cache as Informer<ApiObject>, ({ metadata }) => metadata?.generation);
   }

@@ -1,9 +1,9 @@
 import type { Ingress, IngressClass } from '@wherry/api';
 
-/** What IngressClasses of this controller have in `spec.controller`. */
+/** The value of `spec.controller` in this controller's IngressClasses. */
 export const CONTROLLER = 'wherry/ingress';
 
-/** How Ingresses named their class before it had a field; many manifests still do. */
+/** The deprecated predecessor of `spec.ingressClassName`, which many manifests still use. */
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 
 export interface ClassChoice {

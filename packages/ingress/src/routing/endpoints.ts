@@ -7,7 +7,7 @@ export type Destination =
   | { readonly kind: 'endpoints'; readonly origins: readonly string[] }
   | { readonly kind: 'unavailable'; readonly why: string };
 
-/** Who answers for a backend: ready endpoints, or else those that serve while they end. */
+/** The endpoints of a backend: the ready ones or, if there are none, those that still serve while terminating. */
 export function destinationOf(
   { namespace, service: name, port }: Backend,
   service: Service | undefined,
@@ -19,11 +19,11 @@ export function destinationOf(
   });
   if (service === undefined) return unavailable('does not exist');
   if (service.spec?.type === 'ExternalName') return unavailable('is an ExternalName, which is not supported');
-  const servicePort = service.spec?.ports?.find((one) => one.port === port || one.name === port);
+  const servicePort = service.spec?.ports?.find((entry) => entry.port === port || entry.name === port);
   if (servicePort === undefined) return unavailable(`has no port ${port}`);
   const scheme = servicePort.appProtocol?.toLowerCase() === 'https' ? 'https' : 'http';
   const found = primarySlices(service, slices).flatMap((slice) => {
-    const number = slice.ports?.find((one) => (one.name ?? '') === (servicePort.name ?? ''))?.port;
+    const number = slice.ports?.find((entry) => (entry.name ?? '') === (servicePort.name ?? ''))?.port;
     if (number === undefined || slice.addressType === 'FQDN') return [];
     return (slice.endpoints ?? []).flatMap(({ addresses, conditions }) => {
       const [address] = addresses;

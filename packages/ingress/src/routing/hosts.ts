@@ -1,15 +1,15 @@
-/** Things kept by host. Hosts are in lower case; wildcards stand by what follows the `*`, for example `.example.com`. */
+/** Values by lower-case host. The key of a wildcard is what follows the `*`, for example `.example.com`. */
 export interface ByHost<T> {
   readonly exact: ReadonlyMap<string, T>;
-  /** For hosts with one label in place of the `*`. */
+  /** Wildcards that match exactly one label, as in an Ingress. */
   readonly wildcard: ReadonlyMap<string, T>;
-  /** For hosts with any number of labels there, as the Gateway API has it. */
+  /** Wildcards that match any number of labels, as in the Gateway API. */
   readonly deepWildcard: ReadonlyMap<string, T>;
-  /** For hosts that nobody names. */
+  /** The default for all other hosts. */
   readonly any: T;
 }
 
-/** What the most specific name that fits the host has. */
+/** The value of the most specific entry that matches the host. */
 export function ofHost<T>({ exact, wildcard, deepWildcard, any }: ByHost<T>, host: string): T {
   const named = exact.get(host);
   if (named !== undefined) return named;
@@ -24,13 +24,13 @@ export function ofHost<T>({ exact, wildcard, deepWildcard, any }: ByHost<T>, hos
   return any;
 }
 
-/** Whether a name, perhaps with a `*.` for any number of labels, stands for all that the other stands for; '' is any host. */
+/** Whether `name` matches every host that `other` matches. `*.` matches any number of labels, and '' any host. */
 export function coversHost(name: string, other: string): boolean {
   if (name === '' || name === other) return true;
   return name.startsWith('*.') && other.replace(/^\*/, '').endsWith(name.slice(1));
 }
 
-/** The more special of two names, when one stands for all of the other. */
+/** The more specific of two hostnames, if one covers the other. */
 export function commonHost(left: string, right: string): string | undefined {
   if (coversHost(left, right)) return right;
   return coversHost(right, left) ? left : undefined;

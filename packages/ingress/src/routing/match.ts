@@ -1,20 +1,24 @@
 import { ownValue } from '@wherry/formats';
 import { ofHost } from './hosts.ts';
-import type { Conditions, PathRoute, RoutingTable, Wanted } from './routing-table.ts';
+import type { Conditions, PathRoute, RoutingTable, ValueMatcher } from './routing-table.ts';
 import type { Target } from './target.ts';
 
-/** What conditions look at. */
+/** The parts of a request that routes match on. */
 export interface RequestHead {
   readonly method?: string | undefined;
   readonly url?: string | undefined;
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
 }
 
-/** Where a request goes; undefined: nobody wants it. The most specific host decides, even if none of its paths match. */
+/**
+ * The target of a request; undefined when no route matches. Only the most specific host is tried, even if none of its
+ * paths match.
+ */
 export function matchRequest(table: RoutingTable, host: string, path: string, head: RequestHead): Target | undefined {
   const { paths, fallback } = ofHost(table, host);
   const found = paths.find(
-    (route) => matchesPath(route, path) && (route.conditions === undefined || meets(route.conditions, path, head)),
+    (route) =>
+      matchesPath(route, path) && (route.conditions === undefined || matchesConditions(route.conditions, path, head)),
   );
   return found?.target ?? fallback;
 }
@@ -25,23 +29,23 @@ function matchesPath({ path, isExact }: PathRoute, requested: string): boolean {
   return requested.startsWith(path) && (requested.length === path.length || requested[path.length] === '/');
 }
 
-function meets({ pattern, method, headers, query }: Conditions, path: string, head: RequestHead): boolean {
+function matchesConditions({ pattern, method, headers, query }: Conditions, path: string, head: RequestHead): boolean {
   if (method !== undefined && method !== head.method) return false;
   if (pattern !== undefined && !pattern.test(path)) return false;
-  if (!headers.every(([name, wanted]) => fits(ownValue(head.headers, name), wanted))) return false;
+  if (!headers.every(([name, matcher]) => matchesValue(ownValue(head.headers, name), matcher))) return false;
   if (query.length === 0) return true;
   const [, text = ''] = /\?([^#]*)/.exec(head.url ?? '') ?? [];
   const given = new URLSearchParams(text);
-  return query.every(([name, wanted]) => fits(given.get(name) ?? undefined, wanted));
+  return query.every(([name, matcher]) => matchesValue(given.get(name) ?? undefined, matcher));
 }
 
-function fits(value: string | readonly string[] | undefined, wanted: Wanted): boolean {
+function matchesValue(value: string | readonly string[] | undefined, matcher: ValueMatcher): boolean {
   if (value === undefined) return false;
   const text = typeof value === 'string' ? value : value.join(',');
-  return typeof wanted === 'string' ? text === wanted : wanted.test(text);
+  return typeof matcher === 'string' ? text === matcher : matcher.test(text);
 }
 
-/** The host of a Host header in lower case, without port and without the root's dot. */
+/** The host of a Host header: in lower case, without port and trailing dot. */
 export function hostOf(header: string | undefined): string {
   const text = (header ?? '').toLowerCase();
   const name = text.startsWith('[') ? text.slice(0, text.indexOf(']') + 1) : text.replace(/:\d*$/, '');

@@ -2,17 +2,17 @@ import { type HTTPIngressPath, type Ingress, type IngressBackend, objectKey } fr
 import type { ByHost } from './hosts.ts';
 import type { Target } from './target.ts';
 
-/** A value that a request must have: this one, or one that fits the pattern. */
-export type Wanted = string | { readonly source: string; test(text: string): boolean };
+/** Matches a value exactly, or by a regular expression. */
+export type ValueMatcher = string | { readonly source: string; test(text: string): boolean };
 
-/** What else than host and path decides; all of it must fit. */
+/** Further conditions of an HTTPRoute match. All must hold. */
 export interface Conditions {
-  /** The path's pattern; its `path` is the empty prefix then. */
-  readonly pattern: Exclude<Wanted, string> | undefined;
+  /** A regular expression for the path. The route's `path` is the empty prefix then. */
+  readonly pattern: Exclude<ValueMatcher, string> | undefined;
   readonly method: string | undefined;
   /** By names in lower case. */
-  readonly headers: readonly (readonly [name: string, wanted: Wanted])[];
-  readonly query: readonly (readonly [name: string, wanted: Wanted])[];
+  readonly headers: readonly (readonly [name: string, matcher: ValueMatcher])[];
+  readonly query: readonly (readonly [name: string, matcher: ValueMatcher])[];
 }
 
 export interface PathRoute {
@@ -25,37 +25,37 @@ export interface PathRoute {
 /** The paths of one host, in the order in which they are tried. */
 export interface HostRoutes {
   readonly paths: readonly PathRoute[];
-  /** For paths that match nothing. */
+  /** The default backend, for paths that match no route. */
   readonly fallback: Target | undefined;
 }
 
-/** Where requests go, as a value. */
+/** The routes of all hosts. */
 export type RoutingTable = ByHost<HostRoutes>;
 
-/** What one object says about one host; '' is any host. */
+/** The routes of one Ingress or HTTPRoute for one host; '' is any host. */
 export interface HostClaim {
   readonly host: string;
   readonly api: 'ingress' | 'gateway';
   readonly routes: readonly PathRoute[];
   readonly fallback: Target | undefined;
-  /** From `ageOf`: the older object is heard. */
+  /** From `ageOf`. In a conflict the older object wins. */
   readonly age: string;
 }
 
 interface Draft {
   readonly paths: PathRoute[];
   fallback: Target | undefined;
-  /** Whether an Ingress names the host: those without rules stand in for it. */
+  /** Whether an Ingress names the host. Only then does the default backend of an Ingress without rules apply. */
   isIngress: boolean;
 }
 
-/** How a wildcard for any number of labels is told from one for a single label here. */
+/** Prefix that distinguishes a wildcard for any number of labels from one for a single label. */
 const DEEP = '*';
 
 /**
- * Joins what all objects say. Where two say different things about one host and path, the older one is heard;
- * a default backend stands for its Ingress' hosts, or for all that Ingresses name when it has no rules.
- * @param claims of other APIs
+ * Merges the routes of all objects. For the same host and path the older object wins. A default backend applies to the
+ * hosts of its Ingress or, if that has no rules, to all hosts that Ingresses name.
+ * @param claims the routes of the Gateway API
  */
 export function planRoutes(ingresses: readonly Ingress[], claims: readonly HostClaim[] = []): RoutingTable {
   const all = [...ingresses.flatMap(claimsOf), ...claims].sort(({ age: left }, { age: right }) =>
@@ -72,14 +72,14 @@ export function planRoutes(ingresses: readonly Ingress[], claims: readonly HostC
     }
   }
   const last = hosts.get('')?.fallback;
-  // The sort keeps the order of equals: the older object's route stays first.
+  // The sort is stable, so among equal routes the older object's stays first.
   const sorted = [...hosts].map(([host, { paths, fallback, isIngress }]): [string, HostRoutes] => [
     host,
     { paths: paths.sort(moreSpecificFirst), fallback: fallback ?? (isIngress ? last : undefined) },
   ]);
   const wildcards = (mark: string) =>
     new Map(
-      sorted.filter(([host]) => host.startsWith(`${mark}.`)).map(([host, one]) => [host.slice(mark.length), one]),
+      sorted.filter(([host]) => host.startsWith(`${mark}.`)).map(([host, routes]) => [host.slice(mark.length), routes]),
     );
   return {
     exact: new Map(sorted.filter(([host]) => host !== '' && !host.startsWith('*'))),
@@ -89,7 +89,7 @@ export function planRoutes(ingresses: readonly Ingress[], claims: readonly HostC
   };
 }
 
-/** Sorts objects: the older one first, then by name. */
+/** A sort key: creation time, then namespace and name. */
 export function ageOf({ metadata }: Pick<Ingress, 'metadata'>): string {
   return `${metadata?.creationTimestamp ?? ''} ${metadata?.namespace}/${metadata?.name}`;
 }
@@ -113,12 +113,12 @@ function routeOf({ path = '', pathType, backend }: HTTPIngressPath, ingress: Ing
   return [{ path: isExact ? path : prefixOf(path), isExact, conditions: undefined, target }];
 }
 
-/** A prefix ends with an element of the path: a slash behind it says nothing. */
+/** Prefixes match whole path elements, so trailing slashes are ignored. */
 export function prefixOf(path: string): string {
   return path.replace(/\/+$/, '');
 }
 
-/** Backends that are no Services are not for this controller. */
+/** Undefined for a resource backend, which is not supported. */
 function targetOf({ service }: IngressBackend, ingress: Ingress): Target | undefined {
   const port = service?.port?.number ?? service?.port?.name;
   if (service === undefined || port === undefined) return undefined;
@@ -128,8 +128,8 @@ function targetOf({ service }: IngressBackend, ingress: Ingress): Target | undef
 }
 
 /**
- * The order of both APIs: exact before patterns before prefixes, then the longest path, then what asks for more:
- * a method, more headers, more of the query.
+ * The precedence of both APIs: exact paths, regular expressions, then prefixes; the longest first. Ties go to the match
+ * with a method, then with more headers, then with more query parameters.
  */
 function moreSpecificFirst(left: PathRoute, right: PathRoute): number {
   const [a, b] = [left.conditions, right.conditions];

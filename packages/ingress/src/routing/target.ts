@@ -1,27 +1,27 @@
-/** A port of a Service. Who answers there is looked up for each request. */
+/** A port of a Service. Its endpoints are looked up for each request. */
 export interface Backend {
   readonly namespace: string;
   readonly service: string;
   readonly port: number | string;
-  /** `namespace/name` of the Ingress that leads there, `HTTPRoute/namespace/name` of a route. */
+  /** `namespace/name` of the Ingress, or `HTTPRoute/namespace/name`, for logs and metrics. */
   readonly ingress: string;
 }
 
 export interface Share {
   readonly weight: number;
-  /** undefined: the route names something that is not there, or not for it. */
+  /** Undefined when the backendRef is invalid. Its share of requests gets 500. */
   readonly backend: Backend | undefined;
 }
 
-/** Where requests go, and what is done to them on the way. */
+/** The weighted backends of a route, and its filters. */
 export interface Target {
   readonly shares: readonly Share[];
-  /** undefined: they are passed on as they are. */
+  /** Undefined when requests are forwarded unchanged. */
   readonly handling: Handling | undefined;
 }
 
 export interface Handling {
-  /** Answers in place of a backend. */
+  /** When set, the request is answered with a redirect instead of being forwarded. */
   readonly redirect: Redirect | undefined;
   readonly path: PathChange | undefined;
   readonly requestHeaders: HeaderChanges | undefined;
@@ -29,7 +29,7 @@ export interface Handling {
   readonly limits: Limits | undefined;
 }
 
-/** What is undefined stays as it was asked for. */
+/** Undefined parts are taken from the request. */
 export interface Redirect {
   readonly status: number;
   readonly scheme: string | undefined;
@@ -37,7 +37,7 @@ export interface Redirect {
   readonly port: number | undefined;
 }
 
-/** The whole path becomes another, or so many characters at its begin. */
+/** Replaces the whole path, or its first `prefixLength` characters. */
 export interface PathChange {
   readonly replacement: string;
   readonly prefixLength: number | 'whole';
@@ -50,14 +50,14 @@ export interface HeaderChanges {
   readonly remove: readonly string[];
 }
 
-/** Until an answer has ended; Infinity: it may take as long as it takes. */
+/** Timeouts until the end of the response; Infinity for none. */
 export interface Limits {
   readonly requestMs: number;
   /** For each endpoint that is tried. */
   readonly attemptMs: number;
 }
 
-/** Who gets the next request. @param chance in [0, 1) */
+/** Chooses a backend by weight. @param chance returns a random number in [0, 1) */
 export function chooseBackend({ shares }: Target, chance: () => number): Backend | undefined {
   if (shares.length === 1) return shares[0]?.backend;
   let left = chance() * shares.reduce((sum, { weight }) => sum + weight, 0);
@@ -68,7 +68,7 @@ export function chooseBackend({ shares }: Target, chance: () => number): Backend
   return undefined;
 }
 
-/** A request's target with another path; its query stays. */
+/** Rewrites the path of a request target and keeps its query. */
 export function changePath(url: string, { replacement, prefixLength }: PathChange): string {
   const end = url.search(/[?#]/);
   const [path, query] = end < 0 ? [url, ''] : [url.slice(0, end), url.slice(end)];
@@ -76,7 +76,7 @@ export function changePath(url: string, { replacement, prefixLength }: PathChang
   return (changed.startsWith('/') ? changed : `/${changed}`) + query;
 }
 
-export interface AskedPlace {
+export interface OriginalRequest {
   readonly scheme: string;
   /** Without port. */
   readonly host: string;
@@ -84,14 +84,14 @@ export interface AskedPlace {
   readonly url: string;
 }
 
-const USUAL_PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 };
+const DEFAULT_PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 };
 
-/** Where a redirected client shall go. */
-export function locationOf(redirect: Redirect, path: PathChange | undefined, asked: AskedPlace): string {
-  const scheme = redirect.scheme ?? asked.scheme;
-  const port = redirect.port ?? (redirect.scheme === undefined ? asked.port : USUAL_PORTS[scheme]);
-  const suffix = port === undefined || port === USUAL_PORTS[scheme] ? '' : `:${port}`;
-  const url = path === undefined ? asked.url : changePath(asked.url, path);
+/** The Location header of a redirect. */
+export function locationOf(redirect: Redirect, path: PathChange | undefined, original: OriginalRequest): string {
+  const scheme = redirect.scheme ?? original.scheme;
+  const port = redirect.port ?? (redirect.scheme === undefined ? original.port : DEFAULT_PORTS[scheme]);
+  const suffix = port === undefined || port === DEFAULT_PORTS[scheme] ? '' : `:${port}`;
+  const url = path === undefined ? original.url : changePath(original.url, path);
   const safe = url.replace(/[^\x21-\x7e]/gu, (character) => encodeURIComponent(character.toWellFormed()));
-  return `${scheme}://${redirect.host ?? asked.host}${suffix}${safe}`;
+  return `${scheme}://${redirect.host ?? original.host}${suffix}${safe}`;
 }

@@ -7,40 +7,40 @@ import { formatHostPort } from '@wherry/formats';
 import type { CertificatePair } from '../tls/certificates.ts';
 import type { RequestRouter } from './request-router.ts';
 
-/** Longer than load balancers keep idle connections, so that none is closed while they send on it. */
+/** Longer than the idle timeout of common load balancers, so that no connection is closed while they send on it. */
 const KEEP_ALIVE_MS = 75_000;
-/** A request on which nothing moves for so long is given up; who talks slowly is not bothered. */
-const SILENCE_MS_MAX = 300_000;
+/** A request is aborted after this long without any traffic. A slow transfer is not limited. */
+const IDLE_MS_MAX = 300_000;
 
-export interface DoorsOptions {
+export interface ListenersOptions {
   readonly addresses: readonly string[];
-  /** 0 lets the system choose, here and below. */
+  /** With 0 the kernel chooses the port, also for HTTPS. */
   readonly httpPort: number;
   readonly httpsPort: number;
-  /** Of both doors together; more are closed at once. */
+  /** For all listeners together. Further connections are closed at once. */
   readonly connectionsMax: number;
   readonly certificateFor: (serverName: string) => SecureContext | undefined;
-  /** For clients that name no server. */
+  /** The certificate for clients without SNI. */
   readonly unnamedCertificate: () => CertificatePair | undefined;
   readonly router: RequestRouter;
   readonly clock: Clock;
   /** @default 5 minutes */
-  readonly silenceMsMax?: number;
+  readonly idleMsMax?: number;
 }
 
-interface Door {
+interface BoundServer {
   readonly address: string;
   readonly port: number;
   readonly server: Server;
 }
 
-/** The two ports that clients come to, at each address. */
-export class Doors {
-  readonly #servers: readonly Door[];
-  readonly #options: DoorsOptions;
+/** The HTTP and HTTPS listeners of each address. */
+export class Listeners {
+  readonly #servers: readonly BoundServer[];
+  readonly #options: ListenersOptions;
   readonly #connections = new Set<Socket>();
 
-  constructor(options: DoorsOptions) {
+  constructor(options: ListenersOptions) {
     this.#options = options;
     this.#servers = options.addresses.flatMap((address) => [
       { address, port: options.httpPort, server: createServer({ shouldUpgradeCallback: isUpgrade }) },
@@ -53,12 +53,12 @@ export class Doors {
     return this.#connections.size;
   }
 
-  /** The ports for HTTP and HTTPS at each address, known once it listens. */
+  /** The HTTP and HTTPS ports of each address. Valid after `listen`. */
   get ports(): readonly number[] {
     return this.#servers.map(({ server }) => (server.address() as AddressInfo).port);
   }
 
-  /** @throws when a port cannot be had */
+  /** @throws when a port cannot be bound */
   async listen(): Promise<void> {
     await Promise.all(
       this.#servers.map(
@@ -73,13 +73,13 @@ export class Doors {
     );
   }
 
-  /** Takes no new connections and ends idle ones; what is under way has `graceMs`. */
+  /** Stops accepting and closes idle connections. Requests in progress get `graceMs` to finish. */
   async close(graceMs: number): Promise<void> {
     const closed = Promise.all(
       this.#servers.map(({ server }) => new Promise<void>((done) => server.close(() => done()))),
     );
     const timer = this.#options.clock.setTimer(graceMs, () => {
-      // Also those that speak another protocol by now, which a server no longer knows.
+      // Includes upgraded connections, which the HTTP server no longer tracks.
       for (const socket of this.#connections) socket.destroy();
     });
     for (const { server } of this.#servers) server.closeIdleConnections();
@@ -97,7 +97,7 @@ export class Doors {
         else done(null, context);
       },
     });
-    // Nobody is asked about a client that names no server: it gets what the server has when it connects.
+    // SNICallback is not called without SNI, so the server's default context is refreshed on each connection.
     let shown: CertificatePair | undefined;
     server.prependListener('connection', () => {
       const current = this.#options.unnamedCertificate();
@@ -108,11 +108,11 @@ export class Doors {
   }
 
   #prepare(server: Server): void {
-    const { router, connectionsMax, silenceMsMax = SILENCE_MS_MAX } = this.#options;
+    const { router, connectionsMax, idleMsMax = IDLE_MS_MAX } = this.#options;
     server.keepAliveTimeout = KEEP_ALIVE_MS;
-    // An upload may take as long as it takes; its head may not.
+    // An upload has no time limit. The timeout for request headers still applies.
     server.requestTimeout = 0;
-    server.timeout = silenceMsMax;
+    server.timeout = idleMsMax;
     server.on('connection', (socket) => {
       this.#connections.add(socket);
       socket.once('close', () => this.#connections.delete(socket));
@@ -120,7 +120,7 @@ export class Doors {
     });
     server.on('request', (request, response) => void router.handle(request, response));
     server.on('upgrade', (request, socket: Socket, head) => {
-      // From here on both ends may be silent for as long as they like.
+      // An upgraded connection may be idle indefinitely.
       socket.setTimeout(0);
       void router.upgrade(request, socket, head);
     });
@@ -128,7 +128,7 @@ export class Doors {
   }
 }
 
-/** Some clients offer HTTP/2 with every request; who does not take that up answers as always. */
+/** Some clients offer h2c with every request. Ignoring the offer lets the request proceed as HTTP/1.1. */
 function isUpgrade({ headers }: IncomingMessage): boolean {
   return headers.upgrade?.toLowerCase() !== 'h2c';
 }

@@ -9,13 +9,13 @@ export interface RequestMetrics {
 
 export function createRequestMetrics(metrics: Metrics, connections: () => number): RequestMetrics {
   const labels = ['ingress', 'service'];
-  const requests = metrics.counter('ingress_controller_requests', 'Requests by who answered them', [
+  const requests = metrics.counter('ingress_controller_requests', 'Requests by Ingress, Service and status', [
     ...labels,
     'status',
   ]);
   const duration = metrics.histogram(
     'ingress_controller_request_duration_seconds',
-    'From the head of a request to the end of its answer',
+    'Time from the headers of a request to the end of its response',
     BUCKETS_SECONDS,
     labels,
   );

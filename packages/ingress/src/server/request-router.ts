@@ -27,75 +27,82 @@ export interface RouterOptions {
   readonly accessLog: boolean;
 }
 
-interface Asked {
+interface RoutedRequest {
   readonly target: Target | undefined;
   readonly backend: Backend | undefined;
   readonly client: ClientFacts;
   readonly startMs: number;
 }
 
-interface Refusal {
+interface LocalResponse {
   readonly status: number;
   readonly message: string;
   readonly headers?: Readonly<Record<string, string | string[]>>;
 }
 
-/** A route's limit has passed. */
-class LateError extends Error {
+/** A route's timeout has expired. */
+class RouteTimeoutError extends Error {
   override readonly name = 'LateError';
 }
 
-/** Leads each request to an endpoint of the Service that its host and path name. */
+/** Routes each request to an endpoint of the Service that matches its host and path. */
 export class RequestRouter {
   readonly #options: RouterOptions;
-  /** Whose turn it is, by Service port. */
-  readonly #turns = new WeakMap<readonly string[], number>();
+  /** The round-robin position of each list of endpoints. */
+  readonly #nextIndex = new WeakMap<readonly string[], number>();
 
   constructor(options: RouterOptions) {
     this.#options = options;
   }
 
-  /** Never rejects: what goes wrong is the client's answer. */
+  /** Never rejects: an error becomes the response. */
   async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const asked = this.#ask(request);
-    const found = this.#origins(asked, request);
+    const routed = this.#route(request);
+    const found = this.#origins(routed, request);
     if ('status' in found) {
       refuse(response, found);
-      this.#told(request, asked, found.status, undefined, undefined);
+      this.#record(request, routed, found.status, undefined, undefined);
       return;
     }
-    const message = messageOf(request, asked);
+    const message = messageOf(request, routed);
     let outcome: Outcome | undefined;
     for (const origin of found) {
-      outcome = await this.#attempt(origin, request, asked, message, response);
-      if (outcome.kind !== 'failed' || !outcome.maySendAgain || outcome.error instanceof LateError) break;
+      outcome = await this.#attempt(origin, request, routed, message, response);
+      if (outcome.kind !== 'failed' || !outcome.maySendAgain || outcome.error instanceof RouteTimeoutError) break;
     }
     if (outcome === undefined) return;
     if (outcome.kind !== 'failed') {
-      this.#told(request, asked, outcome.status, outcome.origin, outcome.kind === 'broken' ? outcome.error : undefined);
+      this.#record(
+        request,
+        routed,
+        outcome.status,
+        outcome.origin,
+        outcome.kind === 'broken' ? outcome.error : undefined,
+      );
       return;
     }
     const { error } = outcome;
-    const isLate = error instanceof LateError || ('code' in error && error.code === 'UND_ERR_HEADERS_TIMEOUT');
-    const refusal = isLate ? { status: 504, message: 'Gateway Timeout' } : { status: 502, message: 'Bad Gateway' };
+    const isTimeout =
+      error instanceof RouteTimeoutError || ('code' in error && error.code === 'UND_ERR_HEADERS_TIMEOUT');
+    const refusal = isTimeout ? { status: 504, message: 'Gateway Timeout' } : { status: 502, message: 'Bad Gateway' };
     refuse(response, refusal);
-    this.#told(request, asked, refusal.status, outcome.origin, outcome.error);
+    this.#record(request, routed, refusal.status, outcome.origin, outcome.error);
   }
 
-  /** The same for requests that want another protocol on their connection. */
+  /** Like `handle`, for Upgrade requests. */
   async upgrade(request: IncomingMessage, client: Duplex, head: Buffer): Promise<void> {
     client.on('error', () => client.destroy());
-    const asked = this.#ask(request);
-    const found = this.#origins(asked, request);
-    let refusal: Refusal = { status: 502, message: 'Bad Gateway' };
+    const routed = this.#route(request);
+    const found = this.#origins(routed, request);
+    let refusal: LocalResponse = { status: 502, message: 'Bad Gateway' };
     let failure: unknown;
     if ('status' in found) refusal = found;
     else {
-      const message = messageOf(request, asked);
+      const message = messageOf(request, routed);
       for (const origin of found) {
         try {
           const status = await forwardUpgrade(origin, request, message, client, head);
-          this.#told(request, asked, status, origin, undefined);
+          this.#record(request, routed, status, origin, undefined);
           return;
         } catch (error) {
           failure = error;
@@ -103,14 +110,14 @@ export class RequestRouter {
       }
     }
     const lines = Object.entries(refusal.headers ?? {}).flatMap(([name, value]) =>
-      [value].flat().map((one) => `${name}: ${one}\r\n`),
+      [value].flat().map((single) => `${name}: ${single}\r\n`),
     );
     lines.push('connection: close\r\n', 'content-length: 0\r\n');
     client.end(`HTTP/1.1 ${refusal.status} ${refusal.message}\r\n${lines.join('')}\r\n`);
-    this.#told(request, asked, refusal.status, undefined, failure);
+    this.#record(request, routed, refusal.status, undefined, failure);
   }
 
-  #ask(request: IncomingMessage): Asked {
+  #route(request: IncomingMessage): RoutedRequest {
     const { clock, random, table } = this.#options;
     const { socket } = request;
     const client: ClientFacts = {
@@ -125,11 +132,11 @@ export class RequestRouter {
     return { target, backend, client, startMs: clock.monotonicMs() };
   }
 
-  /** One endpoint's answer, within the limits of the route. */
+  /** Forwards the request to one endpoint, within the route's timeouts. */
   async #attempt(
     origin: string,
     request: IncomingMessage,
-    { target, startMs }: Asked,
+    { target, startMs }: RoutedRequest,
     message: Omit<Message, 'limit'>,
     response: ServerResponse,
   ): Promise<Outcome> {
@@ -139,39 +146,45 @@ export class RequestRouter {
     const { requestMs, attemptMs } = limits;
     const limitMs = Math.max(0, Math.min(attemptMs, requestMs - (clock.monotonicMs() - startMs)));
     const controller = new AbortController();
-    const late = () => controller.abort(new LateError(`not answered in ${Math.round(limitMs)} ms`));
-    const timer = limitMs === Infinity ? undefined : clock.setTimer(limitMs, late);
+    const onTimeout = () => controller.abort(new RouteTimeoutError(`not answered in ${Math.round(limitMs)} ms`));
+    const timer = limitMs === Infinity ? undefined : clock.setTimer(limitMs, onTimeout);
     const outcome = await forward(connections, origin, request, { ...message, limit: controller.signal }, response);
     timer?.cancel();
     return outcome;
   }
 
-  /** Endpoints in the order in which they are tried: each takes its turn as the first. */
-  #origins({ target, backend, client }: Asked, request: IncomingMessage): readonly string[] | Refusal {
+  /** The endpoints to try, in round-robin order, or the response to send instead. */
+  #origins({ target, backend, client }: RoutedRequest, request: IncomingMessage): readonly string[] | LocalResponse {
     if (target === undefined) return { status: 404, message: 'no Ingress or HTTPRoute matches this request' };
     const { redirect, path, responseHeaders: changes } = target.handling ?? {};
     if (redirect !== undefined) {
       const { scheme, port } = client;
-      const asked = { scheme, port, host: hostOf(client.host), url: request.url ?? '/' };
-      const location = locationOf(redirect, path, asked);
+      const original = { scheme, port, host: hostOf(client.host), url: request.url ?? '/' };
+      const location = locationOf(redirect, path, original);
       return { status: redirect.status, message: location, headers: responseHeaders({ location }, changes) };
     }
     if (backend === undefined) return { status: 500, message: 'the route of this request has no valid backend' };
     const destination = this.#options.destinationOf(backend);
     if (destination.kind === 'unavailable') return { status: 503, message: destination.why };
     const { origins } = destination;
-    const turn = this.#turns.get(origins) ?? this.#options.random.integer(origins.length);
-    this.#turns.set(origins, (turn + 1) % origins.length);
-    return [...origins.slice(turn), ...origins.slice(0, turn)].slice(0, TRIES_MAX);
+    const index = this.#nextIndex.get(origins) ?? this.#options.random.integer(origins.length);
+    this.#nextIndex.set(origins, (index + 1) % origins.length);
+    return [...origins.slice(index), ...origins.slice(0, index)].slice(0, TRIES_MAX);
   }
 
-  #told(request: IncomingMessage, asked: Asked, status: number, origin: string | undefined, error: unknown): void {
+  #record(
+    request: IncomingMessage,
+    routed: RoutedRequest,
+    status: number,
+    origin: string | undefined,
+    error: unknown,
+  ): void {
     const { clock, logger, metrics, accessLog } = this.#options;
-    const { backend, client } = asked;
-    const durationMs = clock.monotonicMs() - asked.startMs;
+    const { backend, client } = routed;
+    const durationMs = clock.monotonicMs() - routed.startMs;
     metrics.answered(backend, status, durationMs);
     if (!accessLog && error === undefined) return;
-    const facts = {
+    const fields = {
       client: client.address,
       method: request.method,
       host: client.host,
@@ -183,24 +196,27 @@ export class RequestRouter {
       endpoint: origin,
       requestId: client.requestId,
     };
-    if (error === undefined) logger.info(facts, 'request');
-    else logger.warn({ ...facts, err: error }, 'request failed');
+    if (error === undefined) logger.info(fields, 'request');
+    else logger.warn({ ...fields, err: error }, 'request failed');
   }
 }
 
-/** The request as the backend gets it. */
-function messageOf({ rawHeaders, url = '/' }: IncomingMessage, { target, client }: Asked): Omit<Message, 'limit'> {
-  const { path, requestHeaders: changes, responseHeaders: answerChanges } = target?.handling ?? {};
+/** The request as it is sent to the backend. */
+function messageOf(
+  { rawHeaders, url = '/' }: IncomingMessage,
+  { target, client }: RoutedRequest,
+): Omit<Message, 'limit'> {
+  const { path, requestHeaders: changes, responseHeaders: responseChanges } = target?.handling ?? {};
   return {
     url: path === undefined ? url : changePath(url, path),
     headers: changedHeaders(requestHeaders(rawHeaders, client), changes),
-    answerChanges,
+    responseChanges,
   };
 }
 
-function refuse(response: ServerResponse, { status, message, headers }: Refusal): void {
+function refuse(response: ServerResponse, { status, message, headers }: LocalResponse): void {
   if (response.destroyed) return;
-  // What is left of the request's body is not read, so the connection cannot be used again.
+  // The rest of the request body is not read, so the connection cannot be reused.
   response.writeHead(status, { ...headers, 'content-type': 'text/plain; charset=utf-8', connection: 'close' });
   response.end(`${status} ${message}\n`);
 }

@@ -7,13 +7,13 @@ import { WebSocket, WebSocketServer } from 'ws';
 import { openConnections } from '../forward/connections.ts';
 import type { Destination } from '../routing/endpoints.ts';
 import { planRoutes } from '../routing/routing-table.ts';
-import { Doors } from './listeners.ts';
+import { Listeners } from './listeners.ts';
 import { createRequestMetrics } from './request-metrics.ts';
 import { RequestRouter } from './request-router.ts';
 
 let backends: Server[];
 let connections: ReturnType<typeof openConnections>;
-let doors: Doors;
+let listeners: Listeners;
 let destination: Destination;
 const metrics = createMetrics();
 
@@ -54,11 +54,11 @@ beforeEach(async ({ task }) => {
     clock: systemClock,
     random: systemRandom,
     logger: silentLogger,
-    metrics: createRequestMetrics(metrics, () => doors.connections),
+    metrics: createRequestMetrics(metrics, () => listeners.connections),
     accessLog: false,
   });
   const certificateFor = () => undefined;
-  doors = new Doors({
+  listeners = new Listeners({
     addresses: ['127.0.0.1'],
     httpPort: 0,
     httpsPort: 0,
@@ -67,13 +67,13 @@ beforeEach(async ({ task }) => {
     unnamedCertificate: () => undefined,
     router,
     clock: systemClock,
-    ...(task.name.includes('silence') ? { silenceMsMax: 100 } : {}),
+    ...(task.name.includes('silence') ? { idleMsMax: 100 } : {}),
   });
-  await doors.listen();
+  await listeners.listen();
 });
 afterEach(async () => {
   await connections.destroy();
-  await doors.close(0);
+  await listeners.close(0);
   for (const server of backends) {
     server.closeAllConnections();
     server.close();
@@ -90,7 +90,13 @@ async function backend(listener: RequestListener): Promise<string> {
 
 async function ask(path: string, options: { host?: string; method?: string; body?: string; headers?: object } = {}) {
   const { host = 'a.test', method = 'GET', body, headers = {} } = options;
-  const outgoing = request({ port: doors.ports[0], host: '127.0.0.1', path, method, headers: { host, ...headers } });
+  const outgoing = request({
+    port: listeners.ports[0],
+    host: '127.0.0.1',
+    path,
+    method,
+    headers: { host, ...headers },
+  });
   outgoing.end(body);
   const [response] = (await once(outgoing, 'response')) as [IncomingMessage];
   let text = '';
@@ -180,7 +186,7 @@ describe('requests', () => {
       finish = () => void response.end('last');
     });
     destination = { kind: 'endpoints', origins: [origin] };
-    const outgoing = request({ port: doors.ports[0], host: '127.0.0.1', headers: { host: 'a.test' } }).end();
+    const outgoing = request({ port: listeners.ports[0], host: '127.0.0.1', headers: { host: 'a.test' } }).end();
     const [response] = (await once(outgoing, 'response')) as [IncomingMessage];
     expect(String((await once(response, 'data'))[0])).toBe('first');
     finish();
@@ -192,13 +198,15 @@ it('after a silence a request is given up, and a WebSocket goes on', async () =>
   const origin = await backend((incoming) => incoming.resume());
   const sockets = new WebSocketServer({ noServer: true });
   backends[0]?.on('upgrade', (incoming, socket, head) => {
-    sockets.handleUpgrade(incoming, socket, head, (joined) => joined.on('message', (data) => joined.send(data)));
+    sockets.handleUpgrade(incoming, socket, head, (mergeConditions) =>
+      mergeConditions.on('message', (data) => mergeConditions.send(data)),
+    );
   });
   destination = { kind: 'endpoints', origins: [origin] };
-  const talk = new WebSocket(`ws://127.0.0.1:${doors.ports[0]}/`, { headers: { host: 'a.test' } });
+  const talk = new WebSocket(`ws://127.0.0.1:${listeners.ports[0]}/`, { headers: { host: 'a.test' } });
   await once(talk, 'open');
   const upload = request({
-    port: doors.ports[0],
+    port: listeners.ports[0],
     host: '127.0.0.1',
     method: 'POST',
     headers: { host: 'a.test', 'content-length': 10 },
@@ -220,7 +228,7 @@ it('WebSockets are joined, and refused ones get the backend’s answer', async (
   });
   destination = { kind: 'endpoints', origins: [await closedPort(), origin] };
   const open = (path: string) =>
-    new WebSocket(`ws://127.0.0.1:${doors.ports[0]}${path}`, { headers: { host: 'a.test' } });
+    new WebSocket(`ws://127.0.0.1:${listeners.ports[0]}${path}`, { headers: { host: 'a.test' } });
   const client = open('/ws');
   await once(client, 'open');
   client.send('hi');
@@ -232,7 +240,7 @@ it('WebSockets are joined, and refused ones get the backend’s answer', async (
 
   const last = open('/ws');
   await once(last, 'open');
-  await Promise.all([once(last, 'close'), doors.close(0)]);
+  await Promise.all([once(last, 'close'), listeners.close(0)]);
 });
 
 it('a backend that stays with HTTP and breaks off breaks off for the client too', async () => {

@@ -6,13 +6,13 @@ export interface StatusPublisherOptions {
   readonly client: ApiClient;
   readonly ingresses: Informer<Ingress>;
   readonly isOurs: (ingress: Ingress) => boolean;
-  /** Where clients reach this controller. */
+  /** The addresses at which clients reach this controller. */
   readonly addresses: readonly string[];
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** Tells in each Ingress' status where it is served. */
+/** Writes this controller's addresses to the status of each Ingress that it serves. */
 export class StatusPublisher {
   readonly #options: StatusPublisherOptions;
   readonly #queue: WorkQueue;
@@ -31,7 +31,7 @@ export class StatusPublisher {
     scope.onClose(ingresses.onChange(({ key }) => this.#queue.add(key)));
   }
 
-  /** Classes have changed: other Ingresses may be ours now. */
+  /** Enqueues all Ingresses. Call it when an IngressClass has changed. */
   checkAll(): void {
     for (const { metadata } of this.#options.ingresses.list()) {
       this.#queue.add(`${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`);
@@ -42,8 +42,8 @@ export class StatusPublisher {
     const { client, ingresses, isOurs, addresses, logger } = this.#options;
     const ingress = ingresses.get(key);
     if (ingress === undefined || !this.#writes.settled(key) || !isOurs(ingress)) return undefined;
-    const told = ingress.status?.loadBalancer?.ingress ?? [];
-    if (told.map(({ ip }) => ip).join() === addresses.join()) return undefined;
+    const published = ingress.status?.loadBalancer?.ingress ?? [];
+    if (published.map(({ ip }) => ip).join() === addresses.join()) return undefined;
     const { name = '', namespace = '', resourceVersion } = ingress.metadata ?? {};
     const patch = {
       metadata: { resourceVersion },
@@ -61,11 +61,11 @@ export class StatusPublisher {
         controller: 'ingress-status',
         key,
         inputs: [{ key: `ingresses/${key}`, resourceVersion }],
-        why: `its status does not say ${addresses.join(' and ')}`,
+        why: `its status does not list ${addresses.join(' and ')}`,
         actions: [{ verb: 'update-status', key: `ingresses/${key}`, resourceVersion: version }],
       });
     } catch (error) {
-      // A conflict's change is on the way to our cache and brings us back.
+      // After a conflict, the newer object reaches the cache and enqueues the key again.
       if (!isNotFound(error) && !isConflict(error)) throw error;
     }
     return undefined;

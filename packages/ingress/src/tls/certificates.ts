@@ -3,7 +3,7 @@ import type { Ingress, Secret } from '@wherry/api';
 import type { Logger } from '@wherry/daemon';
 import { type ByHost, ofHost } from '../routing/hosts.ts';
 
-/** Which Secret has the certificate of a host. */
+/** The key of the TLS Secret for each host. */
 export type CertificateTable = ByHost<string | undefined>;
 
 /** The certificate of a Gateway's listener. */
@@ -14,7 +14,7 @@ export interface ListenerCertificate {
   readonly secret: string;
 }
 
-/** As a Secret has them, in PEM. */
+/** PEM, as in the Secret. */
 export interface CertificatePair {
   readonly cert: Buffer;
   readonly key: Buffer;
@@ -25,7 +25,10 @@ interface Usable {
   readonly pair: CertificatePair;
 }
 
-/** Entries without hosts are for the hosts of the Ingress' rules. The first that names a host has it, Ingresses before listeners. */
+/**
+ * A TLS entry without hosts applies to the hosts of its Ingress's rules. The first entry for a host wins, and Ingresses
+ * come before listeners.
+ */
 export function planCertificates(
   ingresses: readonly Ingress[],
   listeners: readonly ListenerCertificate[] = [],
@@ -51,10 +54,10 @@ export function planCertificates(
   return { exact, wildcard, deepWildcard, any: listeners.find(({ host }) => host === '')?.secret };
 }
 
-/** Secrets as what a TLS handshake needs, made when first asked for. */
+/** TLS contexts, created from Secrets on first use and cached. */
 export class Certificates {
   readonly #secretOf: (key: string) => Secret | undefined;
-  /** For clients that name no host or an unknown one, `namespace/name`. */
+  /** `namespace/name` of the Secret for clients without SNI or with an unknown host. */
   readonly #defaultSecret: string | undefined;
   readonly #logger: Logger;
   readonly #read = new WeakMap<Secret, Usable | 'invalid'>();
@@ -70,12 +73,12 @@ export class Certificates {
     return this.#usableFor(host)?.context;
   }
 
-  /** For clients that name no host; the same object for as long as it is the same certificate. */
+  /** The certificate for clients without SNI. It is the same object until the Secret changes. */
   get unnamed(): CertificatePair | undefined {
     return this.#usableFor('')?.pair;
   }
 
-  /** Whether the Secret is there and has a certificate with its key. */
+  /** Whether the Secret exists and holds a valid certificate and key. */
   has(secret: string): boolean {
     return this.#usable(secret) !== undefined;
   }

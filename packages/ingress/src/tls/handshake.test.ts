@@ -6,7 +6,7 @@ import * as x509 from '@peculiar/x509';
 import type { Secret } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterEach, expect, it } from 'vitest';
-import { Doors } from '../server/listeners.ts';
+import { Listeners } from '../server/listeners.ts';
 import type { RequestRouter } from '../server/request-router.ts';
 import { Certificates, planCertificates } from './certificates.ts';
 
@@ -22,7 +22,7 @@ async function secretFor(name: string): Promise<Secret> {
 const secrets = new Map<string, Secret>();
 const spec = { tls: [{ hosts: ['a.test'], secretName: 'a' }] };
 const router = { handle: (_: unknown, response: { end(): void }) => response.end() } as unknown as RequestRouter;
-let doors: Doors;
+let listeners: Listeners;
 
 async function serve(defaultSecret: string | undefined): Promise<void> {
   secrets.set('ns/a', await secretFor('first'));
@@ -31,19 +31,19 @@ async function serve(defaultSecret: string | undefined): Promise<void> {
   certificates.table = planCertificates([{ metadata: { namespace: 'ns' }, spec }]);
   const addresses = ['127.0.0.1'];
   const options = { addresses, httpPort: 0, httpsPort: 0, connectionsMax: 10, router, clock: systemClock };
-  doors = new Doors({
+  listeners = new Listeners({
     ...options,
     certificateFor: (name) => certificates.for(name),
     unnamedCertificate: () => certificates.unnamed,
   });
-  await doors.listen();
+  await listeners.listen();
 }
-afterEach(() => doors.close(0));
+afterEach(() => listeners.close(0));
 
 /** Whose certificate a client is shown that asks for that host; '' asks for none. */
 function shown(servername: string, agent = new Agent()): Promise<string> {
   return new Promise((resolve, reject) => {
-    const options = { host: '127.0.0.1', port: doors.ports[1], servername, agent, rejectUnauthorized: false };
+    const options = { host: '127.0.0.1', port: listeners.ports[1], servername, agent, rejectUnauthorized: false };
     const asked = request(options, (response) => {
       const { CN } = (response.socket as TLSSocket).getPeerCertificate().subject;
       response.resume().on('end', () => resolve(String(CN)));

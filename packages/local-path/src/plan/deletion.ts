@@ -3,29 +3,31 @@ import { FINALIZER } from './provisioning.ts';
 
 export type VolumePlan =
   | { readonly kind: 'none' }
-  /** The directory goes first, then the volume. */
+  /** Removes the directory, then the PersistentVolume. */
   | { readonly kind: 'delete'; readonly path: string }
-  /** Somebody deleted a volume whose data is to stay. */
-  | { readonly kind: 'let-go' };
+  /** The volume was deleted and its reclaim policy is Retain, so the data stays. */
+  | { readonly kind: 'remove-finalizer' };
 
 export interface VolumeInput {
   readonly volume: PersistentVolume;
   readonly provisioner: string;
-  /** The folder that holds all our directories, without a slash at its end. */
+  /** The parent of all volume directories, without a trailing slash. */
   readonly folder: string;
 }
 
-/** What becomes of a volume that no claim has any more. */
+/** Decides how a released volume is reclaimed. */
 export function planVolume({ volume, provisioner, folder }: VolumeInput): VolumePlan {
   const { metadata, spec, status } = volume;
   const path = spec?.local?.path ?? '';
   const isOurs = metadata?.annotations?.[PROVISIONED_BY] === provisioner && isDirectlyBelow(path, folder);
   if (!isOurs) return { kind: 'none' };
-  const isFree = status?.phase === 'Released' || status?.phase === 'Failed';
-  const isGoing = metadata.deletionTimestamp !== undefined;
-  if (!isFree) return { kind: 'none' };
+  const isReleased = status?.phase === 'Released' || status?.phase === 'Failed';
+  const isDeleted = metadata.deletionTimestamp !== undefined;
+  if (!isReleased) return { kind: 'none' };
   if (spec?.persistentVolumeReclaimPolicy === 'Delete') return { kind: 'delete', path };
-  return isGoing && metadata.finalizers?.includes(FINALIZER) === true ? { kind: 'let-go' } : { kind: 'none' };
+  return isDeleted && metadata.finalizers?.includes(FINALIZER) === true
+    ? { kind: 'remove-finalizer' }
+    : { kind: 'none' };
 }
 
 function isDirectlyBelow(path: string, folder: string): boolean {

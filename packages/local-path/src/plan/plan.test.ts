@@ -86,7 +86,7 @@ describe('the directory of a volume', () => {
     [
       'stays when a retained volume is deleted',
       volume('Released', { persistentVolumeReclaimPolicy: 'Retain' }, going),
-      'let-go',
+      'remove-finalizer',
     ],
     ['is not ours outside our folder', volume('Released', { local: { path: '/etc' } }), 'none'],
     ['is not ours further below', volume('Released', { local: { path: '/data/pvc-x/../../etc' } }), 'none'],

@@ -1,4 +1,4 @@
-// Which claims get a volume, and what it looks like.
+// Decides which claims get a volume, and builds it. Upstream: kubernetes-sigs/sig-storage-lib-external-provisioner.
 import {
   claimClass,
   compareQuantities,
@@ -11,7 +11,7 @@ import {
   type StorageClass,
 } from '@wherry/api';
 
-/** Keeps a volume until its directory is gone; the name that all external provisioners use. */
+/** Keeps a volume until its directory is removed. All external provisioners use this name. */
 export const FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
 
 export type ClaimPlan =
@@ -27,9 +27,9 @@ export interface ClaimInput {
   readonly claim: PersistentVolumeClaim;
   readonly volume: PersistentVolume | undefined;
   readonly storageClass: StorageClass | undefined;
-  /** Who we are. */
+  /** This provisioner's name. */
   readonly provisioner: string;
-  /** Whether we see the node's files. */
+  /** Whether this process shares the node's file system. */
   readonly serves: (node: string) => boolean;
 }
 
@@ -68,10 +68,10 @@ export function volumeName({ metadata }: PersistentVolumeClaim): string {
   return `pvc-${metadata?.uid ?? ''}`;
 }
 
-/** Says whose it is to whoever looks into the folder. */
+/** Includes the claim's namespace and name, so that a user can find the directory. */
 export function directoryName(claim: PersistentVolumeClaim): string {
   const { namespace = '', name = '' } = claim.metadata ?? {};
-  // File names end at 255 bytes; the volume's name alone makes it unique.
+  // A file name has at most 255 bytes. The volume's name alone keeps it unique.
   return `${volumeName(claim)}_${namespace}_${name}`.slice(0, 250);
 }
 

@@ -1,21 +1,22 @@
-// Who calls: the API server speaks for others and says so in headers; anybody else has a certificate or a token of his own.
+// Delegated authentication: request headers from the API server's front proxy, a client certificate, or a bearer token.
+// Upstream: staging/src/k8s.io/apiserver/pkg/server/options/authentication.go.
 import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import type { Access, Caller } from '@wherry/client';
 
-/** Of the ConfigMap kube-system/extension-apiserver-authentication, which every API server publishes. */
+/** The CAs from the ConfigMap kube-system/extension-apiserver-authentication, which the API server publishes. */
 export interface Authorities {
-  /** PEM: signs certificates of clients. */
+  /** The client CA, as PEM. */
   readonly clients: string;
-  /** undefined: nobody may speak for others. */
+  /** Undefined when no front proxy is configured. */
   readonly frontProxy: FrontProxy | undefined;
 }
 
 export interface FrontProxy {
-  /** PEM: signs certificates of those who may speak for others. */
+  /** The request header CA, as PEM. */
   readonly authority: string;
-  /** Common names; empty for all. */
+  /** Common names of allowed proxies; empty allows all. */
   readonly allowedNames: readonly string[];
   readonly userHeaders: readonly string[];
   readonly groupHeaders: readonly string[];
@@ -26,7 +27,7 @@ function listIn(data: Readonly<Record<string, string>>, key: string): readonly s
   return JSON.parse(data[`requestheader-${key}`] ?? '[]') as readonly string[];
 }
 
-/** @throws SyntaxError when somebody has written nonsense into the map */
+/** @throws SyntaxError when a list in the ConfigMap is not valid JSON */
 export function authoritiesIn(data: Readonly<Record<string, string>>): Authorities {
   const authority = data['requestheader-client-ca-file'];
   const frontProxy = authority && {
@@ -44,26 +45,26 @@ function asList(value: string | readonly string[] | undefined): readonly string[
   return typeof value === 'string' ? [value] : value;
 }
 
-/** The connection has checked that one of the authorities signed it; this tells which. */
+/** Whether this CA signed the certificate. TLS has only verified that one of the CAs did. */
 function isSignedBy(certificate: Buffer, authority: string): boolean {
   const signed = new X509Certificate(certificate);
-  // There are two while one is being replaced.
+  // The bundle has two CAs during a rotation.
   const signers = authority.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   return signers.some((signer) => signed.verify(new X509Certificate(signer).publicKey));
 }
 
-function spokenFor({ headersDistinct: headers }: IncomingMessage, proxy: FrontProxy): Caller | undefined {
+function userFromHeaders({ headersDistinct: headers }: IncomingMessage, proxy: FrontProxy): Caller | undefined {
   const valuesOf = (names: readonly string[]) => names.flatMap((name) => headers[name.toLowerCase()] ?? []);
   const [name] = valuesOf(proxy.userHeaders);
   if (name === undefined) return undefined;
   const extra = Object.entries(headers).flatMap(([header, values = []]) => {
-    const prefix = proxy.extraPrefixes.find((one) => header.startsWith(one));
+    const prefix = proxy.extraPrefixes.find((candidate) => header.startsWith(candidate));
     return prefix === undefined ? [] : [[decodeURIComponent(header.slice(prefix.length)), values] as const];
   });
   return { name, groups: valuesOf(proxy.groupHeaders), extra: Object.fromEntries(extra) };
 }
 
-/** @returns undefined for nobody */
+/** Authenticates a request. @returns undefined when it has no valid credentials */
 export async function callerOf(
   request: IncomingMessage,
   { frontProxy }: Authorities,
@@ -76,7 +77,7 @@ export async function callerOf(
     if (frontProxy !== undefined && isSignedBy(raw, frontProxy.authority)) {
       const { allowedNames } = frontProxy;
       const isAllowed = allowedNames.length === 0 || allowedNames.includes(name);
-      return isAllowed ? spokenFor(request, frontProxy) : undefined;
+      return isAllowed ? userFromHeaders(request, frontProxy) : undefined;
     }
     return { name, groups: [...asList(subject.O), 'system:authenticated'] };
   }

@@ -1,4 +1,4 @@
-// Answers requests that are allowed; a function of what is known.
+// Builds the responses to authorized requests from the caches. Upstream: kubernetes-sigs/metrics-server, pkg/api.
 import {
   badRequest,
   type FieldRequirement,
@@ -27,13 +27,13 @@ import {
   VERSION,
 } from './resources.ts';
 
-export interface Known {
+export interface Sources {
   readonly nodes: Informer<Node>;
   readonly pods: Informer<Pod>;
   readonly readings: Readings;
 }
 
-/** What a path below this API means. */
+/** The resource that a request path names. */
 export interface Target {
   readonly kind: Kind;
   readonly resource: 'nodes' | 'pods';
@@ -43,7 +43,7 @@ export interface Target {
 
 const root = `/apis/${GROUP}/${VERSION}/`;
 
-/** @returns undefined for a path that is nothing */
+/** @returns undefined when the path names no resource of this API */
 export function targetOf(path: string): Target | undefined {
   if (!path.startsWith(root)) return undefined;
   const parts = path.slice(root.length).split('/').map(decodeURIComponent);
@@ -61,8 +61,8 @@ export function verbOf({ name }: Target): 'get' | 'list' {
 
 type Selects = (metadata: ObjectMeta) => boolean;
 
-function metricsOf(known: Known, { resource, namespace, name }: Target, selects: Selects): readonly Metrics[] {
-  const { nodes, pods, readings } = known;
+function metricsOf(sources: Sources, { resource, namespace, name }: Target, selects: Selects): readonly Metrics[] {
+  const { nodes, pods, readings } = sources;
   if (resource === 'nodes') {
     const chosen = name === '' ? nodes.list() : [nodes.get(name)].filter((node) => node !== undefined);
     return chosen.flatMap(({ metadata = {} }) => {
@@ -101,24 +101,24 @@ function selectionOf(query: URLSearchParams): Selects {
 }
 
 function byName({ metadata: left }: Metrics, { metadata: right }: Metrics): number {
-  const [one, other] = [left, right].map(({ namespace, name }) => `${namespace ?? ''}/${name}`) as [string, string];
-  return one < other ? -1 : 1;
+  const [item, other] = [left, right].map(({ namespace, name }) => `${namespace ?? ''}/${name}`) as [string, string];
+  return item < other ? -1 : 1;
 }
 
-/** The object, list or table that a client asked for. @throws StatusError */
-export function answer(known: Known, target: Target, query: URLSearchParams, accept: string): object {
+/** The object, list or table for a request. @throws StatusError */
+export function answer(sources: Sources, target: Target, query: URLSearchParams, accept: string): object {
   const { kind, resource, namespace, name } = target;
   const watch = query.get('watch');
   if (watch !== null && watch !== '0' && watch !== 'false') {
     throw methodNotSupported({ group: GROUP, resource }, 'watch');
   }
-  const found = metricsOf(known, target, name === '' ? selectionOf(query) : () => true);
+  const found = metricsOf(sources, target, name === '' ? selectionOf(query) : () => true);
   const wantsTable = /\bas=Table\b/.test(accept);
   if (name !== '') {
-    const [one] = found;
-    const called = namespace === '' ? name : `${namespace}/${name}`;
-    if (one === undefined) throw notFound({ group: GROUP, resource: kind.toLowerCase() }, called);
-    return wantsTable ? tableOf([one]) : one;
+    const [item] = found;
+    const objectName = namespace === '' ? name : `${namespace}/${name}`;
+    if (item === undefined) throw notFound({ group: GROUP, resource: kind.toLowerCase() }, objectName);
+    return wantsTable ? tableOf([item]) : item;
   }
   const items = [...found].sort(byName);
   return wantsTable ? tableOf(items) : listOf(kind, items);

@@ -1,4 +1,4 @@
-// The API metrics.k8s.io/v1beta1: what there is, and the forms of its objects.
+// Discovery documents, objects and tables of metrics.k8s.io/v1beta1.
 import { formatQuantity, type ObjectMeta, parseQuantity, type Table, type TableColumnDefinition } from '@wherry/api';
 import { formatDuration, rfc3339 } from '@wherry/formats';
 import type { MeasuredUsage, PodUsage, Usage } from '../usage/usage.ts';
@@ -26,7 +26,7 @@ interface UsageText {
 const verbs = ['get', 'list'];
 const version = { groupVersion, version: VERSION };
 
-/** By path. */
+/** Discovery documents, by path. */
 export const documents: Readonly<Record<string, object>> = {
   '/apis': {
     kind: 'APIGroupList',
@@ -101,7 +101,7 @@ const columnDefinitions = [
 
 function total(all: readonly UsageText[], resource: keyof UsageText): string {
   const amounts = all.map((usage) => parseQuantity(usage[resource]));
-  const nano = amounts.reduce((sum, one) => sum + one.nano, 0n);
+  const nano = amounts.reduce((sum, item) => sum + item.nano, 0n);
   return formatQuantity({ nano, format: amounts[0]?.format ?? 'decimalSI' });
 }
 
@@ -112,7 +112,7 @@ export function tableOf(items: readonly Metrics[]): Table {
     metadata: {},
     columnDefinitions,
     rows: items.map(({ metadata, usage, containers = [], window }) => {
-      const all = usage === undefined ? containers.map((one) => one.usage) : [usage];
+      const all = usage === undefined ? containers.map((item) => item.usage) : [usage];
       const object = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
       return { cells: [metadata.name, total(all, 'cpu'), total(all, 'memory'), window], object };
     }),

@@ -52,7 +52,7 @@ beforeAll(async () => {
     tls: await clients.issue('CN=metrics-server'),
     authorities: { clients: clients.cert, frontProxy: undefined },
     access,
-    known: { nodes, pods, readings },
+    sources: { nodes, pods, readings },
     health: new Health(),
     metrics: createMetrics(),
     logger: silentLogger,

@@ -1,4 +1,4 @@
-// The door: HTTPS, who calls, whether he may, and the answer.
+// The HTTPS server: authenticates, authorizes and answers each request.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
@@ -7,7 +7,7 @@ import type { Access, Wanted } from '@wherry/client';
 import type { Health, Logger, Metrics } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { type Authorities, callerOf } from '../access/delegated-auth.ts';
-import { answer, documentAt, type Known, type Target, targetOf, verbOf } from './handler.ts';
+import { answer, documentAt, type Sources, type Target, targetOf, verbOf } from './handler.ts';
 import { GROUP, VERSION } from './resources.ts';
 
 export interface MetricsServerOptions {
@@ -17,7 +17,7 @@ export interface MetricsServerOptions {
   readonly tls: { readonly cert: string; readonly key: string };
   readonly authorities: Authorities;
   readonly access: Access;
-  readonly known: Known;
+  readonly sources: Sources;
   readonly health: Health;
   readonly metrics: Metrics;
   readonly logger: Logger;
@@ -43,7 +43,7 @@ export class MetricsServer {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Believes others from the next connection on. */
+  /** Replaces the trusted CAs for new connections. */
   trust(authorities: Authorities): void {
     this.#authorities = authorities;
     this.#server.setSecureContext(this.#secureContext());
@@ -72,7 +72,7 @@ export class MetricsServer {
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { health, metrics, known } = this.#options;
+    const { health, metrics, sources } = this.#options;
     const { pathname, searchParams } = new URL(request.url ?? '/', 'https://metrics-server');
     const healthy = await health.answer(pathname, searchParams.has('verbose'));
     if (healthy !== undefined) {
@@ -86,7 +86,7 @@ export class MetricsServer {
       response.writeHead(200, { 'content-type': metrics.registry.contentType }).end(text);
       return;
     }
-    const found = target && answer(known, target, searchParams, request.headers.accept ?? '');
+    const found = target && answer(sources, target, searchParams, request.headers.accept ?? '');
     const body = found ?? documentAt(pathname);
     if (body === undefined) response.writeHead(404, { 'content-type': 'text/plain' }).end('404 page not found\n');
     else json(response, 200, body);
@@ -99,26 +99,26 @@ export class MetricsServer {
     if (caller === undefined) throw unauthorized();
     const verb =
       target === undefined || request.method !== 'GET' ? (request.method ?? 'get').toLowerCase() : verbOf(target);
-    const permission = await access.permit(caller, wantedBy(path, target, verb));
+    const permission = await access.permit(caller, attributesOf(path, target, verb));
     if (permission.allowed) return;
-    const what =
+    const denial =
       target === undefined
         ? `User ${JSON.stringify(caller.name)} cannot ${verb} path ${JSON.stringify(path)}`
         : `User ${JSON.stringify(caller.name)} cannot ${verb} resource "${target.resource}" in API group "${GROUP}"`;
     const about = target && { group: GROUP, resource: target.resource };
-    throw forbidden(about, target?.name ?? '', permission.reason === '' ? what : `${what}: ${permission.reason}`);
+    throw forbidden(about, target?.name ?? '', permission.reason === '' ? denial : `${denial}: ${permission.reason}`);
   }
 
   #fail(response: ServerResponse, error: unknown): void {
-    const known: StatusError | undefined = statusErrorOf(error);
-    if (known === undefined) this.#options.logger.error({ err: error }, 'a request failed');
-    const told = known ?? internalError(error instanceof Error ? error.message : String(error));
+    const statusError: StatusError | undefined = statusErrorOf(error);
+    if (statusError === undefined) this.#options.logger.error({ err: error }, 'a request failed');
+    const failure = statusError ?? internalError(error instanceof Error ? error.message : String(error));
     if (response.headersSent) response.destroy();
-    else json(response, told.code, told.status);
+    else json(response, failure.code, failure.status);
   }
 }
 
-function wantedBy(path: string, target: Target | undefined, verb: string): Wanted {
+function attributesOf(path: string, target: Target | undefined, verb: string): Wanted {
   if (target === undefined) return { nonResourceAttributes: { path, verb } };
   const { resource, namespace, name } = target;
   return { resourceAttributes: { group: GROUP, version: VERSION, resource, namespace, name, verb } };

@@ -1,4 +1,4 @@
-// Asks kubelets for their figures.
+// The client for the kubelets' /metrics/resource.
 import { Agent, request } from 'node:https';
 import { createSecureContext } from 'node:tls';
 import { kubeletAddressOf, type Node } from '@wherry/api';
@@ -8,7 +8,7 @@ export interface KubeletCredentials {
   readonly cert: string | undefined;
   readonly key: string | undefined;
   readonly token: string | undefined;
-  /** PEM; undefined: certificates of kubelets are not checked. */
+  /** PEM. When undefined, the kubelets' certificates are not verified. */
   readonly authority: string | undefined;
 }
 
@@ -20,11 +20,11 @@ export interface KubeletsOptions {
   readonly clock: Clock;
 }
 
-/** 110 pods take 60 KB. */
+/** A node with 110 pods sends about 60 KB. */
 const bodyBytesMax = 16 << 20;
 /**
- * What is remembered of a connection makes the next one to that node cheap. With fewer than there are nodes, each is forgotten before
- * its node's turn comes again; upstream's clusters have 5,000 at most.
+ * Cached TLS sessions, which make the next handshake with a node cheap. With fewer entries than nodes, each would be
+ * evicted before its next use. Kubernetes supports 5,000 nodes.
  */
 const sessionsMax = 5_000;
 
@@ -37,13 +37,13 @@ export class Kubelets {
     const { cert, key, authority } = options.credentials;
     this.#agent = new Agent({
       maxCachedSessions: sessionsMax,
-      // Made once: else keys and authority would be read anew for each connection.
+      // Created once; otherwise the key and CA would be parsed for each connection.
       secureContext: createSecureContext({ cert, key, ca: authority }),
       rejectUnauthorized: authority !== undefined,
     });
   }
 
-  /** @throws when the node has no address, does not answer in time, or refuses */
+  /** @throws when the node has no address, times out, or responds with an error */
   resourceMetrics(node: Node, signal: AbortSignal): Promise<string> {
     const { addressTypes, timeoutMs, clock, credentials } = this.#options;
     const address = kubeletAddressOf(node, addressTypes);

@@ -1,4 +1,4 @@
-// Reads all nodes again and again.
+// Scrapes all nodes periodically. Upstream: kubernetes-sigs/metrics-server, pkg/scraper.
 import type { Node } from '@wherry/api';
 import type { Informer } from '@wherry/client';
 import { type Clock, type Logger, type Metrics, pause } from '@wherry/daemon';
@@ -15,16 +15,16 @@ export interface ScraperOptions {
   readonly metrics: Metrics;
 }
 
-/** Nodes read at one time. */
-const atOnceMax = 16;
-/** A rate needs two readings: the second of a new node is not waited for until the next round. */
+/** Concurrent scrapes. */
+const concurrencyMax = 16;
+/** A CPU rate needs two readings, so a new node is scraped again after this delay instead of in the next round. */
 const secondReadingMs = 1_000;
 
 export class Scraper {
   readonly #options: ScraperOptions;
   readonly #requests: ReturnType<Metrics['counter']>;
-  /** Nodes whose silence has been told. */
-  readonly #silent = new Set<string>();
+  /** Nodes whose last scrape failed. The failure is logged once. */
+  readonly #failing = new Set<string>();
   #rounds = 0;
 
   constructor(options: ScraperOptions) {
@@ -36,7 +36,7 @@ export class Scraper {
     );
   }
 
-  /** All nodes have been asked once. */
+  /** Whether the first round has finished. */
   get isReady(): boolean {
     return this.#rounds > 0;
   }
@@ -55,7 +55,7 @@ export class Scraper {
         await this.#readAll(all, signal);
         const names = new Set(all.map(({ metadata }) => metadata?.name ?? ''));
         readings.keepOnly(names, clock.now());
-        for (const name of this.#silent) if (!names.has(name)) this.#silent.delete(name);
+        for (const name of this.#failing) if (!names.has(name)) this.#failing.delete(name);
         this.#rounds++;
       }
       const nextMs = all.some(this.#isNew) ? Math.min(startedMs + secondReadingMs, roundMs) : roundMs;
@@ -63,10 +63,10 @@ export class Scraper {
     }
   }
 
-  /** Read once, which makes no rate yet. */
+  /** Whether the node still lacks the second reading for a rate. */
   readonly #isNew = ({ metadata }: Node): boolean => {
     const name = metadata?.name ?? '';
-    return !this.#options.readings.hasRates(name) && !this.#silent.has(name);
+    return !this.#options.readings.hasRates(name) && !this.#failing.has(name);
   };
 
   async #readAll(wanted: readonly Node[], signal: AbortSignal): Promise<void> {
@@ -75,7 +75,7 @@ export class Scraper {
       for (let node = left.pop(); node !== undefined && !signal.aborted; node = left.pop())
         await this.#read(node, signal);
     };
-    await Promise.all(Array.from({ length: atOnceMax }, work));
+    await Promise.all(Array.from({ length: concurrencyMax }, work));
   }
 
   async #read(node: Node, signal: AbortSignal): Promise<void> {
@@ -84,12 +84,12 @@ export class Scraper {
     try {
       readings.add(name, parsePoints(await read(node, signal), clock.now()), clock.now());
       this.#requests.inc({ success: 'true' });
-      if (this.#silent.delete(name)) logger.info({ node: name }, 'the node answers again');
+      if (this.#failing.delete(name)) logger.info({ node: name }, 'the node can be scraped again');
     } catch (error) {
       if (signal.aborted) return;
       this.#requests.inc({ success: 'false' });
-      if (!this.#silent.has(name)) logger.warn({ err: error, node: name }, 'cannot read what the node uses');
-      this.#silent.add(name);
+      if (!this.#failing.has(name)) logger.warn({ err: error, node: name }, 'cannot scrape the node');
+      this.#failing.add(name);
     }
   }
 }

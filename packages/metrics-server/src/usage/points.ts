@@ -1,15 +1,15 @@
-// What a kubelet's /metrics/resource says, as numbers.
+// Parses the Prometheus text of a kubelet's /metrics/resource.
 
-/** One reading of counters and gauges. */
+/** One reading of a node's or container's CPU counter and memory gauge. */
 export interface Point {
   readonly atMs: number;
-  /** undefined for nodes, whose counters have no beginning that matters. */
+  /** Undefined for a node. */
   readonly startedAtMs: number | undefined;
   readonly cpuSeconds: number;
   readonly memoryBytes: number;
 }
 
-/** By name of the container; none that lacks a figure. */
+/** By container name. Containers with an incomplete reading are left out. */
 export type PodPoints = ReadonlyMap<string, Point>;
 
 export interface NodePoints {
@@ -28,29 +28,29 @@ interface Draft {
 const line = /^([a-z_]+)(?:\{(.*)\})? (\S+)(?: (\d+))?$/;
 const label = /([a-z_]+)="((?:[^"\\]|\\.)*)"/g;
 
-function isWhole(draft: Draft): draft is Draft & Omit<Point, 'startedAtMs'> {
+function isComplete(draft: Draft): draft is Draft & Omit<Point, 'startedAtMs'> {
   return draft.atMs !== undefined && draft.cpuSeconds !== undefined && draft.memoryBytes !== undefined;
 }
 
 function pointOf(draft: Draft): readonly Point[] {
-  if (!isWhole(draft)) return [];
+  if (!isComplete(draft)) return [];
   const { atMs, cpuSeconds, memoryBytes, startedAtMs } = draft;
   return [{ atMs, cpuSeconds, memoryBytes, startedAtMs }];
 }
 
-/** Takes a figure in; other series than these are nobody's business here. */
+/** Stores a sample in the draft. Other series are ignored. */
 function take(draft: Draft, series: string, value: number, atMs: number): void {
   if (series === 'cpu_usage_seconds_total') Object.assign(draft, { cpuSeconds: value, atMs });
   else if (series === 'memory_working_set_bytes') draft.memoryBytes = value;
   else if (series === 'start_time_seconds') draft.startedAtMs = value * 1000;
 }
 
-/** @param nowMs when figures without a time of their own were measured */
+/** @param nowMs the time of samples that have no timestamp */
 export function parsePoints(text: string, nowMs: number): NodePoints {
   const node: Draft = {};
   const pods = new Map<string, Map<string, Draft>>();
-  for (const one of text.split('\n')) {
-    const found = one.startsWith('#') ? null : line.exec(one);
+  for (const row of text.split('\n')) {
+    const found = row.startsWith('#') ? null : line.exec(row);
     if (found === null) continue;
     const [, name = '', labels = '', value = '', time] = found;
     const atMs = time === undefined ? nowMs : Number(time);

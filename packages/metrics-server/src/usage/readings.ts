@@ -1,4 +1,4 @@
-// The last two readings of each node: all that is ever kept.
+// Stores the last two readings of each node. Upstream: kubernetes-sigs/metrics-server, pkg/storage.
 import type { NodePoints } from './points.ts';
 import { type MeasuredUsage, type PodUsage, podUsage, usageBetween } from './usage.ts';
 
@@ -8,7 +8,7 @@ interface Reading {
   readonly takenAtMs: number;
 }
 
-/** Rounds after which a silent node's figures count no more. */
+/** A node's readings expire after this many rounds without a successful scrape. */
 const roundsMax = 3;
 
 export class Readings {
@@ -19,14 +19,14 @@ export class Readings {
     this.#resolutionMs = resolutionMs;
   }
 
-  /** How many nodes can be told about. */
+  /** The number of nodes with readings. */
   get size(): number {
     return this.#byNode.size;
   }
 
   add(node: string, last: NodePoints, takenAtMs: number): void {
     const known = this.#byNode.get(node);
-    // A reading that says the same again would make every rate zero.
+    // A repeated reading must not replace the previous one, or the window would be empty.
     const isNew = last.node === undefined || last.node.atMs !== known?.last.node?.atMs;
     this.#byNode.set(node, { last, before: isNew ? known?.last : known?.before, takenAtMs });
   }
@@ -35,11 +35,11 @@ export class Readings {
     return this.#byNode.get(node)?.before !== undefined;
   }
 
-  /** Drops nodes that are gone, and those that have been silent for long. */
+  /** Drops the readings of deleted nodes, and expired ones. */
   keepOnly(nodes: ReadonlySet<string>, nowMs: number): void {
     for (const [name, { takenAtMs }] of this.#byNode) {
-      const isSilent = nowMs - takenAtMs > roundsMax * this.#resolutionMs;
-      if (isSilent || !nodes.has(name)) this.#byNode.delete(name);
+      const isExpired = nowMs - takenAtMs > roundsMax * this.#resolutionMs;
+      if (isExpired || !nodes.has(name)) this.#byNode.delete(name);
     }
   }
 

@@ -1,4 +1,4 @@
-// How much is used now, from two readings.
+// Computes the current usage from two readings.
 import type { PodPoints, Point } from './points.ts';
 
 export interface Usage {
@@ -8,7 +8,7 @@ export interface Usage {
 
 export interface MeasuredUsage extends Usage {
   readonly atMs: number;
-  /** What the CPU figure is an average of. */
+  /** The interval over which the CPU usage is averaged. */
   readonly windowMs: number;
 }
 
@@ -18,10 +18,10 @@ export interface PodUsage {
   readonly containers: readonly (Usage & { readonly name: string })[];
 }
 
-/** Younger containers have only begun; an average of their first moments would be no measure (upstream's). */
+/** As upstream, a younger container has no usage yet, because its average would only show its start-up. */
 const ageMsMin = 10_000;
 
-/** @returns undefined when the two do not belong together */
+/** @returns undefined when the container restarted or the counter was reset in between */
 export function usageBetween(before: Point, last: Point): MeasuredUsage | undefined {
   const windowMs = last.atMs - before.atMs;
   const isRestarted = (last.startedAtMs ?? 0) > (before.startedAtMs ?? 0);
@@ -30,7 +30,7 @@ export function usageBetween(before: Point, last: Point): MeasuredUsage | undefi
   return { atMs: last.atMs, windowMs, cpuNanoCores, memoryBytes: last.memoryBytes };
 }
 
-/** A container that began between two readings has its start for the first. */
+/** For a container that started between two scrapes, its start time counts as a reading of zero. */
 function sinceStart(last: Point, resolutionMs: number): MeasuredUsage | undefined {
   const { startedAtMs, atMs } = last;
   if (startedAtMs === undefined || atMs - startedAtMs < ageMsMin || atMs - startedAtMs > resolutionMs + ageMsMin) {
@@ -39,7 +39,7 @@ function sinceStart(last: Point, resolutionMs: number): MeasuredUsage | undefine
   return usageBetween({ atMs: startedAtMs, startedAtMs, cpuSeconds: 0, memoryBytes: 0 }, last);
 }
 
-/** @returns undefined while one of its containers cannot be told: half a pod would mislead an autoscaler */
+/** @returns undefined unless all containers have a usage, since a partial sum would mislead an autoscaler */
 export function podUsage(before: PodPoints | undefined, last: PodPoints, resolutionMs: number): PodUsage | undefined {
   const containers: (MeasuredUsage & { readonly name: string })[] = [];
   for (const [name, point] of last) {
@@ -48,7 +48,7 @@ export function podUsage(before: PodPoints | undefined, last: PodPoints, resolut
     if (usage === undefined) return undefined;
     containers.push({ name, ...usage });
   }
-  // The oldest reading of its containers is the pod's.
+  // The pod's timestamp and window are those of its oldest container reading.
   const oldest = containers.toSorted((left, right) => left.atMs - right.atMs)[0];
   if (oldest === undefined) return undefined;
   return {

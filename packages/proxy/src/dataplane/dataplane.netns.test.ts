@@ -159,7 +159,7 @@ function casesOf(family: IpFamily): readonly Case[] {
       userspaceAnswers: ['ECONNREFUSED'],
     },
     {
-      name: 'source ranges leave other doors open',
+      name: 'source ranges do not restrict other frontends',
       rule: rule(to('pod2'), { loadBalancerIps: [balancerIp], sourceRanges: [onlyPod1] }),
       from: 'outside',
       host: node,

@@ -1,11 +1,12 @@
+// Upstream: pkg/proxy/conntrack/cleanup.go, CleanStaleEntries.
 import type { Clock, Logger, RunCommand, Timer } from '@wherry/daemon';
 import { familyOf, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { parseFlows, staleFlows } from '../plan/flows.ts';
 import type { ServiceRule } from '../plan/service-rules.ts';
 
-/** One look serves all changes of this time, and comes before a client repeats its SYN, after a second. */
+/** One sweep covers all changes within this delay, and runs before a client retransmits its SYN after one second. */
 const TCP_DELAY_MS = 500;
-/** Connections that were answered outlast their endpoint's removal. */
+/** Established TCP connections outlive the removal of their endpoint, so only those in SYN_SENT are swept. */
 const selectors = { udp: ['-p', 'udp'], tcp: ['-p', 'tcp', '--state', 'SYN_SENT'] } as const;
 
 interface FlowSweeperOptions {
@@ -15,25 +16,25 @@ interface FlowSweeperOptions {
   readonly logger: Logger;
 }
 
-/** Makes the kernel forget translations that the rules would no longer make. */
+/** Deletes conntrack entries whose DNAT the current rules would no longer make. */
 export class FlowSweeper {
-  /** Why the last look failed. */
+  /** Why the last sweep failed. */
   problem: string | undefined;
   readonly #options: FlowSweeperOptions;
   readonly #rules: ReadonlyMap<string, ServiceRule>;
   readonly #tcpDue = new Set<IpFamily>();
-  /** Stays until its sweep has ended: one at a time. */
+  /** Set until its sweep has ended, so that TCP sweeps never overlap. */
   #tcpTimer: Timer | undefined;
 
-  /** @param rules those in force, as they change */
+  /** @param rules the programmed rules; the caller keeps the map current */
   constructor(options: FlowSweeperOptions, rules: ReadonlyMap<string, ServiceRule>) {
     this.#options = options;
     this.#rules = rules;
   }
 
   /**
-   * To be called once the rules are in force, so that no packet can set up the same flow again. Never rejects.
-   * @param removed rules that are gone or replaced, without endpoints
+   * Call this after the rules are programmed, so that no packet can recreate a deleted entry. Never rejects.
+   * @param removed rules that were removed or replaced, with their endpoints taken out
    */
   async after(changed: readonly ServiceRule[], removed: readonly ServiceRule[] = []): Promise<void> {
     const familiesWith = (wanted: string) =>
@@ -48,7 +49,7 @@ export class FlowSweeper {
     this.#tcpTimer?.cancel();
   }
 
-  /** Flows of a Service that is gone are left: they have nowhere better to go. */
+  /** TCP entries of a deleted Service are kept, since there is no other endpoint for them. */
   #sweepTcpSoon(): void {
     if (this.#tcpDue.size === 0) return;
     const sweep = async (): Promise<void> => {
@@ -67,18 +68,18 @@ export class FlowSweeper {
       if (code !== 0) throw new Error(`conntrack -L: ${stderr.trim()}`);
       this.problem = undefined;
       if (stdout === '') return;
-      // Removed ones first: another service may have taken their address over.
+      // Removed rules go first, because another Service may have taken over their address.
       const rules = [...removed, ...this.#rules.values()].filter((rule) => rule.protocol === protocol);
       for (const flow of staleFlows(parseFlows(stdout), rules, localAddresses())) {
         const original = ['--orig-dst', flow.address, '--orig-port-dst', `${flow.port}`];
         const reply = ['--reply-src', flow.answeredBy.ip, '--reply-port-src', `${flow.answeredBy.port}`];
         await run(['conntrack', '-D', ...selector, ...original, ...reply]);
-        logger.info({ protocol, flow }, 'made the kernel forget stale flows');
+        logger.info({ protocol, flow }, 'deleted stale conntrack entries');
       }
     } catch (error) {
-      // Rules are in force; only clients that keep or reuse a port suffer, so this is no reason to try them again.
+      // The rules are programmed, so they are not retried. Only clients that keep or reuse a source port are affected.
       const problem = error instanceof Error ? error.message : String(error);
-      if (problem !== this.problem) logger.warn({ err: error }, 'cannot look for stale flows');
+      if (problem !== this.problem) logger.warn({ err: error }, 'cannot list conntrack entries');
       this.problem = problem;
     }
   }

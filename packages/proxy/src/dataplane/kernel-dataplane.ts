@@ -8,7 +8,7 @@ import type { Dataplane, Unserved } from './dataplane.ts';
 import { FlowSweeper } from './flow-sweeper.ts';
 
 export interface KernelDataplaneOptions {
-  /** Read whenever all rules are made anew. */
+  /** Read again at each resync. */
   readonly ranges: Ranges;
   readonly run: RunCommand;
   readonly localAddresses: () => ReadonlySet<string>;
@@ -16,10 +16,10 @@ export interface KernelDataplaneOptions {
   readonly logger: Logger;
 }
 
-/** Rules in the kernel, by nftables or by iptables. It is given only families that the node has. */
+/** Programs rules with nftables or iptables. It receives only rules of address families that the node has. */
 export interface KernelRules {
   readonly mode: 'nftables' | 'iptables';
-  /** Replaces everything. @param families in use, by one of the rules or by a ServiceCIDR */
+  /** Replaces all rules. @param families those that a rule or a ServiceCIDR uses */
   resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void>;
   apply(changes: readonly RuleChange[]): Promise<void>;
   isIntact(): Promise<boolean>;
@@ -27,16 +27,16 @@ export interface KernelRules {
   cleanUp(): Promise<void>;
 }
 
-/** What the data planes in the kernel share: the node's address families, and the connection table. */
+/** The part that nftables and iptables modes share: filtering by the node's address families, and conntrack cleanup. */
 export class KernelDataplane implements Dataplane {
   readonly mode: KernelRules['mode'];
   readonly #kernel: KernelRules;
   readonly #options: KernelDataplaneOptions;
   readonly #rules = new Map<string, ServiceRule>();
-  /** Of this node, when all rules were last made. */
+  /** The node's address families at the last resync. */
   #families = familiesOf([]);
-  /** Those that rules have and the node has not. */
-  readonly #foreign = new Set<IpFamily>();
+  /** Families that Services use and the node lacks. */
+  readonly #missingFamilies = new Set<IpFamily>();
   readonly #sweeper: FlowSweeper;
 
   constructor(kernel: KernelRules, options: KernelDataplaneOptions) {
@@ -49,7 +49,7 @@ export class KernelDataplane implements Dataplane {
   async resync(rules: readonly ServiceRule[]): Promise<void> {
     const { ranges, localAddresses } = this.#options;
     this.#families = familiesOf(localAddresses());
-    this.#foreign.clear();
+    this.#missingFamilies.clear();
     this.#rules.clear();
     const served = rules.filter(({ clusterIp }) => this.#serves(familyOf(clusterIp)));
     for (const rule of served) this.#rules.set(rule.key, rule);
@@ -76,12 +76,12 @@ export class KernelDataplane implements Dataplane {
   }
 
   unserved(): readonly Unserved[] {
-    const foreign = [...this.#foreign].map((family) => ({
+    const missing = [...this.#missingFamilies].map((family) => ({
       key: `services of ${family}`,
       why: 'this node has no such address',
     }));
     const flows = this.#sweeper.problem;
-    return flows === undefined ? foreign : [...foreign, { key: 'stale flows', why: flows }];
+    return flows === undefined ? missing : [...missing, { key: 'stale flows', why: flows }];
   }
 
   async close(): Promise<void> {
@@ -94,7 +94,7 @@ export class KernelDataplane implements Dataplane {
   }
 
   #serves(family: IpFamily): boolean {
-    if (!this.#families.has(family)) this.#foreign.add(family);
+    if (!this.#families.has(family)) this.#missingFamilies.add(family);
     return this.#families.has(family);
   }
 }
@@ -103,9 +103,9 @@ function ruleOf(change: RuleChange): ServiceRule {
   return change.kind === 'remove' ? change.previous : change.rule;
 }
 
-/** Also those that were replaced: the new rule may lack one of their addresses or ports. */
+/** Includes replaced rules, because the new rule may lack one of their addresses or ports. */
 function removedRules(changes: readonly RuleChange[]): readonly ServiceRule[] {
-  const nothing = { kind: 'reject' } as const;
-  const empty = { internal: nothing, external: nothing, shortcut: nothing, serving: [] };
+  const reject = { kind: 'reject' } as const;
+  const empty = { internal: reject, external: reject, shortcut: reject, serving: [] };
   return changes.flatMap((change) => (change.kind === 'add' ? [] : [{ ...change.previous, ...empty }]));
 }

@@ -11,9 +11,9 @@ import { familiesOf } from '../plan/addresses.ts';
 export type DataplaneOptions = KernelDataplaneOptions & UserspaceDataplaneOptions;
 
 /**
- * The data plane that was asked for, or with `auto` the first that works here: nftables, iptables, userspace. Removes
- * what an earlier run left in another mode.
- * @throws when a mode that was asked for by name cannot work; no rule is changed then
+ * Creates the requested data plane. `auto` takes the first of nftables, iptables and userspace that works on this
+ * machine. Rules that an earlier run left in another mode are removed.
+ * @throws when an explicitly requested mode cannot work; no rule is changed then
  */
 export async function chooseDataplane(wanted: ProxyMode | 'auto', options: DataplaneOptions): Promise<Dataplane> {
   const { run, logger } = options;
@@ -29,14 +29,14 @@ export async function chooseDataplane(wanted: ProxyMode | 'auto', options: Datap
 interface Choice {
   readonly dataplane: Dataplane;
   readonly iptables?: IptablesVariant;
-  /** Why not the better ones. */
+  /** Why each preferred mode was rejected. */
   readonly passedOver: readonly string[];
 }
 
 async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Promise<Choice> {
   const { run, ranges, localAddresses } = options;
-  const [ofPods, ofNode] = [familiesOf(ranges.clusterCidrs), familiesOf(localAddresses())];
-  const common = IP_FAMILIES.filter((family) => ofPods.has(family) && ofNode.has(family));
+  const [podFamilies, nodeFamilies] = [familiesOf(ranges.clusterCidrs), familiesOf(localAddresses())];
+  const common = IP_FAMILIES.filter((family) => podFamilies.has(family) && nodeFamilies.has(family));
   const families = common.length > 0 ? common : (['IPv4'] as const);
   const passedOver: string[] = [];
   if (wanted === 'auto' || wanted === 'nftables') {
@@ -61,7 +61,9 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
   throw new Error(`Cannot use --proxy-mode=${wanted}: ${passedOver.join()}. --proxy-mode=auto chooses one that works`);
 }
 
-/** Removes the rules and addresses of all modes but the one in use. @returns what failed; the rest is done all the same */
+/**
+ * Removes the rules and addresses of all modes except the one in use. @returns the errors; one does not stop the others
+ */
 export async function removeRules(run: RunCommand, inUse?: ProxyMode, iptables?: IptablesVariant): Promise<Error[]> {
   const outcomes = await Promise.allSettled([
     inUse === 'nftables' || removeNftablesRules(run),

@@ -6,7 +6,7 @@ interface Range {
   readonly last: bigint;
 }
 
-/** The addresses of a block without its exceptions, as elements of an interval set. */
+/** A CIDR minus its exceptions, as elements of an nftables interval set. */
 export function blockElements(cidr: string, except: readonly string[] = []): readonly string[] {
   const family = familyOf(cidr);
   const block = rangeOf(cidr);
@@ -20,7 +20,7 @@ export function blockElements(cidr: string, except: readonly string[] = []): rea
     .map(({ first, last }) => [...new Set([first, last])].map((value) => formatIpNumber(family, value)).join('-'));
 }
 
-/** @param address in its usual form */
+/** Whether an ipBlock contains the address. @param address in canonical form */
 export function blockContains(address: string, cidr: string, except: readonly string[] = []): boolean {
   if (familyOf(address) !== familyOf(cidr)) return false;
   const range = rangeOf(cidr);

@@ -1,24 +1,24 @@
-// Addresses as commands for nft may hold them. The API takes octets with leading zeros for decimal numbers; nft reads them
-// as octal ones or refuses the whole transaction, and with it the changes of all services.
+// Canonical addresses for nft commands. The API reads octets with leading zeros as decimal. nft reads them as octal or
+// rejects the whole transaction, which holds the changes of all Services.
 import { bitsOf, familyOf, formatIp, type IpFamily, parseIp, unmapIp } from '@wherry/formats';
 
-/** Those a node speaks that has these addresses: loopback has one of each that is not switched off. */
+/** The families of these addresses. A node's loopback interface has an address of each enabled family. */
 export function familiesOf(addresses: Iterable<string>): ReadonlySet<IpFamily> {
   return new Set([...addresses].map(familyOf));
 }
 
-/** An address in its usual form; undefined for one of the other family, and for anything else. */
+/** The canonical form of an address; undefined when the text is not an address of this family. */
 export function addressOf(family: IpFamily, text: string): string | undefined {
   const bytes = parseIp(text);
-  const usual = bytes && formatIp(unmapIp(bytes));
-  return usual !== undefined && familyOf(usual) === family ? usual : undefined;
+  const canonical = bytes && formatIp(unmapIp(bytes));
+  return canonical !== undefined && familyOf(canonical) === family ? canonical : undefined;
 }
 
-/** The same for a range such as `10.0.0.0/8`. */
+/** The canonical form of a CIDR; undefined when the text is not a CIDR of this family. */
 export function cidrOf(family: IpFamily, text: string): string | undefined {
   const [, start = '', prefix = ''] = /^([^/]+)\/(\d+)$/.exec(text) ?? [];
-  const usual = addressOf(family, start);
-  return usual !== undefined && Number(prefix) <= bitsOf(family) ? `${usual}/${Number(prefix)}` : undefined;
+  const canonical = addressOf(family, start);
+  return canonical !== undefined && Number(prefix) <= bitsOf(family) ? `${canonical}/${Number(prefix)}` : undefined;
 }
 
 export function addressesOf(family: IpFamily, texts: readonly string[]): readonly string[] {

@@ -1,54 +1,63 @@
 import { fnv1a64 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { type Endpoint, endpointKey, placeEndpoints } from './endpoints.ts';
-import { NFT_WORDS, type NftWords } from './nft-syntax.ts';
+import { NFT_SYNTAX, type NftSyntax } from './nft-syntax.ts';
 import type { ServiceRule, Target } from './service-rules.ts';
 import {
-  type DoorKind,
   endpointMap,
+  type FrontendKind,
   SHORTCUT_SLOT_FIRST,
   shortcutRules,
   slotLookup,
   type TableOptions,
 } from './skeleton.ts';
 
-/** An element of one of the table's maps or sets; `data` is what its key leads to, empty in a set. */
+/** An element of one of the table's maps or sets. `data` is the map's value, and empty in a set. */
 export interface Element {
   readonly set: string;
   readonly key: string;
   readonly data: string;
 }
 
-/** What one service rule puts into the table. Chains and sets of the same name have the same content in all of them. */
+/** What one Service port adds to the table. Chains and sets with the same name are identical in all contributions. */
 export interface Contribution {
   readonly elements: readonly Element[];
   readonly chains: ReadonlyMap<string, readonly string[]>;
-  /** Those of the chains that stay once they exist: making and removing them costs more than having them. */
+  /** The chains that are never deleted, because recreating them costs more than keeping them. */
   readonly keptChains: ReadonlySet<string>;
-  /** Dynamic sets of this rule, name → declaration. */
+  /** This rule's dynamic sets: name → declaration. */
   readonly sets: ReadonlyMap<string, string>;
-  /** In which slot each endpoint sits, for the next plan of the same rule. */
-  readonly slots: DoorSlots;
+  /** The endpoints in slot order, as input to the next contribution of the same rule. */
+  readonly slots: EndpointSlots;
 }
 
-export interface DoorSlots {
+export interface EndpointSlots {
   readonly internal: readonly Endpoint[];
   readonly external: readonly Endpoint[];
   readonly shortcut: readonly Endpoint[];
 }
 
-const NO_SLOTS: DoorSlots = { internal: [], external: [], shortcut: [] };
+const NO_SLOTS: EndpointSlots = { internal: [], external: [], shortcut: [] };
 
-/** Clients remembered per endpoint of a service with affinity; the oldest make room by their timeout. */
+/** Size of an endpoint's session affinity set. Entries leave it by their timeout. */
 const AFFINITY_CLIENTS_MAX = 65_535;
 
-/** Services with more endpoints than this are rare enough to give up their shared chain when the last one changes. */
+/** A shared chain for more endpoints than this is rarely reused, so it is deleted with its last user. */
 const KEPT_ENDPOINTS_MAX = 32;
 
-/** The nftables form of one service rule; `previous` keeps endpoints in their slots. */
-export function contributionOf(rule: ServiceRule, options: TableOptions, previous: DoorSlots = NO_SLOTS): Contribution {
-  const place = (door: keyof DoorSlots): readonly Endpoint[] => placeEndpoints(previous[door], endpointsOf(rule[door]));
-  const slots: DoorSlots = { internal: place('internal'), external: place('external'), shortcut: place('shortcut') };
+/** Translates one Service port to nftables. `previous` keeps endpoints in their slots. */
+export function contributionOf(
+  rule: ServiceRule,
+  options: TableOptions,
+  previous: EndpointSlots = NO_SLOTS,
+): Contribution {
+  const place = (frontend: keyof EndpointSlots): readonly Endpoint[] =>
+    placeEndpoints(previous[frontend], endpointsOf(rule[frontend]));
+  const slots: EndpointSlots = {
+    internal: place('internal'),
+    external: place('external'),
+    shortcut: place('shortcut'),
+  };
   const builder = new Builder(rule, options, slots);
   builder.clusterIp();
   for (const ip of new Set([...rule.externalIps, ...rule.loadBalancerIps])) builder.externalIp(ip);
@@ -63,11 +72,11 @@ export function contributionOf(rule: ServiceRule, options: TableOptions, previou
   };
 }
 
-interface DoorAddress {
-  readonly kind: DoorKind;
-  /** Its key in the verdict maps. */
+interface Frontend {
+  readonly kind: FrontendKind;
+  /** Key in the verdict maps. */
   readonly key: string;
-  /** Its key in the endpoint maps, to which the slot is added. */
+  /** Key in the endpoint maps, without the slot number. */
   readonly slotKey: string;
 }
 
@@ -78,14 +87,14 @@ class Builder {
   readonly sets = new Map<string, string>();
   readonly #rule: ServiceRule;
   readonly #options: TableOptions;
-  readonly #slots: DoorSlots;
-  readonly #words: NftWords;
+  readonly #slots: EndpointSlots;
+  readonly #syntax: NftSyntax;
 
-  constructor(rule: ServiceRule, options: TableOptions, slots: DoorSlots) {
+  constructor(rule: ServiceRule, options: TableOptions, slots: EndpointSlots) {
     this.#rule = rule;
     this.#options = options;
     this.#slots = slots;
-    this.#words = NFT_WORDS[options.family];
+    this.#syntax = NFT_SYNTAX[options.family];
     for (const { ip } of [...slots.internal, ...slots.external, ...slots.shortcut]) {
       this.#element('hairpins', `${ip} . ${ip}`, '');
     }
@@ -93,86 +102,90 @@ class Builder {
 
   clusterIp(): void {
     const rule = this.#rule;
-    const door = this.#serviceDoor(rule.clusterIp);
+    const frontend = this.#serviceFrontend(rule.clusterIp);
     this.#element('cluster-ips', rule.clusterIp, '');
-    if (rule.internal.kind !== 'forward') this.#refuse(door, rule.internal);
-    else this.#element('services', door.key, `goto ${this.#doorChain('service', door, [], 'internal', 0)}`);
+    if (rule.internal.kind !== 'forward') this.#refuse(frontend, rule.internal);
+    else this.#element('services', frontend.key, `goto ${this.#frontendChain('service', frontend, [], 'internal', 0)}`);
   }
 
-  /** External traffic is masqueraded under the Cluster policy; under Local only what comes from this node is. */
+  /** Under externalTrafficPolicy Cluster all traffic is masqueraded; under Local only traffic from this node. */
   externalIp(ip: string): void {
-    this.#outerDoor(this.#serviceDoor(ip));
+    this.#externalFrontend(this.#serviceFrontend(ip));
   }
 
-  /** Services that admit the same clients share a chain. */
+  /** Enforces loadBalancerSourceRanges. Services with the same ranges share a chain. */
   firewall(ip: string): void {
     const { sourceRanges } = this.#rule;
     const chain = `admit-${fnv1a64(sourceRanges.join())}`;
-    this.chains.set(chain, [`${this.#words.ip} saddr { ${sourceRanges.join(', ')} } return`, 'drop']);
-    this.#element('firewalls', this.#serviceDoor(ip).key, `goto ${chain}`);
+    this.chains.set(chain, [`${this.#syntax.ip} saddr { ${sourceRanges.join(', ')} } return`, 'drop']);
+    this.#element('firewalls', this.#serviceFrontend(ip).key, `goto ${chain}`);
   }
 
   nodePort(): void {
     const { protocol, nodePort } = this.#rule;
-    this.#outerDoor({ kind: 'node-port', key: `${protocol} . ${nodePort}`, slotKey: `${nodePort}` });
+    this.#externalFrontend({ kind: 'node-port', key: `${protocol} . ${nodePort}`, slotKey: `${nodePort}` });
   }
 
-  #serviceDoor(ip: string): DoorAddress {
+  #serviceFrontend(ip: string): Frontend {
     const { protocol, port } = this.#rule;
     return { kind: 'service', key: `${ip} . ${protocol} . ${port}`, slotKey: `${ip} . ${port}` };
   }
 
-  #outerDoor(door: DoorAddress): void {
+  #externalFrontend(frontend: Frontend): void {
     const { external, shortcut, keepsClientAddress } = this.#rule;
-    if (external.kind !== 'forward') this.#refuse(door, external);
+    if (external.kind !== 'forward') this.#refuse(frontend, external);
     if (keepsClientAddress) {
       if (shortcut.kind !== 'forward') return;
-      const bypass = this.#doorChain(`${door.kind}-shortcut`, door, [], 'shortcut', SHORTCUT_SLOT_FIRST);
-      this.#element(`${door.kind}-shortcuts`, door.key, `goto ${bypass}`);
-      const before = shortcutRules(door.kind, this.#options);
+      const bypass = this.#frontendChain(`${frontend.kind}-shortcut`, frontend, [], 'shortcut', SHORTCUT_SLOT_FIRST);
+      this.#element(`${frontend.kind}-shortcuts`, frontend.key, `goto ${bypass}`);
+      const before = shortcutRules(frontend.kind, this.#options);
       this.#element(
-        `${door.kind}s`,
-        door.key,
-        `goto ${this.#doorChain(`${door.kind}-local`, door, before, 'external', 0)}`,
+        `${frontend.kind}s`,
+        frontend.key,
+        `goto ${this.#frontendChain(`${frontend.kind}-local`, frontend, before, 'external', 0)}`,
       );
     } else if (external.kind === 'forward') {
       const before = ['jump mark-for-masquerade'];
       this.#element(
-        `${door.kind}s`,
-        door.key,
-        `goto ${this.#doorChain(`${door.kind}-external`, door, before, 'external', 0)}`,
+        `${frontend.kind}s`,
+        frontend.key,
+        `goto ${this.#frontendChain(`${frontend.kind}-external`, frontend, before, 'external', 0)}`,
       );
     }
   }
 
-  /** The chain a door leads to: one shared by all doors with that many endpoints, or the service's own with affinity. */
-  #doorChain(
+  /**
+   * The chain that a frontend jumps to. All frontends with the same number of endpoints share one, unless the Service
+   * has session affinity.
+   */
+  #frontendChain(
     name: string,
-    door: DoorAddress,
+    frontend: Frontend,
     before: readonly string[],
-    slots: keyof DoorSlots,
+    slots: keyof EndpointSlots,
     first: number,
   ): string {
     const { affinitySeconds, protocol } = this.#rule;
     const endpoints = this.#slots[slots];
     if (affinitySeconds > 0) return this.#affinityChain(name, before, endpoints);
     endpoints.forEach(({ ip, port }, index) => {
-      this.#element(endpointMap(door.kind, protocol), `${door.slotKey} . ${first + index}`, `${ip} . ${port}`);
+      this.#element(endpointMap(frontend.kind, protocol), `${frontend.slotKey} . ${first + index}`, `${ip} . ${port}`);
     });
     const rules = [...before];
-    if (endpoints.length > 0) rules.push(...slotLookup(this.#options, door.kind, protocol, endpoints.length, first));
-    // A packet that read its verdict just before a commit and its slot just after may find the last slot gone.
-    if (endpoints.length > 1) rules.push(...slotLookup(this.#options, door.kind, protocol, 1, first));
+    if (endpoints.length > 0)
+      rules.push(...slotLookup(this.#options, frontend.kind, protocol, endpoints.length, first));
+    // A packet that read its verdict just before a commit and its slot just after may find the last slot deleted.
+    if (endpoints.length > 1) rules.push(...slotLookup(this.#options, frontend.kind, protocol, 1, first));
     const chain = `${name}-${protocol}-${endpoints.length}`;
     this.chains.set(chain, rules);
     if (endpoints.length <= KEPT_ENDPOINTS_MAX) this.keptChains.add(chain);
     return chain;
   }
 
-  /** Affinity needs memory per endpoint, so such services have chains and sets of their own, as upstream's all have. */
-  #affinityChain(door: string, before: readonly string[], endpoints: readonly Endpoint[]): string {
+  /** Session affinity needs a set for each endpoint, so such a Service gets its own chains, as in kube-proxy. */
+  #affinityChain(frontend: string, before: readonly string[], endpoints: readonly Endpoint[]): string {
     const { key, affinitySeconds, protocol } = this.#rule;
-    const { ip, address } = this.#words;
+    const { ip, address } = this.#syntax;
     const names = endpoints.map((endpoint) => {
       const name = `affinity-${fnv1a64(`${key} ${endpointKey(endpoint)} ${affinitySeconds}`)}`;
       this.sets.set(
@@ -186,7 +199,7 @@ class Builder {
       return name;
     });
     const choices = names.map((name, index) => `${index} : goto to-${name}`).join(', ');
-    const chain = `affine-${fnv1a64(`${key} ${door}`)}`;
+    const chain = `affine-${fnv1a64(`${key} ${frontend}`)}`;
     this.chains.set(chain, [
       ...before,
       ...names.map((name) => `${ip} saddr @${name} goto to-${name}`),
@@ -195,8 +208,8 @@ class Builder {
     return chain;
   }
 
-  #refuse(door: DoorAddress, target: Target): void {
-    this.#element(`refused-${door.kind}s`, door.key, target.kind === 'drop' ? 'drop' : 'goto reject-traffic');
+  #refuse(frontend: Frontend, target: Target): void {
+    this.#element(`refused-${frontend.kind}s`, frontend.key, target.kind === 'drop' ? 'drop' : 'goto reject-traffic');
   }
 
   #element(set: string, key: string, data: string): void {

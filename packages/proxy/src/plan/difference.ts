@@ -2,13 +2,13 @@ import type { Endpoint } from './endpoints.ts';
 import { endpointKey } from './endpoints.ts';
 import type { ServiceRule, Target } from './service-rules.ts';
 
-/** One step from the rules in force to the wanted ones. */
+/** One change from the programmed rules to the desired ones. */
 export type RuleChange =
   | { readonly kind: 'add'; readonly rule: ServiceRule; readonly why: string }
   | { readonly kind: 'replace'; readonly rule: ServiceRule; readonly previous: ServiceRule; readonly why: string }
   | { readonly kind: 'remove'; readonly previous: ServiceRule; readonly why: string };
 
-/** What must change so that `previous` becomes `wanted`; nothing for rules that are equal. */
+/** The changes that turn `previous` into `wanted`. */
 export function ruleChanges(previous: readonly ServiceRule[], wanted: readonly ServiceRule[]): readonly RuleChange[] {
   const before = new Map(previous.map((rule) => [rule.key, rule]));
   const changes: RuleChange[] = [];
@@ -21,14 +21,14 @@ export function ruleChanges(previous: readonly ServiceRule[], wanted: readonly S
       if (why !== undefined) changes.push({ kind: 'replace', rule, previous: old, why });
     }
   }
-  // Removals first: a port that is renamed must free its address before the new rule takes it.
+  // Removals go first, so that a renamed port frees its address before the new rule takes it.
   const removals = [...before.values()].map(
     (old): RuleChange => ({ kind: 'remove', previous: old, why: `service port ${old.key} is gone` }),
   );
   return [...removals, ...changes];
 }
 
-/** Why `rule` differs from `old`, in words for the log; undefined when it does not. */
+/** Describes for the log how `rule` differs from `old`; undefined when they are equal. */
 function reasonToReplace(old: ServiceRule, rule: ServiceRule): string | undefined {
   const reasons: string[] = [];
   if (old.clusterIp !== rule.clusterIp || old.port !== rule.port) reasons.push('address changed');
@@ -39,11 +39,11 @@ function reasonToReplace(old: ServiceRule, rule: ServiceRule): string | undefine
   if (old.affinitySeconds !== rule.affinitySeconds) reasons.push('session affinity changed');
   if (old.keepsClientAddress !== rule.keepsClientAddress) reasons.push('external traffic policy changed');
   const endpoints = new Set<string>();
-  for (const door of ['internal', 'external', 'shortcut'] as const) {
-    for (const change of targetChanges(old[door], rule[door])) endpoints.add(change);
+  for (const traffic of ['internal', 'external', 'shortcut'] as const) {
+    for (const change of targetChanges(old[traffic], rule[traffic])) endpoints.add(change);
   }
   reasons.push(...endpoints);
-  const serving = (one: ServiceRule) => one.serving?.map(endpointKey).join();
+  const serving = (version: ServiceRule) => version.serving?.map(endpointKey).join();
   if (reasons.length === 0 && serving(old) !== serving(rule)) reasons.push('serving endpoints changed');
   return reasons.length === 0 ? undefined : reasons.join(', ');
 }

@@ -1,3 +1,4 @@
+// Upstream: pkg/proxy/topology.go, CategorizeEndpoints.
 import type { EndpointSlice, ServicePort } from '@wherry/api';
 import { formatHostPort, type IpFamily } from '@wherry/formats';
 import { addressOf } from './addresses.ts';
@@ -7,20 +8,20 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** The node for which rules are made. */
+/** The node that the rules are for. */
 export interface NodeView {
   readonly nodeName: string;
-  /** Undefined: the node tells no zone, so hints for zones mean nothing to it. */
+  /** Undefined when the node has no zone label. Zone hints are ignored then. */
   readonly zone?: string | undefined;
 }
 
-/** An endpoint with the facts that decide whether it may get traffic. */
+/** An endpoint with the conditions and hints that decide whether it gets traffic. */
 export interface Candidate extends Endpoint {
   readonly ready: boolean;
   readonly serving: boolean;
   readonly terminating: boolean;
   readonly local: boolean;
-  /** Zones and nodes whose clients it is meant for; undefined: nobody said. */
+  /** Topology hints; undefined when the EndpointSlice has none. */
   readonly forZones: readonly string[] | undefined;
   readonly forNodes: readonly string[] | undefined;
 }
@@ -30,7 +31,7 @@ export interface EndpointCategories {
   readonly local: readonly Endpoint[];
 }
 
-/** Every endpoint of one family behind one service port, each address once, in a fixed order. */
+/** The endpoints of one Service port in one family, without duplicates and sorted by address. */
 export function endpointsOfPort(
   slices: readonly EndpointSlice[],
   servicePort: ServicePort,
@@ -41,10 +42,10 @@ export function endpointsOfPort(
   for (const slice of slices) {
     if (slice.addressType !== family) continue;
     const port = slice.ports?.find(
-      (one) =>
-        (one.name ?? '') === (servicePort.name ?? '') &&
-        (one.protocol ?? 'TCP') === (servicePort.protocol ?? 'TCP') &&
-        one.port !== undefined,
+      (entry) =>
+        (entry.name ?? '') === (servicePort.name ?? '') &&
+        (entry.protocol ?? 'TCP') === (servicePort.protocol ?? 'TCP') &&
+        entry.port !== undefined,
     )?.port;
     if (port === undefined) continue;
     for (const endpoint of slice.endpoints ?? []) {
@@ -61,7 +62,7 @@ export function endpointsOfPort(
         forZones: namesOf(endpoint.hints?.forZones),
         forNodes: namesOf(endpoint.hints?.forNodes),
       };
-      // While an endpoint moves between slices it is in both for a moment: the ready one wins.
+      // An endpoint that moves between slices is briefly in both. The ready copy wins.
       const key = `${ip}:${port}`;
       const known = found.get(key);
       if (known === undefined || (!known.ready && candidate.ready)) found.set(key, candidate);
@@ -75,32 +76,32 @@ function namesOf(hints: readonly { readonly name: string }[] | undefined): reado
 }
 
 /**
- * Which endpoints get traffic: the ready ones, of these the ones meant for this node or zone; where none is ready,
- * those that still serve while terminating (KEP-1669), decided separately for the cluster and for this node.
+ * Chooses the endpoints that get traffic: the ready ones, narrowed by topology hints. If none is ready, it falls back
+ * to serving, terminating ones (KEP-1669), separately for the cluster and for this node.
  */
 export function categorizeEndpoints(candidates: readonly Candidate[], node: NodeView): EndpointCategories {
-  return { cluster: usable(closest(candidates, node)), local: usable(candidates.filter((one) => one.local)) };
+  return { cluster: usable(applyHints(candidates, node)), local: usable(candidates.filter((entry) => entry.local)) };
 }
 
 /**
- * Follows hints only when every ready endpoint has them and one is for here (KEPs 2433, 4444 and 3015): half-written
- * hints would send all traffic to a few.
+ * Follows hints only when every ready endpoint has them and one names this node or zone (KEPs 2433, 4444 and 3015).
+ * Partly written hints would send all traffic to a few endpoints.
  */
-function closest(candidates: readonly Candidate[], { nodeName, zone }: NodeView): readonly Candidate[] {
-  const ready = candidates.filter((one) => one.ready);
-  const meantFor = (here: string | undefined, hints: (one: Candidate) => readonly string[] | undefined) => {
-    if (here === undefined || ready.some((one) => hints(one) === undefined)) return [];
-    return ready.filter((one) => hints(one)?.includes(here));
+function applyHints(candidates: readonly Candidate[], { nodeName, zone }: NodeView): readonly Candidate[] {
+  const ready = candidates.filter((entry) => entry.ready);
+  const hintedFor = (here: string | undefined, hints: (entry: Candidate) => readonly string[] | undefined) => {
+    if (here === undefined || ready.some((entry) => hints(entry) === undefined)) return [];
+    return ready.filter((entry) => hints(entry)?.includes(here));
   };
-  for (const chosen of [meantFor(nodeName, (one) => one.forNodes), meantFor(zone, (one) => one.forZones)]) {
+  for (const chosen of [hintedFor(nodeName, (entry) => entry.forNodes), hintedFor(zone, (entry) => entry.forZones)]) {
     if (chosen.length > 0) return chosen;
   }
   return candidates;
 }
 
 function usable(candidates: readonly Candidate[]): readonly Endpoint[] {
-  const ready = candidates.filter((one) => one.ready);
-  const chosen = ready.length > 0 ? ready : candidates.filter((one) => one.serving && one.terminating);
+  const ready = candidates.filter((entry) => entry.ready);
+  const chosen = ready.length > 0 ? ready : candidates.filter((entry) => entry.serving && entry.terminating);
   return chosen.map(({ ip, port }) => ({ ip, port }));
 }
 
@@ -117,8 +118,8 @@ function compareAddresses(a: Endpoint, b: Endpoint): number {
 }
 
 /**
- * Gives each wanted endpoint a slot 0…n-1 and leaves it in the slot it had, so that one endpoint coming or going
- * changes one or two slots and not all of them.
+ * Assigns each endpoint a slot 0…n-1 and keeps it in its previous slot, so that adding or removing one endpoint changes
+ * one or two slots instead of all.
  */
 export function placeEndpoints(previous: readonly Endpoint[], wanted: readonly Endpoint[]): readonly Endpoint[] {
   const unplaced = new Map(wanted.map((endpoint) => [endpointKey(endpoint), endpoint]));

@@ -3,16 +3,16 @@ import { endpointsOf } from './difference.ts';
 import { type Endpoint, endpointKey } from './endpoints.ts';
 import type { ServiceRule } from './service-rules.ts';
 
-/** Flows of the kernel's connection table that share destination and the endpoint that answers. */
+/** The conntrack entries that have the same original destination and the same reply source. */
 export interface Flow {
-  /** The address and port the client sent to. */
+  /** The original destination. */
   readonly address: string;
   readonly port: number;
-  /** Where answers come from: an endpoint, or the destination itself while nothing translated the flow. */
+  /** The reply source: an endpoint, or the original destination if the flow was not translated. */
   readonly answeredBy: Endpoint;
 }
 
-/** Reads the lines of `conntrack -L`; each distinct flow once. */
+/** Parses the output of `conntrack -L`, without duplicates. */
 export function parseFlows(text: string): readonly Flow[] {
   const flows = new Map<string, Flow>();
   for (const line of text.split('\n')) {
@@ -28,31 +28,31 @@ export function parseFlows(text: string): readonly Flow[] {
 }
 
 /**
- * The flows that must be forgotten. UDP has no close, and the kernel goes on with the first packet's translation as
- * long as the client keeps sending: to an endpoint that is gone or has another port, or to nowhere when the service had none yet. So it
- * does for two minutes with a TCP connection that was never answered, and with each new one from the same port.
- * @param rules of the flows' protocol
- * @param localAddresses this node's addresses: only there is a port number a NodePort
+ * The flows to delete. UDP has no close, and conntrack keeps the first packet's DNAT as long as the client sends: to an
+ * endpoint that was removed or changed its port, or no DNAT if the Service had no endpoints. An unanswered TCP
+ * connection keeps it for two minutes, also for new connections from the same source port.
+ * @param rules those with the flows' protocol
+ * @param localAddresses the node's addresses, the only ones on which a port is a NodePort
  */
 export function staleFlows(
   flows: readonly Flow[],
   rules: Iterable<ServiceRule>,
   localAddresses: ReadonlySet<string>,
 ): readonly Flow[] {
-  const doors = new Map<string, ReadonlySet<string>>();
+  const frontends = new Map<string, ReadonlySet<string>>();
   for (const rule of rules) {
     const inside = validEndpoints(rule, ['internal']);
     const outside = validEndpoints(rule, rule.keepsClientAddress ? ['external', 'shortcut'] : ['external']);
-    doors.set(`${rule.clusterIp} ${rule.port}`, inside);
-    for (const ip of [...rule.externalIps, ...rule.loadBalancerIps]) doors.set(`${ip} ${rule.port}`, outside);
+    frontends.set(`${rule.clusterIp} ${rule.port}`, inside);
+    for (const ip of [...rule.externalIps, ...rule.loadBalancerIps]) frontends.set(`${ip} ${rule.port}`, outside);
     if (rule.nodePort === 0) continue;
     for (const ip of localAddresses) {
-      if (familyOf(ip) === familyOf(rule.clusterIp)) doors.set(`${ip} ${rule.nodePort}`, outside);
+      if (familyOf(ip) === familyOf(rule.clusterIp)) frontends.set(`${ip} ${rule.nodePort}`, outside);
     }
   }
   return flows.filter((flow) => {
-    const endpoints = doors.get(`${flow.address} ${flow.port}`);
-    // Without endpoints nothing is translated, and being refused is what the flow should meet.
+    const endpoints = frontends.get(`${flow.address} ${flow.port}`);
+    // Without endpoints an untranslated flow is correct: it is rejected.
     return (
       endpoints !== undefined &&
       !endpoints.has(endpointKey(flow.answeredBy)) &&
@@ -65,7 +65,7 @@ function untranslated(flow: Flow): boolean {
   return flow.answeredBy.ip === flow.address && flow.answeredBy.port === flow.port;
 }
 
-/** Keys of the endpoints that flows through these targets may stay with. */
+/** Keys of the endpoints that existing flows to these targets may keep using. */
 export function validEndpoints(
   rule: ServiceRule,
   targets: readonly ('internal' | 'external' | 'shortcut')[],

@@ -2,19 +2,19 @@ import type { EndpointSlice, Service } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 import { endpointsOfPort } from './endpoints.ts';
 
-/** What a load balancer that asks on a service's health check node port is told. */
+/** The content of the response on a Service's healthCheckNodePort. */
 export interface HealthCheck {
   readonly port: number;
   readonly namespace: string;
   readonly name: string;
   /**
-   * Ready endpoints on this node: a load balancer that asks by IPv6 sends its traffic that way. Those that only serve
-   * their last requests attract nobody new.
+   * Ready endpoints on this node, by family: a load balancer sends traffic in the family that it checks with.
+   * Terminating endpoints do not count.
    */
   readonly localEndpoints: Readonly<Record<IpFamily, number>>;
 }
 
-/** Services with externalTrafficPolicy Local have a port that says whether this node can serve them; others have none. */
+/** Only a LoadBalancer Service with externalTrafficPolicy Local has a health check. */
 export function planHealthCheck(
   service: Service | undefined,
   slices: readonly EndpointSlice[],
@@ -22,7 +22,7 @@ export function planHealthCheck(
 ): HealthCheck | undefined {
   const { type, externalTrafficPolicy, healthCheckNodePort = 0, ports = [] } = service?.spec ?? {};
   if (type !== 'LoadBalancer' || externalTrafficPolicy !== 'Local' || healthCheckNodePort === 0) return undefined;
-  const readyOf = (family: IpFamily): number => {
+  const countReady = (family: IpFamily): number => {
     const endpoints = ports.flatMap((port) => endpointsOfPort(slices, port, nodeName, family));
     return new Set(endpoints.filter(({ local, ready }) => local && ready).map(({ ip }) => ip)).size;
   };
@@ -30,6 +30,6 @@ export function planHealthCheck(
     port: healthCheckNodePort,
     namespace: service?.metadata?.namespace ?? '',
     name: service?.metadata?.name ?? '',
-    localEndpoints: { IPv4: readyOf('IPv4'), IPv6: readyOf('IPv6') },
+    localEndpoints: { IPv4: countReady('IPv4'), IPv6: countReady('IPv6') },
   };
 }

@@ -1,4 +1,5 @@
-// Services as iptables chains, laid out as upstream's: one chain for each way into a Service port, one for each endpoint.
+// Upstream: pkg/proxy/iptables/proxier.go, syncProxyRules. As there, each frontend of a Service port and each endpoint
+// has a chain.
 import type { IptablesRules } from '@wherry/daemon';
 import { fnv1a64 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
@@ -6,7 +7,7 @@ import { endpointKey } from './endpoints.ts';
 import type { ServiceRule, Target } from './service-rules.ts';
 import { MASQUERADE_MARK, type TableOptions } from './skeleton.ts';
 
-/** Of all chains of the proxy. With a letter and a fnv1a64 it makes the 28 characters that a name may have. */
+/** With one letter and a 16-digit hash, a name has the 28 characters that iptables allows. */
 export const CHAIN_PREFIX = 'WHERRY-SVC-';
 
 const SERVICES = `${CHAIN_PREFIX}SERVICES`;
@@ -22,7 +23,7 @@ const OUTPUT = `${CHAIN_PREFIX}OUTPUT`;
 const MARK = `-j MARK --or-mark ${MASQUERADE_MARK}`;
 const IS_NEW = '-m conntrack --ctstate NEW';
 
-/** Every match and target that the rules use, for either family. */
+/** Uses every match and target that the rules need, to probe the machine's iptables. */
 export const SAMPLE_RULES = {
   nat: [
     `-m addrtype --dst-type LOCAL -m statistic --mode random --probability 0.5 ${MARK}`,
@@ -36,12 +37,12 @@ export const SAMPLE_RULES = {
 /** What one Service port adds to the tables. */
 export interface ServiceChains {
   readonly clusterIp: string;
-  /** Its own, in the nat table. */
+  /** The port's own chains in the nat table. */
   readonly chains: ReadonlyMap<string, readonly string[]>;
   /** Its rules in the shared chains of the nat table. */
   readonly services: readonly string[];
   readonly nodePorts: readonly string[];
-  /** The same in the filter table, which sees only what was not translated. */
+  /** Its rules in the shared chains of the filter table, which sees only untranslated packets. */
   readonly refusedServices: readonly string[];
   readonly refusedNodePorts: readonly string[];
 }
@@ -92,7 +93,7 @@ export function serviceChains(rule: ServiceRule, { clusterCidrs }: TableOptions)
   return { clusterIp, chains, services, nodePorts, refusedServices, refusedNodePorts };
 }
 
-/** Rules that lead to one of the endpoints, whose chains are added to `chains`. */
+/** Rules that jump to one of the endpoints. The endpoints' chains are added to `chains`. */
 function balancingRules(
   { key, protocol, affinitySeconds }: ServiceRule,
   target: Target,
@@ -102,7 +103,8 @@ function balancingRules(
     const name = `${CHAIN_PREFIX}E${fnv1a64(`${key} ${endpointKey(endpoint)}`)}`;
     const remember = affinitySeconds > 0 ? ` -m recent --name ${name} --set` : '';
     chains.set(name, [
-      // A pod that reaches itself through its own Service would see its own address as the client's.
+      // Hairpin: without masquerading, a pod that reaches itself through its Service would see its own address as the
+      // source.
       `-s ${endpoint.ip} ${MARK}`,
       `-p ${protocol}${remember} -j DNAT --to-destination ${endpointKey(endpoint)}`,
     ]);
@@ -126,27 +128,27 @@ export function iptablesRules(services: readonly ServiceChains[], options: Table
   const { family, serviceCidrs } = options;
   const mask = `${MASQUERADE_MARK}/${MASQUERADE_MARK}`;
   const nat = new Map<string, readonly string[]>([
-    [SERVICES, [...services.flatMap((one) => one.services), ...toNodePorts(options)]],
-    [NODE_PORTS, services.flatMap((one) => one.nodePorts)],
+    [SERVICES, [...services.flatMap((service) => service.services), ...toNodePorts(options)]],
+    [NODE_PORTS, services.flatMap((service) => service.nodePorts)],
     [
       POSTROUTING,
       [`-m mark ! --mark ${mask} -j RETURN`, `-j MARK --xor-mark ${MASQUERADE_MARK}`, '-j MASQUERADE --random-fully'],
     ],
-    ...services.flatMap((one) => [...one.chains]),
+    ...services.flatMap((service) => [...service.chains]),
   ]);
-  const clusterIps = [...new Set(services.map((one) => one.clusterIp))];
+  const clusterIps = [...new Set(services.map((service) => service.clusterIp))];
   const filter = new Map<string, readonly string[]>([
     [INPUT, [`-j ${REFUSED}`, ...toNodePorts(options)]],
-    // What the connection table cannot place would reach the client untranslated, which would reset its connection.
+    // An INVALID packet would reach the client untranslated, and the client would reset the connection.
     [FORWARD, ['-m conntrack --ctstate INVALID -j DROP', `${IS_NEW} -j ${OUTPUT}`]],
     [OUTPUT, [`-j ${REFUSED}`, `-j ${UNKNOWN}`]],
-    [REFUSED, ['-m conntrack --ctstate DNAT -j RETURN', ...services.flatMap((one) => one.refusedServices)]],
-    [NODE_PORTS, services.flatMap((one) => one.refusedNodePorts)],
+    [REFUSED, ['-m conntrack --ctstate DNAT -j RETURN', ...services.flatMap((service) => service.refusedServices)]],
+    [NODE_PORTS, services.flatMap((service) => service.refusedNodePorts)],
     [
       UNKNOWN,
       [...clusterIps.map((ip) => `-d ${ip} -j ${REJECT}`), ...serviceCidrs.map((cidr) => `-d ${cidr} -j DROP`)],
     ],
-    // An ICMPv6 answer often comes too early to end a client's first attempt.
+    // An ICMPv6 error often arrives too early to abort the client's first attempt, so TCP gets a reset.
     [REJECT, [...(family === 'IPv6' ? ['-p tcp -j REJECT --reject-with tcp-reset'] : []), '-j REJECT']],
   ]);
   return new Map([
@@ -164,7 +166,7 @@ export function iptablesRules(services: readonly ServiceChains[], options: Table
   ]);
 }
 
-/** The last rules of a chain. */
+/** Sends packets for local addresses to the NodePort chain. These rules must come last in their chain. */
 function toNodePorts({ family, nodePortCidrs }: TableOptions): readonly string[] {
   const places = nodePortCidrs.length === 0 ? [''] : nodePortCidrs.map((cidr) => `-d ${cidr} `);
   return [

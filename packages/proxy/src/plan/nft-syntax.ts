@@ -1,13 +1,13 @@
 import type { IpFamily } from '@wherry/formats';
 
-/** What nftables calls the things of an address family. */
-export interface NftWords {
-  /** The family of tables, and of a packet's fields. */
+/** The nftables keywords of an address family. */
+export interface NftSyntax {
+  /** The table family, which is also the name of the IP header. */
   readonly ip: 'ip' | 'ip6';
   readonly address: 'ipv4_addr' | 'ipv6_addr';
 }
 
-export const NFT_WORDS: Readonly<Record<IpFamily, NftWords>> = {
+export const NFT_SYNTAX: Readonly<Record<IpFamily, NftSyntax>> = {
   IPv4: { ip: 'ip', address: 'ipv4_addr' },
   IPv6: { ip: 'ip6', address: 'ipv6_addr' },
 };

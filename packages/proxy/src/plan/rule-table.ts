@@ -5,18 +5,18 @@ import { skeleton, type TableOptions, tableName } from './skeleton.ts';
 
 const ELEMENTS_PER_COMMAND = 500;
 
-/** Larger tables are checked without their elements, which nft is slow to list. */
+/** The integrity check of a larger table skips its elements, which nft is slow to list. */
 const CHECKED_ELEMENTS_MAX = 1_000;
 
-/** How long the hairpin of a pod outlasts its last endpoint: far longer than a packet is on its way through a node. */
+/** How long a pod's hairpin element outlives its last endpoint. Far longer than a packet takes through a node. */
 const HAIRPIN_STAYS_MS = 10_000;
 
-/** The owner of what stays although no service needs it; no service has this key. */
+/** The owner of entries that are kept although no Service needs them. No Service has this key. */
 const KEPT = '';
 
 /**
- * The wanted content of our nftables table as a value that changes in place, one rule's contribution at a time,
- * and remembers what nftables must be told. What several rules need (a shared chain, a pod's hairpin) is counted.
+ * The desired content of the proxy's nftables table. It changes one rule's contribution at a time and tracks what must
+ * be sent to nft. Entries that several rules need (a shared chain, a hairpin element) are reference-counted.
  */
 export class RuleTable {
   readonly options: TableOptions;
@@ -24,7 +24,7 @@ export class RuleTable {
   readonly #chains = new Claims<readonly string[]>((rules) => rules.join('\n'));
   readonly #sets = new Claims<string>((declaration) => declaration);
   readonly #owners = new Map<string, Contribution>();
-  /** When pods ceased to be endpoints, the longest ago first, by the name of their hairpin. */
+  /** Hairpin element → when its pod stopped being an endpoint; oldest first. */
   readonly #leftHairpins = new Map<string, number>();
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   #isNew = true;
@@ -38,10 +38,10 @@ export class RuleTable {
     return this.#owners.get(owner);
   }
 
-  /** Puts `next` in the place of what `owner` contributed before; undefined takes it away. */
+  /** Replaces the contribution of `owner`. Undefined removes it. */
   replace(owner: string, next: Contribution | undefined): void {
     const previous = this.#owners.get(owner);
-    // New claims first: what both contain is never seen as gone.
+    // Claim before releasing, so that an entry in both contributions is never deleted.
     const elements = new Map((next?.elements ?? []).map((element) => [elementId(element), element]));
     for (const [id, element] of elements) this.#elements.claim(id, owner, element);
     for (const [name, rules] of next?.chains ?? []) {
@@ -66,9 +66,9 @@ export class RuleTable {
   }
 
   /**
-   * A packet that was sent to a pod just before a commit is masqueraded just after it, so the pod's hairpin must not
-   * go with its endpoint: the pod would drop a packet that seems to come from itself. Left behind it does no harm,
-   * since nothing but a pod's packets to itself ever matches it.
+   * A packet that was translated just before a commit is masqueraded just after it. If the hairpin element went with
+   * the endpoint, the pod would drop that packet as coming from itself. Keeping the element is harmless, since it
+   * matches only a pod's packets to itself.
    */
   #keepHairpin(id: string, element: Element): void {
     this.#elements.claim(id, KEPT, element);
@@ -85,8 +85,8 @@ export class RuleTable {
   }
 
   /**
-   * The nft commands, one atomic transaction, from the state at the last take to the present one; the first time those
-   * that replace the table, whatever it holds. Definitions come before what refers to them and go after it.
+   * The nft commands of one transaction with all changes since the last call. The first call replaces the whole table.
+   * Chains and sets are added before the rules that refer to them and deleted after those.
    */
   take(): readonly string[] {
     this.#releaseOldHairpins();
@@ -135,7 +135,7 @@ export class RuleTable {
     ];
   }
 
-  /** What the kernel holds after the last take, unless it was flushed. */
+  /** What the kernel must hold after the last `take`, for the integrity check. */
   expectation(): NftExpectation {
     const fixed = skeleton(this.options).filter((command) => command.startsWith('add rule '));
     const elements = this.#elements.size > CHECKED_ELEMENTS_MAX ? [] : [...this.#elements.entries()];
@@ -145,13 +145,13 @@ export class RuleTable {
     };
   }
 
-  /** How many elements and chains services have in the table, for metrics. */
+  /** The number of elements and chains that Services have in the table. */
   get size(): { readonly elements: number; readonly chains: number } {
     return { elements: this.#elements.size, chains: this.#chains.size };
   }
 }
 
-/** Adding first makes removal succeed where there is no table. */
+/** Adds the table first, so that the deletion also succeeds when it does not exist. */
 export function removeTable(family: IpFamily): readonly string[] {
   return [`add table ${tableName(family)}`, `delete table ${tableName(family)}`];
 }
@@ -164,7 +164,7 @@ function addElement(table: string, element: Element): string {
   return `add element ${table} ${element.set} { ${elementText(element)} }`;
 }
 
-/** The same for many at once: nft reads one long command faster than many short ones. */
+/** Adds elements in batches, since nft parses one long command faster than many short ones. */
 function addElements(table: string, elements: readonly Element[]): readonly string[] {
   const commands: string[] = [];
   for (const [set, members] of Map.groupBy(elements, (element) => element.set)) {
@@ -186,20 +186,20 @@ interface ClaimChange<T> {
   readonly after: T | undefined;
 }
 
-/** Values by name, each held by one or more owners; the first owner by name decides while they disagree. */
+/** Values by id, each claimed by one or more owners. While owners disagree, the one whose name sorts first wins. */
 class Claims<T> {
-  readonly #sameAs: (value: T) => string;
+  readonly #identity: (value: T) => string;
   readonly #claims = new Map<string, Map<string, T>>();
-  /** What each name touched since the last take was then. */
+  /** The value at the last `take` of each id that was touched since. */
   readonly #touched = new Map<string, T | undefined>();
 
   constructor(identity: (value: T) => string) {
-    this.#sameAs = identity;
+    this.#identity = identity;
   }
 
   claim(id: string, owner: string, value: T): void {
     const owners = this.#claims.get(id);
-    if (owners?.has(owner) === true && this.#sameAs(owners.get(owner) as T) === this.#sameAs(value)) return;
+    if (owners?.has(owner) === true && this.#identity(owners.get(owner) as T) === this.#identity(value)) return;
     this.#touch(id);
     if (owners === undefined) this.#claims.set(id, new Map([[owner, value]]));
     else owners.set(owner, value);
@@ -216,7 +216,7 @@ class Claims<T> {
     const changes: ClaimChange<T>[] = [];
     for (const [id, before] of this.#touched) {
       const after = this.#value(id);
-      if (before !== undefined && after !== undefined && this.#sameAs(before) === this.#sameAs(after)) continue;
+      if (before !== undefined && after !== undefined && this.#identity(before) === this.#identity(after)) continue;
       if (before !== undefined || after !== undefined) changes.push({ id, before, after });
     }
     this.#touched.clear();

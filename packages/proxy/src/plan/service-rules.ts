@@ -1,3 +1,4 @@
+// Upstream: pkg/proxy/serviceport.go, newBaseServiceInfo.
 import type { EndpointSlice, Service, ServicePort } from '@wherry/api';
 import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { addressesOf, cidrsOf } from './addresses.ts';
@@ -5,15 +6,18 @@ import { categorizeEndpoints, type Endpoint, endpointsOfPort, type NodeView, ser
 
 export type Protocol = 'tcp' | 'udp' | 'sctp';
 
-/** Where traffic of one door of a service goes. `drop` is upstream's answer when endpoints exist, but none the policy allows. */
+/**
+ * Where the traffic of one frontend goes. `reject`: the Service has no endpoints. `drop`: it has some, but the traffic
+ * policy allows none on this node.
+ */
 export type Target =
   | { readonly kind: 'forward'; readonly endpoints: readonly Endpoint[] }
   | { readonly kind: 'reject' }
   | { readonly kind: 'drop' };
 
 /**
- * What one port of one Service asks of this node in one address family: that of its cluster IP, which all its addresses
- * share. A value: two equal rules need no change of the data plane.
+ * One port of a Service in one address family, as this node must serve it. Equal rules need no change of the data
+ * plane.
  */
 export interface ServiceRule {
   /** `namespace/name:port/protocol`, unique in the cluster; the protocol is `tcp6`, `udp6` or `sctp6` in IPv6. */
@@ -21,12 +25,12 @@ export interface ServiceRule {
   readonly protocol: Protocol;
   readonly port: number;
   readonly clusterIp: string;
-  /** 0 = none. */
+  /** 0 when there is none. */
   readonly nodePort: number;
   readonly externalIps: readonly string[];
-  /** Addresses a load balancer gave the service and whose packets it leaves as they are (ipMode VIP). */
+  /** Load balancer ingress IPs with ipMode VIP, whose packets arrive with that destination. */
   readonly loadBalancerIps: readonly string[];
-  /** Who may use the load balancer's addresses, as CIDRs; empty: everybody. */
+  /** loadBalancerSourceRanges; empty allows all sources. */
   readonly sourceRanges: readonly string[];
   /** ClientIP affinity timeout in seconds; 0 = no affinity. */
   readonly affinitySeconds: number;
@@ -34,19 +38,22 @@ export interface ServiceRule {
   readonly internal: Target;
   /** Traffic to NodePort, external IPs and load balancer addresses. */
   readonly external: Target;
-  /** externalTrafficPolicy Local: the client's address is kept. */
+  /** True under externalTrafficPolicy Local, which preserves the client's address. */
   readonly keepsClientAddress: boolean;
-  /** externalTrafficPolicy Local only: where pods and processes of this node go through the same doors. */
+  /**
+   * Under externalTrafficPolicy Local: the target for pods and local processes that use an external frontend.
+   * kube-proxy calls this short-circuiting.
+   */
   readonly shortcut: Target;
-  /** UDP only: all endpoints that serve. Their flows go on, as TCP connections do, also when they get no new ones. */
+  /** UDP only: all serving endpoints. Their flows continue, as TCP connections do, even when they get no new ones. */
   readonly serving?: readonly Endpoint[];
 }
 
-/** Services with one of these belong to another proxy, or to none. */
+/** A Service with one of these labels belongs to another proxy, or is headless. */
 const FOREIGN_LABELS = ['service.kubernetes.io/service-proxy-name', 'service.kubernetes.io/headless'] as const;
 const AFFINITY_SECONDS_DEFAULT = 10_800;
 
-/** The rules of one Service on this node, one per family and port; empty when it has no virtual address (headless, ExternalName). */
+/** The rules of a Service on this node, one for each family and port. Empty for headless and ExternalName Services. */
 export function planService(
   service: Service | undefined,
   slices: readonly EndpointSlice[],
@@ -103,7 +110,7 @@ function ruleOfPort(
   };
 }
 
-/** A load balancer of mode Proxy ends connections itself: its address must be reached also from here. */
+/** A load balancer with ipMode Proxy terminates connections itself, so traffic to its address is not intercepted. */
 function loadBalancerIps(service: Service, family: IpFamily): readonly string[] {
   if (service.spec?.type !== 'LoadBalancer') return [];
   const ingress = service.status?.loadBalancer?.ingress ?? [];
@@ -115,7 +122,7 @@ function loadBalancerIps(service: Service, family: IpFamily): readonly string[] 
 
 const SOURCE_RANGES_ANNOTATION = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 
-/** Ranges of the other family alone allow nobody here, unless they allow everybody: who is not named is kept out. */
+/** If only ranges of the other family are given, no source of this family is allowed, unless they include a /0. */
 function sourceRanges(service: Service, family: IpFamily): readonly string[] {
   if (service.spec?.type !== 'LoadBalancer') return [];
   const annotation = service.metadata?.annotations?.[SOURCE_RANGES_ANNOTATION]?.trim() ?? '';
@@ -125,11 +132,11 @@ function sourceRanges(service: Service, family: IpFamily): readonly string[] {
   const usable = cidrsOf(family, ranges);
   const decisive = usable.length > 0 ? usable : IP_FAMILIES.flatMap((other) => cidrsOf(other, ranges));
   if (decisive.some((range) => range.endsWith('/0'))) return [];
-  return ranges.length > 0 && usable.length === 0 ? [NOBODY[family]] : [...new Set(usable)].sort();
+  return ranges.length > 0 && usable.length === 0 ? [NO_SOURCE[family]] : [...new Set(usable)].sort();
 }
 
-/** Addresses no packet comes from. */
-const NOBODY = { IPv4: '255.255.255.255/32', IPv6: 'ff00::/128' } as const;
+/** Ranges that no packet has as its source. */
+const NO_SOURCE = { IPv4: '255.255.255.255/32', IPv6: 'ff00::/128' } as const;
 
 function affinitySeconds(service: Service): number {
   if (service.spec?.sessionAffinity !== 'ClientIP') return 0;

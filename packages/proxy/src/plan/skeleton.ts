@@ -1,35 +1,39 @@
+// Upstream: pkg/proxy/nftables/proxier.go, setupNFTables.
 import type { IpFamily } from '@wherry/formats';
 import { cidrsOf } from './addresses.ts';
-import { NFT_WORDS } from './nft-syntax.ts';
+import { NFT_SYNTAX } from './nft-syntax.ts';
 import type { Protocol } from './service-rules.ts';
 
-/** Our own table of that family; no rule of anybody else is ever read, changed or removed. */
+/** The proxy's own table. It never reads or changes other tables. */
 export function tableName(family: IpFamily): string {
-  return `${NFT_WORDS[family].ip} wherry-proxy`;
+  return `${NFT_SYNTAX[family].ip} wherry-proxy`;
 }
 
-/** The packet mark that asks for masquerading, the bit upstream uses too. */
+/** The packet mark that requests masquerading; kube-proxy's default. */
 export const MASQUERADE_MARK = '0x4000';
 
-/** The endpoint maps' second range of slots: all endpoints of a service whose first range holds only local ones. */
+/**
+ * First slot of the short-circuit range in the endpoint maps. It holds all endpoints of a Service whose first range
+ * holds only local ones.
+ */
 export const SHORTCUT_SLOT_FIRST = 65_536;
 
-/** Doors are told apart by address and port, or by the port alone. */
-export type DoorKind = 'service' | 'node-port';
+/** A frontend is where clients reach a Service: an address and port, or a NodePort on any local address. */
+export type FrontendKind = 'service' | 'node-port';
 
 const NODE_PORT_KEY = 'meta l4proto . th dport';
 
 /** CIDRs of both families, in any order. */
 export interface Ranges {
-  /** Addresses of pods. Traffic to a service from elsewhere is masqueraded; none of a family: only what must be. */
+  /** Pod CIDRs. Service traffic from other sources is masqueraded; without a CIDR for a family, it is not. */
   readonly clusterCidrs: readonly string[];
-  /** Node addresses NodePorts answer on; none of a family: all but loopback. */
+  /** Node addresses that serve NodePorts. Without a CIDR for a family, all except loopback do. */
   readonly nodePortCidrs: readonly string[];
-  /** Where Services have their addresses. What nobody has there is dropped, or it would leave by the default route. */
+  /** Packets to unallocated addresses in these CIDRs are dropped; otherwise they would leave by the default route. */
   readonly serviceCidrs: readonly string[];
 }
 
-/** What the table of one family rests on. */
+/** The settings of one family's table. */
 export interface TableOptions extends Ranges {
   readonly family: IpFamily;
   /** @default 'numgen' */
@@ -37,8 +41,8 @@ export interface TableOptions extends Ranges {
 }
 
 /**
- * How the random slot becomes part of a map's key. nft 1.0.2 refuses `numgen` in a concatenation; there the number passes
- * through the priority of a connection's first packet, which neither routing nor filtering reads, unlike its marks.
+ * How the random slot number gets into a map key. nft 1.0.2 rejects `numgen` in a concatenation, so there the number is
+ * stored in the priority of the connection's first packet. Unlike the mark, routing and filtering do not read it.
  */
 export type SlotSource = 'numgen' | 'priority';
 
@@ -52,30 +56,30 @@ export function tableOptions(family: IpFamily, ranges: Ranges): TableOptions {
 }
 
 /**
- * The part of the table that does not depend on services. Services only add elements to its maps and, by number of
- * endpoints, small shared chains: the cost of a change does not grow with the number of services (nft reads all
- * chains of a table again after each change, but not the elements of plain sets).
+ * The part of the table that does not depend on Services. A Service only adds map elements and uses a shared chain for
+ * its number of endpoints. So the cost of a change does not grow with the number of Services: after each change nft
+ * rereads all chains of a table, but not the elements of plain sets.
  */
 export function skeleton(options: TableOptions): readonly string[] {
   const t = tableName(options.family);
-  const { address } = NFT_WORDS[options.family];
-  const place = `${address} . inet_proto . inet_service`;
+  const { address } = NFT_SYNTAX[options.family];
+  const destination = `${address} . inet_proto . inet_service`;
   const sets = [
     ...options.nodePortCidrs.slice(0, 1).map(() => `set node-port-ips { type ${address}; flags interval; }`),
     ...options.serviceCidrs.slice(0, 1).map(() => `set service-cidrs { type ${address}; flags interval; auto-merge; }`),
     `set cluster-ips { type ${address}; }`,
     `set hairpins { type ${address} . ${address}; }`,
-    `map services { type ${place} : verdict; }`,
-    `map service-shortcuts { type ${place} : verdict; }`,
+    `map services { type ${destination} : verdict; }`,
+    `map service-shortcuts { type ${destination} : verdict; }`,
     'map node-ports { type inet_proto . inet_service : verdict; }',
     'map node-port-shortcuts { type inet_proto . inet_service : verdict; }',
-    `map firewalls { type ${place} : verdict; }`,
-    `map refused-services { type ${place} : verdict; }`,
+    `map firewalls { type ${destination} : verdict; }`,
+    `map refused-services { type ${destination} : verdict; }`,
     'map refused-node-ports { type inet_proto . inet_service : verdict; }',
-    // A map for each protocol: nft (1.0.6) cannot add a rule later that uses a map of ports of any protocol.
+    // One map for each protocol, because nft 1.0.6 cannot later add a rule that uses a map keyed on `th dport`.
     ...(['tcp', 'udp', 'sctp'] as const).flatMap((protocol) =>
-      (['service', 'node-port'] as const).map((door) => {
-        return `map ${endpointMap(door, protocol)} { ${endpointMapType(options, door, protocol)}; }`;
+      (['service', 'node-port'] as const).map((frontend) => {
+        return `map ${endpointMap(frontend, protocol)} { ${endpointMapType(options, frontend, protocol)}; }`;
       }),
     ),
   ].map((declaration) => {
@@ -90,23 +94,23 @@ export function skeleton(options: TableOptions): readonly string[] {
 }
 
 function nodePortMatch({ family, nodePortCidrs }: TableOptions): string {
-  const { ip } = NFT_WORDS[family];
+  const { ip } = NFT_SYNTAX[family];
   const chosen = nodePortCidrs.length === 0 ? '' : ` ${ip} daddr @node-port-ips`;
   return `${ip} daddr != ${family === 'IPv4' ? '127.0.0.0/8' : '::1'}${chosen} fib daddr type local`;
 }
 
 function serviceKey(family: IpFamily): string {
-  return `${NFT_WORDS[family].ip} daddr . ${NODE_PORT_KEY}`;
+  return `${NFT_SYNTAX[family].ip} daddr . ${NODE_PORT_KEY}`;
 }
 
 /**
- * An ICMPv6 answer that comes while the client's kernel still holds the socket of its first packet ends the attempt only
- * at the second one, a second later.
+ * An ICMPv6 error that arrives while the client's kernel still holds the socket lock aborts the connection only at the
+ * retransmission, a second later. A reset aborts it at once.
  */
 const TCP_REFUSAL = 'meta l4proto tcp reject with tcp reset';
 
 function translationChains(t: string, options: TableOptions): readonly string[] {
-  const { ip } = NFT_WORDS[options.family];
+  const { ip } = NFT_SYNTAX[options.family];
   const fromElsewhere = options.clusterCidrs.map(
     (cidr) => `${ip} daddr @cluster-ips ${ip} saddr != ${cidr} jump mark-for-masquerade`,
   );
@@ -122,36 +126,37 @@ function translationChains(t: string, options: TableOptions): readonly string[] 
     ...hook(t, 'nat-output', 'type nat hook output priority -100', ['jump translate']),
     ...hook(t, 'nat-postrouting', 'type nat hook postrouting priority 100', [
       `meta mark and ${MASQUERADE_MARK} != 0 meta mark set meta mark xor ${MASQUERADE_MARK} masquerade fully-random`,
-      // A pod that reaches itself through its own service would see its own address as the client's.
+      // Hairpin: without masquerading, a pod that reaches itself through its Service would see its own address as the
+      // source.
       `ct status dnat ${ip} saddr . ${ip} daddr @hairpins masquerade fully-random`,
     ]),
   ];
 }
 
 function filterChains(t: string, options: TableOptions): readonly string[] {
-  const { ip } = NFT_WORDS[options.family];
+  const { ip } = NFT_SYNTAX[options.family];
   const refused = `ct state new ${serviceKey(options.family)} vmap @refused-services`;
-  // A known cluster IP on a port that no service has.
+  // A cluster IP that exists, on a port that its Service does not have.
   const unknownPort = `ct state new ${ip} daddr @cluster-ips goto reject-traffic`;
-  const nobody = options.serviceCidrs.length === 0 ? [] : [`ct state new ${ip} daddr @service-cidrs drop`];
-  // Before translation, while the packet still shows at which address it knocks.
+  const unallocated = options.serviceCidrs.length === 0 ? [] : [`ct state new ${ip} daddr @service-cidrs drop`];
+  // Runs before DNAT, while the packet still has its original destination.
   const firewall = `ct state new ${serviceKey(options.family)} vmap @firewalls`;
   return [
     ...hook(t, 'firewall-prerouting', 'type filter hook prerouting priority -110', [firewall]),
     ...hook(t, 'firewall-output', 'type filter hook output priority -110', [firewall]),
-    // What the connection table cannot place would reach the client untranslated, who would reset its connection.
+    // An invalid packet would reach the client untranslated, and the client would reset the connection.
     ...hook(t, 'filter-forward', 'type filter hook forward priority -110', [
       'ct state invalid drop',
       refused,
       unknownPort,
-      ...nobody,
+      ...unallocated,
     ]),
     ...hook(t, 'filter-input', 'type filter hook input priority -110', [
       `ct state new ${nodePortMatch(options)} ${NODE_PORT_KEY} vmap @refused-node-ports`,
       refused,
     ]),
     ...hook(t, 'filter-output', 'type filter hook output priority -110', [refused]),
-    ...hook(t, 'filter-output-translated', 'type filter hook output priority -90', [unknownPort, ...nobody]),
+    ...hook(t, 'filter-output-translated', 'type filter hook output priority -90', [unknownPort, ...unallocated]),
   ];
 }
 
@@ -163,45 +168,46 @@ function chain(t: string, name: string, rules: readonly string[]): readonly stri
   return [`add chain ${t} ${name}`, ...rules.map((rule) => `add rule ${t} ${name} ${rule}`)];
 }
 
-/** The map from door and slot to endpoint. */
-export function endpointMap(door: DoorKind, protocol: Protocol): string {
-  return `${door}-endpoints-${protocol}`;
+/** The map from frontend and slot to endpoint. */
+export function endpointMap(frontend: FrontendKind, protocol: Protocol): string {
+  return `${frontend}-endpoints-${protocol}`;
 }
 
-function endpointMapType({ family, slotSource }: TableOptions, door: DoorKind, protocol: Protocol): string {
+function endpointMapType({ family, slotSource }: TableOptions, frontend: FrontendKind, protocol: Protocol): string {
   if (slotSource === 'priority') {
-    const endpoint = `${NFT_WORDS[family].address} . inet_service`;
-    return `type ${door === 'service' ? endpoint : 'inet_service'} . classid : ${endpoint}`;
+    const endpoint = `${NFT_SYNTAX[family].address} . inet_service`;
+    return `type ${frontend === 'service' ? endpoint : 'inet_service'} . classid : ${endpoint}`;
   }
-  return `typeof ${slotKey(family, door, protocol)} . numgen random mod 2 : ${slotKey(family, 'service', protocol)}`;
+  return `typeof ${slotKey(family, frontend, protocol)} . numgen random mod 2 : ${slotKey(family, 'service', protocol)}`;
 }
 
-/** Rules that translate to the endpoint in a random one of `count` slots from `first` on. */
+/** Rules that DNAT to the endpoint in a random one of the `count` slots that start at `first`. */
 export function slotLookup(
   { family, slotSource }: TableOptions,
-  door: DoorKind,
+  frontend: FrontendKind,
   protocol: Protocol,
   count: number,
   first: number,
 ): readonly string[] {
-  const dnat = `meta l4proto ${protocol} dnat ${NFT_WORDS[family].ip}`;
+  const dnat = `meta l4proto ${protocol} dnat ${NFT_SYNTAX[family].ip}`;
   const random = `numgen random mod ${count}${first === 0 ? '' : ` offset ${first}`}`;
-  const lookUp = (slot: string) => `${slotKey(family, door, protocol)} . ${slot} map @${endpointMap(door, protocol)}`;
+  const lookUp = (slot: string) =>
+    `${slotKey(family, frontend, protocol)} . ${slot} map @${endpointMap(frontend, protocol)}`;
   return slotSource === 'priority'
     ? [`meta priority set ${random}`, `${dnat} addr . port to ${lookUp('meta priority')}`]
     : [`${dnat} to ${lookUp(random)}`];
 }
 
-function slotKey(family: IpFamily, door: DoorKind, protocol: Protocol): string {
-  return door === 'service' ? `${NFT_WORDS[family].ip} daddr . ${protocol} dport` : `${protocol} dport`;
+function slotKey(family: IpFamily, frontend: FrontendKind, protocol: Protocol): string {
+  return frontend === 'service' ? `${NFT_SYNTAX[family].ip} daddr . ${protocol} dport` : `${protocol} dport`;
 }
 
-/** Rules before a Local-policy door: clients on this node may use every endpoint of the cluster. */
-export function shortcutRules(door: DoorKind, { family, clusterCidrs }: TableOptions): readonly string[] {
-  const key = door === 'service' ? serviceKey(family) : NODE_PORT_KEY;
+/** Under externalTrafficPolicy Local, lets pods and processes of this node use all endpoints of the cluster. */
+export function shortcutRules(frontend: FrontendKind, { family, clusterCidrs }: TableOptions): readonly string[] {
+  const key = frontend === 'service' ? serviceKey(family) : NODE_PORT_KEY;
   return [
-    ...clusterCidrs.map((cidr) => `${NFT_WORDS[family].ip} saddr ${cidr} ${key} vmap @${door}-shortcuts`),
+    ...clusterCidrs.map((cidr) => `${NFT_SYNTAX[family].ip} saddr ${cidr} ${key} vmap @${frontend}-shortcuts`),
     'fib saddr type local jump mark-for-masquerade',
-    `fib saddr type local ${key} vmap @${door}-shortcuts`,
+    `fib saddr type local ${key} vmap @${frontend}-shortcuts`,
   ];
 }

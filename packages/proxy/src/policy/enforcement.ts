@@ -4,7 +4,7 @@ import { NftSession } from '../dataplane/nftables/nft-session.ts';
 import { KernelTables } from './kernel-tables.ts';
 import { NetworkPolicies, type NetworkPoliciesOptions } from './network-policies.ts';
 import { NO_POLICIES, POLICY_TABLES, SAMPLE_TABLE } from './plan/policy-table.ts';
-import { everything } from './plan/table-content.ts';
+import { replaceTable } from './plan/table-content.ts';
 
 export interface EnforcementOptions {
   readonly mode: ProxyMode;
@@ -15,12 +15,12 @@ export interface EnforcementOptions {
 
 export interface Enforcement {
   readonly status: { readonly enforced: boolean; readonly reason?: string };
-  /** Why policies that should be enforced are not in force now. */
+  /** The error, while policies should be enforced but cannot be programmed. */
   problem(): string | undefined;
 }
 
 /**
- * Enforces NetworkPolicies where this node can. They need less of nftables than Services do, so they also hold in
+ * Enforces NetworkPolicies if this node can. They need fewer nftables features than Services do, so they also work in
  * iptables mode on a kernel without `numgen` and `fib`.
  */
 export async function startEnforcement(
@@ -31,7 +31,7 @@ export async function startEnforcement(
   const session = new NftSession({ prefix: [], run, clock, logger });
   scope.onClose(() => session.close());
   const tables = new KernelTables(Object.values(POLICY_TABLES), run, session);
-  const refusal = await nftRefusal(run, everything(`${POLICY_TABLES.IPv4}-probe`, SAMPLE_TABLE));
+  const refusal = await nftRefusal(run, replaceTable(`${POLICY_TABLES.IPv4}-probe`, SAMPLE_TABLE));
   let reason = refusal?.reason;
   if (mode === 'userspace') reason = "in userspace mode endpoints see the node's address instead of the client's";
   if (!isWanted) reason = '--network-policy=false';
@@ -47,7 +47,8 @@ export async function startEnforcement(
     { mode, reason },
     'network policies are not enforced: NetworkPolicy objects have no effect',
   );
-  // Ends what an earlier run enforced, and the kubelet's wait. Where nft does not work, the kubelet does not wait.
+  // Removes an earlier run's rules and creates the empty table that the kubelet waits for. Without nft it does not
+  // wait.
   if (refusal === undefined) await tables.apply(NO_POLICIES);
   return { status: { enforced: false, reason }, problem: () => undefined };
 }

@@ -1,18 +1,18 @@
 import { isNftTableIntact, loadNft, nftTables, type RunCommand } from '@wherry/daemon';
 import type { NftSession } from '../dataplane/nftables/nft-session.ts';
-import { difference, everything, expectationOf, NO_TABLE, type TableContent } from './plan/table-content.ts';
+import { difference, expectationOf, NO_TABLE, replaceTable, type TableContent } from './plan/table-content.ts';
 
 type Tables = ReadonlyMap<string, TableContent>;
 
-/** Some nftables tables of the node, brought to their content together, by as few commands as that takes. */
+/** Keeps a group of nftables tables at their desired content, with as few commands as possible. */
 export class KernelTables {
   readonly #names: readonly string[];
   readonly #run: RunCommand;
   readonly #session: NftSession;
-  /** Undefined: nobody knows, so the next content is written whole. */
+  /** The programmed content. Undefined when it is unknown, and the next `apply` rewrites the tables. */
   #tables: Tables | undefined;
 
-  /** @param names of all tables that may be ours, now or from an earlier run */
+  /** @param names all tables that this or an earlier run may have created */
   constructor(names: readonly string[], run: RunCommand, session: NftSession) {
     this.#names = names;
     this.#run = run;
@@ -20,8 +20,9 @@ export class KernelTables {
   }
 
   /**
-   * Makes these the only ones of our tables, in one transaction.
-   * @returns how many commands it took @throws when the content may not be in force; the next call writes it whole
+   * Programs these tables and removes the others, in one transaction.
+   * @returns the number of commands
+   * @throws when they may not have been programmed; the next call rewrites the tables
    */
   async apply(wanted: Tables): Promise<number> {
     const before = this.#tables;
@@ -31,14 +32,14 @@ export class KernelTables {
       .filter((name) => wanted.has(name) || present.has(name))
       .map((name) => stepTo(name, before?.get(name), wanted.get(name) ?? NO_TABLE));
     const commands = steps.flatMap((step) => step.commands);
-    // Whole tables in a process of their own, so that a node without policies has none that waits.
+    // Whole tables go through `nft -f`, so that a node without policies keeps no idle `nft -i` process.
     if (steps.some(({ isWhole }) => isWhole)) await loadNft(this.#run, commands);
     else await this.#session.transaction(commands);
     this.#tables = wanted;
     return commands.length;
   }
 
-  /** Whether others have left the tables alone; if not, the next content is written whole. */
+  /** Whether the tables are unchanged. If they are not, the next `apply` rewrites them. */
   async isIntact(): Promise<boolean> {
     const tables = this.#tables;
     if (tables === undefined) return false;
@@ -57,15 +58,14 @@ interface Step {
 }
 
 function stepTo(name: string, before: TableContent | undefined, after: TableContent): Step {
-  const isIdle = before !== undefined && stopsNothing(before);
-  if (isIdle && stopsNothing(after) && before.chains.size === after.chains.size)
-    return { commands: [], isWhole: false };
-  // The kernel does not take the last rules and the maps they read away in one go.
-  const isWhole = before === undefined || isIdle || stopsNothing(after);
-  return { commands: isWhole ? everything(name, after) : difference(name, before, after), isWhole };
+  const isIdle = before !== undefined && hasNoHooks(before);
+  if (isIdle && hasNoHooks(after) && before.chains.size === after.chains.size) return { commands: [], isWhole: false };
+  // The kernel cannot delete the last rules and the maps that they use in one incremental transaction.
+  const isWhole = before === undefined || isIdle || hasNoHooks(after);
+  return { commands: isWhole ? replaceTable(name, after) : difference(name, before, after), isWhole };
 }
 
-/** No packet enters it. */
-function stopsNothing({ chains }: TableContent): boolean {
+/** Whether no chain of the table is attached to a hook. */
+function hasNoHooks({ chains }: TableContent): boolean {
   return [...chains.values()].every(({ hook }) => hook === undefined);
 }

@@ -24,35 +24,34 @@ export interface NetworkPoliciesOptions {
   readonly informers: Pick<InformerFactory, 'informer'>;
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
-  /** Of this node alone. */
+  /** Watches only this node. */
   readonly nodes: Informer<Node>;
   readonly nodeName: string;
   readonly tables: { apply(wanted: ReadonlyMap<string, TableContent>): Promise<number>; isIntact(): Promise<boolean> };
-  /** Those the node speaks. */
+  /** The node's address families. */
   readonly families: () => ReadonlySet<IpFamily>;
-  /** How often the table is looked at for damage by others. */
+  /** How often to check that the tables were not flushed. */
   readonly checkPeriodMs: number;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** What policies look at, known only once there is one. */
-interface World {
+/** Informers that are started when the first policy appears. */
+interface PeerInformers {
   readonly pods: Informer<Pod>;
   readonly namespaces: Informer<Namespace>;
 }
 
 /**
- * Keeps this node's pods behind the NetworkPolicies that select them. Pods and namespaces of the whole cluster are
- * watched from the first policy on: a cluster without any pays for one idle watch. One loop, as for services: whatever
- * changes while the last transaction is under way goes into the next.
+ * Enforces NetworkPolicies for this node's pods. All pods and namespaces are watched only once a policy exists, so a
+ * cluster without policies pays for one idle watch. Changes that arrive during a transaction are batched into the next.
  */
 export class NetworkPolicies {
   readonly #options: NetworkPoliciesOptions;
   readonly #policies: Informer<NetworkPolicy>;
   readonly #known = new WeakMap<Pod, PolicyPod | 'none'>();
   readonly #reasons = new Set<string>();
-  #world: World | undefined;
+  #peers: PeerInformers | undefined;
   #isCheckDue = false;
   #problem: string | undefined;
   #wake: () => void = () => undefined;
@@ -62,7 +61,7 @@ export class NetworkPolicies {
     this.#policies = options.informers.informer(resources.networkpolicies);
   }
 
-  /** Why the policies cannot be brought into force, while that is so. */
+  /** The error, while the policies cannot be programmed. */
   get problem(): string | undefined {
     return this.#problem;
   }
@@ -70,7 +69,7 @@ export class NetworkPolicies {
   run(scope: Scope): void {
     const { nodes, slices, checkPeriodMs, clock } = this.#options;
     this.#policies.onChange(({ kind, key }) => {
-      this.#world ??= this.#watchPods();
+      this.#peers ??= this.#watchPods();
       this.#touch(`policy ${key} ${kind}`);
     });
     slices.onChange(({ object }) => {
@@ -88,7 +87,7 @@ export class NetworkPolicies {
     });
   }
 
-  #watchPods(): World {
+  #watchPods(): PeerInformers {
     const { informers } = this.#options;
     const pods = informers.informer(resources.pods, { project: projectPod });
     const namespaces = informers.informer(resources.namespaces);
@@ -96,13 +95,13 @@ export class NetworkPolicies {
       if (this.#concerns(change)) this.#touch(`pod ${change.key} ${change.kind}`);
     });
     namespaces.onChange(({ key, kind, object, previous }) => {
-      const [now, before] = [object, previous].map((one) => JSON.stringify(one?.metadata?.labels));
+      const [now, before] = [object, previous].map((version) => JSON.stringify(version?.metadata?.labels));
       if (kind !== 'updated' || now !== before) this.#touch(`namespace ${key} ${kind}`);
     });
     return { pods, namespaces };
   }
 
-  /** Most of a pod's changes are news of its status. */
+  /** Whether the change matters to policies. Most updates of a pod's status do not. */
   #concerns({ kind, object, previous }: Change<Pod>): boolean {
     if (kind !== 'updated' || previous === undefined) return this.#podOf(object) !== undefined;
     return JSON.stringify(this.#podOf(object)) !== JSON.stringify(this.#podOf(previous));
@@ -122,7 +121,7 @@ export class NetworkPolicies {
   async #loop(signal: AbortSignal): Promise<void> {
     const { nodes, services, slices, clock, logger } = this.#options;
     signal.addEventListener('abort', () => this.#wake(), { once: true });
-    // Half a list of policies would open what is closed.
+    // A partial list of policies would allow traffic that must be denied.
     await Promise.all([this.#policies, nodes, services, slices].map((informer) => informer.synced(signal)));
     this.#reasons.add('start');
     let retryMs = RETRY_MS_MIN;
@@ -140,16 +139,16 @@ export class NetworkPolicies {
       } catch (error) {
         if (signal.aborted) return;
         for (const reason of reasons) this.#reasons.add(reason);
-        // A single failure may be that of a change to a table that was flushed.
+        // The first failure is not reported: the table may have been flushed, and the retry rewrites it.
         if (retryMs > RETRY_MS_MIN) this.#problem = error instanceof Error ? error.message : String(error);
-        logger.error({ err: error, retryMs }, 'cannot bring network policies into force');
+        logger.error({ err: error, retryMs }, 'cannot program network policies');
         await pause(clock, retryMs, signal);
         retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
       }
     }
   }
 
-  /** Between transactions: one that is under way would look like damage. */
+  /** Runs between transactions, because one in progress would look like a flush. */
   async #check(): Promise<void> {
     const { tables, logger } = this.#options;
     this.#isCheckDue = false;
@@ -171,16 +170,16 @@ export class NetworkPolicies {
 
   async #apply(reasons: readonly string[], signal: AbortSignal): Promise<void> {
     const { nodes, services, slices, nodeName, tables, families, logger } = this.#options;
-    const world = this.#world;
-    if (world !== undefined) await Promise.all([world.pods.synced(signal), world.namespaces.synced(signal)]);
+    const peers = this.#peers;
+    if (peers !== undefined) await Promise.all([peers.pods.synced(signal), peers.namespaces.synced(signal)]);
     const policies = this.#policies.list();
-    const pods = (world?.pods.list() ?? []).map((pod) => this.#podOf(pod)).filter((pod) => pod !== undefined);
+    const pods = (peers?.pods.list() ?? []).map((pod) => this.#podOf(pod)).filter((pod) => pod !== undefined);
     const dns = dnsServers(services.get(DNS_SERVICE), slices.byIndex(BY_SERVICE, DNS_SERVICE));
     const wanted = planPolicies({
       policies,
       pods: [...pods, ...dns],
-      // A namespace without labels is a known one all the same.
-      namespaceLabels: (name) => namespaceLabels(world?.namespaces.get(name)),
+      // Undefined means an unknown namespace; one without labels gives an empty map.
+      namespaceLabels: (name) => namespaceLabels(peers?.namespaces.get(name)),
       podCidrs: podCidrsOf(nodes.get(nodeName)),
       families: families(),
     });
@@ -210,7 +209,7 @@ function namespaceLabels(namespace: Namespace | undefined): Readonly<Record<stri
   return namespace === undefined ? undefined : (namespace.metadata?.labels ?? {});
 }
 
-/** The cluster's pods are many; of each only what `policyPod` reads is kept. */
+/** Keeps only the fields that `policyPod` reads, since the cache holds all pods of the cluster. */
 function projectPod({ metadata, spec, status }: Pod): Pod {
   const { name, namespace, uid, resourceVersion, labels } = metadata ?? {};
   const ports = <T extends { readonly name: string; readonly ports?: unknown }>(containers: readonly T[] | undefined) =>

@@ -57,8 +57,8 @@ const pods: readonly PolicyPod[] = PODS.map((name) => ({
   labels: { pod: name },
   ips: { IPv4: ADDRESSES.IPv4[name], IPv6: ADDRESSES.IPv6[name] },
   isLocal: true,
-  ports: [{ name: 'web', protocol: 'tcp', port: 8080, reachedAt: 8080 }],
-  isServer: false,
+  ports: [{ name: 'web', protocol: 'tcp', port: 8080, targetPort: 8080 }],
+  isOutsidePodNetwork: false,
 }));
 type Specs = readonly NonNullable<NetworkPolicy['spec']>[];
 const view = (...policies: Specs) => ({

@@ -1,10 +1,11 @@
+// Upstream: pkg/proxy/healthcheck/proxy_health.go.
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 export interface ProxyHealth {
-  /** Changes are in force or young; a proxy whose rules lag behind must not attract load balancers. */
+  /** False when programming fails or lags, so that load balancers avoid the node. */
   readonly healthy: boolean;
-  /** False while the node is being removed. */
+  /** False while the Node is being deleted. */
   readonly nodeEligible: boolean;
   readonly lastUpdated: string | undefined;
   readonly currentTime: string;
@@ -15,19 +16,19 @@ export interface ProxyHealth {
 }
 
 /**
- * Upstream's two probes: `/healthz` (for load balancers: also unhealthy when the node is going away) and `/livez`
- * (the process alone), both with a JSON body. Also `/proxyMode`, which upstream has beside its metrics only.
- * @param host undefined: all addresses of the node
+ * Serves kube-proxy's `/livez` and `/healthz`; the latter also fails while the Node is being deleted. Also serves
+ * `/proxyMode`, which kube-proxy has only on its metrics port.
+ * @param host undefined for all addresses of the node
  */
 export async function startHealthServer(
   host: string | undefined,
   port: number,
-  look: () => ProxyHealth,
+  currentHealth: () => ProxyHealth,
 ): Promise<{ readonly address: AddressInfo; close(): Promise<void> }> {
   const server: Server = createServer((request, response) => {
     const path = new URL(request.url ?? '/', 'http://proxy').pathname;
     if (path === '/proxyMode') {
-      response.end(look().proxyMode);
+      response.end(currentHealth().proxyMode);
       return;
     }
     if (path !== '/healthz' && path !== '/livez') {
@@ -35,13 +36,13 @@ export async function startHealthServer(
       response.end('404 page not found\n');
       return;
     }
-    const { healthy, nodeEligible, ...facts } = look();
-    const well = healthy && (path === '/livez' || nodeEligible);
-    response.writeHead(well ? 200 : 503, {
+    const { healthy, nodeEligible, ...details } = currentHealth();
+    const isOk = healthy && (path === '/livez' || nodeEligible);
+    response.writeHead(isOk ? 200 : 503, {
       'content-type': 'application/json',
       'x-content-type-options': 'nosniff',
     });
-    response.end(JSON.stringify({ ...facts, ...(path === '/healthz' ? { nodeEligible } : {}) }));
+    response.end(JSON.stringify({ ...details, ...(path === '/healthz' ? { nodeEligible } : {}) }));
   });
   await new Promise<void>((resolve, reject) => {
     server.once('error', (cause) =>

@@ -1,9 +1,10 @@
+// Upstream: pkg/proxy/healthcheck/service_health.go.
 import { createServer, type Server } from 'node:http';
 import type { Logger } from '@wherry/daemon';
 import { addressOf } from '../plan/addresses.ts';
 import type { HealthCheck } from '../plan/health-check.ts';
 
-/** Load balancers ask seldom and briefly; a port that is held open by many is no use to them. */
+/** Health checks are short and infrequent, so more concurrent connections than this are not health checks. */
 const CONNECTIONS_MAX = 100;
 
 interface Served {
@@ -11,19 +12,19 @@ interface Served {
   check: HealthCheck;
 }
 
-/** Answers on the health check node port of each service that has one. */
+/** Serves the healthCheckNodePort of each Service that has one. */
 export class ServiceHealth {
   readonly #served = new Map<string, Served>();
   readonly #isHealthy: () => boolean;
   readonly #logger: Logger;
 
-  /** @param isHealthy whether this proxy's rules are up to date: a node whose are not shall get no traffic */
+  /** @param isHealthy whether the proxy's rules are current; if they are not, every check fails */
   constructor(isHealthy: () => boolean, logger: Logger) {
     this.#isHealthy = isHealthy;
     this.#logger = logger;
   }
 
-  /** Tells the state of a service from now on; undefined closes its port. */
+  /** Sets the response for a Service. Undefined closes its port. */
   update(key: string, check: HealthCheck | undefined): void {
     const served = this.#served.get(key);
     if (served !== undefined && served.check.port === check?.port) {
@@ -45,7 +46,7 @@ export class ServiceHealth {
   #open(key: string, check: HealthCheck): void {
     const server = createServer(({ socket }, response) => {
       const { namespace, name, localEndpoints: byFamily } = served.check;
-      // One socket for both families shows IPv4 addresses in IPv6's clothes.
+      // A dual-stack socket reports an IPv4 address as IPv4-mapped.
       const localEndpoints = byFamily[addressOf('IPv4', socket.localAddress ?? '') === undefined ? 'IPv6' : 'IPv4'];
       const serviceProxyHealthy = this.#isHealthy();
       response.writeHead(localEndpoints > 0 && serviceProxyHealthy ? 200 : 503, {

@@ -144,7 +144,7 @@ describe('ServiceProxy', () => {
   it('makes everything anew when asked, also while it is doing so', async () => {
     services.replace([service], '1');
     slices.replace([slice('a', '10.244.0.1')], '1');
-    during = () => proxy.remake();
+    during = () => proxy.requestResync();
     await clock.advance(0);
     expect(calls).toEqual(['resync 1', 'resync 1']);
   });

@@ -1,3 +1,4 @@
+// Upstream: pkg/proxy/servicechangetracker.go and endpointschangetracker.go.
 import { type EndpointSlice, type Node, objectKey, type Service } from '@wherry/api';
 import { type Informer, logPlan } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
@@ -11,7 +12,7 @@ export const SERVICE_NAME_LABEL = 'kubernetes.io/service-name';
 /** The index of EndpointSlices by the key of their Service. */
 export const BY_SERVICE = 'service';
 
-/** Upstream's trace of when the pod change happened that led to an EndpointSlice's content. */
+/** The time of the pod change that caused an EndpointSlice's last update. */
 const TRIGGER_TIME_ANNOTATION = 'endpoints.kubernetes.io/last-change-trigger-time';
 
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
@@ -22,28 +23,28 @@ const RETRY_MS_MAX = 5_000;
 export interface ServiceProxyOptions {
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
-  /** Of this node alone, for the zone it is in. */
+  /** Watches only this node, for its zone label. */
   readonly nodes: Informer<Node>;
   readonly dataplane: Dataplane;
-  /** Hears of each service whose rules were looked at, once they are in force. */
+  /** Updated for each synced Service, after its rules are programmed. */
   readonly healthChecks: { update(serviceKey: string, check: HealthCheck | undefined): void };
   readonly nodeName: string;
-  /** How often the data plane is looked at for damage by others. */
+  /** How often to check that the rules were not flushed. */
   readonly checkPeriodMs: number;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: SyncMetrics;
 }
 
-/** The services whose EndpointSlice this is; slices without the label belong to nobody. */
+/** The key of the Service that owns the slice; undefined when the slice has no service-name label. */
 export function serviceKeyOf(slice: EndpointSlice): string | undefined {
   const name = slice.metadata?.labels?.[SERVICE_NAME_LABEL];
   return name === undefined ? undefined : `${slice.metadata?.namespace ?? ''}/${name}`;
 }
 
 /**
- * Keeps the data plane equal to what Services and EndpointSlices say. One loop: whatever changed while the last
- * transaction was under way goes into the next one, so a quiet cluster waits for nothing and a busy one batches.
+ * Syncs the data plane with Services and EndpointSlices. Changes that arrive during a transaction are batched into the
+ * next, so there is no delay on a quiet cluster and fewer transactions on a busy one.
  */
 export class ServiceProxy {
   readonly #options: ServiceProxyOptions;
@@ -53,8 +54,8 @@ export class ServiceProxy {
   #needsResync = true;
   #isCheckDue = false;
   #problem: string | undefined;
-  /** Counts wishes, so that one made while a transaction is under way is not taken for fulfilled by it. */
-  #remakes = 0;
+  /** Counts requests, so that a resync in progress does not satisfy one that arrives during it. */
+  #resyncRequests = 0;
   #syncedAtMs: number | undefined;
   #unserved: ReadonlyMap<string, string> = new Map();
 
@@ -62,25 +63,25 @@ export class ServiceProxy {
     this.#options = options;
   }
 
-  /** When everything known was in force: now when nothing waits, undefined before the first time. */
+  /** When the rules were last current: now if no change is pending, and undefined before the first sync. */
   get lastUpdatedMs(): number | undefined {
     return this.#dirty.size === 0 && !this.#needsResync ? this.#options.clock.now() : this.#syncedAtMs;
   }
 
-  /** How long the oldest change waits, in milliseconds; 0 when none does. */
+  /** The age of the oldest pending change; 0 when there is none. */
   get oldestWaitMs(): number {
     const first = this.#dirty.values().next().value;
     return first === undefined ? 0 : this.#options.clock.monotonicMs() - first.sinceMs;
   }
 
-  /** Why the rules cannot be brought into force, while that is so. */
+  /** The error, while the rules cannot be programmed. */
   get problem(): string | undefined {
     return this.#problem;
   }
 
-  /** What all rules rest on has changed. */
-  remake(): void {
-    this.#remakes++;
+  /** Requests a full resync, for example because the ServiceCIDRs changed. */
+  requestResync(): void {
+    this.#resyncRequests++;
     this.#needsResync = true;
     this.#wake();
   }
@@ -114,7 +115,7 @@ export class ServiceProxy {
   async #loop(signal: AbortSignal): Promise<void> {
     const { services, slices, nodes, clock, logger, metrics } = this.#options;
     signal.addEventListener('abort', () => this.#wake(), { once: true });
-    // Rules made from half a list would cut off services that are well.
+    // Rules made from a partial list would cut off working Services.
     await Promise.all([services.synced(signal), slices.synced(signal), nodes.synced(signal)]);
     let retryMs = RETRY_MS_MIN;
     while (!signal.aborted) {
@@ -124,14 +125,12 @@ export class ServiceProxy {
         retryMs = RETRY_MS_MIN;
         this.#problem = undefined;
       } catch (error) {
-        // A failed change is no news yet: the rules may have been flushed, and the resync that follows restores them.
+        // A failed incremental change is not reported: the rules may have been flushed, and the next resync restores
+        // them.
         if (this.#needsResync) this.#problem = error instanceof Error ? error.message : String(error);
         this.#needsResync = true;
         metrics.failed();
-        logger[this.#problem === undefined ? 'warn' : 'error'](
-          { err: error, retryMs },
-          'cannot bring service rules into force',
-        );
+        logger[this.#problem === undefined ? 'warn' : 'error']({ err: error, retryMs }, 'cannot program service rules');
         await pause(clock, retryMs, signal);
         retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
         continue;
@@ -153,20 +152,20 @@ export class ServiceProxy {
     const startMs = clock.monotonicMs();
     const keys = [...this.#dirty.keys()];
     const touched = new Map(this.#dirty);
-    const remakes = this.#remakes;
+    const resyncRequests = this.#resyncRequests;
     this.#dirty.clear();
     try {
       const changes = this.#plan(keys);
       const full = this.#needsResync;
       if (full) await dataplane.resync([...this.#rules.values()].flat());
       else if (changes.length > 0) await dataplane.apply(changes);
-      this.#needsResync = this.#remakes !== remakes;
-      this.#tellHealth(keys);
+      this.#needsResync = this.#resyncRequests !== resyncRequests;
+      this.#updateHealthChecks(keys);
       this.#syncedAtMs = clock.now();
       const durationMs = clock.monotonicMs() - startMs;
       metrics.synced(full ? 'full' : 'partial', durationMs, this.#syncedAtMs);
       if (full)
-        logger.info({ rules: [...this.#rules.values()].flat().length, durationMs }, 'all service rules in force');
+        logger.info({ rules: [...this.#rules.values()].flat().length, durationMs }, 'all service rules are programmed');
       this.#report(changes);
     } catch (error) {
       for (const [key, since] of touched) if (!this.#dirty.has(key)) this.#dirty.set(key, since);
@@ -186,7 +185,7 @@ export class ServiceProxy {
     });
   }
 
-  #tellHealth(keys: readonly string[]): void {
+  #updateHealthChecks(keys: readonly string[]): void {
     const { services, slices, nodeName, healthChecks } = this.#options;
     for (const key of keys) {
       healthChecks.update(key, planHealthCheck(services.get(key), slices.byIndex(BY_SERVICE, key), nodeName));
@@ -217,7 +216,7 @@ export class ServiceProxy {
     this.#reportUnserved();
   }
 
-  /** Said once, and again when it changes. */
+  /** Logs each problem once, and again when it changes. */
   #reportUnserved(): void {
     const { dataplane, logger } = this.#options;
     const unserved = new Map(dataplane.unserved().map(({ key, why }) => [key, why]));
@@ -226,7 +225,10 @@ export class ServiceProxy {
     this.#unserved = unserved;
   }
 
-  /** Rules that were flushed come back. Runs between transactions: one that is under way would look like damage. */
+  /**
+   * Requests a resync if the rules were flushed. Runs between transactions, because one in progress would look like a
+   * flush.
+   */
   async #check(): Promise<void> {
     const { dataplane, logger } = this.#options;
     this.#isCheckDue = false;
@@ -237,7 +239,7 @@ export class ServiceProxy {
     } catch (error) {
       logger.warn({ err: error }, 'cannot check the service rules, restoring them');
     }
-    this.remake();
+    this.requestResync();
   }
 }
 
@@ -249,7 +251,7 @@ function ruleKeyOf(change: RuleChange): string {
   return change.kind === 'remove' ? change.previous.key : change.rule.key;
 }
 
-/** `namespace/name` of a rule's key `namespace/name:port/protocol`. */
+/** Extracts `namespace/name` from a rule's key, `namespace/name:port/protocol`. */
 function serviceOfRule(key: string): string {
   return key.slice(0, key.indexOf(':'));
 }

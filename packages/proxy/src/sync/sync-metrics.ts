@@ -1,11 +1,11 @@
 import type { Metrics } from '@wherry/daemon';
 import type { ProxyMode } from '../dataplane/dataplane.ts';
 
-/** The proxy's metrics under upstream's names. */
+/** The proxy's metrics, under kube-proxy's names. */
 export interface SyncMetrics {
   synced(kind: 'full' | 'partial', durationMs: number, atMs: number): void;
   failed(): void;
-  /** From the change of a pod to rules that reflect it. */
+  /** Records the time from a pod's change until its rules are programmed. */
   programmed(latencyMs: number): void;
 }
 
@@ -33,7 +33,7 @@ export function createSyncMetrics(metrics: Metrics, mode: ProxyMode = 'nftables'
   );
   const programming = metrics.histogram(
     'kubeproxy_network_programming_duration_seconds',
-    'Latency of network programming, from the change of a pod to rules in force',
+    'Latency of network programming, from the change of a pod until its rules are programmed',
     PROGRAMMING_BUCKETS_SECONDS,
   );
   return {

@@ -6,7 +6,7 @@ import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import type { RuleChange } from '../plan/difference.ts';
 import type { ServiceRule } from '../plan/service-rules.ts';
 
-/** `node` is the node's address on the wire to `outside`, `gateway` the one its pods know. */
+/** `node` is the node's address on the link to `outside`; `gateway` is its address towards the pods. */
 export const ADDRESSES = {
   IPv4: {
     node: '172.31.250.2',
@@ -25,16 +25,16 @@ export const ADDRESSES = {
     pod3: 'fd00:10:244:1::13',
   },
 } as const satisfies Record<IpFamily, object>;
-/** Every form in which Services are served. */
+/** Every variant of the data plane. */
 export const DATAPLANES = ['nftables', 'nftables-1.0.2', 'iptables-nft', 'iptables-legacy', 'userspace'] as const;
 export const PODS = ['pod1', 'pod2', 'pod3'] as const;
 export type Pod = (typeof PODS)[number];
 export type Place = Pod | 'node' | 'outside';
 
-/** Without checks for doubles, which take a second, and with addresses that a single machine has for itself. */
+/** IPv6 addresses skip duplicate address detection, which takes a second. */
 const OPTIONS = { IPv4: { prefix: 32, link: 24, flags: [] }, IPv6: { prefix: 128, link: 64, flags: ['nodad'] } };
 
-/** Answers HTTP-less TCP (one line on connect) and UDP with `name client-address`; UDP on a second port too. */
+/** Replies to TCP connections and UDP datagrams with `name client-address`. UDP is also served on a second port. */
 const podServer = (name: string): string => `
 const name = '${name}';
 require('net').createServer((s) => { s.on('error', () => 0); s.write(name + ' ' + s.remoteAddress.replace('::ffff:', '') + '\\n'); s.on('data', (d) => s.write(name + ' ' + d)); s.on('end', () => s.end()); }).listen(8080, '::', () => process.stdout.write('up'));
@@ -47,17 +47,17 @@ interface Prober {
 
 const UNDER_PARENT = ['setpriv', '--pdeathsig', 'KILL', '--'];
 
-/** A node with three pods, wired as the kubelet does it, and a machine beside it; all in namespaces of their own. */
+/** A node with three pods, wired as the kubelet does it, and an outside host, each in its own network namespace. */
 export class NetnsWorld {
   readonly #id: string;
   readonly #children: ChildProcess[] = [];
-  /** Kept: starting Node takes longer than most probes. */
+  /** Reused, because starting Node takes longer than most probes. */
   readonly #idleProbers = new Map<Place, Prober[]>();
   #runner:
     | { readonly child: ChildProcess; readonly lines: AsyncIterator<string>; readonly reader: Interface }
     | undefined;
 
-  /** @param id begins with the id of this process */
+  /** @param id starts with this process's pid */
   constructor(id: string) {
     this.#id = id;
   }
@@ -95,9 +95,9 @@ export class NetnsWorld {
   }
 
   /**
-   * Starts a data plane in the node, in place of the last one, whose rules stay.
+   * Starts a data plane on the node and kills the previous one, whose rules stay.
    * @param mode one of `DATAPLANES`, or a value of `--proxy-mode`
-   * @param path where it finds its programs
+   * @param path its PATH
    */
   startRunner(mode: string, serviceCidrs: readonly string[] = ['10.96.0.0/12'], path?: string): void {
     this.#runner?.child.kill('SIGKILL');
@@ -138,7 +138,7 @@ export class NetnsWorld {
     return answer;
   }
 
-  /** What clients at `from` get: `pod address-it-saw`, an error code or `timeout`. */
+  /** The result of each attempt from `from`: `pod source-address`, an error code or `timeout`. */
   async probe(
     from: Place,
     protocol: 'tcp' | 'udp',
@@ -225,7 +225,7 @@ export class NetnsWorld {
   }
 }
 
-/** Of runs that were killed. Another run may be removing them too, so it does not matter if one is gone. */
+/** Removes the namespaces of killed runs. Errors are ignored, since another run may be removing them too. */
 function removeLeftovers(): void {
   for (const name of existsSync('/run/netns') ? readdirSync('/run/netns') : []) {
     const owner = /^wp(\d+)[a-z]+-(?:node|outside|pod\d)$/.exec(name)?.[1];

@@ -1,6 +1,6 @@
 import type { ServiceRule, Target } from '../plan/service-rules.ts';
 
-/** Port 80 of a service with a cluster IP and nothing else, whose doors all lead to one place. */
+/** Port 80 of a ClusterIP Service, with the same target for all frontends. */
 export function ruleTo(target: Target, more: Partial<ServiceRule> = {}): ServiceRule {
   return {
     key: 'shop/web:http/tcp',

@@ -1,23 +1,23 @@
 import { type Labels, labelSelectorMatches } from '@wherry/api';
 import { commonHost, coversHost } from '../../routing/hosts.ts';
-import { no, type Wish, yes } from './conditions.ts';
+import { type DesiredCondition, no, yes } from './conditions.ts';
 import type { ListenerPlan } from './listeners.ts';
 import { GATEWAY_GROUP, type HttpRoute, type ParentReference } from './types.ts';
 
 export interface Attachment {
   readonly listener: ListenerPlan;
-  /** Those that both want. */
+  /** The intersection of the listener's and the route's hostnames. */
   readonly hosts: readonly string[];
 }
 
 export interface AttachmentPlan {
   readonly attachments: readonly Attachment[];
-  readonly accepted: Wish;
+  readonly accepted: DesiredCondition;
 }
 
 /**
- * To which of a Gateway's listeners a route belongs by one of its references.
- * @param labelsOf a namespace's
+ * The listeners of a Gateway that a route attaches to through one parentRef.
+ * @param labelsOf gives the labels of a namespace
  */
 export function attach(
   route: HttpRoute,
@@ -26,14 +26,14 @@ export function attach(
   labelsOf: (namespace: string) => Labels | undefined,
 ): AttachmentPlan {
   const refused = (reason: string, message: string) => ({ attachments: [], accepted: no('Accepted', reason, message) });
-  const meant = listeners.filter(
+  const referenced = listeners.filter(
     ({ listener }) =>
       (sectionName === undefined || listener.name === sectionName) && (port === undefined || listener.port === port),
   );
-  if (meant.length === 0) return refused('NoMatchingParent', 'the Gateway has no such listener');
-  const open = meant.filter((one) => isAllowed(route.metadata?.namespace ?? '', one, labelsOf));
-  if (open.length === 0) return refused('NotAllowedByListeners', 'no listener allows HTTPRoutes of this namespace');
-  const attachments = open.flatMap((listener) => {
+  if (referenced.length === 0) return refused('NoMatchingParent', 'the Gateway has no such listener');
+  const allowed = referenced.filter((candidate) => isAllowed(route.metadata?.namespace ?? '', candidate, labelsOf));
+  if (allowed.length === 0) return refused('NotAllowedByListeners', 'no listener allows HTTPRoutes of this namespace');
+  const attachments = allowed.flatMap((listener) => {
     const hosts = commonHosts(route, listener);
     return hosts.length === 0 ? [] : [{ listener, hosts }];
   });
@@ -56,10 +56,10 @@ function isAllowed(
 function commonHosts({ spec }: HttpRoute, { host }: ListenerPlan): readonly string[] {
   const wanted = spec.hostnames ?? [];
   if (wanted.length === 0) return [host];
-  return wanted.flatMap((one) => commonHost(host, one.toLowerCase()) ?? []);
+  return wanted.flatMap((candidate) => commonHost(host, candidate.toLowerCase()) ?? []);
 }
 
-/** Whether no other listener that is served has the host more closely: requests belong to one listener only. */
+/** Listener isolation: whether no other served listener has a more specific hostname that matches `name`. */
 export function isClosest({ scheme, host }: ListenerPlan, name: string, served: readonly ListenerPlan[]): boolean {
   return !served.some(
     (other) =>

@@ -3,7 +3,7 @@ import { prefixOf } from '../../routing/routing-table.ts';
 import type { Handling, HeaderChanges, Limits, PathChange } from '../../routing/target.ts';
 import type { HeaderFilter, NamedValue, PathModifier, RouteFilter, RouteMatch, RouteRule } from './types.ts';
 
-/** A rule asks for something that this controller does not do. The message says what. */
+/** A rule uses a feature that this controller does not support. The message names it. */
 export class Unsupported extends Error {
   override readonly name = 'Unsupported';
 }
@@ -11,16 +11,17 @@ export class Unsupported extends Error {
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 
 /**
- * What is done to requests that a match of the rule has found.
- * @returns undefined when they are passed on as they are @throws Unsupported
+ * Translates a rule's filters and timeouts for one of its matches.
+ * @returns undefined when requests are forwarded unchanged
+ * @throws Unsupported
  */
 export function handlingOf({ filters = [], timeouts }: RouteRule, match: RouteMatch): Handling | undefined {
   const types = filters.map(({ type }) => type);
-  const twice = types.find((type, index) => types.indexOf(type) !== index);
-  if (twice !== undefined) throw new Unsupported(`more than one filter ${twice}`);
+  const repeated = types.find((type, index) => types.indexOf(type) !== index);
+  if (repeated !== undefined) throw new Unsupported(`more than one filter ${repeated}`);
   const limits = limitsOf(timeouts);
   if (filters.length === 0 && limits === undefined) return undefined;
-  const filter = (type: string): RouteFilter | undefined => filters.find((one) => one.type === type);
+  const filter = (type: string): RouteFilter | undefined => filters.find((entry) => entry.type === type);
   const { requestRedirect, urlRewrite } = { ...filter('RequestRedirect'), ...filter('URLRewrite') };
   if (requestRedirect !== undefined && urlRewrite !== undefined) {
     throw new Unsupported('RequestRedirect together with URLRewrite');
@@ -52,10 +53,11 @@ const FILTERS = new Set(['RequestHeaderModifier', 'ResponseHeaderModifier', 'Req
 export function checkFilters({ filters = [], backendRefs = [] }: RouteRule): void {
   const unknown = filters.find(({ type }) => !FILTERS.has(type));
   if (unknown !== undefined) throw new Unsupported(`filter ${unknown.type}`);
-  if (backendRefs.some((one) => (one.filters?.length ?? 0) > 0)) throw new Unsupported('filters of single backendRefs');
+  if (backendRefs.some((entry) => (entry.filters?.length ?? 0) > 0))
+    throw new Unsupported('filters of single backendRefs');
 }
 
-/** No definition checks these. What cannot stand in a header would break the answer. */
+/** The CRDs do not validate these, and an invalid character in a header would corrupt the message. */
 const NAME = /^[!#$%&'*+.^_`|~0-9A-Za-z-]+$/;
 const VALUE = /^[\t\x20-\x7e\x80-\xff]*$/;
 const PATH = /^[\x21-\x7e]*$/;
@@ -87,7 +89,7 @@ function headerChangesOf(
   };
 }
 
-/** Zero is no limit. */
+/** A timeout of zero disables it. */
 function limitsOf(timeouts: RouteRule['timeouts']): Limits | undefined {
   if (timeouts?.request === undefined && timeouts?.backendRequest === undefined) return undefined;
   const limit = (text = '0s') => {

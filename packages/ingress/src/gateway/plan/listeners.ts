@@ -1,14 +1,14 @@
 import { objectKey } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { coversHost } from '../../routing/hosts.ts';
-import { no, type Wish, yes } from './conditions.ts';
+import { type DesiredCondition, no, yes } from './conditions.ts';
 import { mayRefer } from './references.ts';
 import { GATEWAY_GROUP, type Gateway, type Listener, type ReferenceGrant, type RouteKind } from './types.ts';
 
 export type Scheme = 'http' | 'https';
 
-/** Where this controller answers. */
-export interface Doors {
+/** The ports and addresses that this controller listens on. */
+export interface Frontend {
   readonly ports: Readonly<Record<Scheme, number>>;
   readonly addresses: readonly string[];
 }
@@ -20,40 +20,40 @@ export interface ListenerPlan {
   readonly host: string;
   readonly scheme: Scheme | undefined;
   readonly kinds: readonly RouteKind[];
-  /** Whether requests are served by it. */
+  /** Whether the listener is programmed and receives requests. */
   readonly isServed: boolean;
   /** `namespace/name` of the Secret. */
   readonly certificate: string | undefined;
-  readonly conditions: readonly Wish[];
+  readonly conditions: readonly DesiredCondition[];
 }
 
 export interface ListenerFacts {
-  readonly doors: Doors;
+  readonly frontend: Frontend;
   readonly grants: readonly ReferenceGrant[];
-  /** Whether a Secret, by `namespace/name`, has a certificate that can be used. */
+  /** Whether the Secret `namespace/name` holds a valid certificate. */
   readonly hasCertificate: (key: string) => boolean;
-  /** Why no listener of the Gateway is served. */
+  /** Set when the Gateway as a whole is rejected. */
   readonly refusal: string | undefined;
-  /** Who has a scheme's host already, by `claimOf`. */
+  /** The Gateway that already serves a scheme and hostname, by `claimOf`. */
   readonly taken: ReadonlyMap<string, string>;
 }
 
 const SCHEMES: Readonly<Record<string, Scheme>> = { HTTP: 'http', HTTPS: 'https' };
 const HTTP_ROUTE: RouteKind = { group: GATEWAY_GROUP, kind: 'HTTPRoute' };
 
-/** What two listeners may not both have. */
+/** The key on which two listeners conflict. */
 export const claimOf = ({ scheme, host }: Pick<ListenerPlan, 'scheme' | 'host'>): string => `${scheme} ${host}`;
 
 export function planListener(gateway: Gateway, listener: Listener, facts: ListenerFacts): ListenerPlan {
   const scheme = ownValue(SCHEMES, listener.protocol);
   const host = (listener.hostname ?? '').toLowerCase();
   const conflict = conflictOf(gateway, listener, facts);
-  const flaw = conflict ?? flawOf(gateway, listener, facts.doors);
+  const problem = conflict ?? unsupportedSetting(gateway, listener, facts.frontend);
   const { kinds, wrong } = kindsOf(listener, scheme);
   const certificate = scheme === 'https' ? certificateOf(gateway, listener, facts) : undefined;
-  const unresolved = certificate?.flaw ?? wrong;
-  const isServed = flaw === undefined && certificate?.flaw === undefined && facts.refusal === undefined;
-  const why = flaw?.message ?? certificate?.flaw?.message ?? facts.refusal ?? '';
+  const unresolved = certificate?.problem ?? wrong;
+  const isServed = problem === undefined && certificate?.problem === undefined && facts.refusal === undefined;
+  const why = problem?.message ?? certificate?.problem?.message ?? facts.refusal ?? '';
   const overlaps = scheme === 'https' && gateway.spec.listeners.some((other) => overlap(listener, other));
   return {
     gateway,
@@ -64,7 +64,7 @@ export function planListener(gateway: Gateway, listener: Listener, facts: Listen
     isServed,
     certificate: certificate?.secret,
     conditions: [
-      flaw === undefined ? yes('Accepted') : no('Accepted', flaw.reason, flaw.message),
+      problem === undefined ? yes('Accepted') : no('Accepted', problem.reason, problem.message),
       isServed ? yes('Programmed') : no('Programmed', 'Invalid', why),
       unresolved === undefined ? yes('ResolvedRefs') : no('ResolvedRefs', unresolved.reason, unresolved.message),
       conflict === undefined
@@ -77,34 +77,38 @@ export function planListener(gateway: Gateway, listener: Listener, facts: Listen
   };
 }
 
-interface Flaw {
+interface Problem {
   readonly reason: string;
   readonly message: string;
 }
 
-/** Why a listener cannot be served beside the others. In one Gateway none of those that collide wins. */
-function conflictOf(gateway: Gateway, listener: Listener, { taken, doors }: ListenerFacts): Flaw | undefined {
+/** The conflict with another listener, if any. Within one Gateway all conflicting listeners are rejected. */
+function conflictOf(gateway: Gateway, listener: Listener, { taken, frontend }: ListenerFacts): Problem | undefined {
   const scheme = ownValue(SCHEMES, listener.protocol);
   if (scheme === undefined) return undefined;
-  const rivals = gateway.spec.listeners.filter(
+  const samePort = gateway.spec.listeners.filter(
     (other) => other !== listener && other.port === listener.port && ownValue(SCHEMES, other.protocol) !== undefined,
   );
-  const protocol = rivals.find((other) => other.protocol !== listener.protocol);
+  const protocol = samePort.find((other) => other.protocol !== listener.protocol);
   if (protocol !== undefined) {
     return { reason: 'ProtocolConflict', message: `listener ${protocol.name} has port ${listener.port}, too` };
   }
   const host = listener.hostname ?? '';
-  const same = rivals.find((other) => (other.hostname ?? '') === host);
+  const same = samePort.find((other) => (other.hostname ?? '') === host);
   const older =
-    listener.port === doors.ports[scheme] ? taken.get(claimOf({ scheme, host: host.toLowerCase() })) : undefined;
+    listener.port === frontend.ports[scheme] ? taken.get(claimOf({ scheme, host: host.toLowerCase() })) : undefined;
   const owner = same === undefined ? older : `listener ${same.name}`;
   if (owner === undefined) return undefined;
-  const what = host === '' ? 'all hosts that nobody names' : host;
+  const what = host === '' ? 'no hostname' : host;
   return { reason: 'HostnameConflict', message: `${owner} has ${what} on port ${listener.port}` };
 }
 
-/** Why this controller cannot do what the listener wants. */
-function flawOf({ spec }: Gateway, { protocol, port, tls }: Listener, { ports }: Doors): Flaw | undefined {
+/** Why this controller does not support the listener, if so. */
+function unsupportedSetting(
+  { spec }: Gateway,
+  { protocol, port, tls }: Listener,
+  { ports }: Frontend,
+): Problem | undefined {
   const scheme = ownValue(SCHEMES, protocol);
   if (scheme === undefined) {
     return { reason: 'UnsupportedProtocol', message: `protocol ${protocol} is not supported, only HTTP and HTTPS` };
@@ -112,7 +116,7 @@ function flawOf({ spec }: Gateway, { protocol, port, tls }: Listener, { ports }:
   if (port !== ports[scheme]) {
     return { reason: 'PortUnavailable', message: `${protocol} is served on port ${ports[scheme]} alone` };
   }
-  const unsupported = (what: string): Flaw => ({ reason: 'UnsupportedValue', message: `${what} is not supported` });
+  const unsupported = (what: string): Problem => ({ reason: 'UnsupportedValue', message: `${what} is not supported` });
   if (scheme === 'http') return undefined;
   if ((tls?.mode ?? 'Terminate') !== 'Terminate') return unsupported(`tls.mode ${tls?.mode}`);
   if ((tls?.certificateRefs?.length ?? 0) > 1) return unsupported('more than one of tls.certificateRefs');
@@ -126,8 +130,8 @@ function kindsOf({ allowedRoutes }: Listener, scheme: Scheme | undefined) {
   const asked = allowedRoutes?.kinds ?? [];
   if (asked.length === 0) return { kinds: supported, wrong: undefined };
   const isSupported = ({ group = GATEWAY_GROUP, kind }: RouteKind) =>
-    supported.some((one) => one.group === group && one.kind === kind);
-  const wrong = asked.filter((one) => !isSupported(one)).map(({ kind }) => kind);
+    supported.some((route) => route.group === group && route.kind === kind);
+  const wrong = asked.filter((route) => !isSupported(route)).map(({ kind }) => kind);
   const message = `routes of kind ${wrong.join(', ')} are not supported`;
   return {
     kinds: asked.some(isSupported) ? supported : [],
@@ -137,7 +141,7 @@ function kindsOf({ allowedRoutes }: Listener, scheme: Scheme | undefined) {
 
 function certificateOf(gateway: Gateway, { tls }: Listener, { grants, hasCertificate }: ListenerFacts) {
   const [reference] = tls?.certificateRefs ?? [];
-  const invalid = (message: string) => ({ secret: undefined, flaw: { reason: 'InvalidCertificateRef', message } });
+  const invalid = (message: string) => ({ secret: undefined, problem: { reason: 'InvalidCertificateRef', message } });
   if (reference === undefined) return invalid('tls.certificateRefs names no Secret');
   const own = gateway.metadata?.namespace ?? '';
   const { group = '', kind = 'Secret', namespace = own, name } = reference;
@@ -146,9 +150,9 @@ function certificateOf(gateway: Gateway, { tls }: Listener, { grants, hasCertifi
   const from = { group: GATEWAY_GROUP, kind: 'Gateway', namespace: own };
   if (!mayRefer(grants, from, { group, kind, namespace, name })) {
     const message = `no ReferenceGrant lets Gateway ${objectKey(gateway)} use Secret ${secret}`;
-    return { secret: undefined, flaw: { reason: 'RefNotPermitted', message } };
+    return { secret: undefined, problem: { reason: 'RefNotPermitted', message } };
   }
-  if (hasCertificate(secret)) return { secret, flaw: undefined };
+  if (hasCertificate(secret)) return { secret, problem: undefined };
   return invalid(`Secret ${secret} of type kubernetes.io/tls with a certificate and its key does not exist`);
 }
 

@@ -28,7 +28,7 @@ const service = (spec: Service['spec'] = {}): Service => ({ spec: { ports: [{ po
 
 const plan = (facts: Partial<GatewayFacts>) =>
   planGateways({
-    doors: { ports: { http: 80, https: 443 }, addresses: ['192.0.2.1', '2001:db8::1'] },
+    frontend: { ports: { http: 80, https: 443 }, addresses: ['192.0.2.1', '2001:db8::1'] },
     classes: [ours],
     gateways: [gateway('gw', [listener('http')])],
     routes: [],

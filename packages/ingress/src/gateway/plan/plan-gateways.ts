@@ -2,8 +2,8 @@ import { type ApiObject, type Labels, objectKey, type Service } from '@wherry/ap
 import { CONTROLLER } from '../../routing/classes.ts';
 import { ageOf, type HostClaim } from '../../routing/routing-table.ts';
 import { type Attachment, attach, isClosest } from './attachments.ts';
-import { dated, joined, no, type Wish, yes } from './conditions.ts';
-import { claimOf, type Doors, type ListenerPlan, planListener, type Scheme } from './listeners.ts';
+import { type DesiredCondition, mergeConditions, no, withTransitionTimes, yes } from './conditions.ts';
+import { claimOf, type Frontend, type ListenerPlan, planListener, type Scheme } from './listeners.ts';
 import { planRules } from './rules.ts';
 import {
   type Address,
@@ -16,9 +16,9 @@ import {
   type RouteParentStatus,
 } from './types.ts';
 
-/** All that counts, as the caches have it. */
+/** The input of `planGateways`, from the informer caches. */
 export interface GatewayFacts {
-  readonly doors: Doors;
+  readonly frontend: Frontend;
   readonly classes: readonly GatewayClass[];
   readonly gateways: readonly Gateway[];
   readonly routes: readonly HttpRoute[];
@@ -31,23 +31,23 @@ export interface GatewayFacts {
 export interface GatewayPlan {
   readonly claims: Readonly<Record<Scheme, readonly HostClaim[]>>;
   readonly certificates: readonly { readonly host: string; readonly secret: string }[];
-  /** By key. */
+  /** By object key. */
   readonly statuses: {
-    readonly classes: ReadonlyMap<string, StatusWish<GatewayClass>>;
-    readonly gateways: ReadonlyMap<string, StatusWish<Gateway>>;
-    readonly routes: ReadonlyMap<string, StatusWish<HttpRoute>>;
+    readonly classes: ReadonlyMap<string, DesiredStatus<GatewayClass>>;
+    readonly gateways: ReadonlyMap<string, DesiredStatus<Gateway>>;
+    readonly routes: ReadonlyMap<string, DesiredStatus<HttpRoute>>;
   };
 }
 
-/** What an object's status should say. */
-export interface StatusWish<T> {
-  /** Of the object that the plan has seen. */
+/** The desired status of an object. */
+export interface DesiredStatus<T> {
+  /** The generation that the plan was made for. */
   readonly generation: number | undefined;
-  /** @param object as it is now @param now RFC 3339 */
+  /** @param object the current object @param now RFC 3339 */
   readonly status: (object: T, now: string) => object;
 }
 
-const wishFor = <T extends ApiObject>({ metadata }: T, status: StatusWish<T>['status']): StatusWish<T> => ({
+const desiredStatus = <T extends ApiObject>({ metadata }: T, status: DesiredStatus<T>['status']): DesiredStatus<T> => ({
   generation: metadata?.generation,
   status,
 });
@@ -55,11 +55,11 @@ const wishFor = <T extends ApiObject>({ metadata }: T, status: StatusWish<T>['st
 interface OwnGateway {
   readonly gateway: Gateway;
   readonly addresses: readonly Address[];
-  readonly flaw: Wish | undefined;
+  readonly problem: DesiredCondition | undefined;
   readonly listeners: readonly ListenerPlan[];
 }
 
-/** What is served for the Gateway API, and what its objects are told. */
+/** Computes the routes and certificates of all Gateways, and the status of their objects. */
 export function planGateways(facts: GatewayFacts): GatewayPlan {
   const classes = facts.classes.filter(({ spec }) => spec.controllerName === CONTROLLER);
   const accepted = new Set(
@@ -70,21 +70,21 @@ export function planGateways(facts: GatewayFacts): GatewayPlan {
   const served = all.filter(({ isServed }) => isServed);
   const claims: Record<Scheme, HostClaim[]> = { http: [], https: [] };
   for (const { scheme, host } of served) {
-    // A host that a listener names is its own, also while it has no routes.
+    // A listener reserves its hostname even while it has no routes.
     if (scheme !== undefined && host !== '') {
       claims[scheme].push({ host, api: 'gateway', routes: [], fallback: undefined, age: '' });
     }
   }
   const attached = new Map<ListenerPlan, Set<string>>();
   const countOf = (listener: ListenerPlan) => attached.get(listener)?.size ?? 0;
-  const routes = new Map<string, StatusWish<HttpRoute>>();
+  const routes = new Map<string, DesiredStatus<HttpRoute>>();
   for (const route of facts.routes) {
     const { attachments, parents } = planRoute(route, own, facts, claims, served);
     const key = objectKey(route);
     for (const { listener } of attachments) attached.set(listener, (attached.get(listener) ?? new Set()).add(key));
     routes.set(
       key,
-      wishFor(route, (object, now) => routeStatus(object, parents, now)),
+      desiredStatus(route, (object, now) => routeStatus(object, parents, now)),
     );
   }
   return {
@@ -93,11 +93,11 @@ export function planGateways(facts: GatewayFacts): GatewayPlan {
       certificate === undefined ? [] : [{ host, secret: certificate }],
     ),
     statuses: {
-      classes: new Map(classes.map((one) => [objectKey(one), wishFor(one, classStatus)])),
+      classes: new Map(classes.map((item) => [objectKey(item), desiredStatus(item, classStatus)])),
       gateways: new Map(
-        [...own].map(([key, one]) => [
+        [...own].map(([key, item]) => [
           key,
-          wishFor(one.gateway, (object, now) => gatewayStatus(object, one, countOf, now)),
+          desiredStatus(item.gateway, (object, now) => gatewayStatus(object, item, countOf, now)),
         ]),
       ),
       routes,
@@ -106,56 +106,57 @@ export function planGateways(facts: GatewayFacts): GatewayPlan {
 }
 
 function planListeners(facts: GatewayFacts, isOurs: (className: string) => boolean): ReadonlyMap<string, OwnGateway> {
-  const { doors, grants, hasCertificate } = facts;
+  const { frontend, grants, hasCertificate } = facts;
   const taken = new Map<string, string>();
   const own = new Map<string, OwnGateway>();
   const gateways = facts.gateways.filter(({ spec }) => isOurs(spec.gatewayClassName));
   for (const gateway of gateways.toSorted((left, right) => (ageOf(left) < ageOf(right) ? -1 : 1))) {
-    const { flaw, addresses } = addressesOf(gateway, doors);
-    const listenerFacts = { doors, grants, hasCertificate, taken, refusal: flaw?.message };
+    const { problem, addresses } = addressesOf(gateway, frontend);
+    const listenerFacts = { frontend, grants, hasCertificate, taken, refusal: problem?.message };
     const listeners = gateway.spec.listeners.map((listener) => planListener(gateway, listener, listenerFacts));
-    for (const one of listeners) if (one.isServed) taken.set(claimOf(one), `the older Gateway ${objectKey(gateway)}`);
-    own.set(objectKey(gateway), { gateway, addresses, flaw, listeners });
+    for (const item of listeners)
+      if (item.isServed) taken.set(claimOf(item), `the older Gateway ${objectKey(gateway)}`);
+    own.set(objectKey(gateway), { gateway, addresses, problem, listeners });
   }
   return own;
 }
 
-/** Where the Gateway is reached; it may ask for some of this controller's addresses. */
-function addressesOf({ spec }: Gateway, doors: Doors): Pick<OwnGateway, 'addresses' | 'flaw'> {
+/** The Gateway's addresses. Its spec may select some of this controller's. */
+function addressesOf({ spec }: Gateway, frontend: Frontend): Pick<OwnGateway, 'addresses' | 'flaw'> {
   const refused = (type: string, reason: string, message: string) => ({
     addresses: [],
-    flaw: no(type, reason, message),
+    problem: no(type, reason, message),
   });
   if (spec.infrastructure?.parametersRef !== undefined) {
     return refused('Accepted', 'InvalidParameters', 'infrastructure.parametersRef is not supported');
   }
   const asked = (spec.addresses ?? []).filter(({ value = '' }) => value !== '');
-  const strange = asked.find(({ type = 'IPAddress' }) => type !== 'IPAddress');
-  if (strange !== undefined) {
-    return refused('Accepted', 'UnsupportedAddress', `addresses of type ${strange.type} are not supported`);
+  const unsupported = asked.find(({ type = 'IPAddress' }) => type !== 'IPAddress');
+  if (unsupported !== undefined) {
+    return refused('Accepted', 'UnsupportedAddress', `addresses of type ${unsupported.type} are not supported`);
   }
-  const foreign = asked.find(({ value = '' }) => !doors.addresses.includes(value));
+  const foreign = asked.find(({ value = '' }) => !frontend.addresses.includes(value));
   if (foreign !== undefined) {
-    const message = `${foreign.value} is none of this controller's addresses ${doors.addresses.join(', ')}`;
+    const message = `${foreign.value} is not one of this controller's addresses ${frontend.addresses.join(', ')}`;
     return refused('Programmed', 'AddressNotUsable', message);
   }
-  const values = asked.length > 0 ? asked.map(({ value = '' }) => value) : doors.addresses;
-  return { addresses: values.map((value) => ({ type: 'IPAddress', value })), flaw: undefined };
+  const values = asked.length > 0 ? asked.map(({ value = '' }) => value) : frontend.addresses;
+  return { addresses: values.map((value) => ({ type: 'IPAddress', value })), problem: undefined };
 }
 
-interface ParentWish {
+interface DesiredParentStatus {
   readonly parentRef: ParentReference;
-  readonly wishes: readonly Wish[];
+  readonly desired: readonly DesiredCondition[];
 }
 
-/** Adds the route's claims. */
+/** Attaches a route to its parents, and adds its rules to `claims`. */
 function planRoute(
   route: HttpRoute,
   own: ReadonlyMap<string, OwnGateway>,
   facts: GatewayFacts,
   claims: Record<Scheme, HostClaim[]>,
   served: readonly ListenerPlan[],
-): { readonly attachments: readonly Attachment[]; readonly parents: readonly ParentWish[] } {
+): { readonly attachments: readonly Attachment[]; readonly parents: readonly DesiredParentStatus[] } {
   const references = (route.spec.parentRefs ?? []).flatMap((parentRef) => {
     const { group = GATEWAY_GROUP, kind = 'Gateway', namespace = route.metadata?.namespace, name } = parentRef;
     const gateway = group === GATEWAY_GROUP && kind === 'Gateway' ? own.get(`${namespace}/${name}`) : undefined;
@@ -165,14 +166,14 @@ function planRoute(
   const { routes, dropped, resolvedRefs } = planRules(route, facts);
   const isEmpty = routes.length === 0 && dropped.length > 0;
   const found: Attachment[] = [];
-  const parents = references.map(({ parentRef, gateway }): ParentWish => {
+  const parents = references.map(({ parentRef, gateway }): DesiredParentStatus => {
     const { attachments, accepted } = attach(route, parentRef, gateway.listeners, facts.labelsOf);
-    if (accepted.status !== 'True') return { parentRef, wishes: [accepted, resolvedRefs] };
+    if (accepted.status !== 'True') return { parentRef, desired: [accepted, resolvedRefs] };
     const message = `Dropped ${dropped.join('; ')}`;
-    if (isEmpty) return { parentRef, wishes: [no('Accepted', 'UnsupportedValue', message), resolvedRefs] };
+    if (isEmpty) return { parentRef, desired: [no('Accepted', 'UnsupportedValue', message), resolvedRefs] };
     found.push(...attachments);
     const partly = dropped.length === 0 ? [] : [yes('PartiallyInvalid', 'UnsupportedValue', message)];
-    return { parentRef, wishes: [accepted, resolvedRefs, ...partly] };
+    return { parentRef, desired: [accepted, resolvedRefs, ...partly] };
   });
   for (const { listener, hosts } of found) {
     if (!listener.isServed || listener.scheme === undefined) continue;
@@ -185,24 +186,25 @@ function planRoute(
 
 const generationOf = ({ metadata }: ApiObject): number => metadata?.generation ?? 0;
 
-function classStatus(one: GatewayClass, now: string): object {
+function classStatus(item: GatewayClass, now: string): object {
   const message = 'parametersRef is not supported';
-  const wish = one.spec.parametersRef === undefined ? yes('Accepted') : no('Accepted', 'InvalidParameters', message);
-  return { conditions: joined([wish], one.status?.conditions, generationOf(one), now) };
+  const condition =
+    item.spec.parametersRef === undefined ? yes('Accepted') : no('Accepted', 'InvalidParameters', message);
+  return { conditions: mergeConditions([condition], item.status?.conditions, generationOf(item), now) };
 }
 
 function gatewayStatus(
   gateway: Gateway,
-  { addresses, flaw, listeners }: OwnGateway,
-  count: (one: ListenerPlan) => number,
+  { addresses, problem, listeners }: OwnGateway,
+  count: (item: ListenerPlan) => number,
   now: string,
 ): object {
   const generation = generationOf(gateway);
   const isTrue = ({ conditions }: ListenerPlan, type: string) =>
-    conditions.some((one) => one.type === type && one.status === 'True');
-  const bad = listeners.filter((one) => !isTrue(one, 'Accepted') || !isTrue(one, 'ResolvedRefs'));
+    conditions.some((item) => item.type === type && item.status === 'True');
+  const bad = listeners.filter((item) => !isTrue(item, 'Accepted') || !isTrue(item, 'ResolvedRefs'));
   const message = bad.length === 0 ? '' : `see the status of ${bad.map(({ listener }) => listener.name).join(', ')}`;
-  const isAccepted = listeners.some((one) => isTrue(one, 'Accepted'));
+  const isAccepted = listeners.some((item) => isTrue(item, 'Accepted'));
   const accepted =
     bad.length === 0
       ? yes('Accepted')
@@ -210,19 +212,19 @@ function gatewayStatus(
   const programmed = listeners.some(({ isServed }) => isServed)
     ? yes('Programmed')
     : no('Programmed', 'Invalid', message);
-  const wishes = [
-    flaw?.type === 'Accepted' ? flaw : accepted,
-    flaw === undefined
+  const desired = [
+    problem?.type === 'Accepted' ? problem : accepted,
+    problem === undefined
       ? programmed
-      : { ...flaw, type: 'Programmed', reason: flaw.type === 'Programmed' ? flaw.reason : 'Invalid' },
+      : { ...problem, type: 'Programmed', reason: problem.type === 'Programmed' ? problem.reason : 'Invalid' },
   ];
   return {
-    conditions: joined(wishes, gateway.status?.conditions, generation, now),
+    conditions: mergeConditions(desired, gateway.status?.conditions, generation, now),
     addresses,
     listeners: listeners.map((plan) => {
       const { name } = plan.listener;
-      const last = gateway.status?.listeners?.find((one) => one.name === name)?.conditions;
-      const conditions = dated(plan.conditions, last, generation, now);
+      const last = gateway.status?.listeners?.find((item) => item.name === name)?.conditions;
+      const conditions = withTransitionTimes(plan.conditions, last, generation, now);
       return { name, supportedKinds: plan.kinds, attachedRoutes: count(plan), conditions };
     }),
   };
@@ -230,16 +232,20 @@ function gatewayStatus(
 
 const isOwn = ({ controllerName }: RouteParentStatus): boolean => controllerName === CONTROLLER;
 
-/** Entries of other controllers stay as they are. */
-function routeStatus(route: HttpRoute, wishes: readonly ParentWish[], now: string) {
+/** Keeps the entries of other controllers. */
+function routeStatus(route: HttpRoute, desired: readonly DesiredParentStatus[], now: string) {
   const present = route.status?.parents ?? [];
-  // Routes that have nothing to do with this controller are left alone.
-  if (wishes.length === 0 && !present.some(isOwn)) return {};
+  // A route that never referred to a Gateway of this controller is not updated.
+  if (desired.length === 0 && !present.some(isOwn)) return {};
   const keyOf = ({ group, kind, namespace, name, sectionName, port }: ParentReference) =>
     [group, kind, namespace, name, sectionName, port].join('/');
-  const parents = wishes.map(({ parentRef, wishes: conditions }) => {
-    const last = present.find((one) => isOwn(one) && keyOf(one.parentRef) === keyOf(parentRef))?.conditions;
-    return { parentRef, controllerName: CONTROLLER, conditions: dated(conditions, last, generationOf(route), now) };
+  const parents = desired.map(({ parentRef, desired: conditions }) => {
+    const last = present.find((item) => isOwn(item) && keyOf(item.parentRef) === keyOf(parentRef))?.conditions;
+    return {
+      parentRef,
+      controllerName: CONTROLLER,
+      conditions: withTransitionTimes(conditions, last, generationOf(route), now),
+    };
   });
-  return { parents: [...present.filter((one) => !isOwn(one)), ...parents] };
+  return { parents: [...present.filter((item) => !isOwn(item)), ...parents] };
 }

@@ -1,23 +1,27 @@
 import type { ReferenceGrant } from './types.ts';
 
-interface Place {
+interface ReferenceEnd {
   readonly group: string;
   readonly kind: string;
   readonly namespace: string;
 }
 
-/** Whether an object may name another; across namespaces only where a ReferenceGrant of the other's allows it. */
+/** Whether `from` may refer to `to`. Across namespaces that needs a ReferenceGrant in the target's namespace. */
 export function mayRefer(
   grants: readonly ReferenceGrant[],
-  from: Place,
-  to: Place & { readonly name: string },
+  from: ReferenceEnd,
+  to: ReferenceEnd & { readonly name: string },
 ): boolean {
   if (from.namespace === to.namespace) return true;
   return grants.some(
     ({ metadata, spec }) =>
       spec !== undefined &&
       metadata?.namespace === to.namespace &&
-      spec.from.some((one) => one.group === from.group && one.kind === from.kind && one.namespace === from.namespace) &&
-      spec.to.some((one) => one.group === to.group && one.kind === to.kind && (one.name ?? to.name) === to.name),
+      spec.from.some(
+        (entry) => entry.group === from.group && entry.kind === from.kind && entry.namespace === from.namespace,
+      ) &&
+      spec.to.some(
+        (entry) => entry.group === to.group && entry.kind === to.kind && (entry.name ?? to.name) === to.name,
+      ),
   );
 }

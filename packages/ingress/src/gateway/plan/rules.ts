@@ -1,9 +1,9 @@
 import { objectKey, PATTERN_SIZE_MAX, patternSize, type Service } from '@wherry/api';
 import { RE2JS, RE2JSException } from 're2js';
-import type { Conditions, PathRoute, Wanted } from '../../routing/routing-table.ts';
+import type { Conditions, PathRoute, ValueMatcher } from '../../routing/routing-table.ts';
 import { prefixOf } from '../../routing/routing-table.ts';
 import type { Share } from '../../routing/target.ts';
-import { no, type Wish, yes } from './conditions.ts';
+import { type DesiredCondition, no, yes } from './conditions.ts';
 import { checkFilters, handlingOf, Unsupported } from './filters.ts';
 import { mayRefer } from './references.ts';
 import {
@@ -25,27 +25,30 @@ export interface RuleFacts {
 export interface RulesPlan {
   /** In the order of the rules. */
   readonly routes: readonly PathRoute[];
-  /** Why rules are left out. */
+  /** The reason for each rule that was dropped. */
   readonly dropped: readonly string[];
-  readonly resolvedRefs: Wish;
+  readonly resolvedRefs: DesiredCondition;
 }
 
-/** An HTTPRoute's rules as this controller's own. Rules it cannot serve as they are meant are left out, and told. */
+/** Translates an HTTPRoute's rules. Rules with unsupported features are dropped and reported. */
 export function planRules(route: HttpRoute, facts: RuleFacts): RulesPlan {
   const routes: PathRoute[] = [];
   const dropped: string[] = [];
-  const unresolved: Wish[] = [];
+  const unresolved: DesiredCondition[] = [];
   for (const [index, stated] of (route.spec.rules ?? [{}]).entries()) {
     try {
       const extension = stated.filters?.find(({ type }) => type === 'ExtensionRef');
-      // Its requests may not go on without the filter, nor to another rule: they get an error.
+      // Requests must neither skip an unknown filter nor fall through to another rule, so they get an error.
       const rule = extension === undefined ? stated : { ...stated, filters: [], backendRefs: [] };
       if (extension !== undefined) unresolved.push(no('ResolvedRefs', 'InvalidKind', 'no ExtensionRef is supported'));
       checkRule(rule);
       const shares = (rule.backendRefs ?? []).map((reference): Share => {
-        const flaw = flawOf(route, reference, facts);
-        if (flaw !== undefined) unresolved.push(flaw);
-        return { weight: reference.weight ?? 1, backend: flaw === undefined ? backendOf(route, reference) : undefined };
+        const invalid = checkBackendRef(route, reference, facts);
+        if (invalid !== undefined) unresolved.push(invalid);
+        return {
+          weight: reference.weight ?? 1,
+          backend: invalid === undefined ? backendOf(route, reference) : undefined,
+        };
       });
       const matches = rule.matches === undefined || rule.matches.length === 0 ? [{}] : rule.matches;
       routes.push(...matches.map((match) => routeOf(match, rule, shares)));
@@ -67,7 +70,7 @@ function routeOf(match: RouteMatch, rule: RouteRule, all: readonly Share[]): Pat
   const { type = 'PathPrefix', value = '/' } = match.path ?? {};
   if (!['Exact', 'PathPrefix', 'RegularExpression'].includes(type)) throw new Unsupported(`path match ${type}`);
   const pattern = type === 'RegularExpression' ? patternOf(value) : undefined;
-  // One that gets nothing must not be the only one.
+  // A backend with weight 0 gets no requests, even when it is the only one.
   const shares = all.filter(({ weight }) => weight > 0);
   return {
     path: type === 'Exact' ? value : pattern === undefined ? prefixOf(value) : '',
@@ -82,38 +85,38 @@ function conditionsOf(
   pattern: Conditions['pattern'],
 ): Conditions | undefined {
   if (method === undefined && pattern === undefined && headers.length + queryParams.length === 0) return undefined;
-  const named = headers.map((one) => ({ ...one, name: one.name.toLowerCase() }));
-  return { pattern, method, headers: wantedOf(named), query: wantedOf(queryParams) };
+  const named = headers.map((entry) => ({ ...entry, name: entry.name.toLowerCase() }));
+  return { pattern, method, headers: valueMatchers(named), query: valueMatchers(queryParams) };
 }
 
-/** Of several for one name the first counts. */
-function wantedOf(matches: readonly ValueMatch[]): readonly (readonly [string, Wanted])[] {
-  const wanted = new Map<string, Wanted>();
+/** If several matches have the same name, the first counts. */
+function valueMatchers(matches: readonly ValueMatch[]): readonly (readonly [string, ValueMatcher])[] {
+  const matchers = new Map<string, ValueMatcher>();
   for (const { type = 'Exact', name, value } of matches) {
     if (type !== 'Exact' && type !== 'RegularExpression') throw new Unsupported(`match ${type}`);
-    if (!wanted.has(name)) wanted.set(name, type === 'Exact' ? value : patternOf(value));
+    if (!matchers.has(name)) matchers.set(name, type === 'Exact' ? value : patternOf(value));
   }
-  return [...wanted];
+  return [...matchers];
 }
 
-/** Each is compiled once, not with every plan; beyond so many instructions all are forgotten. */
-const HELD_SIZE_MAX = 2_000_000;
-let heldSize = 0;
-const patterns = new Map<string, Exclude<Wanted, string>>();
+/** Compiled patterns are cached across plans. The cache is cleared when it exceeds this many instructions. */
+const CACHE_SIZE_MAX = 2_000_000;
+let cacheSize = 0;
+const patterns = new Map<string, Exclude<ValueMatcher, string>>();
 
-/** Patterns of RE2, that fit whole values: no request can make them slow, which JavaScript's own cannot promise. */
-function patternOf(source: string): Exclude<Wanted, string> {
+/** Compiles an RE2 pattern that must match the whole value. RE2 runs in linear time, unlike JavaScript's RegExp. */
+function patternOf(source: string): Exclude<ValueMatcher, string> {
   const known = patterns.get(source);
   if (known !== undefined) return known;
   if (patternSize(source) > PATTERN_SIZE_MAX) throw new Unsupported(`regular expression "${source}" (too large)`);
   try {
     const compiled = RE2JS.compile(source);
     const pattern = { source, test: (text: string) => compiled.matches(text) };
-    if (heldSize > HELD_SIZE_MAX) {
+    if (cacheSize > CACHE_SIZE_MAX) {
       patterns.clear();
-      heldSize = 0;
+      cacheSize = 0;
     }
-    heldSize += 50 + compiled.programSize();
+    cacheSize += 50 + compiled.programSize();
     patterns.set(source, pattern);
     return pattern;
   } catch (error) {
@@ -135,24 +138,28 @@ function backendOf(route: HttpRoute, reference: BackendReference): Share['backen
   };
 }
 
-const UNSPOKEN = new Set(['kubernetes.io/h2c', 'kubernetes.io/wss']);
+const UNSUPPORTED_APP_PROTOCOLS = new Set(['kubernetes.io/h2c', 'kubernetes.io/wss']);
 
-/** Why requests cannot go where the reference says. */
-function flawOf(route: HttpRoute, reference: BackendReference, { grants, serviceOf }: RuleFacts): Wish | undefined {
+/** The ResolvedRefs condition of a backendRef that is invalid. */
+function checkBackendRef(
+  route: HttpRoute,
+  reference: BackendReference,
+  { grants, serviceOf }: RuleFacts,
+): DesiredCondition | undefined {
   const { group = '', kind = 'Service', name, port } = reference;
-  const flaw = (reason: string, message: string) => no('ResolvedRefs', reason, message);
-  if (group !== '' || kind !== 'Service') return flaw('InvalidKind', `${kind} is not supported, only Service`);
+  const invalid = (reason: string, message: string) => no('ResolvedRefs', reason, message);
+  if (group !== '' || kind !== 'Service') return invalid('InvalidKind', `${kind} is not supported, only Service`);
   const key = keyOf(route, reference);
   const own = route.metadata?.namespace ?? '';
   const from = { group: GATEWAY_GROUP, kind: 'HTTPRoute', namespace: own };
   if (!mayRefer(grants, from, { group, kind, namespace: reference.namespace ?? own, name })) {
-    return flaw('RefNotPermitted', `no ReferenceGrant lets HTTPRoute ${objectKey(route)} use Service ${key}`);
+    return invalid('RefNotPermitted', `no ReferenceGrant lets HTTPRoute ${objectKey(route)} use Service ${key}`);
   }
   const service = serviceOf(key);
-  if (service === undefined) return flaw('BackendNotFound', `Service ${key} does not exist`);
-  if (service.spec?.type === 'ExternalName') return flaw('InvalidKind', `Service ${key} is an ExternalName`);
-  const served = service.spec?.ports?.find((one) => one.port === port);
-  if (served === undefined) return flaw('BackendNotFound', `Service ${key} has no port ${port}`);
-  if (!UNSPOKEN.has(served.appProtocol ?? '')) return undefined;
-  return flaw('UnsupportedProtocol', `${served.appProtocol} of Service ${key} is not supported`);
+  if (service === undefined) return invalid('BackendNotFound', `Service ${key} does not exist`);
+  if (service.spec?.type === 'ExternalName') return invalid('InvalidKind', `Service ${key} is an ExternalName`);
+  const served = service.spec?.ports?.find((entry) => entry.port === port);
+  if (served === undefined) return invalid('BackendNotFound', `Service ${key} has no port ${port}`);
+  if (!UNSUPPORTED_APP_PROTOCOLS.has(served.appProtocol ?? '')) return undefined;
+  return invalid('UnsupportedProtocol', `${served.appProtocol} of Service ${key} is not supported`);
 }

@@ -1,4 +1,4 @@
-// What the Gateway API's own definitions say, as far as it counts here: its types are no part of Kubernetes.
+// The fields of the Gateway API that this controller uses. They are CRDs, so @wherry/api has no types for them.
 import type { ApiObject, Condition, LabelSelector, Resource } from '@wherry/api';
 
 export const GATEWAY_GROUP = 'gateway.networking.k8s.io';
@@ -148,7 +148,12 @@ export interface ReferenceGrant extends ApiObject {
   };
 }
 
-const of = <T extends ApiObject>(resource: string, kind: string, namespaced: boolean, version = 'v1'): Resource<T> => ({
+const gatewayResource = <T extends ApiObject>(
+  resource: string,
+  kind: string,
+  namespaced: boolean,
+  version = 'v1',
+): Resource<T> => ({
   group: GATEWAY_GROUP,
   version,
   resource,
@@ -157,9 +162,9 @@ const of = <T extends ApiObject>(resource: string, kind: string, namespaced: boo
 });
 
 export const gatewayResources = {
-  classes: of<GatewayClass>('gatewayclasses', 'GatewayClass', false),
-  gateways: of<Gateway>('gateways', 'Gateway', true),
-  routes: of<HttpRoute>('httproutes', 'HTTPRoute', true),
+  classes: gatewayResource<GatewayClass>('gatewayclasses', 'GatewayClass', false),
+  gateways: gatewayResource<Gateway>('gateways', 'Gateway', true),
+  routes: gatewayResource<HttpRoute>('httproutes', 'HTTPRoute', true),
   // The only version that every release of the standard channel serves.
-  grants: of<ReferenceGrant>('referencegrants', 'ReferenceGrant', true, 'v1beta1'),
+  grants: gatewayResource<ReferenceGrant>('referencegrants', 'ReferenceGrant', true, 'v1beta1'),
 };

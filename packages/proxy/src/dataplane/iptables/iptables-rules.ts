@@ -23,7 +23,7 @@ export function probeIptables(run: RunCommand, families: readonly IpFamily[]): P
   return findIptables(run, families, CHAIN_PREFIX, SAMPLE_RULES);
 }
 
-/** @param inUse the one whose rules stay */
+/** @param inUse the iptables variant whose rules are kept */
 export function removeIptablesRules(run: RunCommand, inUse?: IptablesVariant): Promise<void> {
   return removeIptablesChains(run, CHAIN_PREFIX, inUse);
 }
@@ -34,7 +34,7 @@ interface FamilyRules {
   readonly kernel: IptablesChains;
 }
 
-/** Services as chains of iptables and ip6tables. A change rewrites only the chains that differ. */
+/** Programs Services with iptables and ip6tables. A change rewrites only the chains that differ. */
 export class IptablesRules implements KernelRules {
   readonly mode = 'iptables';
   readonly #options: KernelDataplaneOptions;
@@ -68,7 +68,7 @@ export class IptablesRules implements KernelRules {
     return true;
   }
 
-  /** No process stays between changes. */
+  /** There is nothing to close: each change runs its own iptables-restore. */
   close(): void {}
 
   cleanUp(): Promise<void> {

@@ -1,14 +1,14 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { type Clock, type Logger, loadNft, type RunCommand } from '@wherry/daemon';
 
-/** Larger transactions go to a process of their own: the interactive one reads its line byte by byte. */
+/** Larger transactions get their own `nft -f`, because `nft -i` reads its input byte by byte. */
 const INTERACTIVE_BYTES_MAX = 64 * 1024;
-/** The interactive nft keeps every line in its history: it is replaced before that is worth memory. */
+/** `nft -i` keeps every line in its history, so the process is replaced before that takes much memory. */
 const TRANSACTIONS_PER_PROCESS_MAX = 10_000;
 const ANSWER_MS_MAX = 10_000;
 const ERROR_TEXT_MAX = 4_000;
 
-/** nft refused a transaction; nothing of it is in force. */
+/** nft rejected a transaction. None of its commands took effect. */
 class NftError extends Error {
   override readonly name = 'NftError';
   constructor(output: string, commands: readonly string[]) {
@@ -19,7 +19,7 @@ class NftError extends Error {
 }
 
 export interface NftSessionOptions {
-  /** Put before `nft`, for example `ip netns exec x`. */
+  /** Arguments before `nft`, for example `ip netns exec x`. */
   readonly prefix: readonly string[];
   readonly run: RunCommand;
   readonly clock: Clock;
@@ -27,9 +27,9 @@ export interface NftSessionOptions {
 }
 
 /**
- * Runs transactions in one long-lived `nft -i`: starting nft costs 5 ms, a line to a running one a tenth. nft prints
- * nothing on success, so each transaction is followed by a word that is no command: nft's complaint about it on
- * standard error says that everything before has been done.
+ * Runs transactions in one long-lived `nft -i`, which is about ten times faster than starting nft for each. nft prints
+ * nothing on success, so each transaction is followed by a marker that is not a command. nft's syntax error for the
+ * marker shows that the transaction before it has finished.
  */
 export class NftSession {
   readonly #options: NftSessionOptions;
@@ -37,7 +37,7 @@ export class NftSession {
   #transactions = 0;
   #interactive = true;
   #hasAnswered = false;
-  #answer:
+  #pending:
     | { readonly mark: string; readonly resolve: (text: string) => void; readonly reject: (e: Error) => void }
     | undefined;
   #output = '';
@@ -46,12 +46,12 @@ export class NftSession {
     this.#options = options;
   }
 
-  /** Runs the commands as one atomic transaction. @throws when nft refuses or cannot be asked */
+  /** Runs the commands as one atomic transaction. @throws when nft rejects them or does not respond */
   async transaction(commands: readonly string[]): Promise<void> {
     if (commands.length === 0) return;
     const line = commands.join('; ');
     if (!this.#interactive || line.length > INTERACTIVE_BYTES_MAX) return loadNft(this.#options.run, commands);
-    const output = await this.#ask(line);
+    const output = await this.#send(line);
     if (output !== '') throw new NftError(output, commands);
   }
 
@@ -61,14 +61,14 @@ export class NftSession {
     child?.stdin.end();
   }
 
-  async #ask(line: string): Promise<string> {
-    if (this.#answer !== undefined) throw new Error('Cannot start a transaction: another one is under way');
+  async #send(line: string): Promise<string> {
+    if (this.#pending !== undefined) throw new Error('Cannot start a transaction: another one is under way');
     if (this.#transactions >= TRANSACTIONS_PER_PROCESS_MAX) this.close();
     const child = this.#child ?? this.#start();
     this.#transactions++;
     const mark = `wherrydone${this.#transactions}`;
     const done = Promise.withResolvers<string>();
-    this.#answer = { mark, resolve: done.resolve, reject: done.reject };
+    this.#pending = { mark, resolve: done.resolve, reject: done.reject };
     const timer = this.#options.clock.setTimer(ANSWER_MS_MAX, () => {
       child.kill('SIGKILL');
       done.reject(new Error(`nft has not answered for ${ANSWER_MS_MAX} ms`));
@@ -78,7 +78,7 @@ export class NftSession {
       return await done.promise;
     } finally {
       timer.cancel();
-      this.#answer = undefined;
+      this.#pending = undefined;
     }
   }
 
@@ -96,7 +96,7 @@ export class NftSession {
         this.#interactive = false;
         this.#options.logger.warn({ output: this.#output }, 'nft has no interactive mode, changes will be slower');
       }
-      this.#answer?.reject(new Error(`nft ended before it answered: ${reason} ${this.#output}`.trim()));
+      this.#pending?.reject(new Error(`nft ended before it answered: ${reason} ${this.#output}`.trim()));
     };
     child.once('error', (error) => ended(error.message));
     child.once('close', (code) => ended(`exit code ${code ?? 'none'}`));
@@ -109,19 +109,19 @@ export class NftSession {
 
   #read(text: string): void {
     this.#output = (this.#output + text).slice(-INTERACTIVE_BYTES_MAX * 4);
-    const mark = this.#answer?.mark;
+    const mark = this.#pending?.mark;
     if (mark === undefined) return;
     const at = this.#output.indexOf(`\n${mark}\n`);
     if (at === -1) return;
     const before = this.#output.slice(0, at);
     this.#output = this.#output.slice(at + mark.length + 2);
     this.#hasAnswered = true;
-    // The last complaint is about the mark, and has two lines from nft 1.1 on. Leading carets belong to the mark before.
+    // The last error is the marker's; from nft 1.1 on it has two lines. Leading carets belong to the previous marker.
     const all = before.split('\n');
     const lines = all.slice(
       0,
       all.findLastIndex((line) => line.includes('Error:')),
     );
-    this.#answer?.resolve(lines.join('\n').replace(/^[\s^~]*\n?/, ''));
+    this.#pending?.resolve(lines.join('\n').replace(/^[\s^~]*\n?/, ''));
   }
 }

@@ -11,13 +11,13 @@ import { familyOf, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { contributionOf } from '../../plan/contribution.ts';
 import type { RuleChange } from '../../plan/difference.ts';
 import { RuleTable, removeTable } from '../../plan/rule-table.ts';
+import { sampleTable } from '../../plan/sample-table.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 import { type SlotSource, tableName, tableOptions } from '../../plan/skeleton.ts';
-import { sampleTable } from '../../testing/sample-table.ts';
 import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts';
 import { NftSession } from './nft-session.ts';
 
-/** The first form of the rules that this machine's nft and kernel accept. */
+/** Finds the first form of the rules that this machine's nft and kernel accept. */
 export async function probeNftables(run: RunCommand, families: readonly IpFamily[]): Promise<SlotSource | Refusal> {
   const refusalOf = (source: SlotSource) =>
     nftRefusal(
@@ -32,7 +32,7 @@ export function removeNftablesRules(run: RunCommand): Promise<void> {
   return removeNftTables(run, IP_FAMILIES.map(tableName));
 }
 
-/** Services in a table of our own for each address family in use; each change is one transaction. */
+/** Programs Services into one nftables table for each address family in use. Each change is one transaction. */
 export class NftablesRules implements KernelRules {
   readonly mode = 'nftables';
   readonly #options: KernelDataplaneOptions;
@@ -80,7 +80,7 @@ export class NftablesRules implements KernelRules {
     return removeNftablesRules(this.#options.run);
   }
 
-  /** @param before the tables in which the rule's endpoints have their slots */
+  /** @param before the tables that hold the current slots of the rule's endpoints */
   #put(rule: ServiceRule, before: ReadonlyMap<IpFamily, RuleTable>): void {
     const family = familyOf(rule.clusterIp);
     const slots = before.get(family)?.contribution(rule.key)?.slots;
@@ -88,7 +88,7 @@ export class NftablesRules implements KernelRules {
     table.replace(rule.key, contributionOf(rule, table.options, slots));
   }
 
-  /** Made when the first rule or range needs it. */
+  /** Creates the table when the first rule or ServiceCIDR needs it. */
   #tableOf(family: IpFamily): RuleTable {
     const { ranges, clock } = this.#options;
     const table =

@@ -3,10 +3,10 @@ import { endpointsOf } from '../../plan/difference.ts';
 import { type Endpoint, endpointKey } from '../../plan/endpoints.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 
-/** Clients with affinity remembered per rule; the one that was quiet longest is forgotten first. */
+/** Clients with session affinity for each rule. The least recently used is evicted first. */
 const AFFINITY_CLIENTS_MAX = 65_535;
 
-/** Chooses endpoints of one rule as the kernel's rules would. */
+/** Load-balances one Service port in the same way as the kernel modes. */
 export class EndpointChooser {
   readonly #clock: Clock;
   readonly #random: Random;
@@ -14,7 +14,7 @@ export class EndpointChooser {
   readonly #affinity = new Map<string, { readonly endpoint: string; readonly atMs: number }>();
   rule: ServiceRule;
 
-  /** @param isInside whether a client is a pod or this node: those skip the external Local policy */
+  /** @param isInside whether a client is a pod or this node; externalTrafficPolicy Local does not restrict those */
   constructor(rule: ServiceRule, clock: Clock, random: Random, isInside: (clientIp: string) => boolean) {
     this.rule = rule;
     this.#clock = clock;
@@ -23,18 +23,18 @@ export class EndpointChooser {
   }
 
   /**
-   * Endpoints to try for a new connection, best first: the one the client is bound to, then the others in random
-   * order. Empty when the client may reach none.
+   * The endpoints to try for a new connection: first the one that session affinity binds the client to, then the others
+   * in random order. Empty when the client may reach none.
    */
-  candidates(door: 'internal' | 'external', clientIp: string): readonly Endpoint[] {
+  candidates(traffic: 'internal' | 'external', clientIp: string): readonly Endpoint[] {
     const { rule } = this;
-    const inside = door === 'external' && rule.keepsClientAddress && this.#isInside(clientIp);
-    const endpoints = shuffled(endpointsOf(rule[inside ? 'shortcut' : door]), this.#random);
+    const inside = traffic === 'external' && rule.keepsClientAddress && this.#isInside(clientIp);
+    const endpoints = shuffled(endpointsOf(rule[inside ? 'shortcut' : traffic]), this.#random);
     const bound = this.#boundEndpoint(clientIp);
     return endpoints.sort((a, b) => Number(endpointKey(b) === bound) - Number(endpointKey(a) === bound));
   }
 
-  /** The client was connected to this endpoint. */
+  /** Records for session affinity that the client was connected to this endpoint. */
   chosen(clientIp: string, endpoint: Endpoint): void {
     if (this.rule.affinitySeconds === 0) return;
     this.#affinity.delete(clientIp);

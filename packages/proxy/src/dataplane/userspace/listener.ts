@@ -2,30 +2,30 @@ import type { Clock } from '@wherry/daemon';
 import type { EndpointChooser } from './endpoint-chooser.ts';
 import type { ReadMemory } from './read-memory.ts';
 
-/** One address and port that a service answers on. */
-export interface Door {
-  /** Resolves when it listens. @throws when the address cannot be had */
+/** A socket on one address and port of a Service. */
+export interface Listener {
+  /** Resolves when it listens. @throws when the address cannot be bound */
   open(): Promise<void>;
-  /** The rule's endpoints have changed. */
+  /** Called when the rule's endpoints have changed. */
   refresh(): void;
-  /** Takes no new clients. What is under way goes on. */
+  /** Stops accepting clients. Established TCP connections continue. */
   close(): void;
 }
 
-export interface DoorOptions {
+export interface ListenerOptions {
   readonly address: string;
   readonly port: number;
   readonly kind: 'internal' | 'external';
   readonly chooser: EndpointChooser;
   readonly clock: Clock;
-  readonly load: Load;
+  readonly load: ActiveClients;
   readonly memory: ReadMemory;
-  /** Whether a client may come in here. */
+  /** Whether loadBalancerSourceRanges allow the client. */
   readonly admits: (clientIp: string) => boolean;
 }
 
-/** Counts what is under way in all doors of a data plane, and ends it on shutdown. */
-export class Load {
+/** Counts the connections and UDP sessions of all listeners, and closes them on shutdown. */
+export class ActiveClients {
   readonly #max: number;
   readonly #open = new Set<() => void>();
 
@@ -37,7 +37,7 @@ export class Load {
     return this.#open.size >= this.#max;
   }
 
-  /** @param end cuts it off @returns takes it out again */
+  /** @param end closes the connection @returns a function that unregisters it */
   add(end: () => void): () => void {
     this.#open.add(end);
     return () => void this.#open.delete(end);

@@ -1,16 +1,16 @@
 import type { RunCommand } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
 
-/** Marks the IPv4 addresses that are ours, so that an earlier run's are found again. */
+/** Labels the proxy's IPv4 addresses, so that those of an earlier run can be found. */
 const LABEL = 'lo:wherry';
 
 /**
- * IPv6 addresses have no label. Ours are on the loopback link and deprecated, which also keeps the node from speaking
- * from them.
+ * IPv6 addresses have no label. The proxy's are the deprecated ones on the loopback interface; that also keeps the
+ * kernel from choosing them as source addresses.
  */
 const OURS = new RegExp(` inet6? ([^ /]+)/\\d+ scope global (?:${LABEL}|deprecated)\\b`, 'g');
 
-/** Gives the node the virtual addresses of services, so that packets to them are delivered here. */
+/** Assigns the virtual IPs of Services to the loopback interface, so that their packets are delivered locally. */
 export class LoopbackAddresses {
   readonly #run: RunCommand;
   #held: ReadonlySet<string> = new Set();
@@ -19,13 +19,15 @@ export class LoopbackAddresses {
     this.#run = run;
   }
 
-  /** Makes exactly these addresses ours. @returns why some could not be had, if so */
+  /** Adds and removes addresses until exactly `wanted` are assigned. @returns the error, if some could not be added */
   async hold(wanted: ReadonlySet<string>): Promise<string | undefined> {
     const commands = [
-      ...[...this.#held].filter((ip) => !wanted.has(ip)).map((ip) => `addr del ${ip}/${placeOf(ip).prefix} dev lo`),
+      ...[...this.#held]
+        .filter((ip) => !wanted.has(ip))
+        .map((ip) => `addr del ${ip}/${addressOptions(ip).prefix} dev lo`),
       ...[...wanted]
         .filter((ip) => !this.#held.has(ip))
-        .map((ip) => `addr add ${ip}/${placeOf(ip).prefix} dev lo ${placeOf(ip).mark}`),
+        .map((ip) => `addr add ${ip}/${addressOptions(ip).prefix} dev lo ${addressOptions(ip).mark}`),
     ];
     if (commands.length === 0) return undefined;
     const { code, stderr } = await this.#run(['ip', '-force', '-batch', '-'], `${commands.join('\n')}\n`);
@@ -34,7 +36,7 @@ export class LoopbackAddresses {
     return missing.length === 0 ? undefined : `ip exited with ${code}: ${stderr.trim().slice(0, 500)}`;
   }
 
-  /** Learns what an earlier run left. */
+  /** Reads which addresses are assigned, including those of an earlier run. */
   async discover(): Promise<void> {
     this.#held = await this.#list();
   }
@@ -54,6 +56,6 @@ export class LoopbackAddresses {
   }
 }
 
-function placeOf(ip: string): { readonly prefix: number; readonly mark: string } {
+function addressOptions(ip: string): { readonly prefix: number; readonly mark: string } {
   return familyOf(ip) === 'IPv4' ? { prefix: 32, mark: `label ${LABEL}` } : { prefix: 128, mark: 'preferred_lft 0' };
 }

@@ -1,11 +1,11 @@
-/** What is read at once from a connection that has much to say. */
+/** Read buffer of a connection with high throughput. */
 const LARGE_BYTES = 1024 * 1024;
-/** 32 MiB in all; connections beyond make do with little. */
+/** 32 MiB in all. Further connections keep their small buffer. */
 const LARGE_MAX = 32;
-/** Every connection has this much for itself. */
+/** Read buffer that every connection owns. */
 const SMALL_BYTES = 16 * 1024;
 
-/** Memory that connections read into again and again: new one for each piece costs more time than passing it on. */
+/** A pool of large read buffers. Allocating a buffer for each read costs more than forwarding the data. */
 export class ReadMemory {
   readonly #free: Buffer[] = [];
   #made = 0;
@@ -26,7 +26,7 @@ export class ReadMemory {
   }
 }
 
-/** A connection that fills the little it has borrows more for as long as it needs it. */
+/** A connection's read buffer. While reads fill the small buffer, it borrows a large one from the pool. */
 export class ConnectionMemory {
   readonly #shared: ReadMemory;
   readonly #small = Buffer.allocUnsafeSlow(SMALL_BYTES);
@@ -40,13 +40,13 @@ export class ConnectionMemory {
     return this.#large ?? this.#small;
   }
 
-  /** Nobody needs what was read last any more, which was that much. */
+  /** Chooses the next buffer by the size of the last read. Call it only when that read's data has been written. */
   adapt(sizeBytes: number): void {
     if (sizeBytes < SMALL_BYTES) this.release();
     else this.#large ??= this.#shared.borrow();
   }
 
-  /** Gives back what is borrowed. */
+  /** Returns the borrowed buffer to the pool. */
   release(): void {
     if (this.#large !== undefined) this.#shared.giveBack(this.#large);
     this.#large = undefined;

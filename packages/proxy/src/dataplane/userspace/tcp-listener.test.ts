@@ -4,9 +4,9 @@ import { systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, expect, it } from 'vitest';
 import { ruleTo } from '../../testing/service-rule.ts';
 import { EndpointChooser } from './endpoint-chooser.ts';
-import { Load } from './listener.ts';
+import { ActiveClients } from './listener.ts';
 import { ReadMemory } from './read-memory.ts';
-import { TcpDoor } from './tcp-listener.ts';
+import { TcpListener } from './tcp-listener.ts';
 
 const closers: (() => void)[] = [];
 afterEach(() => {
@@ -20,24 +20,24 @@ async function listen(serve: (socket: Socket) => void): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** @returns the port of a door to this endpoint */
+/** @returns the port of a listener that forwards to this endpoint */
 async function openDoor(endpointPort: number): Promise<number> {
   const port = await listen(() => undefined);
   closers.pop()?.();
   const target = { kind: 'forward', endpoints: [{ ip: '127.0.0.1', port: endpointPort }] } as const;
   const rule = ruleTo(target, { port, clusterIp: '127.0.0.1' });
-  const door = new TcpDoor({
+  const listener = new TcpListener({
     address: '127.0.0.1',
     port,
     kind: 'internal',
     chooser: new EndpointChooser(rule, systemClock, systemRandom, () => true),
     clock: systemClock,
-    load: new Load(100),
+    load: new ActiveClients(100),
     memory: new ReadMemory(),
     admits: () => true,
   });
-  await door.open();
-  closers.push(() => door.close());
+  await listener.open();
+  closers.push(() => listener.close());
   return port;
 }
 

@@ -1,19 +1,19 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Clock } from '@wherry/daemon';
 import type { Endpoint } from '../../plan/endpoints.ts';
-import type { Door, DoorOptions } from './listener.ts';
+import type { Listener, ListenerOptions } from './listener.ts';
 import type { ConnectionMemory } from './read-memory.ts';
 
-/** How long each endpoint in turn may take to accept; upstream's userspace mode had the same steps. */
+/** Connect timeouts of the successive attempts, as in the userspace mode that kube-proxy once had. */
 const DIAL_MS = [250, 500, 1000, 2000];
 const BACKLOG = 1024;
 
-/** Accepts TCP connections and joins each to an endpoint of its own connection. */
-export class TcpDoor implements Door {
-  readonly #options: DoorOptions;
+/** Accepts TCP connections and relays each to an endpoint. */
+export class TcpListener implements Listener {
+  readonly #options: ListenerOptions;
   readonly #server: Server;
 
-  constructor(options: DoorOptions) {
+  constructor(options: ListenerOptions) {
     this.#options = options;
     this.#server = createServer({ allowHalfOpen: true, pauseOnConnect: true, noDelay: true }, (client) =>
       this.#serve(client),
@@ -26,14 +26,14 @@ export class TcpDoor implements Door {
       this.#server.once('error', reject);
       this.#server.listen({ host: address, port, backlog: BACKLOG, ipv6Only: true }, () => {
         this.#server.off('error', reject);
-        // Accepting can fail later (no file descriptors); the server listens on.
+        // A later accept can fail (out of file descriptors). The server keeps listening.
         this.#server.on('error', () => undefined);
         resolve();
       });
     });
   }
 
-  /** Connections keep their endpoint; new ones ask the chooser. */
+  /** Established connections keep their endpoint, so there is nothing to do. */
   refresh(): void {}
 
   close(): void {
@@ -47,8 +47,8 @@ export class TcpDoor implements Door {
       client.resetAndDestroy();
       return;
     }
-    const leave = load.add(() => client.destroy());
-    client.once('close', leave);
+    const unregister = load.add(() => client.destroy());
+    client.once('close', unregister);
     client.on('error', () => client.destroy());
     const reader = memory.forConnection();
     client.once('close', () => reader.release());
@@ -59,7 +59,7 @@ export class TcpDoor implements Door {
   }
 }
 
-/** Tries the candidates in turn until one accepts; when none does, the client's connection is reset. */
+/** Tries the candidates in order until one accepts. If none does, the client's connection is reset. */
 function dial(
   candidates: readonly Endpoint[],
   client: Socket,
@@ -68,7 +68,7 @@ function dial(
   accepted: (endpoint: Endpoint, upstream: Socket) => void,
   attempt = 0,
 ): void {
-  // Fewer endpoints than steps: they are tried again, as a lost SYN would be.
+  // With fewer endpoints than attempts, endpoints are tried again, as a lost SYN would be retransmitted.
   const endpoint = candidates[attempt % Math.max(candidates.length, 1)];
   const timeoutMs = DIAL_MS[attempt];
   if (endpoint === undefined || timeoutMs === undefined) {
@@ -91,10 +91,10 @@ function dial(
   });
 }
 
-/** What the endpoint says is passed on as it comes, and no more is read before the client's kernel has taken it. */
+/** Connects to the endpoint and relays its data to the client, pausing reads while the client's socket is full. */
 function connectFor(client: Socket, { ip, port }: Endpoint, memory: ConnectionMemory): Socket {
   let isWaiting = false;
-  const goOn = () => {
+  const resume = () => {
     if (!isWaiting || client.writableLength > 0) return;
     isWaiting = false;
     upstream.resume();
@@ -107,7 +107,7 @@ function connectFor(client: Socket, { ip, port }: Endpoint, memory: ConnectionMe
     onread: {
       buffer: () => memory.buffer,
       callback: (sizeBytes, data) => {
-        client.write(data.subarray(0, sizeBytes), goOn);
+        client.write(data.subarray(0, sizeBytes), resume);
         isWaiting = client.writableLength > 0;
         if (!isWaiting) memory.adapt(sizeBytes);
         return !isWaiting;

@@ -3,31 +3,31 @@ import type { Timer } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
 import { endpointKey } from '../../plan/endpoints.ts';
 import { validEndpoints } from '../../plan/flows.ts';
-import type { Door, DoorOptions } from './listener.ts';
+import type { Listener, ListenerOptions } from './listener.ts';
 
-/** A client that is silent this long is a new one when it speaks again; the kernel's figure for answered flows. */
+/** A session ends after this long without traffic. This is conntrack's timeout for UDP flows with replies. */
 const IDLE_MS = 120_000;
 const SWEEP_MS = 10_000;
-/** Datagrams kept while a new client's socket connects, which takes no packet and thus no time to speak of. */
+/** Datagrams queued while a new session's socket connects. Connecting sends no packet, so it is brief. */
 const WAITING_MAX = 64;
 
 interface Session {
   readonly endpoint: string;
   readonly socket: Socket;
-  readonly leave: () => void;
-  /** Datagrams that came before the socket was connected; undefined once it is. */
+  readonly unregister: () => void;
+  /** Datagrams that arrived before the socket was connected; undefined afterwards. */
   waiting: Buffer[] | undefined;
   lastMs: number;
 }
 
-/** Passes datagrams on, with one socket towards the endpoint for each client, so that answers find their way back. */
-export class UdpDoor implements Door {
-  readonly #options: DoorOptions;
+/** Relays datagrams. Each client gets its own socket to the endpoint, so that replies can be routed back. */
+export class UdpListener implements Listener {
+  readonly #options: ListenerOptions;
   readonly #socket: Socket;
   readonly #sessions = new Map<string, Session>();
   #sweeper: Timer | undefined;
 
-  constructor(options: DoorOptions) {
+  constructor(options: ListenerOptions) {
     this.#options = options;
     this.#socket = socketFor(options.address);
     this.#socket.on('message', (data, client) => this.#forward(data, client));
@@ -46,11 +46,11 @@ export class UdpDoor implements Door {
     });
   }
 
-  /** Clients of an endpoint that is gone are given another one with their next datagram. */
+  /** Ends the sessions of removed endpoints. Those clients get a new endpoint with their next datagram. */
   refresh(): void {
     const { rule } = this.#options.chooser;
-    const left = validEndpoints(rule, ['internal', 'external', 'shortcut']);
-    for (const [client, session] of this.#sessions) if (!left.has(session.endpoint)) this.#end(client, session);
+    const valid = validEndpoints(rule, ['internal', 'external', 'shortcut']);
+    for (const [client, session] of this.#sessions) if (!valid.has(session.endpoint)) this.#end(client, session);
   }
 
   close(): void {
@@ -78,7 +78,7 @@ export class UdpDoor implements Door {
     const session: Session = {
       endpoint: endpointKey(endpoint),
       socket,
-      leave: load.add(() => this.#end(key, session)),
+      unregister: load.add(() => this.#end(key, session)),
       waiting: [],
       lastMs: clock.monotonicMs(),
     };
@@ -86,7 +86,7 @@ export class UdpDoor implements Door {
       session.lastMs = clock.monotonicMs();
       this.#socket.send(data, client.port, client.address, () => undefined);
     });
-    // Nobody listens at the endpoint: the next datagram may go elsewhere.
+    // The endpoint's port is closed. Ending the session lets the next datagram choose another endpoint.
     socket.on('error', () => this.#end(key, session));
     socket.connect(endpoint.port, endpoint.ip, () => {
       const waiting = session.waiting ?? [];
@@ -100,7 +100,7 @@ export class UdpDoor implements Door {
   #end(key: string, session: Session): void {
     if (this.#sessions.get(key) !== session) return;
     this.#sessions.delete(key);
-    session.leave();
+    session.unregister();
     session.socket.close();
   }
 
@@ -117,7 +117,7 @@ function socketFor(address: string): Socket {
   return familyOf(address) === 'IPv4' ? createSocket('udp4') : createSocket({ type: 'udp6', ipv6Only: true });
 }
 
-/** A datagram that cannot be sent is lost, which is what UDP promises. */
+/** Ignores send errors, since UDP does not guarantee delivery. */
 function send(socket: Socket, data: Buffer): void {
   socket.send(data, () => undefined);
 }

@@ -7,13 +7,13 @@ import type { ServiceRule } from '../../plan/service-rules.ts';
 import type { Ranges } from '../../plan/skeleton.ts';
 import type { Dataplane, Unserved } from '../dataplane.ts';
 import { EndpointChooser } from './endpoint-chooser.ts';
-import { type Door, Load } from './listener.ts';
+import { ActiveClients, type Listener } from './listener.ts';
 import { LoopbackAddresses } from './loopback-addresses.ts';
 import { ReadMemory } from './read-memory.ts';
-import { TcpDoor } from './tcp-listener.ts';
-import { UdpDoor } from './udp-listener.ts';
+import { TcpListener } from './tcp-listener.ts';
+import { UdpListener } from './udp-listener.ts';
 
-/** TCP connections and UDP clients served at once; more are reset or ignored. */
+/** Concurrent TCP connections and UDP sessions. Further ones are reset or dropped. */
 const CLIENTS_MAX = 10_000;
 
 export interface UserspaceDataplaneOptions {
@@ -28,24 +28,24 @@ export interface UserspaceDataplaneOptions {
 
 interface Served {
   readonly chooser: EndpointChooser;
-  readonly doors: ReadonlyMap<string, Door>;
+  readonly listeners: ReadonlyMap<string, Listener>;
 }
 
 /**
- * Services as listening sockets of this process. It must be able to give the node the services' addresses; what it
- * cannot listen on it names in `unserved`. Endpoints see the node's address, and a service without endpoints
- * refuses connections, also where the kernel's rules would drop them.
+ * Serves Services from listening sockets of this process. It needs the right to add the Services' addresses to the
+ * node; `unserved` lists what it cannot listen on. Endpoints see the node's address as the client's. A Service without
+ * endpoints refuses connections, also where the kernel modes would drop them.
  */
 export class UserspaceDataplane implements Dataplane {
   readonly mode = 'userspace';
   readonly #options: UserspaceDataplaneOptions;
   readonly #addresses: LoopbackAddresses;
-  readonly #load = new Load(CLIENTS_MAX);
+  readonly #clients = new ActiveClients(CLIENTS_MAX);
   readonly #memory = new ReadMemory();
   readonly #rules = new Map<string, ServiceRule>();
   readonly #served = new Map<string, Served>();
   readonly #unserved = new Map<string, string>();
-  /** Of this node, when its services were last looked at. */
+  /** The node's address families at the last change. */
   #families = familiesOf([]);
 
   constructor(options: UserspaceDataplaneOptions) {
@@ -79,7 +79,7 @@ export class UserspaceDataplane implements Dataplane {
     await this.#serve(gone, changed);
   }
 
-  /** Sockets cannot be taken away from outside; addresses can. */
+  /** Checks only the addresses, since another program cannot close this process's sockets. */
   async isIntact(): Promise<boolean> {
     await this.#addresses.discover();
     if (familiesOf(this.#options.localAddresses()).size !== this.#families.size) return false;
@@ -91,9 +91,9 @@ export class UserspaceDataplane implements Dataplane {
   }
 
   async close(): Promise<void> {
-    for (const { doors } of this.#served.values()) for (const door of doors.values()) door.close();
+    for (const { listeners } of this.#served.values()) for (const listener of listeners.values()) listener.close();
     this.#served.clear();
-    this.#load.endAll();
+    this.#clients.endAll();
   }
 
   cleanUp(): Promise<void> {
@@ -102,7 +102,7 @@ export class UserspaceDataplane implements Dataplane {
 
   async #serve(gone: ReadonlySet<string>, changed: readonly ServiceRule[]): Promise<void> {
     for (const key of gone) {
-      for (const door of this.#served.get(key)?.doors.values() ?? []) door.close();
+      for (const listener of this.#served.get(key)?.listeners.values() ?? []) listener.close();
       this.#served.delete(key);
       this.#unserved.delete(key);
     }
@@ -117,55 +117,57 @@ export class UserspaceDataplane implements Dataplane {
     const before = this.#served.get(rule.key);
     const chooser = before?.chooser ?? new EndpointChooser(rule, clock, random, (ip) => this.#isInside(ip));
     chooser.rule = rule;
-    const wanted = this.#doorsOf(rule);
-    const doors = new Map<string, Door>();
-    for (const [id, door] of before?.doors ?? []) {
-      if (!wanted.has(id)) door.close();
+    const wanted = this.#listenAddresses(rule);
+    const listeners = new Map<string, Listener>();
+    for (const [id, listener] of before?.listeners ?? []) {
+      if (!wanted.has(id)) listener.close();
       else {
-        door.refresh();
-        doors.set(id, door);
+        listener.refresh();
+        listeners.set(id, listener);
       }
     }
     const problems: string[] = rule.protocol === 'sctp' ? ['SCTP needs the kernel'] : [];
     if (!this.#families.has(familyOf(rule.clusterIp))) problems.push('this node has no address of that family');
     for (const [id, { address, port, kind }] of wanted) {
-      if (doors.has(id) || rule.protocol === 'sctp') continue;
-      const admits = admission(chooser, address);
-      const options = { address, port, kind, chooser, clock, load: this.#load, memory: this.#memory, admits };
-      const door = rule.protocol === 'udp' ? new UdpDoor(options) : new TcpDoor(options);
+      if (listeners.has(id) || rule.protocol === 'sctp') continue;
+      const admits = sourceRangeFilter(chooser, address);
+      const options = { address, port, kind, chooser, clock, load: this.#clients, memory: this.#memory, admits };
+      const listener = rule.protocol === 'udp' ? new UdpListener(options) : new TcpListener(options);
       try {
-        await door.open();
-        doors.set(id, door);
+        await listener.open();
+        listeners.set(id, listener);
       } catch (error) {
-        door.close();
+        listener.close();
         problems.push(error instanceof Error ? error.message : String(error));
       }
     }
-    this.#served.set(rule.key, { chooser, doors });
+    this.#served.set(rule.key, { chooser, listeners });
     if (problems.length === 0) this.#unserved.delete(rule.key);
     else this.#unserved.set(rule.key, problems.join('; '));
   }
 
-  /** Where the rule is to listen: nowhere when nobody may come in, so that the kernel refuses for us. */
-  #doorsOf(rule: ServiceRule): ReadonlyMap<string, { address: string; port: number; kind: 'internal' | 'external' }> {
-    const doors = new Map<string, { address: string; port: number; kind: 'internal' | 'external' }>();
-    if (!this.#families.has(familyOf(rule.clusterIp))) return doors;
+  /** The addresses to listen on. There are none without endpoints, so that the kernel refuses connections. */
+  #listenAddresses(
+    rule: ServiceRule,
+  ): ReadonlyMap<string, { address: string; port: number; kind: 'internal' | 'external' }> {
+    const listeners = new Map<string, { address: string; port: number; kind: 'internal' | 'external' }>();
+    if (!this.#families.has(familyOf(rule.clusterIp))) return listeners;
     const add = (address: string, port: number, kind: 'internal' | 'external') =>
-      doors.set(`${kind} ${address}:${port}`, { address, port, kind });
+      listeners.set(`${kind} ${address}:${port}`, { address, port, kind });
     if (rule.internal.kind === 'forward') add(rule.clusterIp, rule.port, 'internal');
     const outside = rule.keepsClientAddress ? [rule.external, rule.shortcut] : [rule.external];
-    if (!outside.some((target) => target.kind === 'forward')) return doors;
-    for (const ip of outerIps(rule)) add(ip, rule.port, 'external');
-    if (rule.nodePort === 0) return doors;
+    if (!outside.some((target) => target.kind === 'forward')) return listeners;
+    for (const ip of externalAddresses(rule)) add(ip, rule.port, 'external');
+    if (rule.nodePort === 0) return listeners;
     for (const address of this.#nodePortAddresses(rule)) add(address, rule.nodePort, 'external');
-    return doors;
+    return listeners;
   }
 
   #nodePortAddresses(rule: ServiceRule): readonly string[] {
     const { ranges, localAddresses } = this.#options;
     const family = familyOf(rule.clusterIp);
     const cidrs = ranges.nodePortCidrs.filter((cidr) => familyOf(cidr) === family);
-    // An answer by UDP must come from the address that was asked, so each has a socket of its own.
+    // A UDP reply must come from the address that the client sent to, so each address has its own socket.
     if (cidrs.length === 0 && rule.protocol === 'tcp') return [family === 'IPv4' ? '0.0.0.0' : '::'];
     return [...localAddresses()].filter((address) => {
       if (familyOf(address) !== family || this.#addresses.has(address) || isWithin(address, NO_NODE_PORTS))
@@ -176,7 +178,7 @@ export class UserspaceDataplane implements Dataplane {
 
   #wantedAddresses(): ReadonlySet<string> {
     const rules = [...this.#rules.values()].filter((rule) => this.#families.has(familyOf(rule.clusterIp)));
-    return new Set(rules.flatMap((rule) => [rule.clusterIp, ...outerIps(rule)]));
+    return new Set(rules.flatMap((rule) => [rule.clusterIp, ...externalAddresses(rule)]));
   }
 
   #isInside(clientIp: string): boolean {
@@ -185,12 +187,12 @@ export class UserspaceDataplane implements Dataplane {
   }
 }
 
-function outerIps(rule: ServiceRule): readonly string[] {
+function externalAddresses(rule: ServiceRule): readonly string[] {
   return [...new Set([...rule.externalIps, ...rule.loadBalancerIps])];
 }
 
-/** Source ranges hold for load balancer addresses only; the rule may change while the door is open. */
-function admission(chooser: EndpointChooser, address: string): (clientIp: string) => boolean {
+/** Source ranges apply to load balancer IPs only. The rule is read for each client, since it may change. */
+function sourceRangeFilter(chooser: EndpointChooser, address: string): (clientIp: string) => boolean {
   return (clientIp) => {
     const { sourceRanges, loadBalancerIps } = chooser.rule;
     if (sourceRanges.length === 0 || !loadBalancerIps.includes(address)) return true;
@@ -198,7 +200,7 @@ function admission(chooser: EndpointChooser, address: string): (clientIp: string
   };
 }
 
-/** Loopback, and addresses that mean nothing without their link. */
+/** NodePorts are not served on loopback and link-local addresses. */
 const NO_NODE_PORTS = ['127.0.0.0/8', '::1/128', 'fe80::/10'];
 
 function isWithin(address: string, cidrs: readonly string[]): boolean {

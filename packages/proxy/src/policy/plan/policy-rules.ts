@@ -7,13 +7,13 @@ import {
 } from '@wherry/api';
 import { familyOf, fnv1a64, type IpFamily } from '@wherry/formats';
 import { blockContains, blockElements } from '../../plan/address-ranges.ts';
-import { NFT_WORDS, type NftWords } from '../../plan/nft-syntax.ts';
+import { NFT_SYNTAX, type NftSyntax } from '../../plan/nft-syntax.ts';
 import type { PodPort, PolicyPod, PolicyView } from './policy-view.ts';
 import type { SetContent } from './table-content.ts';
 
 export type Direction = 'ingress' | 'egress';
 
-/** Rules that accept what one policy allows, and the sets they look things up in. */
+/** Rules that accept the traffic that one policy allows, and the sets that they use. */
 export interface PolicyRules {
   readonly rules: readonly string[];
   readonly sets: ReadonlyMap<string, SetContent>;
@@ -40,7 +40,7 @@ export function policyRules(
   return builder;
 }
 
-/** Whether the policy has a say over that direction; without policyTypes by what it contains, as the API defaults it. */
+/** Whether the policy applies to this direction. Without policyTypes, the API's default is used. */
 export function governs(policy: NetworkPolicy, direction: Direction): boolean {
   const { policyTypes, egress = [] } = policy.spec ?? {};
   if (policyTypes !== undefined) return policyTypes.includes(direction === 'ingress' ? 'Ingress' : 'Egress');
@@ -49,7 +49,7 @@ export function governs(policy: NetworkPolicy, direction: Direction): boolean {
 
 export function selectsPod(policy: NetworkPolicy, pod: PolicyPod): boolean {
   return (
-    !pod.isServer &&
+    !pod.isOutsidePodNetwork &&
     pod.namespace === policy.metadata?.namespace &&
     labelSelectorMatches(policy.spec?.podSelector ?? {}, pod.labels)
   );
@@ -62,31 +62,32 @@ class Builder implements PolicyRules {
   readonly #direction: Direction;
   readonly #view: PolicyView;
   readonly #family: IpFamily;
-  readonly #words: NftWords;
+  readonly #syntax: NftSyntax;
 
   constructor(policy: NetworkPolicy, direction: Direction, view: PolicyView, family: IpFamily) {
     this.#policy = policy;
     this.#direction = direction;
     this.#view = view;
     this.#family = family;
-    this.#words = NFT_WORDS[family];
+    this.#syntax = NFT_SYNTAX[family];
   }
 
   add(rule: Rule): void {
     const numbers = portMatches(rule.ports);
-    const places = this.#places(rule);
+    const destinations = this.#destinations(rule);
     for (const peer of this.#peerMatches(rule.peers)) {
-      for (const port of numbers) this.rules.push(words(peer, port, 'accept'));
-      // At an egress rule's places its peers are already.
-      if (places !== '' && this.#direction === 'ingress') this.rules.push(words(peer, places, 'accept'));
+      for (const port of numbers) this.rules.push(joinMatches(peer, port, 'accept'));
+      // In an egress rule the set of destinations already restricts the peers.
+      if (destinations !== '' && this.#direction === 'ingress')
+        this.rules.push(joinMatches(peer, destinations, 'accept'));
     }
-    if (places !== '' && this.#direction === 'egress') this.rules.push(words(places, 'accept'));
+    if (destinations !== '' && this.#direction === 'egress') this.rules.push(joinMatches(destinations, 'accept'));
   }
 
-  /** How the other end is told, one entry for each peer; one that matches all when no peers are named. */
+  /** One match on the remote address for each peer. Without peers, one empty match, which matches everything. */
   #peerMatches(peers: readonly NetworkPolicyPeer[]): readonly string[] {
     if (peers.length === 0) return [''];
-    const { ip, address } = this.#words;
+    const { ip, address } = this.#syntax;
     const field = `${ip} ${this.#direction === 'ingress' ? 'saddr' : 'daddr'}`;
     return peers.map((peer) => {
       if (peer.ipBlock !== undefined) {
@@ -96,7 +97,7 @@ class Builder implements PolicyRules {
         return `${field} @${this.#set(name, `{ type ${address}; flags interval; }`, elements)}`;
       }
       const ips = this.#view.pods.flatMap((pod) =>
-        pod.isServer || !this.#isPeer(peer, pod) ? [] : (pod.ips[this.#family] ?? []),
+        pod.isOutsidePodNetwork || !this.#isPeer(peer, pod) ? [] : (pod.ips[this.#family] ?? []),
       );
       const home = peer.namespaceSelector === undefined ? (this.#policy.metadata?.namespace ?? '') : '';
       const name = `pods-${fnv1a64(JSON.stringify([home, peer.namespaceSelector, peer.podSelector]))}`;
@@ -105,31 +106,35 @@ class Builder implements PolicyRules {
   }
 
   /**
-   * Where ports lead whose number depends on the pod: named ones, and those of servers outside the pod network. For
-   * ingress these are places on the policy's own pods, for egress on its peers.
+   * A match on address, protocol and port, for ports whose number depends on the pod: named ports, and those of servers
+   * outside the pod network. The destinations are the policy's own pods for ingress, and its peers for egress.
    */
-  #places({ peers, ports }: Rule): string {
+  #destinations({ peers, ports }: Rule): string {
     const isIngress = this.#direction === 'ingress';
     const isTarget = (pod: PolicyPod): boolean => {
       if (isIngress) return pod.isLocal && selectsPod(this.#policy, pod);
       return peers.length === 0 || peers.some((peer) => this.#isPeer(peer, pod));
     };
     const named = ports.filter(({ port }) => typeof port === 'string');
-    const candidates = this.#view.pods.filter((pod) => (pod.isServer ? !isIngress : named.length > 0));
-    const places = candidates.filter(isTarget).flatMap((pod) =>
+    const candidates = this.#view.pods.filter((pod) => (pod.isOutsidePodNetwork ? !isIngress : named.length > 0));
+    const destinations = candidates.filter(isTarget).flatMap((pod) =>
       pod.ports
-        .filter((port) => (pod.isServer && ports.length === 0) || ports.some((wish) => isPort(wish, port, pod)))
+        .filter(
+          (port) =>
+            (pod.isOutsidePodNetwork && ports.length === 0) ||
+            ports.some((policyPort) => isPort(policyPort, port, pod)),
+        )
         .flatMap((port) => {
           const ip = pod.ips[this.#family];
-          return ip === undefined ? [] : [`${ip} . ${port.protocol} . ${port.reachedAt}`];
+          return ip === undefined ? [] : [`${ip} . ${port.protocol} . ${port.targetPort}`];
         }),
     );
-    if (named.length === 0 && places.length === 0) return '';
+    if (named.length === 0 && destinations.length === 0) return '';
     const { uid = '', name = '', namespace = '' } = this.#policy.metadata ?? {};
     const set = `places-${fnv1a64(JSON.stringify([uid, namespace, name, this.#direction, peers, ports]))}`;
-    const { ip, address } = this.#words;
+    const { ip, address } = this.#syntax;
     const declaration = `{ type ${address} . inet_proto . inet_service; }`;
-    return `${ip} daddr . meta l4proto . th dport @${this.#set(set, declaration, places)}`;
+    return `${ip} daddr . meta l4proto . th dport @${this.#set(set, declaration, destinations)}`;
   }
 
   #isPeer(peer: NetworkPolicyPeer, pod: PolicyPod): boolean {
@@ -150,33 +155,36 @@ class Builder implements PolicyRules {
   }
 }
 
-/** A namespace that is not known yet is selected by nobody. */
+/** A namespace that is not in the cache yet matches no selector. */
 function matchesNamespace(selector: NonNullable<NetworkPolicyPeer['namespaceSelector']>, labels: Labels | undefined) {
   return labels !== undefined && labelSelectorMatches(selector, labels);
 }
 
-/** Numbered ports as matches, one for each protocol; a match of everything when no ports are named. */
+/** Matches for the numeric ports. Without ports, one empty match, which matches everything. */
 function portMatches(ports: readonly NetworkPolicyPort[]): readonly string[] {
   if (ports.length === 0) return [''];
   const byProtocol = Map.groupBy(ports, ({ protocol = 'TCP' }) => protocol.toLowerCase());
-  return [...byProtocol].flatMap(([protocol, wishes]) => {
-    if (wishes.some(({ port }) => port === undefined)) return [`meta l4proto ${protocol}`];
-    const numbers = wishes.flatMap(({ port, endPort }) =>
+  return [...byProtocol].flatMap(([protocol, policyPorts]) => {
+    if (policyPorts.some(({ port }) => port === undefined)) return [`meta l4proto ${protocol}`];
+    const numbers = policyPorts.flatMap(({ port, endPort }) =>
       typeof port === 'number' ? [endPort === undefined || endPort === port ? `${port}` : `${port}-${endPort}`] : [],
     );
-    // One match each: ranges of one set must not overlap, and users' may.
+    // One match for each range, because the ranges of a set must not overlap and those of a policy may.
     return numbers.map((number) => `${protocol} dport ${number}`);
   });
 }
 
-function isPort(wish: NetworkPolicyPort, port: PodPort, pod: PolicyPod): boolean {
-  if ((wish.protocol ?? 'TCP').toLowerCase() !== port.protocol) return false;
-  if (typeof wish.port === 'string') return wish.port === port.name;
-  // Numbers of ordinary pods need no look-up.
-  if (!pod.isServer) return false;
-  return wish.port === undefined || (wish.port <= port.port && port.port <= (wish.endPort ?? wish.port));
+function isPort(policyPort: NetworkPolicyPort, port: PodPort, pod: PolicyPod): boolean {
+  if ((policyPort.protocol ?? 'TCP').toLowerCase() !== port.protocol) return false;
+  if (typeof policyPort.port === 'string') return policyPort.port === port.name;
+  // Numeric ports of ordinary pods are matched by `portMatches`.
+  if (!pod.isOutsidePodNetwork) return false;
+  return (
+    policyPort.port === undefined ||
+    (policyPort.port <= port.port && port.port <= (policyPort.endPort ?? policyPort.port))
+  );
 }
 
-function words(...parts: readonly string[]): string {
+function joinMatches(...parts: readonly string[]): string {
   return parts.filter((part) => part !== '').join(' ');
 }

@@ -2,7 +2,7 @@ import type { NetworkPolicy } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { POLICY_TABLES, planPolicies } from './policy-table.ts';
 import { dnsServers, type PolicyPod, type PolicyView, policyPod } from './policy-view.ts';
-import { difference, everything, NO_TABLE, type TableContent } from './table-content.ts';
+import { difference, NO_TABLE, replaceTable, type TableContent } from './table-content.ts';
 
 const pod = (name: string, more: Partial<PolicyPod> = {}): PolicyPod => ({
   namespace: 'ns',
@@ -10,7 +10,7 @@ const pod = (name: string, more: Partial<PolicyPod> = {}): PolicyPod => ({
   ips: { IPv4: `10.0.0.${name.length}` },
   isLocal: true,
   ports: [],
-  isServer: false,
+  isOutsidePodNetwork: false,
   ...more,
 });
 const policy = (name: string, spec: NetworkPolicy['spec']): NetworkPolicy => ({
@@ -125,6 +125,9 @@ describe('table content', () => {
     ]);
   });
   it('removes the table when nothing is to be in it', () => {
-    expect(everything('ip t', { sets: new Map(), chains: new Map() })).toEqual(['add table ip t', 'delete table ip t']);
+    expect(replaceTable('ip t', { sets: new Map(), chains: new Map() })).toEqual([
+      'add table ip t',
+      'delete table ip t',
+    ]);
   });
 });

@@ -1,21 +1,21 @@
 import type { NetworkPolicy } from '@wherry/api';
 import { fnv1a64, IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { cidrsOf } from '../../plan/addresses.ts';
-import { NFT_WORDS } from '../../plan/nft-syntax.ts';
+import { NFT_SYNTAX } from '../../plan/nft-syntax.ts';
 import { type Direction, governs, policyRules, selectsPod } from './policy-rules.ts';
 import type { PolicyPod, PolicyView } from './policy-view.ts';
 import type { ChainContent, SetContent, TableContent } from './table-content.ts';
 
-/** A kubelet waits for the first one before it starts pods, also on nodes without IPv4. */
+/** The kubelet waits for the IPv4 table before it starts pods, also on a node without IPv4. */
 export const POLICY_TABLES = { IPv4: 'ip wherry-policy', IPv6: 'ip6 wherry-policy' } as const;
 
-/** No policies. The table is there all the same: a kubelet that starts sees by it that this is known. */
-const NOTHING: TableContent = { sets: new Map(), chains: new Map([['no-policies', { rules: [] }]]) };
+/** The table without policies. Its existence shows the kubelet that the proxy has synced. */
+const EMPTY_TABLE: TableContent = { sets: new Map(), chains: new Map([['no-policies', { rules: [] }]]) };
 
-/** Lets a kubelet start pods on a node whose policies are not enforced. */
-export const NO_POLICIES: ReadonlyMap<string, TableContent> = new Map([[POLICY_TABLES.IPv4, NOTHING]]);
+/** Lets the kubelet start pods on a node where policies are not enforced. */
+export const NO_POLICIES: ReadonlyMap<string, TableContent> = new Map([[POLICY_TABLES.IPv4, EMPTY_TABLE]]);
 
-/** Uses what policies need of nft and of the kernel; for `nft --check`. */
+/** Uses every feature that policies need of nft and the kernel; for `nft --check`. */
 export const SAMPLE_TABLE: TableContent = {
   sets: new Map([
     ['ingress', { kind: 'map', declaration: '{ type ipv4_addr : verdict; }', elements: new Map() }],
@@ -36,10 +36,10 @@ export const SAMPLE_TABLE: TableContent = {
   ]),
 };
 
-/** The packet's end that is the pod a policy of this direction is about. */
-const OWN_END = { ingress: 'daddr', egress: 'saddr' } as const;
+/** The header field that holds the address of the selected pod. */
+const POD_ADDRESS_FIELD = { ingress: 'daddr', egress: 'saddr' } as const;
 
-/** What this node's kernel must know so that its pods' policies hold: tables by name, one for each family of its pods. */
+/** The nftables tables that enforce the policies of this node's pods, one for each family that they use. */
 export function planPolicies(view: PolicyView): ReadonlyMap<string, TableContent> {
   const local = view.pods.filter((pod) => pod.isLocal);
   const used = IP_FAMILIES.filter(
@@ -55,12 +55,12 @@ export function planPolicies(view: PolicyView): ReadonlyMap<string, TableContent
 }
 
 /**
- * The table of one family. A pod that a policy selects has an entry in the map
- * of that direction, which leads to a chain shared by all pods with the same policies: jump to each policy's rules, then
- * drop. Pods without policies cost one look-up.
+ * The table of one family. A selected pod has an entry in the verdict map of that direction. It leads to a chain,
+ * shared by all pods with the same policies, which jumps to each policy's rules and then drops. A pod without policies
+ * costs one lookup.
  */
 function planFamily(view: PolicyView, family: IpFamily, local: readonly PolicyPod[]): TableContent {
-  const { address } = NFT_WORDS[family];
+  const { address } = NFT_SYNTAX[family];
   const sets = new Map<string, SetContent>();
   const chains = new Map<string, ChainContent>();
   const isolated = new Set<PolicyPod>();
@@ -85,16 +85,16 @@ function planFamily(view: PolicyView, family: IpFamily, local: readonly PolicyPo
   sets.set('own-pods', { kind: 'set', declaration: `{ type ${address}; }`, elements: asElements(known) });
   const selves = [...isolated].flatMap(({ ips }) => ips[family] ?? []).map((ip) => `${ip} . ${ip}`);
   sets.set('selves', { kind: 'set', declaration: `{ type ${address} . ${address}; }`, elements: asElements(selves) });
-  const closedCidrs = opensUnknown(local, isolated) ? [] : cidrsOf(family, view.podCidrs);
-  return { sets, chains: new Map([...chains, ...doors(family, closedCidrs)]) };
+  const closedCidrs = allowsUnknownAddresses(local, isolated) ? [] : cidrsOf(family, view.podCidrs);
+  return { sets, chains: new Map([...chains, ...baseChains(family, closedCidrs)]) };
 }
 
 /**
- * Whether a pod whose address the API does not show yet may talk. Only while such pods are known and no policy selects
- * any of them: an address of which nothing at all is known may be that of a pod to be isolated, as when this process was
- * away or is late.
+ * Whether traffic of unknown pod addresses is allowed. It is only while some local pods have no IP in their status yet
+ * and no policy selects any of them. Otherwise an unknown address may belong to an isolated pod that the cache does not
+ * show yet.
  */
-function opensUnknown(local: readonly PolicyPod[], isolated: ReadonlySet<PolicyPod>): boolean {
+function allowsUnknownAddresses(local: readonly PolicyPod[], isolated: ReadonlySet<PolicyPod>): boolean {
   const awaited = local.filter(({ ips }) => Object.keys(ips).length === 0);
   return awaited.length > 0 && !awaited.some((pod) => isolated.has(pod));
 }
@@ -123,15 +123,15 @@ function asElements(keys: readonly string[]): ReadonlyMap<string, string> {
 }
 
 /**
- * Where packets come in. Each direction has hooks of its own: an accept ends only the chain it was met in, so a packet
- * between two pods of this node has to please both. What the node itself sends passes no hook of ours, so probes work
- * whatever policies say. Only answers pass unseen: a policy that comes later also ends connections it forbids.
- * @param closedCidrs where nothing new passes to or from addresses that are not known; what the node says to itself does
+ * The base chains. Each direction has its own, because `accept` ends only the current base chain, and a packet between
+ * two local pods must pass both. Packets that the node itself sends pass none of them, so probes always work. Only
+ * replies skip the rules, so a new policy also cuts established connections that it forbids.
+ * @param closedCidrs CIDRs in which new connections of unknown addresses are dropped, except on the loopback interface
  */
-function doors(family: IpFamily, closedCidrs: readonly string[]): readonly (readonly [string, ChainContent])[] {
-  const { ip } = NFT_WORDS[family];
+function baseChains(family: IpFamily, closedCidrs: readonly string[]): readonly (readonly [string, ChainContent])[] {
+  const { ip } = NFT_SYNTAX[family];
   const rules = (direction: Direction): readonly string[] => {
-    const own = `${ip} ${OWN_END[direction]}`;
+    const own = `${ip} ${POD_ADDRESS_FIELD[direction]}`;
     return [
       'ct direction reply accept',
       'ct state related accept',
@@ -147,17 +147,17 @@ function doors(family: IpFamily, closedCidrs: readonly string[]): readonly (read
       'input-egress',
       {
         hook: 'type filter hook input priority -20',
-        rules: [...(family === 'IPv6' ? ON_THE_LINK : []), ...rules('egress')],
+        rules: [...(family === 'IPv6' ? LINK_LOCAL_RULES : []), ...rules('egress')],
       },
     ],
   ];
 }
 
 /**
- * A pod and its node must find each other's link addresses, which IPv6 does with packets of its own. What else a pod
- * sends from an address of its link would pass by its policies; the kubelet names pods' links so.
+ * Allows neighbor discovery between a pod and its node. Drops all else that a pod sends from a link-local address,
+ * which would bypass its policies. The kubelet names the pods' interfaces `wh*`.
  */
-const ON_THE_LINK = [
+const LINK_LOCAL_RULES = [
   'icmpv6 type { nd-router-solicit, nd-router-advert, nd-neighbor-solicit, nd-neighbor-advert } accept',
   'iifname "wh*" ct state new ip6 saddr fe80::/10 drop',
 ];

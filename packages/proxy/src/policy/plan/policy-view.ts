@@ -2,15 +2,15 @@ import type { EndpointSlice, Labels, NetworkPolicy, Pod, Service } from '@wherry
 import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { addressesOf } from '../../plan/addresses.ts';
 
-/** What is known when rules are made. */
+/** The input of `planPolicies`. */
 export interface PolicyView {
   readonly policies: readonly NetworkPolicy[];
-  /** Of the whole cluster; those on the node's own network and those that ended are left out. */
+  /** All pods of the cluster, except hostNetwork and terminated ones. */
   readonly pods: readonly PolicyPod[];
   readonly namespaceLabels: (namespace: string) => Labels | undefined;
-  /** Pod addresses of this node, of one family or both. */
+  /** This node's pod CIDRs. */
   readonly podCidrs: readonly string[];
-  /** Those this node speaks. */
+  /** This node's address families. */
   readonly families: ReadonlySet<IpFamily>;
 }
 
@@ -20,25 +20,25 @@ export type PodAddresses = Readonly<Partial<Record<IpFamily, string>>>;
 export interface PolicyPod {
   readonly namespace: string;
   readonly labels: Labels | undefined;
-  /** None as long as its kubelet has not told them. */
+  /** Empty until the kubelet has reported them. */
   readonly ips: PodAddresses;
   readonly isLocal: boolean;
   readonly ports: readonly PodPort[];
-  /** Stands for a server outside the pod network: only its ports can be allowed, not its whole machine. */
-  readonly isServer: boolean;
+  /** True for a server outside the pod network. A policy can allow only its ports, not its whole host. */
+  readonly isOutsidePodNetwork: boolean;
 }
 
 export interface PodPort {
   readonly name: string;
-  /** Lower case, as nftables has it. */
+  /** In lower case, as nftables writes it. */
   readonly protocol: string;
-  /** The one policies speak of. */
+  /** The port that policies name. */
   readonly port: number;
-  /** The one packets go to. */
-  readonly reachedAt: number;
+  /** The port in the packets after DNAT. */
+  readonly targetPort: number;
 }
 
-/** A pod as policies see it; undefined for those they do not concern. */
+/** The fields of a pod that policies depend on; undefined when policies do not apply to it. */
 export function policyPod(pod: Pod, nodeName: string): PolicyPod | undefined {
   const { metadata, spec, status } = pod;
   const ended = status?.phase === 'Succeeded' || status?.phase === 'Failed';
@@ -54,9 +54,9 @@ export function policyPod(pod: Pod, nodeName: string): PolicyPod | undefined {
     ports: ports.flatMap(({ name, protocol = 'TCP', containerPort }) =>
       name === undefined
         ? []
-        : [{ name, protocol: protocol.toLowerCase(), port: containerPort, reachedAt: containerPort }],
+        : [{ name, protocol: protocol.toLowerCase(), port: containerPort, targetPort: containerPort }],
     ),
-    isServer: false,
+    isOutsidePodNetwork: false,
   };
 }
 
@@ -71,15 +71,15 @@ function podAddresses(texts: readonly string[]): PodAddresses {
 }
 
 /**
- * Cluster DNS runs outside the pods, on a port of its own. Policies that let pods ask it name port 53, or pods with the
- * labels its Service has: to them it is such a pod.
+ * Cluster DNS runs outside the pod network, on another port than 53. Policies allow DNS by port 53 or by the labels of
+ * the kube-dns Service, so each server is presented as a pod with that port and those labels.
  */
 export function dnsServers(service: Service | undefined, slices: readonly EndpointSlice[]): readonly PolicyPod[] {
   return slices.flatMap((slice) => {
-    const ports = (slice.ports ?? []).flatMap(({ name = '', protocol = 'TCP', port: reachedAt }) => {
-      const asked = service?.spec?.ports?.find((one) => (one.name ?? '') === name);
-      if (asked === undefined || reachedAt === undefined) return [];
-      return [{ name, protocol: protocol.toLowerCase(), port: asked.port, reachedAt }];
+    const ports = (slice.ports ?? []).flatMap(({ name = '', protocol = 'TCP', port: targetPort }) => {
+      const servicePort = service?.spec?.ports?.find((entry) => (entry.name ?? '') === name);
+      if (servicePort === undefined || targetPort === undefined) return [];
+      return [{ name, protocol: protocol.toLowerCase(), port: servicePort.port, targetPort }];
     });
     return (slice.endpoints ?? []).flatMap(({ addresses, targetRef }) =>
       targetRef?.kind === 'Pod'
@@ -90,7 +90,7 @@ export function dnsServers(service: Service | undefined, slices: readonly Endpoi
             ips: podAddresses([address]),
             isLocal: false,
             ports,
-            isServer: true,
+            isOutsidePodNetwork: true,
           })),
     );
   });

@@ -1,9 +1,9 @@
 import type { NftExpectation } from '@wherry/daemon';
 
-/** The content of an nftables table as a value. */
+/** The content of an nftables table. */
 export interface TableContent {
   readonly sets: ReadonlyMap<string, SetContent>;
-  /** Chains with a `hook` are entered by packets, the others by rules. */
+  /** A chain with a `hook` is a base chain; the others are targets of jumps. */
   readonly chains: ReadonlyMap<string, ChainContent>;
 }
 
@@ -20,12 +20,12 @@ export interface ChainContent {
   readonly rules: readonly string[];
 }
 
-/** A table without chains is not there at all. */
+/** A table without chains stands for one that does not exist. */
 export const NO_TABLE: TableContent = { sets: new Map(), chains: new Map() };
 
 const ELEMENTS_PER_COMMAND = 500;
 
-/** What the kernel holds of this content, unless it was flushed. */
+/** What the kernel must hold of this content, for the integrity check. */
 export function expectationOf({ chains, sets }: TableContent): NftExpectation {
   return {
     rules: [...chains.values()].reduce((sum, { rules }) => sum + rules.length, 0),
@@ -33,16 +33,16 @@ export function expectationOf({ chains, sets }: TableContent): NftExpectation {
   };
 }
 
-/** The table made anew, whatever it holds, in one transaction; removed when there is nothing to be in it. */
-export function everything(table: string, content: TableContent): readonly string[] {
+/** Commands that replace the whole table in one transaction, or delete it if `content` is empty. */
+export function replaceTable(table: string, content: TableContent): readonly string[] {
   const removal = [`add table ${table}`, `delete table ${table}`];
   if (content.chains.size === 0) return removal;
   return [...removal, `add table ${table}`, ...difference(table, NO_TABLE, content)];
 }
 
 /**
- * What turns one content into the other, in one transaction: only elements and chains that differ. Definitions come
- * before what refers to them and go after it.
+ * Commands that change only the elements and chains that differ. Chains and sets are added before the rules that refer
+ * to them and deleted after those.
  */
 export function difference(table: string, before: TableContent, after: TableContent): readonly string[] {
   const chains = [...after.chains].filter(([name, { rules }]) => {

@@ -1,8 +1,8 @@
 import type { IpFamily } from '@wherry/formats';
-import { contributionOf } from '../plan/contribution.ts';
-import { RuleTable } from '../plan/rule-table.ts';
-import type { ServiceRule, Target } from '../plan/service-rules.ts';
-import { type SlotSource, tableName } from '../plan/skeleton.ts';
+import { contributionOf } from './contribution.ts';
+import { RuleTable } from './rule-table.ts';
+import type { ServiceRule, Target } from './service-rules.ts';
+import { type SlotSource, tableName } from './skeleton.ts';
 
 /** From the ranges for documentation (RFC 5737, RFC 3849). */
 const ADDRESSES = {
@@ -10,7 +10,7 @@ const ADDRESSES = {
   IPv6: { prefix: '2001:db8::', cidr: '2001:db8::/64' },
 } as const;
 
-/** Commands that use everything Services need of nft and of the kernel; for `nft --check`. */
+/** Commands that use every feature that Services need of nft and the kernel; for `nft --check`. */
 export function sampleTable(family: IpFamily, slotSource: SlotSource): readonly string[] {
   const { prefix, cidr } = ADDRESSES[family];
   const options = { family, slotSource, clusterCidrs: [cidr], nodePortCidrs: [cidr], serviceCidrs: [cidr] };

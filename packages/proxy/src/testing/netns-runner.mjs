@@ -1,15 +1,15 @@
-// For tests and benchmarks: runs a data plane inside a node's namespace and makes the calls on its standard input, a JSON
-// line each. Arguments: its mode, the ranges of Services.
+// Runs a data plane inside a node's network namespace, for tests and benchmarks. Each input line is a call, as JSON.
+// Arguments: the mode, then the Service CIDRs.
 import { networkInterfaces } from 'node:os';
 import { createInterface } from 'node:readline';
 import { commandRunner, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { IptablesRules } from '../dataplane/iptables/iptables-rules.ts';
+import { KernelDataplane } from '../dataplane/kernel-dataplane.ts';
+import { NftablesRules } from '../dataplane/nftables/nftables-rules.ts';
 import { chooseDataplane } from '../mode/choose-dataplane.ts';
-import { IptablesRules } from './iptables/iptables-rules.ts';
-import { KernelDataplane } from './kernel-dataplane.ts';
-import { NftablesRules } from './nftables/nftables-rules.ts';
 
-const say = (fields, message) => console.error(message, fields);
-const logger = { ...silentLogger, warn: say, error: say };
+const log = (fields, message) => console.error(message, fields);
+const logger = { ...silentLogger, warn: log, error: log };
 const addresses = () =>
   Object.values(networkInterfaces()).flatMap((list) => (list ?? []).map(({ address }) => address));
 const common = { run: commandRunner(), localAddresses: () => new Set(addresses()), clock: systemClock, logger };
@@ -17,7 +17,7 @@ const [mode, ...serviceCidrs] = process.argv.slice(2);
 const ranges = { clusterCidrs: ['10.244.0.0/16', 'fd00:10:244::/56'], nodePortCidrs: [], serviceCidrs };
 const scope = new Scope('test', logger);
 const options = { ...common, ranges, random: systemRandom, scope };
-/** Those that a machine with a recent nft and iptables would not choose. */
+/** Modes that a machine with a recent nft and iptables would not choose by itself. */
 const forced = {
   'nftables-1.0.2': () => new NftablesRules(options, 'priority'),
   'iptables-nft': () => new IptablesRules(options, 'iptables-nft'),

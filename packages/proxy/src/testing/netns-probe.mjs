@@ -1,5 +1,5 @@
-// For tests: asks a service `count` times, as a new client each time, and prints the answers as JSON: what was said first, an
-// error code, or `timeout`. Each line of its input is one such job.
+// Test client. Each input line is a job: connect to a Service `count` times, from a new socket each time. It prints the
+// results as JSON: the first reply, an error code, or `timeout`.
 import { createSocket } from 'node:dgram';
 import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
