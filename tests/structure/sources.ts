@@ -49,7 +49,7 @@ export function codeOnly(text: string): string {
   return withoutComments(text).replace(/'(?:[^'\\\n]|\\.)*'/g, "''");
 }
 
-function withoutComments(text: string): string {
+export function withoutComments(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/(^|[^:'"`\\])\/\/[^\n]*/g, '$1');
 }
 

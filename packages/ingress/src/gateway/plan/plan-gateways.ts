@@ -122,7 +122,7 @@ function planListeners(facts: GatewayFacts, isOurs: (className: string) => boole
 }
 
 /** The Gateway's addresses. Its spec may select some of this controller's. */
-function addressesOf({ spec }: Gateway, frontend: Frontend): Pick<OwnGateway, 'addresses' | 'flaw'> {
+function addressesOf({ spec }: Gateway, frontend: Frontend): Pick<OwnGateway, 'addresses' | 'problem'> {
   const refused = (type: string, reason: string, message: string) => ({
     addresses: [],
     problem: no(type, reason, message),
