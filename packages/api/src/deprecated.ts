@@ -9,3 +9,7 @@ export {
   /** @deprecated Import it from `@wherry/formats`. */
   withSortedKeys,
 } from '@wherry/formats';
+export {
+  /** @deprecated Use `internalFieldError`. */
+  internalFieldError as internalProblem,
+} from './status/field-error.ts';

@@ -1,4 +1,4 @@
-// The words that all of Wherry's processes speak. No I/O.
+// The Kubernetes API's types and the rules that several components share. No I/O.
 
 export { applyDefaults } from './defaults/apply-defaults.ts';
 export * from './deprecated.ts';

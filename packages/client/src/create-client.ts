@@ -3,7 +3,7 @@ import { ApiClient } from './api/api-client.ts';
 import { countedTransport } from './transport/counted-transport.ts';
 import { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
 
-/** A client of the API server at `connection.server`; close it when done. @param metrics counts its requests */
+/** A client for `connection.server`, which the caller must close. @param metrics registry that counts its requests */
 export function createClient(connection: ServerConnection, metrics?: Metrics): ApiClient {
   const transport = undiciTransport(connection);
   return new ApiClient(metrics === undefined ? transport : countedTransport(transport, connection.server, metrics));

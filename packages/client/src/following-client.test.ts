@@ -1,7 +1,7 @@
 import { resources } from '@wherry/api';
 import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { createFollowingClient } from './following-client.ts';
+import { createReloadingClient } from './following-client.ts';
 import { json, ScriptedTransport } from './testing/scripted-transport.ts';
 import type { ServerConnection } from './transport/undici-transport.ts';
 
@@ -19,7 +19,7 @@ it('takes up credentials that change, and keeps those it has when the new ones c
       used.push(cert);
       return json({ metadata: { name: 'n' } });
     });
-  const client = createFollowingClient({ read, clock, logger: silentLogger, scope, connect });
+  const client = createReloadingClient({ read, clock, logger: silentLogger, scope, connect });
   for (const content of ['1', undefined, '2'] as const) {
     file = content;
     await clock.advance(30_000);

@@ -3,10 +3,10 @@ import { ApiClient } from './api/api-client.ts';
 import { SwitchingTransport } from './transport/switching-transport.ts';
 import { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
 
-/** Between two looks at the files. Whoever renews a certificate does so long before the old one ends. */
-const LOOK_MS = 30_000;
+/** Interval between reads of the files. Certificates are renewed long before they expire. */
+const RELOAD_INTERVAL_MS = 30_000;
 
-export interface FollowingClientOptions {
+export interface ReloadingClientOptions {
   /** Reads the connection from its files. */
   readonly read: () => ServerConnection;
   readonly clock: Clock;
@@ -17,22 +17,22 @@ export interface FollowingClientOptions {
 }
 
 /**
- * A client whose credentials lie in files that somebody else renews, as a node's kubelet does: it takes up what is new
- * there without a restart. Closes with the scope.
- * @throws what `read` throws, at first; later failures are logged, and what was read before stays
+ * A client that reloads its credentials from files when another process, such as the node's kubelet, rotates them. It
+ * is closed with the scope.
+ * @throws the error of the first `read`; later errors are logged, and the current credentials stay in use
  */
-export function createFollowingClient(options: FollowingClientOptions): ApiClient {
+export function createReloadingClient(options: ReloadingClientOptions): ApiClient {
   const { read, clock, logger, scope, faults } = options;
-  let known = read();
-  const transport = new SwitchingTransport({ ...known, faults }, clock, options.connect ?? undiciTransport);
+  let current = read();
+  const transport = new SwitchingTransport({ ...current, faults }, clock, options.connect ?? undiciTransport);
   scope.onClose(() => transport.close());
-  scope.run('following credentials', async (signal) => {
-    while (await pause(clock, LOOK_MS, signal)) {
+  scope.run('reload credentials', async (signal) => {
+    while (await pause(clock, RELOAD_INTERVAL_MS, signal)) {
       try {
         const next = read();
-        if (JSON.stringify(next) === JSON.stringify(known)) continue;
+        if (JSON.stringify(next) === JSON.stringify(current)) continue;
         transport.use({ ...next, faults });
-        known = next;
+        current = next;
         logger.info({ server: next.server }, 'new credentials for the API server');
       } catch (error) {
         logger.warn({ err: error }, 'cannot read the credentials for the API server, keeping those in use');

@@ -1,18 +1,19 @@
 export {
   type Access,
+  type AccessAttributes,
   type Caller,
   type Credentials,
   DelegatedAccess,
-  type Wanted,
 } from './access/delegated-access.ts';
 export { ApiClient } from './api/api-client.ts';
 export type * from './api/options.ts';
 export { collectionPath, objectPath } from './api/paths.ts';
 export { createClient } from './create-client.ts';
+export * from './deprecated.ts';
 export { EventRecorder, type EventRecorderOptions } from './events/event-recorder.ts';
 export type { Regarding } from './events/reference.ts';
 export { SeriesRecorder } from './events/series-recorder.ts';
-export { createFollowingClient, type FollowingClientOptions } from './following-client.ts';
+export { createReloadingClient, type ReloadingClientOptions } from './following-client.ts';
 export type { IndexFunction } from './informer/indexer.ts';
 export { type Change, type Informer, InformerCache, withoutManagedFields } from './informer/informer.ts';
 export { InformerFactory, type InformerFactoryOptions, type InformerOptions } from './informer/informer-factory.ts';
@@ -31,6 +32,6 @@ export { type ApiRequest, type ApiResponse, readBody, type Transport } from './t
 export { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
 export { lines, type WatchEvent } from './watch/watch-stream.ts';
 export { OwnWrites } from './writes/own-writes.ts';
-export { loadYamlDocuments, readDocuments } from './yaml/documents.ts';
+export { readDocuments } from './yaml/documents.ts';
 export { decodeText, type Source } from './yaml/encoding.ts';
 export { parseYaml, readYaml, YAML_STRICT_ERRORS, YamlError, yamlProblem } from './yaml/yaml.ts';

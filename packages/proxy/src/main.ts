@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { type Node, resources } from '@wherry/api';
-import { createFollowingClient, type Informer, InformerFactory, loadKubeconfig } from '@wherry/client';
+import { createReloadingClient, type Informer, InformerFactory, loadKubeconfig } from '@wherry/client';
 import {
   commandRunner,
   type FlagSpec,
@@ -99,7 +99,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     ...loadKubeconfig(readFileSync(flags.kubeconfig), readBeside).connection,
     userAgent: 'kube-proxy',
   });
-  const client = createFollowingClient({ read, clock, logger, scope, faults: host.faults });
+  const client = createReloadingClient({ read, clock, logger, scope, faults: host.faults });
   const informers = new InformerFactory({ client, clock, random, logger, scope });
   const nodes = informers.informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` });
   // kube-proxy filters out headless Services and those of other proxies by selector; here planService does.

@@ -1,4 +1,5 @@
 // Defaults of webhooks and admission policies. Policies have the same shape in every version.
+// Upstream: pkg/apis/admissionregistration/v1/defaults.go.
 import type {
   MatchResources,
   MutatingWebhook,

@@ -1,4 +1,4 @@
-// Which function defaults which kind.
+// The defaulting function of each kind.
 import type { ApiObject } from '../meta/resource.ts';
 import * as admission from './admission.ts';
 import * as core from './core.ts';
@@ -10,7 +10,7 @@ import * as workloads from './workloads.ts';
 
 type Defaulter = (object: Draft<ApiObject>) => void;
 
-/** The table below pairs each kind with the function for its type; one cast here instead of one per line. */
+/** Erases a defaulter's object type, so that the table below needs no cast per entry. */
 function of<T extends ApiObject>(defaulter: (object: Draft<T>) => void): Defaulter {
   return defaulter as unknown as Defaulter;
 }
@@ -67,8 +67,8 @@ const defaulters: Readonly<Record<string, Defaulter>> = {
 };
 
 /**
- * Sets what upstream's `SetDefaults_*` functions set for the kind; kinds without defaults stay as they are. Changes the
- * object in place, for speed: it must be private to the caller and come from `decodeObject`, never from a cache.
+ * Applies upstream's `SetDefaults_*` for the kind, if it has any. For speed the object is mutated, so it must come from
+ * `decodeObject` and belong to the caller, never to a cache.
  * @returns the same object
  */
 export function applyDefaults<T extends ApiObject>(group: string, version: string, kind: string, object: T): T {

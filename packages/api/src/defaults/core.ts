@@ -1,4 +1,5 @@
-// Defaults of the core group's other kinds.
+// Defaults of the core kinds other than Pod.
+// Upstream: pkg/apis/core/v1/defaults.go.
 
 import { setOwn } from '@wherry/formats';
 import type {
@@ -69,13 +70,13 @@ export function defaultSecret(secret: Draft<Secret>): void {
   secret.type ||= 'Opaque';
   const { stringData } = secret;
   if (stringData === undefined) return;
-  // Write-only: it ends up in data.
+  // stringData is write-only: it is merged into data.
   secret.data ??= {};
-  for (const key in stringData) setOwn(secret.data, key, base64Of(stringData[key] ?? ''));
+  for (const key in stringData) setOwn(secret.data, key, encodeBase64(stringData[key] ?? ''));
   delete secret.stringData;
 }
 
-function base64Of(text: string): string {
+function encodeBase64(text: string): string {
   let binary = '';
   for (const byte of new TextEncoder().encode(text)) binary += String.fromCharCode(byte);
   return btoa(binary);
@@ -103,7 +104,7 @@ export function defaultEndpoints(endpoints: Draft<Endpoints>): void {
   }
 }
 
-/** The label can only be set once the name is known: with `generateName` the API server repeats this. */
+/** The label needs the name, so with `generateName` the API server applies this again after generating one. */
 export function defaultNamespace(namespace: Draft<Namespace>): void {
   const name = namespace.metadata?.name;
   if (namespace.metadata !== undefined && name !== undefined && name !== '') {
@@ -121,7 +122,7 @@ export function defaultNode(node: Draft<Node>): void {
   if (node.status?.capacity !== undefined) node.status.allocatable ??= { ...node.status.capacity };
 }
 
-/** One range under two fields; the older one has the say. */
+/** Keeps podCIDR and podCIDRs[0] equal. If they differ, the older podCIDR wins. */
 function defaultPodCidrs({ spec }: Draft<Node>): void {
   if (spec === undefined) return;
   if (spec.podCIDR && spec.podCIDRs?.[0] !== spec.podCIDR) spec.podCIDRs = [spec.podCIDR];

@@ -1,4 +1,5 @@
-// Defaults of device claims. v1 and v1beta2 wrap what v1beta1 writes directly into the request.
+// Defaults of ResourceClaims. v1 and v1beta2 have under `exactly` the fields that v1beta1 has in the request itself.
+// Upstream: pkg/apis/resource/v1/defaults.go.
 import type { DeviceClaim, DeviceToleration, ResourceClaim, ResourceClaimTemplate } from '../generated/types.ts';
 import type { Draft } from './draft.ts';
 

@@ -1,4 +1,4 @@
-// Defaulting writes into private objects: the readonly marks of API types are lifted here and nowhere else.
+// A deeply mutable API type. Only defaulting uses it, on objects that its caller owns.
 
 export type Draft<T> = T extends readonly (infer Item)[]
   ? Draft<Item>[]

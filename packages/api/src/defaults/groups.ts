@@ -1,4 +1,5 @@
-// Defaults of the smaller groups: rbac, storage, networking, discovery, scheduling, flow control, extensions.
+// Defaults of the smaller groups: rbac, storage, networking, discovery, scheduling, flow control, API extensions.
+// Upstream: defaults.go of each group, for example pkg/apis/rbac/v1/defaults.go.
 import type {
   APIService,
   ClusterRoleBinding,

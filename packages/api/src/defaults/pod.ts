@@ -1,4 +1,5 @@
-// Defaults of pods and of everything that holds a pod template.
+// Defaults of pods and pod templates.
+// Upstream: pkg/apis/core/v1/defaults.go, SetDefaults_Pod and SetDefaults_PodSpec.
 import type {
   Container,
   EphemeralContainer,
@@ -14,7 +15,10 @@ import { defaultPullPolicy } from './image.ts';
 import { fillResources, roundResources } from './resource-list.ts';
 import { defaultVolume } from './volumes.ts';
 
-/** What a pod has beyond its spec's defaults; templates do not get these, so that they do not change under upgrades. */
+/**
+ * The spec's defaults, plus those that only pods get. Templates do not get them, so that an upgrade does not change
+ * templates.
+ */
 export function defaultPod(pod: Draft<Pod>): void {
   defaultPodIps(pod);
   const spec = pod.spec;
@@ -33,7 +37,7 @@ export function defaultPod(pod: Draft<Pod>): void {
   spec.enableServiceLinks ??= true;
 }
 
-/** One address under two fields; the older one has the say. */
+/** Keeps podIP and podIPs[0] equal. If they differ, the older podIP wins. */
 function defaultPodIps({ status }: Draft<Pod>): void {
   if (status === undefined) return;
   if (status.podIP && status.podIPs?.[0]?.ip !== status.podIP) status.podIPs = [{ ip: status.podIP }];
@@ -41,14 +45,14 @@ function defaultPodIps({ status }: Draft<Pod>): void {
   if (first) status.podIP = first;
 }
 
-/** Requests of the pod as a whole default to what its containers request, else to its limits (KEP-2837). */
+/** Pod-level requests default to the sum of the containers' requests, or else to the pod-level limits (KEP-2837). */
 function defaultPodLevelRequests(spec: Draft<PodSpec>): void {
   const { resources } = spec;
   if (resources?.limits === undefined) return;
   const requests = resources.requests ?? {};
-  const ofContainers = containerTotals(spec, 'requests');
+  const containerRequests = containerTotals(spec, 'requests');
   for (const name of ['cpu', 'memory']) {
-    const amount = ofContainers[name];
+    const amount = containerRequests[name];
     if (amount !== undefined) requests[name] ??= amount;
   }
   for (const name in resources.limits) {
@@ -69,7 +73,7 @@ export function defaultPodSpec(spec: Draft<PodSpec>): void {
   spec.securityContext ??= {};
   spec.terminationGracePeriodSeconds ??= 30;
   spec.schedulerName ||= 'default-scheduler';
-  defaultAccount(spec);
+  defaultServiceAccount(spec);
   for (const volume of spec.volumes ?? []) defaultVolume(volume);
   for (const container of spec.initContainers ?? []) defaultContainer(container);
   for (const container of spec.containers ?? []) defaultContainer(container);
@@ -79,8 +83,8 @@ export function defaultPodSpec(spec: Draft<PodSpec>): void {
   roundResources(spec.resources?.requests);
 }
 
-/** One name under two fields, of which clients may use the older. */
-function defaultAccount(spec: Draft<PodSpec>): void {
+/** Keeps serviceAccountName and its deprecated alias serviceAccount equal. */
+function defaultServiceAccount(spec: Draft<PodSpec>): void {
   const name = spec.serviceAccountName || spec.serviceAccount;
   if (!name) return;
   spec.serviceAccountName = name;

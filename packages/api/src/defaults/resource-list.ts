@@ -1,9 +1,10 @@
-// Amounts finer than a thousandth are rounded up, wherever a list of resources stands.
+// Upstream: pkg/apis/core/v1/defaults.go, SetDefaults_ResourceList.
 import { ownValue, setOwn } from '@wherry/formats';
 import { milliValue, quantityOfMilli } from '../quantity/quantity.ts';
 
 type ResourceList = Record<string, string>;
 
+/** Rounds every quantity up to a multiple of 1m. */
 export function roundResources(list: ResourceList | undefined): void {
   for (const name in list) {
     const quantity = list[name];
@@ -13,7 +14,7 @@ export function roundResources(list: ResourceList | undefined): void {
   }
 }
 
-/** Fills what `list` lacks from `from`. */
-export function fillResources(list: ResourceList, from: Readonly<ResourceList> | undefined): void {
-  for (const name in from) setOwn(list, name, ownValue(list, name) ?? from[name] ?? '0');
+/** Adds the entries of `defaults` that `list` lacks. */
+export function fillResources(list: ResourceList, defaults: Readonly<ResourceList> | undefined): void {
+  for (const name in defaults) setOwn(list, name, ownValue(list, name) ?? defaults[name] ?? '0');
 }

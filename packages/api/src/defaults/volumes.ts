@@ -1,4 +1,5 @@
-// Defaults of volumes, in pods and as PersistentVolumes.
+// Defaults of pod volumes and PersistentVolumes.
+// Upstream: pkg/apis/core/v1/defaults.go, SetDefaults_Volume.
 import type { PersistentVolumeClaimSpec, PersistentVolumeSpec, Volume, VolumeProjection } from '../generated/types.ts';
 import type { Draft } from './draft.ts';
 import { defaultPullPolicy } from './image.ts';

@@ -1,4 +1,5 @@
-// Defaults of the kinds that run pods, and of autoscalers.
+// Defaults of workloads and autoscalers.
+// Upstream: pkg/apis/apps/v1/defaults.go, pkg/apis/batch/v1/defaults.go, pkg/apis/autoscaling/v2/defaults.go.
 import type {
   CronJob,
   DaemonSet,
@@ -40,7 +41,7 @@ export function defaultReplicaSet({ spec }: Draft<ReplicaSet>): void {
 
 export function defaultDaemonSet({ metadata, spec }: Draft<DaemonSet>): void {
   if (metadata !== undefined) {
-    // A field of the kind before v1, which upstream shows as an annotation.
+    // templateGeneration was a field before apps/v1; upstream exposes it as this annotation.
     metadata.annotations ??= {};
     metadata.annotations['deprecated.daemonset.template.generation'] ??= '0';
   }
@@ -93,7 +94,7 @@ export function defaultJob(job: Draft<Job>): void {
   const labels = spec.template?.metadata?.labels;
   if (labels !== undefined && Object.keys(job.metadata?.labels ?? {}).length === 0) {
     job.metadata ??= {};
-    // The same map, as upstream: labels that the template is given later are the Job's too.
+    // Shares the map, as upstream does: labels that are added to the template later also appear on the Job.
     job.metadata.labels = labels;
   }
   spec.completionMode ??= 'NonIndexed';
@@ -106,7 +107,7 @@ export function defaultJob(job: Draft<Job>): void {
   defaultTemplate(spec.template);
 }
 
-/** The jobs it makes get their own defaults when they are made. */
+/** The job template gets no Job defaults; each Job gets them when it is created. */
 export function defaultCronJob({ spec }: Draft<CronJob>): void {
   if (spec === undefined) return;
   spec.concurrencyPolicy ||= 'Allow';
@@ -131,8 +132,8 @@ export function defaultAutoscaler({ spec }: Draft<HorizontalPodAutoscaler>): voi
   }
 }
 
-function scaleUpRules(given: Draft<HPAScalingRules> | undefined): Draft<HPAScalingRules> {
-  const rules = scalingRules(given, [
+function scaleUpRules(existing: Draft<HPAScalingRules> | undefined): Draft<HPAScalingRules> {
+  const rules = scalingRules(existing, [
     { type: 'Pods', value: 4, periodSeconds: 15 },
     { type: 'Percent', value: 100, periodSeconds: 15 },
   ]);
@@ -140,8 +141,11 @@ function scaleUpRules(given: Draft<HPAScalingRules> | undefined): Draft<HPAScali
   return rules;
 }
 
-function scalingRules(given: Draft<HPAScalingRules> | undefined, policies: HPAScalingPolicy[]): Draft<HPAScalingRules> {
-  const rules = given ?? {};
+function scalingRules(
+  existing: Draft<HPAScalingRules> | undefined,
+  policies: HPAScalingPolicy[],
+): Draft<HPAScalingRules> {
+  const rules = existing ?? {};
   rules.selectPolicy ??= 'Max';
   rules.policies ??= policies;
   return rules;
@@ -150,7 +154,7 @@ function scalingRules(given: Draft<HPAScalingRules> | undefined, policies: HPASc
 export function defaultAutoscalerV1({ metadata, spec }: Draft<HorizontalPodAutoscalerV1>): void {
   if (spec === undefined) return;
   spec.minReplicas ??= 1;
-  // v1 carries other metrics in this annotation; only without any metric does the CPU target get its default.
+  // v1 keeps other metrics in this annotation. The CPU target is defaulted only when there is no metric at all.
   const others = metadata?.annotations?.['autoscaling.alpha.kubernetes.io/metrics'];
   if (others === undefined) spec.targetCPUUtilizationPercentage ??= 80;
 }

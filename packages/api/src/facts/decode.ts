@@ -1,28 +1,28 @@
-// Turns parsed JSON into an object of a kind, as Go's decoder and a trip through Go's encoder would.
+// Decodes parsed JSON into an object of a kind, with the result of a round trip through upstream's Go structs.
 import { isInt64, isJsonNumber, parseJson } from '@wherry/formats';
 import { canonicalQuantity, QuantityFormatError } from '../quantity/quantity.ts';
 import { emptyValue, goType, jsonKind } from './go-values.ts';
 import type { Field, ObjectNode, SchemaNode } from './schema.ts';
 import { canonicalTime, TimeFormatError } from './time.ts';
 
-/** What happens to fields that the kind does not have: nothing, a warning, an error. They are dropped in any case. */
+/** Whether unknown fields are ignored, warned about or an error. They are always dropped. */
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict';
 
 export interface Decoded {
-  /** The value given, changed in place; only parts that lose fields are made anew. */
+  /** The input, mutated in place. Only objects that lose fields are copied. */
   readonly object: Readonly<Record<string, unknown>>;
-  /** `unknown field "spec.foo"`, in the order of the text; empty if not asked for. */
+  /** For example `unknown field "spec.foo"`, in input order. Empty with `Ignore`. */
   readonly strictProblems: readonly string[];
-  /** Go's text for the first value of a wrong type; the object is of no use then. */
+  /** Go's message for the first value of a wrong type. If it is set, `object` must not be used. */
   readonly error?: string;
 }
 
 const strictProblemsMax = 100;
 
 /**
- * Checks the type of every value, drops unknown fields, nulls and what Go leaves out when it is empty, makes quantities and
- * times canonical, and adds the empty values of fields that upstream always writes. Takes ownership of `value`: it must
- * be fresh from `parseJson` or a copy, for it is changed in place.
+ * Checks the type of every value; drops unknown fields, nulls and empty `omitempty` fields; canonicalizes quantities
+ * and times; and adds zero values for fields that upstream always writes. `value` is mutated, so it must be fresh from
+ * `parseJson` or a copy.
  */
 export function decodeObject(
   node: ObjectNode,
@@ -35,21 +35,21 @@ export function decodeObject(
   return error === undefined ? { object, strictProblems } : { object, strictProblems, error };
 }
 
-/** The text with which the API server refuses a body with unknown or repeated fields. */
+/** The API server's error message for a body with unknown or duplicate fields. */
 export function strictDecodingText(problems: readonly string[]): string {
   return `strict decoding error: ${problems.join(', ')}`;
 }
 
-type Bag = Record<string, unknown>;
+type JsonObject = Record<string, unknown>;
 
-/** A field, a place in a list, or a key of a map; Go's type errors name fields only. */
+/** A field name, a list index or a map key. Go's type errors include only the field names. */
 type Step = string | number | { readonly key: string };
 
 class Decoder {
   readonly strictProblems: string[] = [];
   error: string | undefined;
   readonly #reportUnknown: boolean;
-  /** Names and list positions from the root to the value at hand. */
+  /** The path from the root to the current value. */
   readonly #path: Step[] = [];
   #struct = '';
 
@@ -62,11 +62,11 @@ class Decoder {
       case 'string':
         return typeof value === 'string' ? value : this.#mismatch(node, value);
       case 'object':
-        return isBag(value) ? this.#object(node, value) : this.#mismatch(node, value);
+        return isJsonObject(value) ? this.#object(node, value) : this.#mismatch(node, value);
       case 'array':
         return Array.isArray(value) ? this.#array(node.items, value) : this.#mismatch(node, value);
       case 'map':
-        return isBag(value) ? this.#map(node.values, value) : this.#mismatch(node, value);
+        return isJsonObject(value) ? this.#map(node.values, value) : this.#mismatch(node, value);
       case 'boolean':
         return typeof value === 'boolean' ? value : this.#mismatch(node, value);
       case 'integer':
@@ -75,32 +75,36 @@ class Decoder {
         return isJsonNumber(value) ? asFloat64(value) : this.#mismatch(node, value);
       case 'any':
         return value;
-      default:
+      case 'intOrString':
+      case 'quantity':
+      case 'time':
+      case 'microTime':
+      case 'bytes':
         return this.#special(node.type, value);
     }
   }
 
-  #object(node: ObjectNode, value: Bag): Bag {
+  #object(node: ObjectNode, value: JsonObject): JsonObject {
     const { fields } = node;
     const outer = this.#struct;
     this.#struct = node.definition;
     let dropped: Set<string> | undefined;
     for (const key in value) {
       const field = fields.get(key);
-      const given = value[key];
+      const input = value[key];
       if (field === undefined) {
         this.#unknown(key);
         dropped = (dropped ?? new Set()).add(key);
-      } else if (given === null) {
+      } else if (input === null) {
         dropped = (dropped ?? new Set()).add(key);
-      } else if (isPlain(field.node.type, given)) {
-        if (field.omitsZero && (given === '' || given === false)) dropped = (dropped ?? new Set()).add(key);
+      } else if (needsNoDecoding(field.node.type, input)) {
+        if (field.omitsZero && (input === '' || input === false)) dropped = (dropped ?? new Set()).add(key);
       } else {
         this.#path.push(key);
-        const decoded = this.decode(field.node, given);
-        if (decoded !== given) value[key] = decoded;
+        const decoded = this.decode(field.node, input);
+        if (decoded !== input) value[key] = decoded;
         this.#path.pop();
-        if (isLeftOut(field, decoded)) dropped = (dropped ?? new Set()).add(key);
+        if (isOmitted(field, decoded)) dropped = (dropped ?? new Set()).add(key);
       }
     }
     this.#struct = outer;
@@ -113,30 +117,30 @@ class Decoder {
 
   #array(items: SchemaNode, value: unknown[]): unknown[] {
     for (let position = 0; position < value.length; position += 1) {
-      const given = value[position];
-      if (given === null) {
+      const input = value[position];
+      if (input === null) {
         value[position] = emptyValue(items);
         continue;
       }
       this.#path.push(position);
-      const decoded = this.decode(items, given);
-      if (decoded !== given) value[position] = decoded;
+      const decoded = this.decode(items, input);
+      if (decoded !== input) value[position] = decoded;
       this.#path.pop();
     }
     return value;
   }
 
-  #map(values: SchemaNode, value: Bag): Bag {
+  #map(values: SchemaNode, value: JsonObject): JsonObject {
     for (const key in value) {
-      const given = value[key];
-      if (given === null) {
+      const input = value[key];
+      if (input === null) {
         value[key] = emptyValue(values);
         continue;
       }
-      if (values.type === 'string' && typeof given === 'string') continue;
+      if (values.type === 'string' && typeof input === 'string') continue;
       this.#path.push({ key });
-      const decoded = this.decode(values, given);
-      if (decoded !== given) value[key] = decoded;
+      const decoded = this.decode(values, input);
+      if (decoded !== input) value[key] = decoded;
       this.#path.pop();
     }
     return value;
@@ -151,7 +155,8 @@ class Decoder {
         return typeof value === 'string' ? this.#bytes(value) : this.#mismatch({ type }, value);
       case 'quantity':
         return this.#parsed(() => canonicalQuantity(isScalar(value) ? value : JSON.stringify(value)));
-      default:
+      case 'time':
+      case 'microTime':
         if (typeof value !== 'string') return this.#mismatch({ type: 'string' }, value);
         return this.#parsed(() => canonicalTime(value, type));
     }
@@ -195,12 +200,12 @@ class Decoder {
   }
 }
 
-/** Most fields hold a text or a flag: those need no further look. */
-function isPlain(type: SchemaNode['type'], value: unknown): boolean {
+/** The fast path: most fields hold a string or a boolean, which needs no decoding. */
+function needsNoDecoding(type: SchemaNode['type'], value: unknown): boolean {
   return (type === 'string' && typeof value === 'string') || (type === 'boolean' && typeof value === 'boolean');
 }
 
-function isBag(value: unknown): value is Bag {
+function isJsonObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
@@ -212,24 +217,24 @@ function isInteger(value: unknown, format: 'int32' | 'int64'): boolean {
   return format === 'int64' ? isInt64(value) : typeof value === 'number' && value === (value | 0);
 }
 
-/** A float64 field rounds what it is given. The result has the form that it has when it is read from its JSON again. */
+/** Rounds to a float64, in the representation that `parseJson` gives when the value is read back. */
 function asFloat64(value: number | bigint): unknown {
   return parseJson(JSON.stringify(Number(value)));
 }
 
-function isLeftOut(field: Field, value: unknown): boolean {
+function isOmitted(field: Field, value: unknown): boolean {
   return (field.omitsZero && (value === 0 || value === '')) || (!field.required && isEmptyCollection(field, value));
 }
 
 function isEmptyCollection(field: Field, value: unknown): boolean {
   if (field.node.type === 'array') return Array.isArray(value) && value.length === 0;
-  if (field.node.type !== 'map' || !isBag(value)) return false;
+  if (field.node.type !== 'map' || !isJsonObject(value)) return false;
   for (const _key in value) return false;
   return true;
 }
 
-function without(value: Bag, dropped: ReadonlySet<string>): Bag {
-  const kept: Bag = {};
+function without(value: JsonObject, dropped: ReadonlySet<string>): JsonObject {
+  const kept: JsonObject = {};
   for (const key in value) if (!dropped.has(key)) kept[key] = value[key];
   return kept;
 }

@@ -1,7 +1,7 @@
-// How Go sees values: what is empty, and what types are called in its messages.
+// Go's zero values, and the type names in its error messages.
 import type { SchemaNode } from './schema.ts';
 
-/** What Go has where JSON says null inside a list or map, and what it writes for a field that is always written. */
+/** The zero value of a type. It replaces a null in a list or map, and fills a missing field that has no `omitempty`. */
 export function emptyValue(node: SchemaNode): unknown {
   switch (node.type) {
     case 'string':
@@ -24,7 +24,9 @@ export function emptyValue(node: SchemaNode): unknown {
     }
     case 'map':
       return {};
-    default:
+    case 'time':
+    case 'microTime':
+    case 'any':
       return null;
   }
 }
@@ -54,7 +56,12 @@ export function goType(node: SchemaNode): string {
       return 'float64';
     case 'bytes':
       return '[]uint8';
-    default:
+    case 'string':
+    case 'intOrString':
+    case 'quantity':
+    case 'time':
+    case 'microTime':
+    case 'any':
       return node.type;
   }
 }

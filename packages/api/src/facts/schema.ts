@@ -1,10 +1,10 @@
-// What is known about the shape of every kind: the nodes that decoding, patching and OpenAPI documents walk.
+// The schema of a kind, as a tree of nodes that decoding, patching and OpenAPI generation walk.
 
 export interface Field {
   readonly name: string;
   readonly node: SchemaNode;
   readonly required: boolean;
-  /** Allowed values; empty if any is. */
+  /** Allowed values; empty if any value is allowed. */
   readonly enum: readonly string[];
   readonly listType?: 'atomic' | 'set' | 'map';
   /** Fields that together identify an element of a list of type `map`. */
@@ -12,15 +12,15 @@ export interface Field {
   readonly mapType?: 'atomic' | 'granular';
   /** Field by which strategic merge patches identify an element. */
   readonly patchMergeKey?: string;
-  /** `merge`, `replace`, `retainKeys`, as listed. */
+  /** Any of `merge`, `replace` and `retainKeys`. */
   readonly patchStrategy: readonly string[];
-  /** Default that the schema itself states. Real defaulting is `applyDefaults`; these complete keys of lists. */
+  /** The default in the OpenAPI schema, used to complete list map keys. Objects are defaulted by `applyDefaults`. */
   readonly default?: string | number | bigint | boolean;
-  /** Whether the schema has an empty value as its default. */
+  /** Whether the schema's default is the zero value. */
   readonly always: boolean;
   /** Whether upstream writes the field even when it is empty. */
   readonly written: boolean;
-  /** Whether upstream leaves out an empty text, 0 and false. */
+  /** Whether upstream omits `""`, 0 and false (`omitempty` on a field that is not a pointer). */
   readonly omitsZero: boolean;
 }
 
@@ -29,11 +29,11 @@ export interface ObjectNode {
   /** Name of the definition, as `io.k8s.api.core.v1.PodSpec`. */
   readonly definition: string;
   readonly mapType?: 'atomic' | 'granular';
-  /** It may have other fields, of any shape: custom kinds can say so. @default false */
+  /** Whether unknown fields are preserved, which the schema of a custom resource can ask for. @default false */
   readonly isOpen?: boolean;
-  /** Filled when first read, for definitions may refer to each other in a circle. */
+  /** Built on first access, because definitions can refer to each other cyclically. */
   readonly fields: ReadonlyMap<string, Field>;
-  /** Those of `fields` that are always written. */
+  /** The subset of `fields` that upstream always writes. */
   readonly alwaysWritten: readonly Field[];
 }
 
@@ -52,25 +52,25 @@ export interface IntegerNode {
   readonly format: 'int32' | 'int64';
 }
 
-/** `bytes` is base64 text; `any` is JSON of any shape, with the definition it was declared as. */
+/** `bytes` is a base64 string. */
 export interface ScalarNode {
   readonly type: 'string' | 'number' | 'boolean' | 'intOrString' | 'quantity' | 'time' | 'microTime' | 'bytes';
 }
 
 export interface AnyNode {
   readonly type: 'any';
-  /** Definition that OpenAPI documents refer to; undefined for a plain object of any shape. */
+  /** The definition that OpenAPI documents refer to; undefined for an arbitrary object. */
   readonly definition?: string;
 }
 
 export type SchemaNode = ObjectNode | MapNode | ArrayNode | IntegerNode | ScalarNode | AnyNode;
 
-/** A definition of the official document: an object, or a scalar with a name of its own. */
+/** A definition of upstream's OpenAPI document: an object, or a named scalar. */
 export interface DefinitionFacts {
   readonly name: string;
   readonly node: SchemaNode;
-  /** The kind it is; undefined for parts of kinds. */
+  /** Undefined unless the definition is a top-level kind. */
   readonly kind?: { readonly group: string; readonly version: string; readonly kind: string };
-  /** Whether it is a kind in every group and version, as DeleteOptions is. */
+  /** Whether the kind exists in every group and version, like DeleteOptions. */
   readonly everywhere: boolean;
 }

@@ -1,14 +1,14 @@
-// What a JSON text has that a strict reader minds: keys that one object repeats, which JSON.parse does not tell, and
-// unknown fields, both in the order in which upstream's decoder meets them.
+// Strict field validation of a JSON text. It finds duplicate keys, which JSON.parse does not report, and lists them
+// with the unknown fields in the order in which upstream's decoder meets them.
 
 const problemsMax = 100;
 
 interface Level {
-  /** Keys seen, as written between the quotes; undefined for lists. */
+  /** Keys seen so far; undefined for an array. */
   readonly keys: Set<string> | undefined;
-  /** Those already reported; made when the first is. */
+  /** Duplicate keys already reported; allocated on first use. */
   reported: Set<string> | undefined;
-  /** Key or position at hand. */
+  /** The current key or index. */
   step: string | number;
 }
 
@@ -22,10 +22,10 @@ const openListCode = 0x5b;
 const closeListCode = 0x5d;
 
 /**
- * Scans by character code, for it runs on every strictly validated body.
- * @param text JSON that parses
- * @param unknownFields what decoding found: `unknown field "spec.foo"`
- * @returns these and `duplicate field "spec.replicas"`, in the order of the text
+ * Scans by character code, because it runs on every strictly validated body.
+ * @param text valid JSON
+ * @param unknownFields from decoding, for example `unknown field "spec.foo"`
+ * @returns those and the duplicates (`duplicate field "spec.replicas"`), in input order
  */
 export function strictJsonProblems(text: string, unknownFields: readonly string[] = []): readonly string[] {
   if (unknownFields.length === 0 && !mayRepeatKeys(text)) return [];
@@ -39,7 +39,7 @@ export function strictJsonProblems(text: string, unknownFields: readonly string[
       case quoteCode: {
         const end = endOfString(text, at + 1);
         if (expectKey && level?.keys !== undefined) {
-          noteKey(level, level.keys, text.slice(at + 1, end), levels, unknown, problems);
+          recordKey(level, level.keys, text.slice(at + 1, end), levels, unknown, problems);
           expectKey = false;
         }
         at = end;
@@ -70,10 +70,13 @@ export function strictJsonProblems(text: string, unknownFields: readonly string[
   return problems;
 }
 
-/** Comparing each with each is quick for so many keys of one object. */
+/** Up to this many keys per object, comparing all pairs is fast. */
 const comparedMax = 64;
 
-/** False for nearly all texts that repeat none, and for no other. Makes no strings or sets: keys are compared by their hashes. */
+/**
+ * A prefilter with rare false positives and no false negatives. It compares hashes, to avoid allocating strings and
+ * sets.
+ */
 function mayRepeatKeys(text: string): boolean {
   const hashes: number[] = [];
   const outerStarts: number[] = [];
@@ -105,7 +108,7 @@ function hasBetween(numbers: readonly number[], wanted: number, start: number, e
   return false;
 }
 
-/** -1 for one with escapes, which can be written in other ways. */
+/** @returns -1 for a key with escapes, which has more than one spelling */
 function hashOfKey(text: string, from: number): number {
   let hash = 0;
   for (let at = from; at < text.length; at += 1) {
@@ -126,7 +129,7 @@ function endOfString(text: string, from: number): number {
   return text.length;
 }
 
-function noteKey(
+function recordKey(
   level: Level,
   keys: Set<string>,
   raw: string,
@@ -139,7 +142,7 @@ function noteKey(
   const isNew = !keys.has(key);
   keys.add(key);
   if (isNew && unknown.size === 0) return;
-  const path = pathOf(levels);
+  const path = formatPath(levels);
   if (unknown.has(`unknown field "${path}"`)) {
     if (isNew) problems.push(`unknown field "${path}"`);
   } else if (!isNew && level.reported?.has(key) !== true && !isInside(path, unknown)) {
@@ -148,7 +151,7 @@ function noteKey(
   }
 }
 
-/** Upstream does not look into what it does not know. */
+/** Whether the path is below an unknown field. Upstream does not descend into those. */
 function isInside(path: string, unknown: ReadonlySet<string>): boolean {
   for (const problem of unknown) {
     const outer = problem.slice('unknown field "'.length, -1);
@@ -157,7 +160,7 @@ function isInside(path: string, unknown: ReadonlySet<string>): boolean {
   return false;
 }
 
-function pathOf(levels: readonly Level[]): string {
+function formatPath(levels: readonly Level[]): string {
   return levels.reduce((path, { step }) => {
     if (typeof step === 'number') return `${path}[${step}]`;
     return path === '' ? step : `${path}.${step}`;

@@ -1,4 +1,4 @@
-// Reads the generated table of facts. A definition costs nothing until somebody asks for it.
+// Parses the generated schema table. Each definition is parsed on first use.
 import { everyGroupVersion, factsText } from '../generated/facts.ts';
 import type { AnyNode, DefinitionFacts, Field, ObjectNode, SchemaNode } from './schema.ts';
 
@@ -26,16 +26,16 @@ const anyDefinitions: Readonly<Record<string, string>> = {
   S: `${extensions}JSONSchemaPropsOrStringArray`,
 };
 
-interface Home {
+interface GoPackage {
   readonly package: string;
   readonly group: string;
   readonly version: string;
 }
 
-/** Where each definition stands in the text. Built on first use: about 730 entries. */
+/** The line of each definition in the table. Built on first use. */
 interface Index {
   readonly lines: readonly string[];
-  readonly homes: readonly Home[];
+  readonly packages: readonly GoPackage[];
   readonly byName: ReadonlyMap<string, number>;
   readonly byKind: ReadonlyMap<string, number>;
 }
@@ -50,22 +50,22 @@ function index(): Index {
 
 function buildIndex(): Index {
   const lines = factsText.split('\n');
-  const homes: Home[] = [];
+  const packages: GoPackage[] = [];
   const byName = new Map<string, number>();
   const byKind = new Map<string, number>();
-  let home: Home = { package: '', group: '', version: '' };
+  let goPackage: GoPackage = { package: '', group: '', version: '' };
   lines.forEach((line, number) => {
     if (line.startsWith('=')) {
       const [name = '', group = '', version = ''] = line.slice(1).split(' ');
-      home = { package: name, group: group === '-' ? '' : group, version: version === '-' ? '' : version };
+      goPackage = { package: name, group: group === '-' ? '' : group, version: version === '-' ? '' : version };
     } else {
       const name = /^\w+/.exec(line)?.[0] ?? '';
-      byName.set(`${home.package}.${name}`, number);
-      if (line.charAt(name.length) === '@') byKind.set(kindKey(home.group, home.version, name), number);
+      byName.set(`${goPackage.package}.${name}`, number);
+      if (line.charAt(name.length) === '@') byKind.set(kindKey(goPackage.group, goPackage.version, name), number);
     }
-    homes.push(home);
+    packages.push(goPackage);
   });
-  return { lines, homes, byName, byKind };
+  return { lines, packages, byName, byKind };
 }
 
 function kindKey(group: string, version: string, kind: string): string {
@@ -75,20 +75,20 @@ function kindKey(group: string, version: string, kind: string): string {
 function definitionAt(number: number): DefinitionFacts {
   const known = definitions.get(number);
   if (known !== undefined) return known;
-  const { lines, homes } = index();
+  const { lines, packages } = index();
   const line = lines[number];
-  const home = homes[number];
+  const goPackage = packages[number];
   const head = /^(\w+)(@\*?)?(?:~(.))?(?: a(\w+))?/.exec(line ?? '');
-  if (line === undefined || home === undefined || head === null)
+  if (line === undefined || goPackage === undefined || head === null)
     throw new Error(`No definition on line ${number} of the facts`);
   const [text, short = '', mark, scalar, mapType] = head;
-  const name = `${home.package}.${short}`;
+  const name = `${goPackage.package}.${short}`;
   const node = scalar === undefined ? objectNode(name, line.slice(text.length), mapType) : nodeOf(scalar);
   const facts: DefinitionFacts = {
     name,
     node,
     everywhere: mark === '@*',
-    ...(mark === undefined ? {} : { kind: { group: home.group, version: home.version, kind: short } }),
+    ...(mark === undefined ? {} : { kind: { group: goPackage.group, version: goPackage.version, kind: short } }),
   };
   definitions.set(number, facts);
   return facts;
@@ -113,8 +113,8 @@ function objectNode(definition: string, fieldsText: string, mapType: string | un
 }
 
 /**
- * Go writes null for a list that nobody gave, and reads an empty list as the same; types promise a list. For a time that
- * nobody gave it writes null too, which tells nobody anything.
+ * Required lists are always present, as the types promise; Go writes null for an unset one and reads it as empty. An
+ * unset time, which Go also writes as null, is left out.
  */
 function isAlwaysWritten({ always, written, required, node }: Field): boolean {
   const isNullWhenEmpty = node.type === 'time' || node.type === 'microTime' || node.type === 'any';
@@ -125,26 +125,26 @@ function parseField(text: string): [string, Field] {
   const [label = '', type = '', ...options] = text.split(' ');
   const required = label.endsWith('!');
   const name = required ? label.slice(0, -1) : label;
-  const of = (letter: string): string | undefined => options.find((option) => option.startsWith(letter))?.slice(1);
-  const listType = of('l');
-  const mapType = of('a');
-  const patchMergeKey = of('m');
-  const preset = of('d');
+  const option = (letter: string): string | undefined => options.find((text) => text.startsWith(letter))?.slice(1);
+  const listType = option('l');
+  const mapType = option('a');
+  const patchMergeKey = option('m');
+  const defaultText = option('d');
   const node = nodeOf(type);
   const field: Field = {
     name,
     node,
     required,
-    enum: of('e')?.split(',') ?? [],
-    listMapKeys: of('k')?.split(',') ?? [],
-    patchStrategy: of('s')?.split(',') ?? [],
-    always: of('z') !== undefined,
-    written: of('w') !== undefined,
-    omitsZero: of('o') !== undefined,
+    enum: option('e')?.split(',') ?? [],
+    listMapKeys: option('k')?.split(',') ?? [],
+    patchStrategy: option('s')?.split(',') ?? [],
+    always: option('z') !== undefined,
+    written: option('w') !== undefined,
+    omitsZero: option('o') !== undefined,
     ...(listType === 'atomic' || listType === 'set' || listType === 'map' ? { listType } : {}),
     ...(mapType === 'atomic' || mapType === 'granular' ? { mapType } : {}),
     ...(patchMergeKey === undefined ? {} : { patchMergeKey }),
-    ...(preset === undefined ? {} : { default: node.type === 'integer' ? Number(preset) : preset }),
+    ...(defaultText === undefined ? {} : { default: node.type === 'integer' ? Number(defaultText) : defaultText }),
   };
   return [name, field];
 }
@@ -160,9 +160,9 @@ function nodeOf(code: string): SchemaNode {
   return { type: 'any', definition } satisfies AnyNode;
 }
 
-/** Facts about the kinds and definitions of the official API. All answers are shared and immutable. */
+/** The schemas of the built-in kinds and their definitions. Results are shared and immutable. */
 export const facts = {
-  /** The shape of a kind; undefined for kinds that the official API does not have. */
+  /** The schema of a kind; undefined if it is not built in. */
   ofKind(group: string, version: string, kind: string): ObjectNode | undefined {
     const number = index().byKind.get(kindKey(group, version, kind)) ?? index().byKind.get(kindKey('', 'v1', kind));
     if (number === undefined) return undefined;
@@ -171,7 +171,7 @@ export const facts = {
     return matches && found.node.type === 'object' ? found.node : undefined;
   },
 
-  /** A definition by its full name, as `io.k8s.api.core.v1.PodSpec`. */
+  /** A definition by its full name, such as `io.k8s.api.core.v1.PodSpec`. */
   definition(name: string): DefinitionFacts | undefined {
     const number = index().byName.get(name);
     return number === undefined ? undefined : definitionAt(number);
@@ -182,7 +182,7 @@ export const facts = {
     return index().byName.keys();
   },
 
-  /** Group/versions in which the kinds that exist everywhere (DeleteOptions, WatchEvent) are known, as `apps/v1`. */
+  /** The group versions in which the common kinds (DeleteOptions, WatchEvent) are registered. */
   everyGroupVersion(): readonly { readonly group: string; readonly version: string }[] {
     return everyGroupVersion.split(' ').map((text) => {
       const [group = '', version = ''] = text.split('/');

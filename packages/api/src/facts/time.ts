@@ -5,11 +5,11 @@ export class TimeFormatError extends Error {
 }
 
 const layout = '2006-01-02T15:04:05Z07:00';
-/** With a day that its month has in every year; nearly all times come so, and need no look at a calendar. */
+/** Matches only days that exist in every year. Nearly all timestamps do, and need no calendar check. */
 const plainSecond = String.raw`^\d{4}-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3])(?::[0-5]\d){2}`;
 const canonical = { time: new RegExp(`${plainSecond}Z$`), microTime: new RegExp(String.raw`${plainSecond}\.\d{6}Z$`) };
 
-/** Pattern and Go's name of each part of a time. */
+/** The pattern of each component of a timestamp, and its name in Go's layout. */
 const parts: readonly (readonly [RegExp, string])[] = [
   [/^\d{4}/, '2006'],
   [/^-/, '-'],
@@ -26,15 +26,15 @@ const parts: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * The time in UTC, with whole seconds (`time`) or six decimals (`microTime`).
- * @throws TimeFormatError with Go's text
+ * Converts to UTC, with whole seconds (`time`) or six decimals (`microTime`).
+ * @throws TimeFormatError with Go's message
  */
 export function canonicalTime(text: string, type: 'time' | 'microTime'): string {
   if (canonical[type].test(text)) return text;
   let rest = text;
   for (const [pattern, name] of parts) {
     const found = pattern.exec(rest)?.[0];
-    if (found === undefined) throw refused(text, `cannot parse "${rest}" as "${name}"`);
+    if (found === undefined) throw parseError(text, `cannot parse "${rest}" as "${name}"`);
     rest = rest.slice(found.length);
   }
   if (rest !== '') throw new TimeFormatError(`parsing time "${text}": extra text: "${rest}"`);
@@ -52,18 +52,18 @@ export function canonicalTime(text: string, type: 'time' | 'microTime'): string 
 
 const microLayout = '2006-01-02T15:04:05.000000Z07:00';
 
-/** Go reads these with exactly as many decimals as it writes. */
+/** Go's MicroTime layout requires exactly six decimals. */
 function checkMicroseconds(text: string): void {
   const rest = text.slice('2006-01-02T15:04:05'.length);
   if (/^\.\d{6}\D/.test(rest)) return;
   throw new TimeFormatError(`parsing time "${text}" as "${microLayout}": cannot parse "${rest}" as ".000000"`);
 }
 
-function refused(text: string, why: string): TimeFormatError {
-  return new TimeFormatError(`parsing time "${text}" as "${layout}": ${why}`);
+function parseError(text: string, reason: string): TimeFormatError {
+  return new TimeFormatError(`parsing time "${text}" as "${layout}": ${reason}`);
 }
 
-/** JavaScript takes February 31 for March 2, and 24:00 for the next day; Go refuses both. */
+/** JavaScript rolls February 31 over into March, and 24:00 into the next day. Go rejects both. */
 function outOfRange(text: string): string | undefined {
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = (text.match(/\d+/g) ?? []).map(Number);
   if (month < 1 || month > 12) return 'month';

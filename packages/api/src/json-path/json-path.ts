@@ -1,7 +1,8 @@
-// Paths into JSON values as kubectl and definitions of custom resources write them: `.spec.ports[0].name`, `.a[?(@.b=="c")].d`.
+// JSONPath as kubectl and CRD printer columns use it: `.spec.ports[0].name`, `.a[?(@.b=="c")].d`.
+// Upstream: k8s.io/client-go/util/jsonpath/jsonpath.go.
 import { byBytes, byNumericValue, isJsonNumber, isObject, jsonInteger } from '@wherry/formats';
 
-/** A path that cannot be read, with the text where it ends. */
+/** An invalid path. The message quotes the text that could not be parsed. */
 export class JsonPathSyntaxError extends Error {
   override readonly name = 'JsonPathSyntaxError';
 }
@@ -31,7 +32,7 @@ export class JsonPathLimitError extends Error {
   override readonly name = 'JsonPathLimitError';
 }
 
-/** Counts values that a step has yielded. @throws JsonPathLimitError */
+/** Counts the values that a step has yielded. @throws JsonPathLimitError */
 type Meter = (count: number) => void;
 
 /** All values at a path. @throws JsonPathLimitError */
@@ -43,7 +44,7 @@ export function valuesAtPath(path: JsonPath, value: unknown, visitsMax = 10_000_
   });
 }
 
-/** The text between the quotes of a literal. */
+/** The value of a quoted string literal. */
 export function unquoted(text: string): string {
   const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
   return text.slice(1, -1).replace(/\\(.)/g, (_, character: string) => escapes[character] ?? character);
@@ -66,7 +67,7 @@ export function parseJsonPath(text: string): JsonPath {
       rest = rest.slice(field[0].length);
     } else if (rest.startsWith('[')) {
       const close = closingBracket(rest);
-      steps.push(bracket(rest.slice(1, close).trim()));
+      steps.push(parseBracket(rest.slice(1, close).trim()));
       rest = rest.slice(close + 1);
     } else if (rest === '.') rest = '';
     else throw new JsonPathSyntaxError(`unrecognized path "${rest}" in "${text}"`);
@@ -87,11 +88,11 @@ function closingBracket(text: string): number {
   throw new JsonPathSyntaxError(`unterminated array in "${text}"`);
 }
 
-function bracket(text: string): Step {
+function parseBracket(text: string): Step {
   if (text === '*') return { kind: 'wildcard' };
   if (/^["']/.test(text)) return { kind: 'fields', names: quotedNames(text) };
   const filter = /^\?\((.*)\)$/s.exec(text);
-  if (filter !== null) return filterStep(filter[1] ?? '');
+  if (filter !== null) return parseFilter(filter[1] ?? '');
   if (/^-?\d+(\s*,\s*-?\d+)*$/.test(text)) return { kind: 'index', indexes: text.split(',').map(Number) };
   const slice = /^(-?\d*):(-?\d*)(?::(\d+))?$/.exec(text);
   if (slice === null) throw new JsonPathSyntaxError(`invalid array index "${text}"`);
@@ -105,7 +106,7 @@ function quotedNames(text: string): readonly string[] {
   return names.map(([, single, double]) => (single ?? double ?? '').replace(/\\(.)/g, '$1'));
 }
 
-function filterStep(text: string): Step {
+function parseFilter(text: string): Step {
   const match = /^(@.*?)(==|!=|<=|>=|<|>)(.+)$/s.exec(text.trim());
   if (match === null)
     return {
@@ -127,14 +128,14 @@ function operand(text: string): Operand {
   return { kind: 'value', value };
 }
 
-function walk(steps: readonly Step[], from: unknown, meter: Meter): readonly unknown[] {
-  let values = [from];
+function walk(steps: readonly Step[], root: unknown, meter: Meter): readonly unknown[] {
+  let values = [root];
   for (const step of steps) {
     if (values.length === 0) break;
     values = values.flatMap((value) => {
-      const taken = take(step, value, meter);
-      meter(1 + taken.length);
-      return taken;
+      const results = applyStep(step, value, meter);
+      meter(1 + results.length);
+      return results;
     });
   }
   return values;
@@ -146,7 +147,7 @@ function withDescendants(value: unknown, found: unknown[]): readonly unknown[] {
   return found;
 }
 
-function take(step: Step, value: unknown, meter: Meter): readonly unknown[] {
+function applyStep(step: Step, value: unknown, meter: Meter): readonly unknown[] {
   switch (step.kind) {
     case 'fields':
       return isObject(value) ? step.names.filter((name) => Object.hasOwn(value, name)).map((name) => value[name]) : [];
@@ -163,11 +164,11 @@ function take(step: Step, value: unknown, meter: Meter): readonly unknown[] {
         ? value.slice(step.start ?? 0, step.end).filter((_, index) => index % step.step === 0)
         : [];
     case 'filter':
-      return childrenOf(value).filter((child) => passes(step, child, meter));
+      return childrenOf(value).filter((child) => matchesFilter(step, child, meter));
   }
 }
 
-function passes(step: Step & { readonly kind: 'filter' }, child: unknown, meter: Meter): boolean {
+function matchesFilter(step: Step & { readonly kind: 'filter' }, child: unknown, meter: Meter): boolean {
   meter(1);
   const left = walk(step.left, child, meter);
   if (step.operator === 'exists') return left.length > 0;

@@ -1,4 +1,5 @@
-// Lists of conditions, which every kind with a status has.
+// Status conditions.
+// Upstream: k8s.io/apimachinery/pkg/api/meta/conditions.go.
 
 export interface AnyCondition {
   readonly type: string;
@@ -20,8 +21,8 @@ export function isConditionTrue(conditions: readonly AnyCondition[] | undefined,
 }
 
 /**
- * A list with this condition added or replaced in place. `lastTransitionTime` stays as it was while the status does;
- * the same list is returned if nothing would change but times.
+ * Returns the list with the condition added, or replaced at its position. `lastTransitionTime` is kept unless the
+ * status changes. If only timestamps would change, the input list itself is returned.
  */
 export function setCondition<C extends AnyCondition>(conditions: readonly C[] | undefined, next: C): readonly C[] {
   const list = conditions ?? [];
@@ -29,12 +30,12 @@ export function setCondition<C extends AnyCondition>(conditions: readonly C[] | 
   const previous = list[index];
   if (previous === undefined) return [...list, next];
   const sameStatus = previous.status === next.status;
-  if (sameStatus && sameExceptTimes(previous, next)) return list;
-  const kept =
+  if (sameStatus && equalIgnoringTimestamps(previous, next)) return list;
+  const updated =
     sameStatus && previous.lastTransitionTime !== undefined
       ? { ...next, lastTransitionTime: previous.lastTransitionTime }
       : next;
-  return list.with(index, kept);
+  return list.with(index, updated);
 }
 
 export function removeCondition<C extends AnyCondition>(
@@ -44,11 +45,11 @@ export function removeCondition<C extends AnyCondition>(
   return (conditions ?? []).filter((condition) => condition.type !== type);
 }
 
-/** Times at which a condition was looked at or changed say nothing new by themselves. */
-const times = new Set(['lastTransitionTime', 'lastUpdateTime', 'lastProbeTime', 'lastHeartbeatTime']);
+/** A change in these timestamps alone does not count as a change. */
+const timestampFields = new Set(['lastTransitionTime', 'lastUpdateTime', 'lastProbeTime', 'lastHeartbeatTime']);
 
-function sameExceptTimes(a: object, b: object): boolean {
-  const left = Object.entries(a).filter(([key]) => !times.has(key));
-  const right = new Map(Object.entries(b).filter(([key]) => !times.has(key)));
+function equalIgnoringTimestamps(a: object, b: object): boolean {
+  const left = Object.entries(a).filter(([key]) => !timestampFields.has(key));
+  const right = new Map(Object.entries(b).filter(([key]) => !timestampFields.has(key)));
   return left.length === right.size && left.every(([key, value]) => right.get(key) === value);
 }

@@ -1,12 +1,12 @@
-// Values that are a count or a percentage, as `maxSurge: 25%`.
+// Values that are a count or a percentage, such as `maxSurge: 25%`.
+// Upstream: k8s.io/apimachinery/pkg/util/intstr/intstr.go, GetScaledValueFromIntOrPercent.
 import { percentProblems } from '../names/names.ts';
 
 export type IntOrString = number | string;
 
 /**
- * The count that a value stands for.
- * @param rounding which way a percentage of `total` is rounded
- * @returns undefined if the text is not a percentage
+ * A number itself, or the given percentage of `total`.
+ * @returns undefined for a string that is not a percentage
  */
 export function scaledValue(value: IntOrString, total: number, rounding: 'up' | 'down'): number | undefined {
   if (typeof value === 'number') return value;
@@ -15,7 +15,7 @@ export function scaledValue(value: IntOrString, total: number, rounding: 'up' | 
   return rounding === 'up' ? Math.ceil(share) : Math.floor(share);
 }
 
-/** The percentage of a text such as `25%`; undefined for numbers and other texts. */
+/** 25 for `25%`; undefined for numbers and other strings. */
 export function percentOf(value: IntOrString): number | undefined {
   if (typeof value === 'number' || percentProblems(value).length > 0) return undefined;
   return Number(value.slice(0, -1));

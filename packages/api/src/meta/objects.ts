@@ -1,4 +1,4 @@
-// Reading the metadata that all objects have.
+// Accessors for object metadata.
 import type { ObjectMeta, OwnerReference } from '../generated/types.ts';
 import { type ApiObject, groupVersion, type Resource } from './resource.ts';
 
@@ -10,11 +10,11 @@ export function objectKey(object: ApiObject): string {
 }
 
 export function splitKey(key: string): { readonly namespace: string; readonly name: string } {
-  const cut = key.indexOf('/');
-  return cut === -1 ? { namespace: '', name: key } : { namespace: key.slice(0, cut), name: key.slice(cut + 1) };
+  const slash = key.indexOf('/');
+  return slash === -1 ? { namespace: '', name: key } : { namespace: key.slice(0, slash), name: key.slice(slash + 1) };
 }
 
-/** The owner that manages the object; there is at most one. */
+/** The owner reference with `controller: true`; there is at most one. */
 export function controllerOf(meta: ObjectMeta | undefined): OwnerReference | undefined {
   return meta?.ownerReferences?.find((owner) => owner.controller === true);
 }

@@ -1,7 +1,7 @@
-// What names a resource on the wire, and what discovery says about it.
+// Resources: how they are addressed, and their discovery information.
 import type { ListMeta, ObjectMeta } from '../generated/types.ts';
 
-/** What every stored object has. */
+/** The fields that all kinds have in common. */
 export interface ApiObject {
   readonly apiVersion?: string;
   readonly kind?: string;
@@ -19,14 +19,14 @@ export interface ApiList<T> {
 export interface Resource<T extends ApiObject = ApiObject> {
   readonly group: string;
   readonly version: string;
-  /** Plural name as it stands in URLs. */
+  /** The plural name, as in URLs. */
   readonly resource: string;
   readonly kind: string;
   readonly namespaced: boolean;
   readonly __type?: T;
 }
 
-/** `group`, `version` and `kind` are those of the body that the subresource reads and answers. */
+/** `group`, `version` and `kind` describe the subresource's request and response bodies. */
 export interface ServedSubresource {
   readonly name: string;
   readonly group: string;
@@ -37,29 +37,29 @@ export interface ServedSubresource {
 
 export interface ServedResource extends Resource {
   readonly singular: string;
-  /** @default the kind and `List` */
+  /** @default the kind followed by `List` */
   readonly listKind?: string;
   readonly shortNames: readonly string[];
   readonly categories: readonly string[];
   readonly verbs: readonly string[];
   /** Whether this is the preferred version of its group. */
   readonly preferred: boolean;
-  /** Whether deleting an object answers the object; most kinds answer a Status. */
+  /** Whether DELETE responds with the object. Most kinds respond with a Status. */
   readonly returnsDeleted: boolean;
   readonly subresources: readonly ServedSubresource[];
 }
 
 /** `v1` for the core group, `apps/v1` otherwise. */
-export function groupVersion(of: { readonly group: string; readonly version: string }): string {
-  return of.group === '' ? of.version : `${of.group}/${of.version}`;
+export function groupVersion({ group, version }: { readonly group: string; readonly version: string }): string {
+  return group === '' ? version : `${group}/${version}`;
 }
 
-/** The two halves of an `apiVersion`; undefined if it has more than one slash or an empty half. */
+/** Splits an `apiVersion`; undefined if it has more than one slash or an empty part. */
 export function parseGroupVersion(apiVersion: string): { group: string; version: string } | undefined {
-  const cut = apiVersion.indexOf('/');
-  if (cut === -1) return apiVersion === '' ? undefined : { group: '', version: apiVersion };
-  const group = apiVersion.slice(0, cut);
-  const version = apiVersion.slice(cut + 1);
+  const slash = apiVersion.indexOf('/');
+  if (slash === -1) return apiVersion === '' ? undefined : { group: '', version: apiVersion };
+  const group = apiVersion.slice(0, slash);
+  const version = apiVersion.slice(slash + 1);
   if (group === '' || version === '' || version.includes('/')) return undefined;
   return { group, version };
 }

@@ -1,4 +1,6 @@
-// Rules for names, label keys and values, ports. Every function returns the problems found, in upstream's words; none if valid.
+// Validation of names, label keys and values, and ports. Each function returns upstream's messages, none for a valid
+// value.
+// Upstream: k8s.io/apimachinery/pkg/util/validation/validation.go.
 
 const dns1123LabelPattern = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
 const dns1123SubdomainPattern = `${dns1123LabelPattern}(\\.${dns1123LabelPattern})*`;
@@ -9,14 +11,14 @@ const envVarNamePattern = '[-._a-zA-Z][-._a-zA-Z0-9]*';
 const configMapKeyPattern = '[-._a-zA-Z0-9]+';
 const percentPattern = '[0-9]+%';
 
-const dns1123Label = whole(dns1123LabelPattern);
-const dns1123Subdomain = whole(dns1123SubdomainPattern);
-const dns1035Label = whole(dns1035LabelPattern);
-const qualifiedName = whole(qualifiedNamePattern);
-const labelValue = whole(labelValuePattern);
-const envVarName = whole(envVarNamePattern);
-const configMapKey = whole(configMapKeyPattern);
-const percent = whole(percentPattern);
+const dns1123Label = anchored(dns1123LabelPattern);
+const dns1123Subdomain = anchored(dns1123SubdomainPattern);
+const dns1035Label = anchored(dns1035LabelPattern);
+const qualifiedName = anchored(qualifiedNamePattern);
+const labelValue = anchored(labelValuePattern);
+const envVarName = anchored(envVarNamePattern);
+const configMapKey = anchored(configMapKeyPattern);
+const percent = anchored(percentPattern);
 
 const qualifiedNameText =
   "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
@@ -78,7 +80,7 @@ export function labelValueProblems(value: string): string[] {
   return [...problems, patternText(text, labelValuePattern, ['MyValue', 'my_value', '12345'])];
 }
 
-/** Names of most kinds that become a path segment in URLs (RBAC roles may contain what other names may not). */
+/** The minimal rule for a name that becomes a URL path segment. RBAC names need to meet only this one. */
 export function pathSegmentProblems(value: string): string[] {
   if (value === '.' || value === '..') return [`may not be '${value}'`];
   return ['/', '%'].filter((text) => value.includes(text)).map((text) => `may not contain '${text}'`);
@@ -107,7 +109,7 @@ export function envVarNameProblems(value: string): string[] {
   return ["a valid environment variable name must consist only of printable ASCII characters other than '='"];
 }
 
-/** The older, stricter rule that `envFrom` keys are still measured by. */
+/** The older, stricter rule, which still applies to `envFrom` keys. */
 export function cIdentifierEnvVarProblems(value: string): string[] {
   if (envVarName.test(value)) return dotProblems(value);
   const text =
@@ -152,6 +154,6 @@ function patternText(text: string, pattern: string, examples: readonly string[])
   return `${text} (e.g. ${examples.map((example) => `'${example}', `).join(' or ')}regex used for validation is '${pattern}')`;
 }
 
-function whole(pattern: string): RegExp {
+function anchored(pattern: string): RegExp {
   return new RegExp(`^(?:${pattern})$`);
 }

@@ -8,10 +8,10 @@ export interface KubeletAddress {
 
 const KUBELET_PORT = 10_250;
 
-/** @param types of addresses, in order of preference. @returns undefined when the node tells none of them */
+/** @param types address types in order of preference. @returns undefined when the node has no such address */
 export function kubeletAddressOf({ status }: Node, types: readonly string[]): KubeletAddress | undefined {
-  const host = types.map((type) => status?.addresses?.find((one) => one.type === type)?.address).find(Boolean);
+  const host = types.map((type) => status?.addresses?.find((address) => address.type === type)?.address).find(Boolean);
   if (host === undefined) return undefined;
-  // Clients written in Go send a zero where they mean nothing.
+  // Go clients send 0 for an unset port.
   return { host, port: status?.daemonEndpoints?.kubeletEndpoint?.Port || KUBELET_PORT };
 }

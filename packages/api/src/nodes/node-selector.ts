@@ -1,4 +1,5 @@
-// Whether a node satisfies what a pod or volume asks of it.
+// Matches nodes against node selectors and required node affinity.
+// Upstream: k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go.
 
 import { ownValue } from '@wherry/formats';
 import type { Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from '../generated/types.ts';
@@ -13,7 +14,7 @@ const operators: Readonly<Record<string, LabelOperator>> = {
   Lt: 'lt',
 };
 
-/** Any term may match; a selector without terms, and an empty term, match nothing. */
+/** Terms are ORed. A selector without terms, and an empty term, match nothing. */
 export function nodeSelectorMatches(selector: NodeSelector, node: Node): boolean {
   return selector.nodeSelectorTerms.some((term) => nodeSelectorTermMatches(term, node));
 }
@@ -29,7 +30,7 @@ export function nodeSelectorTermMatches(term: NodeSelectorTerm, node: Node): boo
   );
 }
 
-/** Node selector and required node affinity of a pod together. */
+/** Whether the node satisfies both the pod's nodeSelector and its required node affinity. */
 export function nodeSuitsPod(pod: Pod, node: Node): boolean {
   const labels = node.metadata?.labels ?? {};
   for (const [key, value] of Object.entries(pod.spec?.nodeSelector ?? {})) {
@@ -40,6 +41,8 @@ export function nodeSuitsPod(pod: Pod, node: Node): boolean {
 }
 
 function matches({ key, operator, values }: NodeSelectorRequirement, labels: Labels | undefined): boolean {
-  const own = ownValue(operators, operator);
-  return own !== undefined && requirementMatches({ key, operator: own, values: values ?? [] }, labels);
+  const labelOperator = ownValue(operators, operator);
+  return (
+    labelOperator !== undefined && requirementMatches({ key, operator: labelOperator, values: values ?? [] }, labels)
+  );
 }

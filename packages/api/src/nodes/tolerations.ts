@@ -1,9 +1,9 @@
-// Which taints a pod tolerates.
+// Upstream: k8s.io/api/core/v1/toleration.go, ToleratesTaint.
 import type { Taint, Toleration } from '../generated/types.ts';
 
 export type TaintEffect = 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
 
-/** An empty effect or key of a toleration stands for any; an empty key needs the operator Exists. */
+/** A toleration's empty effect or key matches any. An empty key requires the operator Exists. */
 export function tolerates(toleration: Toleration, taint: Taint): boolean {
   if (toleration.effect !== undefined && toleration.effect !== '' && toleration.effect !== taint.effect) return false;
   if (toleration.key !== undefined && toleration.key !== '' && toleration.key !== taint.key) return false;
@@ -15,14 +15,14 @@ export function tolerates(toleration: Toleration, taint: Taint): boolean {
       return true;
     case 'Gt':
     case 'Lt':
-      return compares(toleration, taint);
+      return comparesNumerically(toleration, taint);
     default:
       return false;
   }
 }
 
 /** Numeric comparison of taint values (KEP-5471): the taint's value is greater or less than the toleration's. */
-function compares(toleration: Toleration, taint: Taint): boolean {
+function comparesNumerically(toleration: Toleration, taint: Taint): boolean {
   const integer = /^(?:0|-?[1-9]\d*)$/;
   const limit = toleration.value ?? '';
   const value = taint.value ?? '';
@@ -34,7 +34,7 @@ export function toleratesTaint(tolerations: readonly Toleration[] | undefined, t
   return tolerations?.some((toleration) => tolerates(toleration, taint)) ?? false;
 }
 
-/** The first taint with one of these effects that nothing tolerates. */
+/** The first taint that has one of these effects and is not tolerated. */
 export function untoleratedTaint(
   taints: readonly Taint[] | undefined,
   tolerations: readonly Toleration[] | undefined,

@@ -1,4 +1,5 @@
-// Prints the schemas of custom resources, which their definitions give, as those of built-in kinds are printed.
+// Converts the schemas of CRDs to OpenAPI definitions.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/controller/openapi/builder/builder.go.
 import type { JSONSchemaProps } from '../generated/types.ts';
 import type { ServedResource } from '../meta/resource.ts';
 import { descriptionOf } from './descriptions.ts';
@@ -8,7 +9,7 @@ import { type Json, referencePath, type Style } from './schemas.ts';
 /** A version of a custom kind. */
 export interface CustomKind {
   readonly resource: ServedResource;
-  /** Undefined: nothing is known of its objects. */
+  /** Undefined if the version has no schema. */
   readonly schema: JSONSchemaProps | undefined;
 }
 
@@ -18,9 +19,9 @@ export const listMeta = `${meta}ListMeta`;
 
 const preserve = 'x-kubernetes-preserve-unknown-fields';
 const embedded = 'x-kubernetes-embedded-resource';
-const either = 'x-kubernetes-int-or-string';
+const intOrString = 'x-kubernetes-int-or-string';
 
-/** The kind and its list, by the names of their definitions. */
+/** The schemas of the kind and its list kind, by definition name. */
 export function customSchemas({ resource, schema }: CustomKind, style: Style): Json {
   const { group, version, kind, listKind = `${kind}List`, resource: plural } = resource;
   const name = definitionName({ group, version, kind });
@@ -45,9 +46,9 @@ function typeExtension({ group, version, kind }: GroupVersionKind): Json {
 }
 
 function kindSchema(schema: JSONSchemaProps | undefined, style: Style): Json {
-  // kubectl takes an object with some fields for one that has no others, so where others may be none is told.
+  // kubectl treats a v2 schema with properties as closed, so one that preserves unknown fields must list none.
   if (schema === undefined || (style === 'v2' && schema[preserve] === true)) return { type: 'object' };
-  const printed = schemaOf(schema, style);
+  const printed = convertSchema(schema, style);
   const { description, properties, ...rest } = printed;
   return {
     ...(description === undefined ? {} : { description }),
@@ -70,18 +71,21 @@ function reference(name: string, description: string, style: Style): Json {
   return style === 'v3' ? { description, allOf: [to] } : { description, ...to };
 }
 
-function schemaOf(schema: JSONSchemaProps, style: Style): Json {
-  return style === 'v2' ? withoutAlternatives(schema) : withParts(schema, 'v3', alternativesOf(schema));
+function convertSchema(schema: JSONSchemaProps, style: Style): Json {
+  return style === 'v2' ? convertToV2(schema) : convertChildren(schema, 'v3', convertJunctors(schema));
 }
 
-/** Version 2 knows no alternatives and no nulls, and kubectl minds fields and items that say less than they could. */
-function withoutAlternatives(schema: JSONSchemaProps): Json {
+/**
+ * OpenAPI v2 has neither allOf, anyOf, oneOf and not, nor nullable. Nullable and open schemas also lose their
+ * properties and items, against which kubectl would reject valid objects.
+ */
+function convertToV2(schema: JSONSchemaProps): Json {
   const { allOf: _all, anyOf: _any, oneOf: _one, not: _not, default: _default, nullable, ...rest } = schema;
   const isOpen = schema[preserve] === true;
   if (nullable === true || isOpen) {
     const { type, items: _items, properties: _properties, required, ...kept } = rest;
     const isLoose = nullable === true || type === 'object' || type === 'array';
-    return withParts(
+    return convertChildren(
       { ...kept, ...(isLoose || type === undefined ? {} : { type }), ...(required === undefined ? {} : { required }) },
       'v2',
       {},
@@ -91,41 +95,46 @@ function withoutAlternatives(schema: JSONSchemaProps): Json {
   const optional = new Set(nullables.map(([name]) => name));
   const { required = [], ...kept } = rest;
   const needed = required.filter((name) => !optional.has(name));
-  return withParts({ ...kept, ...(needed.length === 0 ? {} : { required: needed }) }, 'v2', {});
+  return convertChildren({ ...kept, ...(needed.length === 0 ? {} : { required: needed }) }, 'v2', {});
 }
 
-function alternativesOf(schema: JSONSchemaProps): Json {
-  const each = (schemas: readonly JSONSchemaProps[]): readonly Json[] => schemas.map((one) => schemaOf(one, 'v3'));
+function convertJunctors(schema: JSONSchemaProps): Json {
+  const each = (schemas: readonly JSONSchemaProps[]): readonly Json[] =>
+    schemas.map((member) => convertSchema(member, 'v3'));
   const { allOf, anyOf, oneOf, not } = schema;
   return {
     ...(allOf === undefined ? {} : { allOf: each(allOf) }),
     ...(anyOf === undefined ? {} : { anyOf: each(anyOf) }),
     ...(oneOf === undefined ? {} : { oneOf: each(oneOf) }),
-    ...(not === undefined ? {} : { not: schemaOf(not, 'v3') }),
-    ...(schema[either] === true && anyOf === undefined ? { anyOf: [{ type: 'integer' }, { type: 'string' }] } : {}),
+    ...(not === undefined ? {} : { not: convertSchema(not, 'v3') }),
+    ...(schema[intOrString] === true && anyOf === undefined
+      ? { anyOf: [{ type: 'integer' }, { type: 'string' }] }
+      : {}),
   };
 }
 
-function withParts(schema: JSONSchemaProps, style: Style, alternatives: Json): Json {
+function convertChildren(schema: JSONSchemaProps, style: Style, junctors: Json): Json {
   const { properties, items, additionalProperties, ...rest } = schema;
   const isLoose = style === 'v2' && schema[preserve] === true;
   const fields = Object.fromEntries(
-    Object.entries(properties ?? {}).map(([name, property]) => [name, schemaOf(property, style)]),
+    Object.entries(properties ?? {}).map(([name, property]) => [name, convertSchema(property, style)]),
   );
-  const isWhole = schema[embedded] === true && !isLoose;
-  const all = isWhole ? { ...fields, ...typeFields(), metadata: metadataField(style) } : fields;
-  const required = isWhole ? [...new Set([...(schema.required ?? []), 'kind', 'apiVersion'])] : schema.required;
+  const isEmbedded = schema[embedded] === true && !isLoose;
+  const all = isEmbedded ? { ...fields, ...typeFields(), metadata: metadataField(style) } : fields;
+  const required = isEmbedded ? [...new Set([...(schema.required ?? []), 'kind', 'apiVersion'])] : schema.required;
   return {
     ...rest,
-    ...alternatives,
+    ...junctors,
     ...(Object.keys(all).length === 0 ? {} : { properties: all }),
     ...(required === undefined ? {} : { required }),
-    ...(items === undefined ? {} : { items: schemaOf(items as JSONSchemaProps, style) }),
+    ...(items === undefined ? {} : { items: convertSchema(items as JSONSchemaProps, style) }),
     ...(additionalProperties === undefined
       ? {}
       : {
           additionalProperties:
-            typeof additionalProperties === 'object' ? schemaOf(additionalProperties, style) : additionalProperties,
+            typeof additionalProperties === 'object'
+              ? convertSchema(additionalProperties, style)
+              : additionalProperties,
         }),
   };
 }

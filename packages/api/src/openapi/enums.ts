@@ -1,7 +1,7 @@
-// What upstream's servers list as the values of a field, though the official document does not. `kubectl explain`
-// shows them.
+// Enum values that upstream's API server publishes but its checked-in OpenAPI document lacks. `kubectl explain` shows
+// them.
 
-/** By type and field, the values in order; types of several groups and versions share an entry. */
+/** Sorted values by type and field. Types with the same name in several groups or versions share an entry. */
 const values: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   AppArmorProfile: { type: 'Localhost RuntimeDefault Unconfined' },
   Container: { imagePullPolicy: 'Always IfNotPresent Never', terminationMessagePolicy: 'FallbackToLogsOnError File' },
@@ -70,12 +70,12 @@ const values: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-/** @param definition its whole name, as `io.k8s.api.core.v1.PodSpec` */
+/** @param definition the full name, such as `io.k8s.api.core.v1.PodSpec` */
 export function enumOf(definition: string, field: string): readonly string[] | undefined {
   return values[definition.slice(definition.lastIndexOf('.') + 1)]?.[field]?.split(' ');
 }
 
-/** `Type.field` of all that have values here. */
+/** Every `Type.field` that has values here. */
 export function enumNames(): readonly string[] {
   return Object.entries(values).flatMap(([type, fields]) => Object.keys(fields).map((field) => `${type}.${field}`));
 }

@@ -59,16 +59,16 @@ describe('OpenAPI v3', () => {
   });
 
   it('answers what upstream answers to a delete', () => {
-    const answer = (path: string): unknown =>
+    const response = (path: string): unknown =>
       at(core, 'paths', path, 'delete', 'responses', '200', 'content', 'application/json', 'schema', '$ref');
-    expect(answer('/api/v1/namespaces/{namespace}/pods/{name}')).toBe('#/components/schemas/io.k8s.api.core.v1.Pod');
-    expect(answer('/api/v1/namespaces/{namespace}/secrets/{name}')).toMatch(/meta\.v1\.Status$/);
+    expect(response('/api/v1/namespaces/{namespace}/pods/{name}')).toBe('#/components/schemas/io.k8s.api.core.v1.Pod');
+    expect(response('/api/v1/namespaces/{namespace}/secrets/{name}')).toMatch(/meta\.v1\.Status$/);
   });
 
   it('prints facts as schemas', () => {
     const schemas = at(core, 'components', 'schemas');
     expect(at(schemas, 'io.k8s.api.core.v1.PodSpec', 'properties', 'containers')).toEqual({
-      description: expect.stringMatching(/^What runs/),
+      description: expect.stringMatching(/^The pod's containers/),
       type: 'array',
       items: { allOf: [{ $ref: '#/components/schemas/io.k8s.api.core.v1.Container' }], default: {} },
       'x-kubernetes-list-type': 'map',
@@ -82,7 +82,7 @@ describe('OpenAPI v3', () => {
       default: 'TCP',
       enum: ['SCTP', 'TCP', 'UDP'],
     });
-    expect(at(schemas, 'io.k8s.api.core.v1.Pod', 'properties', 'spec', 'description')).toBe('What is wanted.');
+    expect(at(schemas, 'io.k8s.api.core.v1.Pod', 'properties', 'spec', 'description')).toBe('The desired state.');
     expect(at(schemas, 'io.k8s.api.core.v1.Taint', 'properties', 'effect', 'enum')).toHaveLength(3);
     expect(at(schemas, 'io.k8s.api.core.v1.Pod', 'x-kubernetes-group-version-kind')).toEqual([
       { group: '', kind: 'Pod', version: 'v1' },

@@ -1,4 +1,4 @@
-// What can be asked of each resource, as plain values that both versions of OpenAPI documents are printed from.
+// The paths and operations of each resource, from which both OpenAPI v2 and v3 are generated.
 import { facts } from '../facts/table.ts';
 import { resourceTable } from '../generated/resources.ts';
 import type { ServedResource, ServedSubresource } from '../meta/resource.ts';
@@ -21,10 +21,10 @@ export interface Operation {
   readonly kind?: GroupVersionKind;
   /** Names of query parameters. */
   readonly query: readonly string[];
-  /** Definition of the body; `patch` for any of the patch types. */
+  /** The request body's definition. `patch` means that it is sent as one of the patch media types. */
   readonly body?: { readonly definition: string; readonly required: boolean; readonly patch?: boolean };
-  /** Definition that is answered, or text. */
-  readonly answer: { readonly definition?: string; readonly codes: readonly number[]; readonly stream?: boolean };
+  /** The response's definition; without one, the response is plain text. */
+  readonly response: { readonly definition?: string; readonly codes: readonly number[]; readonly stream?: boolean };
 }
 
 type SharedParameter = 'name' | 'namespace' | 'pretty';
@@ -52,25 +52,25 @@ const list = [
   'timeoutSeconds',
   'watch',
 ];
-const remove = [
+const deleteQuery = [
   'dryRun',
   'gracePeriodSeconds',
   'ignoreStoreReadErrorWithClusterBreakingPotential',
   'orphanDependents',
   'propagationPolicy',
 ];
-const removeMany = [...new Set([...remove, ...list])].filter(
+const deleteCollectionQuery = [...new Set([...deleteQuery, ...list])].filter(
   (name) => name !== 'allowWatchBookmarks' && name !== 'watch',
 );
 
 /** Every path below a group and version; the deprecated `watch/` paths are not listed. */
 export function resourcePaths(group: string, version: string): readonly PathItem[] {
   const served = resourceTable.filter((entry) => entry.group === group && entry.version === version);
-  const path = `${rootOf({ group, version })}/`;
+  const path = `${groupVersionPath({ group, version })}/`;
   return [discoveryPath(path, group, version), ...served.flatMap((entry) => pathsOf(entry))];
 }
 
-function rootOf({ group, version }: Omit<GroupVersionKind, 'kind'>): string {
+function groupVersionPath({ group, version }: Omit<GroupVersionKind, 'kind'>): string {
   return group === '' ? `/api/${version}` : `/apis/${group}/${version}`;
 }
 
@@ -80,14 +80,14 @@ function discoveryPath(path: string, group: string, version: string): PathItem {
     operationId: `get${idPrefix(group, version)}APIResources`,
     tag: tagOf(group, version),
     query: [],
-    answer: { definition: `${meta}APIResourceList`, codes: [200] },
+    response: { definition: `${meta}APIResourceList`, codes: [200] },
   };
   return { path, pathParameters: [], operations: [operation], mediaTypes: builtInMediaTypes };
 }
 
 export function pathsOf(entry: ServedResource, mediaTypes = builtInMediaTypes): PathItem[] {
   const { resource, namespaced } = entry;
-  const root = rootOf(entry);
+  const root = groupVersionPath(entry);
   const scope: SharedParameter[] = namespaced ? ['namespace', 'pretty'] : ['pretty'];
   const base = namespaced ? `${root}/namespaces/{namespace}/${resource}` : `${root}/${resource}`;
   const items: Omit<PathItem, 'mediaTypes'>[] = [
@@ -100,13 +100,16 @@ export function pathsOf(entry: ServedResource, mediaTypes = builtInMediaTypes): 
     })),
   ];
   if (namespaced && entry.verbs.includes('list')) {
-    const everywhere = listOperation(entry, `list${idPrefix(entry.group, entry.version)}${entry.kind}ForAllNamespaces`);
-    items.push({ path: `${root}/${resource}`, pathParameters: ['pretty'], operations: [everywhere] });
+    const allNamespaces = listOperation(
+      entry,
+      `list${idPrefix(entry.group, entry.version)}${entry.kind}ForAllNamespaces`,
+    );
+    items.push({ path: `${root}/${resource}`, pathParameters: ['pretty'], operations: [allNamespaces] });
   }
   return items.filter(({ operations }) => operations.length > 0).map((item) => ({ ...item, mediaTypes }));
 }
 
-/** Streams of any bytes; a log is read like an object. */
+/** Whether the subresource is a CONNECT-style stream. `log` is an ordinary GET. */
 function isConnect(subresource: string): boolean {
   return subresource !== 'log' && connectQueries[subresource] !== undefined;
 }
@@ -123,15 +126,15 @@ function collectionOperations(entry: ServedResource): Operation[] {
       ...common(entry, 'post', 'post', `create${prefix}${scoped}`),
       query: write,
       body: { definition, required: true },
-      answer: { definition, codes: [200, 201, 202] },
+      response: { definition, codes: [200, 201, 202] },
     });
   }
   if (verbs.includes('deletecollection')) {
     operations.push({
       ...common(entry, 'delete', 'deletecollection', `delete${prefix}Collection${scoped}`),
-      query: removeMany,
+      query: deleteCollectionQuery,
       body: { definition: `${meta}DeleteOptions`, required: false },
-      answer: { definition: `${meta}Status`, codes: [200] },
+      response: { definition: `${meta}Status`, codes: [200] },
     });
   }
   return operations;
@@ -142,7 +145,7 @@ function listOperation(entry: ServedResource, operationId: string): Operation {
   return {
     ...common(entry, 'get', 'list', operationId),
     query: list,
-    answer: { definition, codes: [200], stream: entry.verbs.includes('watch') },
+    response: { definition, codes: [200], stream: entry.verbs.includes('watch') },
   };
 }
 
@@ -153,9 +156,9 @@ function itemOperations(entry: ServedResource): Operation[] {
     const id = `delete${idPrefix(entry.group, entry.version)}${scoped}`;
     operations.push({
       ...common(entry, 'delete', 'delete', id),
-      query: remove,
+      query: deleteQuery,
       body: { definition: `${meta}DeleteOptions`, required: false },
-      answer: { definition: entry.returnsDeleted ? definitionName(entry) : `${meta}Status`, codes: [200, 202] },
+      response: { definition: entry.returnsDeleted ? definitionName(entry) : `${meta}Status`, codes: [200, 202] },
     });
   }
   return operations;
@@ -174,18 +177,18 @@ function subresourceOperations(entry: ServedResource, sub: ServedSubresource): O
       tag: tagOf(entry.group, entry.version),
       query: write,
       body: { definition, required: true },
-      answer: { definition, codes: [200, 201, 202] },
+      response: { definition, codes: [200, 201, 202] },
     };
     return [...operations, create];
   }
   if (sub.name === 'log') {
-    return [{ ...common(entry, 'get', 'get', `read${prefix}${scoped}`), query, answer: { codes: [200] } }];
+    return [{ ...common(entry, 'get', 'get', `read${prefix}${scoped}`), query, response: { codes: [200] } }];
   }
   return sub.verbs.flatMap((verb) => {
     const method = connectMethods[verb];
     if (method === undefined) return [];
     const id = `connect${prefix}${capitalized(method)}${scoped}`;
-    return [{ ...common({ ...entry, ...gvkOf(sub) }, method, 'connect', id), query, answer: { codes: [200] } }];
+    return [{ ...common({ ...entry, ...gvkOf(sub) }, method, 'connect', id), query, response: { codes: [200] } }];
   });
 }
 
@@ -197,7 +200,7 @@ const connectMethods: Readonly<Record<string, Method>> = {
   delete: 'delete',
 };
 
-/** Reading, replacing and patching of an object or of a subresource that looks like one. */
+/** GET, PUT and PATCH of an object or of an object-like subresource. */
 function objectOperations(
   entry: ServedResource,
   verbs: readonly string[],
@@ -206,25 +209,30 @@ function objectOperations(
 ): Operation[] {
   const definition = definitionName(shape);
   const prefix = idPrefix(entry.group, entry.version);
-  const of = (method: Method, action: string, id: string) => ({
+  const operation = (method: Method, action: string, id: string) => ({
     ...common(entry, method, action, `${id}${prefix}${scoped}`),
     kind: gvkOf(shape),
   });
   const operations: Operation[] = [];
   if (verbs.includes('get')) {
-    operations.push({ ...of('get', 'get', 'read'), query: [], answer: { definition, codes: [200] } });
+    operations.push({ ...operation('get', 'get', 'read'), query: [], response: { definition, codes: [200] } });
   }
   if (verbs.includes('update')) {
     const body = { definition, required: true };
-    operations.push({ ...of('put', 'put', 'replace'), query: write, body, answer: { definition, codes: [200, 201] } });
+    operations.push({
+      ...operation('put', 'put', 'replace'),
+      query: write,
+      body,
+      response: { definition, codes: [200, 201] },
+    });
   }
   if (verbs.includes('patch')) {
     const body = { definition: `${meta}Patch`, required: true, patch: true };
     operations.push({
-      ...of('patch', 'patch', 'patch'),
+      ...operation('patch', 'patch', 'patch'),
       query: patch,
       body,
-      answer: { definition, codes: [200, 201] },
+      response: { definition, codes: [200, 201] },
     });
   }
   return operations;
@@ -238,7 +246,7 @@ function gvkOf({ group, version, kind }: GroupVersionKind): GroupVersionKind {
   return { group, version, kind };
 }
 
-/** Custom kinds are named after their group, backwards: `example.crd.v1.Probe`. */
+/** A custom kind's definition is named after its reversed group: `example.crd.v1.Probe`. */
 export function definitionName({ group, version, kind }: GroupVersionKind): string {
   const node = facts.ofKind(group, version, kind);
   return node?.definition ?? [...group.split('.').reverse(), version, kind].join('.');

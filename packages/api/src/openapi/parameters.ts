@@ -1,8 +1,8 @@
-// Parameters of requests, and what travels in bodies.
+// Request parameters and media types.
 
 type ParameterType = 'string' | 'integer' | 'boolean';
 
-/** Type of every query and path parameter; those not listed are texts. */
+/** Types of the query and path parameters that are not strings. */
 const types: Readonly<Record<string, ParameterType>> = {
   allowWatchBookmarks: 'boolean',
   follow: 'boolean',
@@ -46,7 +46,7 @@ export const connectQueries: Readonly<Record<string, readonly string[]>> = {
   proxy: ['path'],
 };
 
-/** In what objects, streams of them and patches travel. */
+/** Media types of objects, watch streams and patches. */
 export interface MediaTypes {
   readonly objects: readonly string[];
   readonly streams: readonly string[];
@@ -56,7 +56,7 @@ export interface MediaTypes {
 export const builtInMediaTypes: MediaTypes = {
   objects: ['application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf'],
   streams: ['application/json;stream=watch', 'application/vnd.kubernetes.protobuf;stream=watch'],
-  // Server-side apply in CBOR is not among them, for no CBOR is served.
+  // The CBOR apply type is missing because Wherry does not serve CBOR.
   patches: [
     'application/json-patch+json',
     'application/merge-patch+json',
@@ -65,7 +65,7 @@ export const builtInMediaTypes: MediaTypes = {
   ],
 };
 
-/** kubectl sends the best patch that is listed here. */
+/** Without strategic merge patch: kubectl chooses its patch type from this list. */
 export const customMediaTypes: MediaTypes = {
   objects: ['application/json', 'application/yaml'],
   streams: [],
@@ -76,7 +76,7 @@ export function parameterType(name: string): ParameterType {
   return types[name] ?? 'string';
 }
 
-export const answerTexts: Readonly<Record<number, string>> = {
+export const responseDescriptions: Readonly<Record<number, string>> = {
   200: 'OK',
   201: 'Created',
   202: 'Accepted',

@@ -1,10 +1,13 @@
-// Prints definitions as OpenAPI schemas. The official descriptions are not kept; a few fields have ours.
+// Converts built-in definitions to OpenAPI schemas. Descriptions come from descriptions.ts, not from upstream.
 import type { AnyNode, DefinitionFacts, Field, SchemaNode } from '../facts/schema.ts';
 import { facts } from '../facts/table.ts';
 import { descriptionOf } from './descriptions.ts';
 import { enumOf } from './enums.ts';
 
-/** In v3 nothing may stand beside a `$ref`, so it is wrapped where a default or an extension does. */
+/**
+ * The OpenAPI version. v3 allows no siblings of `$ref`, so a reference with a default or an extension is wrapped in
+ * allOf.
+ */
 export type Style = 'v2' | 'v3';
 
 export type Json = Record<string, unknown>;
@@ -16,15 +19,15 @@ const scalarDefinitions: Readonly<Partial<Record<SchemaNode['type'], string>>> =
   intOrString: 'io.k8s.apimachinery.pkg.util.intstr.IntOrString',
 };
 
-/** Schemas of these definitions and of all that they refer to, by name. */
+/** The schemas of these definitions and of all that they reference, by name. */
 export function schemasOf(names: Iterable<string>, style: Style): Json {
   const schemas: Json = {};
-  const waiting = [...new Set(names)];
-  for (let name = waiting.pop(); name !== undefined; name = waiting.pop()) {
+  const pending = [...new Set(names)];
+  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
     if (schemas[name] !== undefined) continue;
     const definition = facts.definition(name);
     if (definition === undefined) throw new Error(`No definition ${name}`);
-    schemas[name] = definitionSchema(definition, style, (referred) => waiting.push(referred));
+    schemas[name] = definitionSchema(definition, style, (referred) => pending.push(referred));
   }
   return Object.fromEntries(Object.entries(schemas).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -62,10 +65,10 @@ function kindExtension(definition: DefinitionFacts): Json {
 function fieldSchema(field: Field, { kind, name }: DefinitionFacts, style: Style, onReference: OnReference): Json {
   const description = descriptionOf(name, field.name, kind !== undefined);
   const values = field.enum.length > 0 ? field.enum : enumOf(name, field.name);
-  const preset = field.default ?? (field.always && style === 'v3' ? zeroOf(field.node) : undefined);
+  const defaultValue = field.default ?? (field.always && style === 'v3' ? zeroDefault(field.node) : undefined);
   const extensions: Json = {
     ...(description === undefined ? {} : { description }),
-    ...(preset === undefined ? {} : { default: preset }),
+    ...(defaultValue === undefined ? {} : { default: defaultValue }),
     ...(values === undefined ? {} : { enum: values }),
     ...(field.listType === undefined ? {} : { 'x-kubernetes-list-type': field.listType }),
     ...(field.listMapKeys.length === 0 ? {} : { 'x-kubernetes-list-map-keys': field.listMapKeys }),
@@ -73,12 +76,14 @@ function fieldSchema(field: Field, { kind, name }: DefinitionFacts, style: Style
     ...(field.patchMergeKey === undefined ? {} : { 'x-kubernetes-patch-merge-key': field.patchMergeKey }),
     ...(field.patchStrategy.length === 0 ? {} : { 'x-kubernetes-patch-strategy': field.patchStrategy.join(',') }),
   };
-  return joined(nodeSchema(field.node, style, onReference), extensions, style);
+  return withExtensions(nodeSchema(field.node, style, onReference), extensions, style);
 }
 
-function joined(schema: Json, more: Json, style: Style): Json {
-  if (Object.keys(more).length === 0) return schema;
-  return style === 'v3' && schema['$ref'] !== undefined ? { allOf: [schema], ...more } : { ...schema, ...more };
+function withExtensions(schema: Json, extensions: Json, style: Style): Json {
+  if (Object.keys(extensions).length === 0) return schema;
+  return style === 'v3' && schema['$ref'] !== undefined
+    ? { allOf: [schema], ...extensions }
+    : { ...schema, ...extensions };
 }
 
 function nodeSchema(node: SchemaNode, style: Style, onReference: OnReference): Json {
@@ -92,10 +97,10 @@ function nodeSchema(node: SchemaNode, style: Style, onReference: OnReference): J
   return { $ref: referencePath(name, style) };
 }
 
-/** Elements of lists and maps state the value that stands for null. */
+/** In v3, list items and map values have their zero value as the default. */
 function elementSchema(node: SchemaNode, style: Style, onReference: OnReference): Json {
-  const zero = style === 'v3' ? zeroOf(node) : undefined;
-  return joined(nodeSchema(node, style, onReference), zero === undefined ? {} : { default: zero }, style);
+  const zero = style === 'v3' ? zeroDefault(node) : undefined;
+  return withExtensions(nodeSchema(node, style, onReference), zero === undefined ? {} : { default: zero }, style);
 }
 
 export function referencePath(name: string, style: Style): string {
@@ -130,17 +135,19 @@ function scalarSchema(node: SchemaNode, style: Style): Json {
         : { type: 'string', format: 'int-or-string' };
     case 'any':
       return anySchema(node);
-    default:
-      throw new Error(`A ${node.type} is no scalar`);
+    case 'object':
+    case 'array':
+    case 'map':
+      throw new Error(`A ${node.type} is not a scalar`);
   }
 }
 
-/** JSON of the schema kinds may be anything; the others are objects of any shape. */
+/** The JSON types of apiextensions may hold any value; the others hold any object. */
 function anySchema(node: AnyNode): Json {
   return node.definition?.includes('.apiextensions.') === true ? {} : { type: 'object' };
 }
 
-function zeroOf(node: SchemaNode): unknown {
+function zeroDefault(node: SchemaNode): unknown {
   switch (node.type) {
     case 'object':
       return {};
@@ -151,7 +158,14 @@ function zeroOf(node: SchemaNode): unknown {
       return 0;
     case 'boolean':
       return false;
-    default:
+    case 'array':
+    case 'map':
+    case 'any':
+    case 'bytes':
+    case 'intOrString':
+    case 'quantity':
+    case 'time':
+    case 'microTime':
       return undefined;
   }
 }

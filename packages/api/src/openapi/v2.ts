@@ -3,10 +3,10 @@ import { facts } from '../facts/table.ts';
 import { resourceTable } from '../generated/resources.ts';
 import { type CustomKind, customSchemas } from './custom-kinds.ts';
 import { type Operation, type PathItem, pathsOf, resourcePaths } from './operations.ts';
-import { answerTexts, customMediaTypes, type MediaTypes, parameterType } from './parameters.ts';
+import { customMediaTypes, type MediaTypes, parameterType, responseDescriptions } from './parameters.ts';
 import { type Json, referencePath, schemasOf } from './schemas.ts';
 
-/** The document of all built-in kinds, built anew on each call: keep the result, or rather its text. */
+/** The document of all built-in kinds. It is rebuilt on each call, so cache its serialized form. */
 export function openApiV2Document(version: string): Json {
   const groupVersions = new Map(resourceTable.map((entry) => [`${entry.group}/${entry.version}`, entry]));
   const items = [...groupVersions.values()].flatMap((entry) => resourcePaths(entry.group, entry.version));
@@ -20,7 +20,7 @@ export function openApiV2Document(version: string): Json {
   };
 }
 
-/** What a version of a custom kind adds to the document. */
+/** The paths and definitions that one version of a custom kind adds to the document. */
 export function customOpenApiV2Part(kind: CustomKind): { readonly paths: Json; readonly definitions: Json } {
   const items = pathsOf(kind.resource, customMediaTypes);
   return {
@@ -48,30 +48,30 @@ function parameter(name: string, where: 'path' | 'query'): Json {
 }
 
 function operationDocument(operation: Operation, mediaTypes: MediaTypes): Json {
-  const { tag, operationId, query, body, answer, action, kind } = operation;
+  const { tag, operationId, query, body, response, action, kind } = operation;
   const schema =
-    answer.definition === undefined ? { type: 'string' } : { $ref: referencePath(answer.definition, 'v2') };
+    response.definition === undefined ? { type: 'string' } : { $ref: referencePath(response.definition, 'v2') };
   const parameters = query.map((name) => parameter(name, 'query'));
   if (body !== undefined) {
     const { definition, required } = body;
-    const ofBody = { $ref: referencePath(definition, 'v2') };
-    parameters.unshift({ name: 'body', in: 'body', ...(required ? { required } : {}), schema: ofBody });
+    const bodySchema = { $ref: referencePath(definition, 'v2') };
+    parameters.unshift({ name: 'body', in: 'body', ...(required ? { required } : {}), schema: bodySchema });
   }
-  const answers = answer.codes.map((code) => [code, { description: answerTexts[code], schema }]);
+  const responses = response.codes.map((code) => [code, { description: responseDescriptions[code], schema }]);
   return {
     tags: [tag],
     operationId,
     schemes: ['https'],
     consumes: body?.patch === true ? mediaTypes.patches : ['*/*'],
-    produces: produced(answer, mediaTypes),
+    produces: produced(response, mediaTypes),
     ...(parameters.length === 0 ? {} : { parameters }),
-    responses: { ...Object.fromEntries(answers), 401: { description: answerTexts[401] } },
+    responses: { ...Object.fromEntries(responses), 401: { description: responseDescriptions[401] } },
     ...(action === undefined ? {} : { 'x-kubernetes-action': action }),
     ...(kind === undefined ? {} : { 'x-kubernetes-group-version-kind': kind }),
   };
 }
 
-function produced({ definition, stream }: Operation['answer'], { objects, streams }: MediaTypes): readonly string[] {
+function produced({ definition, stream }: Operation['response'], { objects, streams }: MediaTypes): readonly string[] {
   if (definition === undefined) return ['*/*'];
   return stream === true ? [...objects, ...streams] : objects;
 }

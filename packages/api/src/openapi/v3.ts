@@ -5,18 +5,18 @@ import { everyGroupVersion, factsText } from '../generated/facts.ts';
 import { resourceTable } from '../generated/resources.ts';
 import { type CustomKind, customSchemas, listMeta, objectMeta } from './custom-kinds.ts';
 import { type Operation, type PathItem, pathsOf, resourcePaths } from './operations.ts';
-import { answerTexts, customMediaTypes, type MediaTypes, parameterType } from './parameters.ts';
+import { customMediaTypes, type MediaTypes, parameterType, responseDescriptions } from './parameters.ts';
 import { type Json, referencePath, schemasOf } from './schemas.ts';
 
-/** Counts changes of how documents are printed, so that clients do not keep what they cached by hash. */
-const printedFormat = 3;
+/** Part of every document's hash. Increment it when the output changes, so that clients drop their cached copies. */
+const formatRevision = 4;
 
 const watchEvent = 'io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent';
 const securitySchemes = { BearerToken: { type: 'apiKey', name: 'authorization', in: 'header' } };
 
 /**
- * What `/openapi/v3` answers: the URL of each document, with a hash that changes when the document does.
- * Keys are `api/v1`, `apis/apps/v1`, ….
+ * The response of `/openapi/v3`: the URL of each document, with a hash that changes when the document does. Keys are
+ * `api/v1`, `apis/apps/v1` and so on.
  */
 export function openApiV3Index(): { readonly paths: Readonly<Record<string, { readonly serverRelativeURL: string }>> } {
   const hash = hashText(`${everyGroupVersion} ${factsText} ${JSON.stringify(resourceTable)}`);
@@ -27,9 +27,9 @@ export function openApiV3Index(): { readonly paths: Readonly<Record<string, { re
 }
 
 /**
- * One document, built anew on each call: keep the result, or rather its text.
- * @param path key of the index, as `api/v1` or `apis/apps/v1`
- * @returns undefined for a path that the index does not have
+ * One document. It is rebuilt on each call, so cache its serialized form.
+ * @param path a key of the index, such as `api/v1` or `apis/apps/v1`
+ * @returns undefined for a path that is not in the index
  */
 export function openApiV3Document(path: string): Json | undefined {
   if (!documentPaths().includes(path)) return undefined;
@@ -44,7 +44,7 @@ export function openApiV3Document(path: string): Json | undefined {
   };
 }
 
-/** The document of a group and version that has custom kinds alone. */
+/** The document of a group version that has only custom kinds. */
 export function customOpenApiV3Document(kinds: readonly CustomKind[]): Json {
   const items = kinds.flatMap(({ resource }) => pathsOf(resource, customMediaTypes));
   const referred = items.flatMap(({ operations }) => operations.flatMap(definitionsOf));
@@ -68,9 +68,9 @@ function documentPaths(): string[] {
   ];
 }
 
-function definitionsOf({ body, answer }: Operation): string[] {
-  const watched = answer.stream === true ? watchEvent : undefined;
-  return [body?.definition, answer.definition, watched].filter((name) => name !== undefined);
+function definitionsOf({ body, response }: Operation): string[] {
+  const watched = response.stream === true ? watchEvent : undefined;
+  return [body?.definition, response.definition, watched].filter((name) => name !== undefined);
 }
 
 function pathDocument({ pathParameters, operations, mediaTypes }: PathItem): Json {
@@ -87,17 +87,17 @@ function parameter(name: string, where: 'path' | 'query'): Json {
 }
 
 function operationDocument(operation: Operation, mediaTypes: MediaTypes): Json {
-  const { tag, operationId, query, body, answer, action, kind } = operation;
-  const answers = answer.codes.map((code) => [
+  const { tag, operationId, query, body, response, action, kind } = operation;
+  const responses = response.codes.map((code) => [
     code,
-    { description: answerTexts[code], content: answerContent(operation, mediaTypes) },
+    { description: responseDescriptions[code], content: responseContent(operation, mediaTypes) },
   ]);
   return {
     tags: [tag],
     operationId,
     ...(query.length === 0 ? {} : { parameters: query.map((name) => parameter(name, 'query')) }),
     ...(body === undefined ? {} : { requestBody: requestBody(body, mediaTypes) }),
-    responses: { ...Object.fromEntries(answers), 401: { description: answerTexts[401] } },
+    responses: { ...Object.fromEntries(responses), 401: { description: responseDescriptions[401] } },
     ...(action === undefined ? {} : { 'x-kubernetes-action': action }),
     ...(kind === undefined ? {} : { 'x-kubernetes-group-version-kind': kind }),
   };
@@ -108,10 +108,10 @@ function requestBody({ definition, required, patch }: NonNullable<Operation['bod
   return { content: contentOf(types, definition), ...(required ? { required } : {}) };
 }
 
-function answerContent({ answer }: Operation, { objects, streams }: MediaTypes): Json {
-  if (answer.definition === undefined) return { '*/*': { schema: { type: 'string' } } };
-  const types = answer.stream === true ? [...objects, ...streams] : objects;
-  return contentOf(types, answer.definition);
+function responseContent({ response }: Operation, { objects, streams }: MediaTypes): Json {
+  if (response.definition === undefined) return { '*/*': { schema: { type: 'string' } } };
+  const types = response.stream === true ? [...objects, ...streams] : objects;
+  return contentOf(types, response.definition);
 }
 
 function contentOf(types: readonly string[], definition: string): Json {
@@ -119,10 +119,7 @@ function contentOf(types: readonly string[], definition: string): Json {
   return Object.fromEntries(types.map((type) => [type, { schema }]));
 }
 
-/**
- * A hash of what documents are printed from. FNV-1a of 64 bits, as two halves of 32: it only has to change when the source
- * does.
- */
+/** Hashes the source of a document. 64-bit FNV-1a is enough, since the hash only has to change when the source does. */
 export function hashText(source: string): string {
-  return fnv1a64(`${printedFormat} ${source}`).toUpperCase();
+  return fnv1a64(`${formatRevision} ${source}`).toUpperCase();
 }

@@ -1,11 +1,11 @@
-// What an RE2 pattern costs to compile, known without compiling it: `a{1000}` is seven characters and 1,000 instructions.
+// Estimates the cost of compiling an RE2 pattern: `a{1000}` has seven characters and 1,000 instructions.
 
-/** Instructions of one pattern: about 5 MB and a tenth of a second. */
+/** Instruction limit of one pattern, which takes about 5 MB and 0.1 s to compile. */
 export const PATTERN_SIZE_MAX = 50_000;
 
-/** A table of Unicode, `\pL`, takes as long as so many instructions. */
+/** The cost, in instructions, of compiling a Unicode class such as `\pL`. */
 const TABLE_SIZE = 50;
-/** So does a range beyond ASCII whose case is folded, character by character. */
+/** The cost of a case-insensitive non-ASCII range, which is folded character by character. */
 const FOLDED_RANGE_SIZE = 2_000;
 
 const ESCAPE = String.raw`\\(?:[pPx]\{[^}\\]*\}|[pP]\w|.)`;
@@ -21,13 +21,13 @@ const TOKENS = new RegExp(
   'gsu',
 );
 
-/** An upper bound of a pattern's instructions; of a text that is no pattern, any number. */
+/** An upper bound of a pattern's instruction count. The result is meaningless for an invalid pattern. */
 export function patternSize(source: string): number {
   if (source.length > PATTERN_SIZE_MAX) return source.length;
   const foldsCase = /\(\?[msU]*i/.test(source);
   const outer: number[] = [];
   let size = 0;
-  /** Of what a repetition would repeat. */
+  /** The size of the last atom, which a repetition multiplies. */
   let last = 0;
   let tables = 0;
   for (const { 0: token, groups = {} } of source.matchAll(TOKENS)) {
@@ -49,14 +49,14 @@ export function patternSize(source: string): number {
     } else {
       size += quoted?.length ?? 1;
       last = 1;
-      tables += tablesOf(token, foldsCase);
+      tables += classCost(token, foldsCase);
     }
     if (size > Number.MAX_SAFE_INTEGER) return Number.MAX_SAFE_INTEGER;
   }
-  return outer.reduce((sum, one) => sum + one, size + tables + 4);
+  return outer.reduce((sum, groupSize) => sum + groupSize, size + tables + 4);
 }
 
-function tablesOf(token: string, foldsCase: boolean): number {
+function classCost(token: string, foldsCase: boolean): number {
   if (token.length === 1) return 0;
   const count = (part: RegExp) => token.match(part)?.length ?? 0;
   const tables = count(/\\[pP]/g) * TABLE_SIZE;

@@ -1,11 +1,12 @@
-// Exact amounts of resources: `250m`, `1.5Gi`, `2e3`. Canonical texts are upstream's.
+// Exact resource amounts: `250m`, `1.5Gi`, `2e3`.
+// Upstream: k8s.io/apimachinery/pkg/api/resource/quantity.go.
 
 export type QuantityFormat = 'decimalSI' | 'binarySI' | 'decimalExponent';
 
 export interface Quantity {
-  /** The amount in billionths, exact: upstream keeps no finer parts either. */
+  /** The exact amount in billionths, which is also upstream's precision. */
   readonly nano: bigint;
-  /** How the canonical text is written. */
+  /** The notation of the canonical string. */
   readonly format: QuantityFormat;
 }
 
@@ -14,7 +15,7 @@ export class QuantityFormatError extends Error {
 }
 
 const nanosPerUnit = 1_000_000_000n;
-/** Larger amounts are cut to this one. */
+/** Larger amounts are capped at this value. */
 const unitsMax = 2n ** 63n - 1n;
 
 const decimalExponents: Readonly<Record<string, number>> = {
@@ -37,26 +38,26 @@ const shape = /^([+-]?)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*)([-+]?\d*)$/;
 const wrongFormat = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
 /**
- * @param value text, or the number that JSON allows in its place
- * @throws QuantityFormatError with upstream's text
+ * @param value a string, or the number that JSON allows in its place
+ * @throws QuantityFormatError with upstream's message
  */
 export function parseQuantity(value: string | number): Quantity {
   const text = String(value);
-  let quantity = recent.get(text);
+  let quantity = parseCache.get(text);
   if (quantity === undefined) {
     quantity = parse(text);
-    if (recent.size >= recentMax) recent.clear();
-    if (text.length <= recentLengthMax) recent.set(text, quantity);
+    if (parseCache.size >= cacheEntriesMax) parseCache.clear();
+    if (text.length <= cachedLengthMax) parseCache.set(text, quantity);
   }
   return quantity;
 }
 
-/** A cluster has few different amounts, and each is read many times for each pod. */
-const recent = new Map<string, Quantity>();
-const recentMax = 1_024;
-const recentLengthMax = 12;
+/** A parse cache: a cluster has few distinct quantities, and each is read many times per pod. */
+const parseCache = new Map<string, Quantity>();
+const cacheEntriesMax = 1_024;
+const cachedLengthMax = 12;
 
-/** Digits take more than linear time to convert. */
+/** Limits the input, because converting digits to a bigint takes superlinear time. */
 const lengthMax = 1_024;
 
 function parse(text: string): Quantity {
@@ -64,7 +65,7 @@ function parse(text: string): Quantity {
   const parts = shape.exec(text);
   const [, sign = '', whole = '', fraction = '', letters = '', power = ''] = parts ?? [];
   if (parts === null || (whole === '' && fraction === '')) throw new QuantityFormatError(wrongFormat);
-  const { format, exponent, shift } = suffixOf(letters, power, whole.length + fraction.length);
+  const { format, exponent, shift } = parseSuffix(letters, power, whole.length + fraction.length);
   const digits = BigInt(whole + fraction);
   const scale = exponent - fraction.length + 9;
   let nano = scale >= 0 ? (digits << shift) * 10n ** BigInt(scale) : divideUp(digits << shift, 10n ** BigInt(-scale));
@@ -72,7 +73,7 @@ function parse(text: string): Quantity {
   return { nano: sign === '-' ? -nano : nano, format };
 }
 
-function suffixOf(
+function parseSuffix(
   letters: string,
   power: string,
   digitCount: number,
@@ -80,7 +81,7 @@ function suffixOf(
   if ((letters === 'e' || letters === 'E') && power !== '' && power !== '+' && power !== '-') {
     const exponent = Number(power);
     if (Math.abs(exponent) >= 2 ** 31) throw new QuantityFormatError("unable to parse quantity's suffix");
-    // Beyond this every amount is one billionth or cut anyway; it keeps 10n ** exponent affordable.
+    // Beyond this bound every amount is rounded up to 1n or capped anyway. It keeps `10n ** exponent` cheap.
     const bound = digitCount + 20;
     return { format: 'decimalExponent', exponent: Math.max(-bound, Math.min(bound, exponent)), shift: 0n };
   }
@@ -94,7 +95,7 @@ function suffixOf(
     : { format: 'binarySI', exponent: 0, shift };
 }
 
-/** The canonical text: no fraction, the largest suffix that keeps it exact. */
+/** The canonical string: no fraction, and the largest suffix that keeps the value exact. */
 export function formatQuantity({ nano, format }: Quantity): string {
   if (nano === 0n) return '0';
   const small = nano > -1024n * nanosPerUnit && nano < 1024n * nanosPerUnit;
@@ -119,7 +120,7 @@ function formatBinary(nano: bigint): string {
   return `${mantissa}${binarySuffixes[index]}`;
 }
 
-/** Texts that are canonical as they stand: at most three digits cannot be written shorter. */
+/** The fast path: strings with at most three digits are already canonical. */
 const plainlyCanonical = /^(?:0|[1-9]\d{0,2}(?:[numkMGTP]|[KMGTP]i)?)$/;
 
 /** @throws QuantityFormatError */
@@ -147,7 +148,7 @@ export function quantityToNumber(value: string | number): number {
   return Number(nano / nanosPerUnit) + Number(nano % nanosPerUnit) / 1e9;
 }
 
-/** @param value whole units @default format 'decimalSI' */
+/** @param value whole units */
 export function quantityOf(value: number, format: QuantityFormat = 'decimalSI'): string {
   return formatQuantity({ nano: BigInt(value) * nanosPerUnit, format });
 }
@@ -157,7 +158,7 @@ export function quantityOfMilli(value: number, format: QuantityFormat = 'decimal
   return formatQuantity({ nano: BigInt(value) * 1_000_000n, format });
 }
 
-/** The sum, in the format of the first one that is not zero. @throws QuantityFormatError */
+/** The sum, in the format of the first non-zero operand. @throws QuantityFormatError */
 export function addQuantities(a: string | number, b: string | number): string {
   const left = parseQuantity(a);
   const right = parseQuantity(b);
@@ -178,7 +179,7 @@ export function compareQuantities(a: string | number, b: string | number): numbe
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-/** Division that rounds away from zero, as upstream: whoever got a part of a unit gets all of it. */
+/** Divides, rounding away from zero as upstream does. */
 function divideUp(value: bigint, by: bigint): bigint {
   const rest = value % by;
   if (rest === 0n) return value / by;

@@ -1,4 +1,5 @@
-// Sums of resources by name, exact, as quotas keep them.
+// Exact arithmetic on resource lists, for quotas.
+// Upstream: k8s.io/apiserver/pkg/quota/v1/resources.go.
 import { formatQuantity, parseQuantity, type Quantity } from '../quantity/quantity.ts';
 
 export type QuotaAmounts = ReadonlyMap<string, Quantity>;
@@ -17,12 +18,12 @@ export function parseAmounts(texts: Readonly<Record<string, string>> | undefined
   return new Map(Object.entries(texts ?? {}).map(([name, text]) => [name, parseQuantity(text)]));
 }
 
-/** In the order of the names, as upstream writes maps. */
+/** Sorted by name, as Go serializes maps. */
 export function formatAmounts(amounts: QuotaAmounts): Record<string, string> {
   return Object.fromEntries([...amounts].sort(byName).map(([name, amount]) => [name, formatQuantity(amount)]));
 }
 
-/** `cpu=1,pods=2`, as messages show amounts. */
+/** `cpu=1,pods=2`, the form used in messages. */
 export function amountsText(amounts: QuotaAmounts): string {
   return [...amounts]
     .sort(byName)
@@ -30,7 +31,7 @@ export function amountsText(amounts: QuotaAmounts): string {
     .join(',');
 }
 
-/** The sum; names of either side. The format of the left side stays where it has an amount. */
+/** The sum over the names of both sides. A non-zero left operand determines the format. */
 export function addAmounts(left: QuotaAmounts, right: QuotaAmounts): Map<string, Quantity> {
   const sum = new Map(left);
   for (const [name, more] of right) {
@@ -44,7 +45,7 @@ function added(left: Quantity, right: Quantity): Quantity {
   return { nano: left.nano + right.nano, format: left.nano === 0n ? right.format : left.format };
 }
 
-/** `left` less `right`, nothing below zero; names that only `right` has are zero. */
+/** `left` minus `right`, clamped at zero. Names that only `right` has are zero. */
 export function subtractAmounts(left: QuotaAmounts, right: QuotaAmounts): Map<string, Quantity> {
   const rest = new Map<string, Quantity>();
   for (const [name, amount] of left) {
@@ -57,7 +58,7 @@ export function subtractAmounts(left: QuotaAmounts, right: QuotaAmounts): Map<st
   return rest;
 }
 
-/** Only the given names. */
+/** Keeps only the given names. */
 export function maskAmounts(amounts: QuotaAmounts, names: Iterable<string>): Map<string, Quantity> {
   const masked = new Map<string, Quantity>();
   for (const name of names) {
@@ -75,7 +76,7 @@ export function equalAmounts(left: QuotaAmounts, right: QuotaAmounts): boolean {
   return left.size === right.size && [...left].every(([name, { nano }]) => right.get(name)?.nano === nano);
 }
 
-/** Names of which there is more than `limits` allows; what is not limited never is. */
+/** The names whose amount exceeds its limit. Names without a limit are skipped. */
 export function exceededNames(amounts: QuotaAmounts, limits: QuotaAmounts): readonly string[] {
   return [...amounts].flatMap(([name, { nano }]) => {
     const limit = limits.get(name);

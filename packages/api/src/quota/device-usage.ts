@@ -1,13 +1,14 @@
+// Upstream: pkg/quota/v1/evaluator/core/resource_claims.go.
 import type { ResourceClaim } from '../generated/types.ts';
 import type { Quantity } from '../quantity/quantity.ts';
 import { itemCount, oneItem } from './amounts.ts';
 
 const COUNT = 'count/resourceclaims.resource.k8s.io';
 const classSuffix = '.deviceclass.resource.k8s.io/devices';
-/** Who asks for all devices may get as many as one claim can hold. */
+/** allocationMode All is charged as the most devices that one claim can hold. */
 const devicesMax = 32;
 
-interface Asked {
+interface DeviceRequest {
   readonly deviceClassName: string;
   readonly allocationMode?: string;
   readonly count?: number | bigint;
@@ -17,16 +18,18 @@ export function isDeviceQuotaName(name: string): boolean {
   return name === COUNT || name.endsWith(classSuffix);
 }
 
-/** The claim itself, and the devices it may get of each class: of alternatives the worst. */
+/**
+ * The claim itself, and the devices that it may get of each class. Of `firstAvailable` subrequests the largest counts.
+ */
 export function deviceUsage({ spec }: ResourceClaim): ReadonlyMap<string, Quantity> {
   const devices = new Map<string, number>();
   for (const { exactly, firstAvailable = [] } of spec?.devices?.requests ?? []) {
-    const worst = new Map<string, number>();
-    for (const asked of exactly === undefined ? firstAvailable : [exactly]) {
-      const name = asked.deviceClassName;
-      worst.set(name, Math.max(worst.get(name) ?? 0, countOf(asked)));
+    const largest = new Map<string, number>();
+    for (const request of exactly === undefined ? firstAvailable : [exactly]) {
+      const name = request.deviceClassName;
+      largest.set(name, Math.max(largest.get(name) ?? 0, chargedCount(request)));
     }
-    for (const [name, count] of worst) devices.set(name, (devices.get(name) ?? 0) + count);
+    for (const [name, count] of largest) devices.set(name, (devices.get(name) ?? 0) + count);
   }
   return new Map([
     [COUNT, oneItem],
@@ -34,6 +37,6 @@ export function deviceUsage({ spec }: ResourceClaim): ReadonlyMap<string, Quanti
   ]);
 }
 
-function countOf({ allocationMode, count = 1 }: Asked): number {
+function chargedCount({ allocationMode, count = 1 }: DeviceRequest): number {
   return allocationMode === 'All' ? devicesMax : Number(count);
 }

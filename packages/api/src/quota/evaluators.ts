@@ -1,4 +1,5 @@
-// What objects take of quotas, by resource: the same for whoever reserves (API server) and whoever counts (controller).
+// Quota usage per resource, shared by the ResourceQuota admission plugin and the quota controller.
+// Upstream: pkg/quota/v1/evaluator/core/registry.go.
 import type { PersistentVolumeClaim, Pod, ResourceClaim, ResourceQuota, Service } from '../generated/types.ts';
 import type { ApiObject } from '../meta/resource.ts';
 import { parseQuantity, type Quantity } from '../quantity/quantity.ts';
@@ -10,18 +11,18 @@ import { claimInScope, podInScope, scopeRequirements } from './scopes.ts';
 
 type Requirement = ReturnType<typeof scopeRequirements>[number];
 
-/** How one resource is measured. All functions are about objects of that resource. */
+/** Computes quota usage for objects of one resource. */
 export interface QuotaEvaluator {
-  /** Whether a quota on this name limits the resource. */
+  /** Whether this name in a quota's `hard` limits the resource. */
   concerns(quotaName: string): boolean;
   usage(object: ApiObject, nowMs: number): ReadonlyMap<string, Quantity>;
   inScope(object: ApiObject, requirement: Requirement): boolean;
-  /** What the object must state for quotas on these names; '' when it does. */
+  /** A message naming the fields that these quota names require and the object lacks; '' if it has them all. */
   missing(object: ApiObject, quotaNames: readonly string[]): string;
 }
 
-/** Names from before `count/…`, which mean the same. */
-const oldNames: ReadonlySet<string> = new Set(['configmaps', 'secrets', 'replicationcontrollers', 'resourcequotas']);
+/** Legacy quota names, equivalent to `count/<name>`. */
+const legacyNames: ReadonlySet<string> = new Set(['configmaps', 'secrets', 'replicationcontrollers', 'resourcequotas']);
 
 const byResource = new Map<string, QuotaEvaluator>([
   ['pods', podEvaluator()],
@@ -30,18 +31,18 @@ const byResource = new Map<string, QuotaEvaluator>([
   ['resourceclaims.resource.k8s.io', deviceClaimEvaluator()],
 ]);
 
-/** The evaluator of any namespaced resource; those without rules of their own are counted. */
+/** The evaluator of a namespaced resource. A resource without its own evaluator gets an object counter. */
 export function quotaEvaluatorOf(resource: GroupResource): QuotaEvaluator {
   const name = qualified(resource);
   let found = byResource.get(name);
   if (found === undefined) {
-    found = counter(name, oldNames.has(name) ? [name] : []);
+    found = objectCountEvaluator(name, legacyNames.has(name) ? [name] : []);
     byResource.set(name, found);
   }
   return found;
 }
 
-/** Whether a quota that limits `hardNames` is about the object at all. */
+/** Whether a quota that limits `hardNames` applies to the object. */
 export function quotaMatches(
   quota: ResourceQuota,
   hardNames: readonly string[],
@@ -54,7 +55,7 @@ export function quotaMatches(
   );
 }
 
-function counter(resource: string, aliases: readonly string[]): QuotaEvaluator {
+function objectCountEvaluator(resource: string, aliases: readonly string[]): QuotaEvaluator {
   const names = [`count/${resource}`, ...aliases];
   const usage = new Map(names.map((name) => [name, oneItem]));
   return {
@@ -81,17 +82,17 @@ function serviceEvaluator(): QuotaEvaluator {
     usage: (object) => {
       const { spec } = object as Service;
       const ports = spec?.ports ?? [];
-      const isBalanced = spec?.type === 'LoadBalancer';
-      // Node ports are not given out yet, so what counts is what is meant.
-      const wanted =
-        isBalanced && spec.allocateLoadBalancerNodePorts === false
+      const isLoadBalancer = spec?.type === 'LoadBalancer';
+      // Node ports are not allocated yet at admission, so count those that will be.
+      const requested =
+        isLoadBalancer && spec.allocateLoadBalancerNodePorts === false
           ? ports.filter(({ nodePort }) => (nodePort ?? 0) !== 0)
           : ports;
       return new Map([
         ['count/services', oneItem],
         ['services', oneItem],
-        ['services.nodeports', itemCount(isBalanced || spec?.type === 'NodePort' ? wanted.length : 0)],
-        ['services.loadbalancers', isBalanced ? oneItem : noItems],
+        ['services.nodeports', itemCount(isLoadBalancer || spec?.type === 'NodePort' ? requested.length : 0)],
+        ['services.loadbalancers', isLoadBalancer ? oneItem : noItems],
       ]);
     },
     inScope: () => false,
@@ -124,7 +125,7 @@ function claimEvaluator(): QuotaEvaluator {
         ['persistentvolumeclaims', oneItem],
         ['count/persistentvolumeclaims', oneItem],
       ]);
-      const storage = storageOf(claim);
+      const storage = storageUsage(claim);
       if (storage !== undefined) usage.set('requests.storage', storage);
       const className = claim.metadata?.annotations?.[classAnnotation] ?? claim.spec?.storageClassName ?? '';
       if (className !== '') {
@@ -138,14 +139,14 @@ function claimEvaluator(): QuotaEvaluator {
   };
 }
 
-/** What was asked for, or what is being allocated if that is more; whole bytes. */
-function storageOf({ spec, status }: PersistentVolumeClaim): Quantity | undefined {
-  const asked = spec?.resources?.requests?.['storage'];
-  if (asked === undefined) return undefined;
-  const wanted = parseQuantity(asked);
+/** The larger of the requested and the allocated storage, rounded up to whole bytes. */
+function storageUsage({ spec, status }: PersistentVolumeClaim): Quantity | undefined {
+  const requestText = spec?.resources?.requests?.['storage'];
+  if (requestText === undefined) return undefined;
+  const requested = parseQuantity(requestText);
   const allocated = status?.allocatedResources?.['storage'];
-  const growing = allocated === undefined ? wanted : parseQuantity(allocated);
-  return wholeUnits(growing.nano > wanted.nano ? growing : wanted);
+  const growing = allocated === undefined ? requested : parseQuantity(allocated);
+  return wholeUnits(growing.nano > requested.nano ? growing : requested);
 }
 
 function wholeUnits({ nano, format }: Quantity): Quantity {

@@ -1,4 +1,4 @@
-// What a pod takes of a quota.
+// Upstream: pkg/quota/v1/evaluator/core/pods.go.
 
 import { ownValue } from '@wherry/formats';
 import type { Pod, ResourceRequirements } from '../generated/types.ts';
@@ -7,17 +7,20 @@ import { parseQuantity, type Quantity, type QuantityFormat } from '../quantity/q
 import { oneItem } from './amounts.ts';
 
 const countName = 'count/pods';
-const limited = ['cpu', 'memory', 'ephemeral-storage'] as const;
-const named: ReadonlySet<string> = new Set([
+const computeResources = ['cpu', 'memory', 'ephemeral-storage'] as const;
+const podQuotaNames: ReadonlySet<string> = new Set([
   countName,
   'pods',
-  ...limited,
-  ...limited.map((name) => `requests.${name}`),
-  ...limited.map((name) => `limits.${name}`),
+  ...computeResources,
+  ...computeResources.map((name) => `requests.${name}`),
+  ...computeResources.map((name) => `limits.${name}`),
 ]);
 
-/** Quotas on these ask every container to state an amount. Upstream regrets it and adds no more. */
-const demanding: ReadonlySet<string> = new Set([
+/**
+ * A quota on one of these requires every container to set that resource. Upstream keeps this list for compatibility
+ * only.
+ */
+const requiredInEveryContainer: ReadonlySet<string> = new Set([
   'cpu',
   'memory',
   'requests.cpu',
@@ -26,30 +29,31 @@ const demanding: ReadonlySet<string> = new Set([
   'limits.memory',
 ]);
 
-/** Whether a quota on this name is about pods. */
+/** Whether this quota name limits pods. */
 export function isPodQuotaName(name: string): boolean {
-  if (named.has(name) || name.startsWith('hugepages-') || name.startsWith('requests.hugepages-')) return true;
-  return name.startsWith('requests.') && isForeign(name);
+  if (podQuotaNames.has(name) || name.startsWith('hugepages-') || name.startsWith('requests.hugepages-')) return true;
+  return name.startsWith('requests.') && isExtendedResource(name);
 }
 
-function isForeign(name: string): boolean {
+function isExtendedResource(name: string): boolean {
   return name.includes('/') && !name.includes('kubernetes.io/');
 }
 
-/** A pod that will not run any more takes nothing but its place in the count of objects. */
+/** A pod that has ended is charged only for `count/pods`. */
 export function podUsage(pod: Pod, nowMs: number): Map<string, Quantity> {
   const usage = new Map<string, Quantity>([[countName, oneItem]]);
   if (hasEnded(pod, nowMs)) return usage;
   const requests = withFormats(pod, 'requests', podRequests(pod));
   const limits = withFormats(pod, 'limits', podLimits(pod));
-  for (const [name, amount] of charged(requests, limits)) usage.set(name, amount);
+  for (const [name, amount] of computeUsage(requests, limits)) usage.set(name, amount);
   return usage;
 }
 
 function hasEnded({ status, metadata }: Pod, nowMs: number): boolean {
   if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return true;
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata ?? {};
-  // deletionTimestamp has the grace period in it already; upstream adds it again, and frees the quota that much later.
+  // deletionTimestamp already includes the grace period. Upstream adds it again, and so frees the quota that much
+  // later.
   return (
     deletionTimestamp !== undefined &&
     deletionGracePeriodSeconds !== undefined &&
@@ -57,9 +61,9 @@ function hasEnded({ status, metadata }: Pod, nowMs: number): boolean {
   );
 }
 
-function charged(requests: ReadonlyMap<string, Quantity>, limits: ReadonlyMap<string, Quantity>) {
+function computeUsage(requests: ReadonlyMap<string, Quantity>, limits: ReadonlyMap<string, Quantity>) {
   const result = new Map<string, Quantity>([['pods', oneItem]]);
-  for (const name of limited) {
+  for (const name of computeResources) {
     const request = requests.get(name);
     const limit = limits.get(name);
     if (request !== undefined) result.set(name, request).set(`requests.${name}`, request);
@@ -67,42 +71,42 @@ function charged(requests: ReadonlyMap<string, Quantity>, limits: ReadonlyMap<st
   }
   for (const [name, request] of requests) {
     if (name.startsWith('hugepages-')) result.set(name, request).set(`requests.${name}`, request);
-    else if (isForeign(name)) result.set(`requests.${name}`, request);
+    else if (isExtendedResource(name)) result.set(`requests.${name}`, request);
   }
   return result;
 }
 
-type Which = 'requests' | 'limits';
+type ResourceField = 'requests' | 'limits';
 
-/** Sums as quantities, written as the first container that states the resource writes it. */
-function withFormats(pod: Pod, which: Which, sums: ResourceAmounts): Map<string, Quantity> {
+/** Converts sums to quantities, in the format of the first container that sets the resource. */
+function withFormats(pod: Pod, field: ResourceField, sums: ResourceAmounts): Map<string, Quantity> {
   const result = new Map<string, Quantity>();
   for (const [name, amount] of Object.entries(sums)) {
     const nano = BigInt(Math.ceil(amount)) * (name === 'cpu' ? 1_000_000n : 1_000_000_000n);
-    result.set(name, { nano, format: formatOf(pod, which, name) });
+    result.set(name, { nano, format: firstFormat(pod, field, name) });
   }
   return result;
 }
 
-function formatOf({ spec }: Pod, which: Which, name: string): QuantityFormat {
+function firstFormat({ spec }: Pod, field: ResourceField, name: string): QuantityFormat {
   for (const holder of [...(spec?.containers ?? []), ...(spec?.initContainers ?? []), { resources: spec?.resources }]) {
-    const text = ownValue(holder.resources?.[which], name);
+    const text = ownValue(holder.resources?.[field], name);
     if (text !== undefined) return parseQuantity(text).format;
   }
   return 'decimalSI';
 }
 
-/** What a quota on `names` misses in the pod: `must specify limits.cpu for: a,b`; '' when nothing. */
+/** What the quota names require and the pod lacks, as in `must specify limits.cpu for: a,b`; '' if nothing. */
 export function missingPodAmounts(pod: Pod, names: readonly string[]): string {
-  const required = names.filter((name) => demanding.has(name));
+  const required = names.filter((name) => requiredInEveryContainer.has(name));
   if (required.length === 0) return '';
   const { spec } = pod;
-  const whole = stated(spec?.resources);
+  const podLevel = specifiedNames(spec?.resources);
   const missing = new Map<string, Set<string>>();
   for (const container of [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]) {
-    const own = stated(container.resources);
+    const own = specifiedNames(container.resources);
     for (const name of required) {
-      if (own.has(name) || whole.has(name)) continue;
+      if (own.has(name) || podLevel.has(name)) continue;
       missing.set(name, (missing.get(name) ?? new Set()).add(container.name));
     }
   }
@@ -111,7 +115,7 @@ export function missingPodAmounts(pod: Pod, names: readonly string[]): string {
   return `must specify ${parts.join('; ')}`;
 }
 
-function stated(resources: ResourceRequirements | undefined): ReadonlySet<string> {
+function specifiedNames(resources: ResourceRequirements | undefined): ReadonlySet<string> {
   const names = Object.keys(resources?.requests ?? {}).flatMap((name) => [name, `requests.${name}`]);
   return new Set([...names, ...Object.keys(resources?.limits ?? {}).map((name) => `limits.${name}`)]);
 }

@@ -1,4 +1,5 @@
-// Which objects a quota with scopes is about.
+// Matches objects against a quota's scopes.
+// Upstream: pkg/quota/v1/evaluator/core/pods.go, podMatchesScopeFunc.
 import type {
   PersistentVolumeClaim,
   Pod,
@@ -30,7 +31,7 @@ export function podInScope(pod: Pod, requirement: ScopedResourceSelectorRequirem
     case 'PriorityClass':
       return satisfies(requirement, spec?.priorityClassName ? [spec.priorityClassName] : []);
     case 'CrossNamespacePodAffinity':
-      return looksIntoOtherNamespaces(pod);
+      return usesCrossNamespaceAffinity(pod);
     default:
       return false;
   }
@@ -54,37 +55,37 @@ function hasDeadline({ spec }: Pod): boolean {
   return spec?.activeDeadlineSeconds !== undefined && spec.activeDeadlineSeconds >= 0;
 }
 
-/** A label selector's rules on the one value, or on any of several. */
+/** Label selector semantics. With several values, one match is enough. */
 function satisfies(
   { operator, values = [] }: ScopedResourceSelectorRequirement,
-  given: readonly (string | undefined)[],
+  actual: readonly (string | undefined)[],
 ): boolean {
   const isOneOf = (value: string | undefined): boolean => value !== undefined && values.includes(value);
   switch (operator) {
     case 'Exists':
-      return given.length > 0;
+      return actual.length > 0;
     case 'DoesNotExist':
-      return given.length === 0;
+      return actual.length === 0;
     case 'In':
-      return given.some(isOneOf);
+      return actual.some(isOneOf);
     case 'NotIn':
-      return given.length === 0 || given.some((value) => !isOneOf(value));
+      return actual.length === 0 || actual.some((value) => !isOneOf(value));
     default:
       return false;
   }
 }
 
-function looksIntoOtherNamespaces({ spec }: Pod): boolean {
+function usesCrossNamespaceAffinity({ spec }: Pod): boolean {
   const { podAffinity, podAntiAffinity } = spec?.affinity ?? {};
   return [podAffinity, podAntiAffinity].some(
     (affinity) =>
-      affinity?.requiredDuringSchedulingIgnoredDuringExecution?.some(crosses) === true ||
+      affinity?.requiredDuringSchedulingIgnoredDuringExecution?.some(isCrossNamespace) === true ||
       affinity?.preferredDuringSchedulingIgnoredDuringExecution?.some(({ podAffinityTerm }) =>
-        crosses(podAffinityTerm),
+        isCrossNamespace(podAffinityTerm),
       ) === true,
   );
 }
 
-function crosses(term: PodAffinityTerm): boolean {
+function isCrossNamespace(term: PodAffinityTerm): boolean {
   return (term.namespaces ?? []).length > 0 || term.namespaceSelector !== undefined;
 }

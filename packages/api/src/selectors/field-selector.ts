@@ -1,4 +1,5 @@
 // Field selectors: `metadata.name=web,status.phase!=Running`.
+// Upstream: k8s.io/apimachinery/pkg/fields/selector.go.
 import { SelectorError } from './label-selector.ts';
 
 export interface FieldRequirement {
@@ -8,8 +9,8 @@ export interface FieldRequirement {
 }
 
 /**
- * @returns requirements that must all hold; none selects everything
- * @throws SelectorError with upstream's text
+ * @returns requirements that must all hold; an empty list selects everything
+ * @throws SelectorError with upstream's message
  */
 export function parseFieldSelector(text: string): readonly FieldRequirement[] {
   return splitTerms(text)
@@ -23,12 +24,12 @@ export function parseFieldSelector(text: string): readonly FieldRequirement[] {
     .filter(({ field, value }) => field !== '' || value !== '');
 }
 
-/** @param fieldOf the value of a field; `''` for one that the object lacks */
+/** @param fieldOf returns a field's value, `''` if the object lacks it */
 export function fieldsMatch(requirements: readonly FieldRequirement[], fieldOf: (field: string) => string): boolean {
   return requirements.every(({ field, operator, value }) => (fieldOf(field) === value) === (operator === '='));
 }
 
-/** The value that a selector asks a field to have, if it asks for exactly one. */
+/** The value that the selector requires a field to equal, if any. */
 export function exactFieldValue(requirements: readonly FieldRequirement[], field: string): string | undefined {
   return requirements.find((requirement) => requirement.field === field && requirement.operator === '=')?.value;
 }

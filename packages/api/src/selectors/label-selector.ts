@@ -1,4 +1,5 @@
-// Label selectors: compiled requirements, and the LabelSelector objects that specs hold.
+// Label selectors: compiled requirements, and the LabelSelector objects in specs.
+// Upstream: k8s.io/apimachinery/pkg/labels/selector.go.
 
 import { ownValue } from '@wherry/formats';
 import type { LabelSelector } from '../generated/types.ts';
@@ -15,10 +16,10 @@ export interface LabelRequirement {
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** All requirements must hold; none selects everything. */
+/** A compiled selector, upstream's `labels.Selector`. All requirements must hold; an empty list selects everything. */
 export interface LabelFilter {
   readonly requirements: readonly LabelRequirement[];
-  /** True for the selector that can match no object at all (a missing LabelSelector). */
+  /** True for the selector that matches no object, which a missing LabelSelector compiles to. */
   readonly nothing: boolean;
 }
 
@@ -60,24 +61,24 @@ function compareIntegers(value: string | undefined, limit: string | undefined, o
   return operator === 'gt' ? BigInt(value) > BigInt(limit) : BigInt(value) < BigInt(limit);
 }
 
-/** Compiled selectors of spec objects, which are shared and never mutated. */
+/** Cached by identity, which is safe because cached API objects are never mutated. */
 const compiled = new WeakMap<LabelSelector, LabelFilter>();
 
 /**
- * The filter of a LabelSelector: a missing one selects nothing, an empty one everything.
- * @throws SelectorError for an unknown operator; validated objects hold none
+ * Compiles a LabelSelector. A missing one selects nothing, an empty one everything.
+ * @throws SelectorError for an unknown operator, which validated objects never have
  */
 export function compileLabelSelector(selector: LabelSelector | undefined): LabelFilter {
   if (selector === undefined) return nothing;
-  const known = compiled.get(selector);
-  if (known !== undefined) return known;
+  const cached = compiled.get(selector);
+  if (cached !== undefined) return cached;
   const requirements: LabelRequirement[] = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => {
     return { key, operator: '=', values: [value] };
   });
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
-    const own = ownValue(specOperators, operator);
-    if (own === undefined) throw new SelectorError(`"${operator}" is not a valid label selector operator`);
-    requirements.push({ key, operator: own, values: values ?? [] });
+    const labelOperator = ownValue(specOperators, operator);
+    if (labelOperator === undefined) throw new SelectorError(`"${operator}" is not a valid label selector operator`);
+    requirements.push({ key, operator: labelOperator, values: values ?? [] });
   }
   const filter = { requirements: requirements.toSorted(byKey), nothing: false };
   compiled.set(selector, filter);
@@ -96,13 +97,13 @@ export function labelSelectorMatches(selector: LabelSelector | undefined, labels
   return labelsMatch(compileLabelSelector(selector), labels);
 }
 
-/** The filter that asks for exactly these labels, as a Service's selector does. */
+/** The filter that requires all of these labels, like a Service's selector. */
 export function labelFilterOf(labels: Labels): LabelFilter {
   const requirements = Object.entries(labels).map(([key, value]) => ({ key, operator: '=' as const, values: [value] }));
   return { requirements: requirements.toSorted(byKey), nothing: false };
 }
 
-/** The text that `parseLabelSelector` reads back: `a=b,c in (d,e),!f`. */
+/** The string form, which `parseLabelSelector` accepts: `a=b,c in (d,e),!f`. */
 export function formatLabelFilter(filter: LabelFilter): string {
   return filter.requirements.map(formatRequirement).join(',');
 }
@@ -120,7 +121,9 @@ function formatRequirement({ key, operator, values }: LabelRequirement): string 
       return `${key}>${values[0] ?? ''}`;
     case 'lt':
       return `${key}<${values[0] ?? ''}`;
-    default:
+    case '=':
+    case '==':
+    case '!=':
       return `${key}${operator}${values[0] ?? ''}`;
   }
 }
@@ -155,12 +158,14 @@ function countProblem(operator: LabelOperator, count: number): string | undefine
     case 'gt':
     case 'lt':
       return count === 1 ? undefined : "for 'Gt', 'Lt' operators, exactly one value is required";
-    default:
+    case '=':
+    case '==':
+    case '!=':
       return count === 1 ? undefined : 'exact-match compatibility requires one single value';
   }
 }
 
-/** Problems of a LabelSelector in a spec, as upstream's validation reports them. */
+/** Validates a LabelSelector in a spec, with upstream's field errors. */
 export function labelSelectorErrors(selector: LabelSelector, path: string): FieldError[] {
   const errors: FieldError[] = [];
   for (const [key, value] of Object.entries(selector.matchLabels ?? {})) {
@@ -185,9 +190,9 @@ export function labelSelectorErrors(selector: LabelSelector, path: string): Fiel
       errors.push(invalidValue(`${at}.operator`, operator, 'not a valid selector operator'));
     }
     errors.push(...qualifiedNameProblems(key).map((problem) => invalidValue(`${at}.key`, key, problem)));
-    for (const [place, value] of (values ?? []).entries()) {
+    for (const [position, value] of (values ?? []).entries()) {
       const problems = labelValueProblems(value);
-      errors.push(...problems.map((problem) => invalidValue(`${at}.values[${place}]`, value, problem)));
+      errors.push(...problems.map((problem) => invalidValue(`${at}.values[${position}]`, value, problem)));
     }
   });
   return errors;

@@ -1,4 +1,5 @@
-// The text form of label selectors: `app=web,tier in (a, b),!canary,version>3`. Grammar and messages are upstream's.
+// Parses the string form of label selectors: `app=web,tier in (a, b),!canary,version>3`.
+// Upstream: k8s.io/apimachinery/pkg/labels/selector.go, Parse.
 import { ownValue } from '@wherry/formats';
 import { qualifiedNameProblems } from '../names/names.ts';
 import { invalidValue } from '../status/field-error.ts';
@@ -28,7 +29,7 @@ const operators: Readonly<Record<string, LabelOperator>> = {
   notin: 'notin',
 };
 
-/** @throws SelectorError with upstream's text */
+/** @throws SelectorError with upstream's message */
 export function parseLabelSelector(text: string): LabelFilter {
   const cursor = new Cursor(scan(text));
   const requirements: LabelRequirement[] = [];
@@ -90,7 +91,7 @@ function parseValues(cursor: Cursor): string[] {
   for (;;) {
     const token = cursor.take();
     if (token.kind === ')') {
-      // Nothing before a closing parenthesis is an empty value, also in `()`.
+      // A missing value before the closing parenthesis is the empty string, also in `()`.
       if (expectValue) values.add('');
       return [...values].sort();
     }
@@ -129,7 +130,7 @@ class Cursor {
   }
 }
 
-/** `in` and `notin` are identifiers too: they are operators only where one is expected. */
+/** `in` and `notin` are scanned as identifiers; the parser treats them as operators only where it expects one. */
 function scan(text: string): Token[] {
   const tokens: Token[] = [];
   let at = 0;

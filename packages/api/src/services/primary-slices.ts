@@ -1,8 +1,8 @@
 import type { EndpointSlice, Service } from '../generated/types.ts';
 
 /**
- * The slices to reach a Service's endpoints by: those of its first IP family, which whoever calls it has too, so that each
- * endpoint is there once. Of a Service without endpoints there, all of them.
+ * The slices of a Service's primary IP family, so that each dual-stack endpoint appears once. If that family has no
+ * endpoints, all slices.
  */
 export function primarySlices(
   service: Service | undefined,

@@ -1,4 +1,5 @@
-// One problem with one field, with the texts of Kubernetes' `field` package.
+// Validation errors of single fields.
+// Upstream: k8s.io/apimachinery/pkg/util/validation/field/errors.go.
 
 export type FieldErrorType =
   | 'FieldValueNotFound'
@@ -16,7 +17,7 @@ export interface FieldError {
   readonly type: FieldErrorType;
   /** Path as clients see it: `spec.containers[0].name`, `metadata.labels`. */
   readonly field: string;
-  /** Text after the path, as `Required value` or `Invalid value: "x": must be …`. */
+  /** The message after the path, such as `Required value` or `Invalid value: "x": must be …`. */
   readonly message: string;
 }
 
@@ -46,7 +47,7 @@ export function typeInvalid(path: string, value: unknown, detail: string): Field
   return withValue('FieldValueTypeInvalid', path, value, detail);
 }
 
-/** @param allowed named in the text in the order given; upstream sorts them */
+/** @param allowed listed in the message in the given order; upstream sorts them */
 export function notSupported(path: string, value: unknown, allowed: readonly string[]): FieldError {
   const detail = allowed.length === 0 ? '' : `supported values: ${allowed.map(quote).join(', ')}`;
   return withValue('FieldValueNotSupported', path, value, detail);
@@ -60,8 +61,8 @@ export function forbiddenField(path: string, detail: string): FieldError {
   return withoutValue('FieldValueForbidden', path, detail);
 }
 
-/** A check that could not be made. */
-export function internalProblem(path: string, detail: string): FieldError {
+/** A validation that could not be run. */
+export function internalFieldError(path: string, detail: string): FieldError {
   return withoutValue('InternalError', path, detail);
 }
 
@@ -77,16 +78,12 @@ export function tooMany(path: string, count: number, countMax: number): FieldErr
   return withValue('FieldValueTooMany', path, count, `must have at most ${countMax} items`);
 }
 
-export function internalFieldError(path: string, detail: string): FieldError {
-  return withoutValue('InternalError', path, detail);
-}
-
 /** `spec.replicas: Invalid value: -1: must be greater than or equal to 0`. */
 export function fieldErrorText(error: FieldError): string {
   return `${error.field}: ${error.message}`;
 }
 
-/** Texts of all errors, without repetitions; several are put in brackets. Empty for none. */
+/** Joins the distinct messages, in brackets if there are several. Empty if there are no errors. */
 export function aggregateText(errors: readonly FieldError[]): string {
   const texts = [...new Set(errors.map(fieldErrorText))];
   return texts.length > 1 ? `[${texts.join(', ')}]` : (texts[0] ?? '');
@@ -97,18 +94,18 @@ function withoutValue(type: FieldErrorType, field: string, detail: string): Fiel
 }
 
 function withValue(type: FieldErrorType, field: string, value: unknown, detail: string): FieldError {
-  const text = `${titles[type]}: ${describe(value)}`;
+  const text = `${titles[type]}: ${formatValue(value)}`;
   return { type, field, message: detail === '' ? text : `${text}: ${detail}` };
 }
 
-function describe(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === undefined || value === null) return 'null';
   if (typeof value === 'string') return quote(value);
-  return typeof value === 'object' ? JSON.stringify(value).replace(/[<>&]/g, escaped) : String(value);
+  return typeof value === 'object' ? JSON.stringify(value).replace(/[<>&]/g, escapeForHtml) : String(value);
 }
 
-/** Go writes JSON so that it could stand in a page. */
-function escaped(character: string): string {
+/** Go's JSON encoder escapes these characters for HTML. */
+function escapeForHtml(character: string): string {
   return `\\u00${character.charCodeAt(0).toString(16)}`;
 }
 

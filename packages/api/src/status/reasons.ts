@@ -1,6 +1,4 @@
-// The one table of reasons and HTTP codes.
-
-/** Code that the API server answers for each reason of a `Status`. */
+/** The HTTP status code for each reason of a `Status`. */
 export const codeOfReason = {
   Unauthorized: 401,
   Forbidden: 403,

@@ -1,4 +1,5 @@
-// The one error that crosses HTTP, and a constructor for every reason, with upstream's texts.
+// The API's error type, and a constructor for each reason, with upstream's messages.
+// Upstream: k8s.io/apimachinery/pkg/api/errors/errors.go.
 import type { Status, StatusCause, StatusDetails } from '../generated/types.ts';
 import { aggregateText, type FieldError, quote } from './field-error.ts';
 import { codeOfReason, isStatusReason, type StatusReason } from './reasons.ts';
@@ -12,12 +13,12 @@ export class StatusError extends Error {
     this.status = status;
   }
 
-  /** A known reason, or whatever text the server sent; `''` if it sent none. */
+  /** The reason that the server sent, which may be unknown to us; `''` if it sent none. */
   get reason(): StatusReason | (string & {}) {
     return this.status.reason ?? '';
   }
 
-  /** HTTP status code; 500 if the status names none. */
+  /** The HTTP status code; 500 if the status has none. */
   get code(): number {
     return this.status.code ?? 500;
   }
@@ -39,8 +40,8 @@ interface Options {
 }
 
 /** `pods`, `deployments.apps`. */
-export function qualified(of: GroupResource): string {
-  return of.group === '' ? of.resource : `${of.resource}.${of.group}`;
+export function qualified({ group, resource }: GroupResource): string {
+  return group === '' ? resource : `${resource}.${group}`;
 }
 
 export function notFound(resource: GroupResource, name: string, options?: Options): StatusError {
@@ -59,7 +60,7 @@ export function generateNameConflict(resource: GroupResource, name: string, retr
   return failure('AlreadyExists', text, { ...resourceDetails(resource, name), retryAfterSeconds });
 }
 
-/** @default detail the text of a lost optimistic lock */
+/** @param detail defaults to the message for an optimistic concurrency conflict */
 export function conflict(
   resource: GroupResource,
   name: string,
@@ -184,11 +185,11 @@ export const isAlreadyExists = (error: unknown): boolean => statusErrorOf(error)
 export const isConflict = (error: unknown): boolean => hasReason(error, 'Conflict');
 export const isInvalid = (error: unknown): boolean => hasReason(error, 'Invalid');
 export const isForbidden = (error: unknown): boolean => hasReason(error, 'Forbidden');
-/** A create was refused because its namespace is being deleted. */
+/** Whether a create was rejected because its namespace is being deleted. */
 export const isNamespaceTerminating = (error: unknown): boolean =>
   statusErrorOf(error)?.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating') ?? false;
 export const isUnauthorized = (error: unknown): boolean => hasReason(error, 'Unauthorized');
-/** Both reasons that mean "that revision is no longer kept; list again". */
+/** Gone or Expired: the resourceVersion was compacted, so the client must list again. */
 export const isExpired = (error: unknown): boolean => statusErrorOf(error)?.code === 410;
 export const isTooManyRequests = (error: unknown): boolean => statusErrorOf(error)?.code === 429;
 

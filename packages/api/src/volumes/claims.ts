@@ -1,17 +1,18 @@
-// What claims, volumes and pods say about each other.
+// Annotations and references that link claims, volumes and pods.
+// Upstream: k8s.io/component-helpers/storage/volume/pv_helpers.go.
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Volume } from '../generated/types.ts';
 
-/** The claim's binding is complete: both sides name each other. */
+/** Set on a claim once it and its volume reference each other. */
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
-/** A controller chose this partner, not the user; it may be taken back. */
+/** The binding was made by a controller, not by the user, so the controller may undo it. */
 export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
-/** Which provisioner made the volume, and so deletes it. */
+/** The provisioner that created the volume and is responsible for deleting it. */
 export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
 /** The node on which the claim's first consumer will run. */
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 export const STORAGE_PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 const betaStorageClass = 'volume.beta.kubernetes.io/storage-class';
-/** A class with this provisioner has only volumes that people make. */
+/** A class with this provisioner has only statically provisioned volumes. */
 export const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 
 /** The claim's class; '' for none. */
@@ -19,7 +20,7 @@ export function claimClass({ metadata, spec }: PersistentVolumeClaim): string {
   return metadata?.annotations?.[betaStorageClass] ?? spec?.storageClassName ?? '';
 }
 
-/** Whether the claim says anything of a class, be it that it wants none. */
+/** Whether the claim specifies a class, including the empty one. */
 export function hasClaimClass({ metadata, spec }: PersistentVolumeClaim): boolean {
   return metadata?.annotations?.[betaStorageClass] !== undefined || spec?.storageClassName !== undefined;
 }
@@ -28,7 +29,7 @@ export function volumeClass({ metadata, spec }: PersistentVolume): string {
   return metadata?.annotations?.[betaStorageClass] ?? spec?.storageClassName ?? '';
 }
 
-/** The volume is this claim's, or kept for one of its name. */
+/** Whether the volume is bound to this claim, or pre-bound to its name. */
 export function isVolumeOfClaim({ spec }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
   const reference = spec?.claimRef;
   return (
@@ -43,18 +44,18 @@ export function isClaimBound({ metadata, spec }: PersistentVolumeClaim): boolean
   return !!spec?.volumeName && metadata?.annotations?.[BIND_COMPLETED] !== undefined;
 }
 
-/** The claim waits for a pod to be placed before it gets a volume. */
+/** Whether binding is delayed until a pod that uses the claim is scheduled. */
 export function bindsLate(storageClass: StorageClass | undefined): boolean {
   return storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
 }
 
-/** The claim behind a pod's volume: its own for ephemeral ones; undefined when it needs none. */
+/** The name of a pod volume's claim, generated for an ephemeral volume; undefined for other volume types. */
 export function claimNameOf(pod: Pod, volume: Volume): string | undefined {
   if (volume.persistentVolumeClaim !== undefined) return volume.persistentVolumeClaim.claimName;
   return volume.ephemeral === undefined ? undefined : `${pod.metadata?.name ?? ''}-${volume.name}`;
 }
 
-/** Upstream's words for an ephemeral volume's claim that belongs to somebody else; undefined if it is the pod's. */
+/** Upstream's message for an ephemeral volume's claim that the pod does not own; undefined if it does. */
 export function foreignClaimProblem(pod: Pod, claim: PersistentVolumeClaim): string | undefined {
   const isOwn = claim.metadata?.ownerReferences?.some(
     ({ uid, controller }) => controller === true && uid === pod.metadata?.uid,

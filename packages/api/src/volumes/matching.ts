@@ -1,4 +1,5 @@
-// Which volume suits a claim, for the binder and the scheduler alike.
+// Matches volumes to claims, for both the PersistentVolume controller and the scheduler.
+// Upstream: k8s.io/component-helpers/storage/volume/pv_helpers.go, FindMatchingVolume.
 import type { Node, PersistentVolume, PersistentVolumeClaim } from '../generated/types.ts';
 import { nodeSelectorMatches } from '../nodes/node-selector.ts';
 import { compareQuantities } from '../quantity/quantity.ts';
@@ -6,22 +7,22 @@ import { compileLabelSelector, labelsMatch } from '../selectors/label-selector.t
 import { claimClass, isVolumeOfClaim, volumeClass } from './claims.ts';
 
 export interface VolumeSearch {
-  /** Only volumes that can be used there; undefined while the claim has no consumer. */
+  /** Consider only volumes that this node can access; undefined while the claim has no consumer. */
   readonly node?: Node;
-  /** Names of volumes that other claims will get. */
+  /** Names of volumes that are already chosen for other claims. */
   readonly taken?: ReadonlySet<string>;
-  /** Without a node only volumes that are kept for the claim come into question. */
+  /** WaitForFirstConsumer: without a node, only volumes pre-bound to the claim match. */
   readonly late: boolean;
 }
 
-/** A node can reach the volume. */
+/** Whether the node satisfies the volume's node affinity. */
 export function volumeSuitsNode({ spec }: PersistentVolume, node: Node): boolean {
   const required = spec?.nodeAffinity?.required;
   return required === undefined || nodeSelectorMatches(required, node);
 }
 
 const sizeOf = ({ spec }: PersistentVolume): string => spec?.capacity?.['storage'] ?? '0';
-const wantedSize = ({ spec }: PersistentVolumeClaim): string => spec?.resources?.requests?.['storage'] ?? '0';
+const requestedSize = ({ spec }: PersistentVolumeClaim): string => spec?.resources?.requests?.['storage'] ?? '0';
 const modeOf = (spec: { readonly volumeMode?: string } | undefined): string => spec?.volumeMode ?? 'Filesystem';
 
 export function hasAccessModes({ spec }: PersistentVolume, claim: PersistentVolumeClaim): boolean {
@@ -33,11 +34,11 @@ export function sameVolumeMode({ spec }: PersistentVolume, claim: PersistentVolu
   return modeOf(spec) === modeOf(claim.spec);
 }
 
-/** Upstream's words for why a volume that the claim asks for by name is not good for it; undefined if it is. */
+/** Upstream's message for why the volume that a claim names cannot satisfy it; undefined if it can. */
 export function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
   if (volume.metadata?.deletionTimestamp !== undefined)
     return `the volume is marked for deletion "${volume.metadata.name ?? ''}"`;
-  if (compareQuantities(sizeOf(volume), wantedSize(claim)) < 0) return 'requested PV is too small';
+  if (compareQuantities(sizeOf(volume), requestedSize(claim)) < 0) return 'requested PV is too small';
   if (volumeClass(volume) !== claimClass(claim)) return 'storageClassName does not match';
   if (attributesClass(volume.spec) !== attributesClass(claim.spec)) return 'volumeAttributesClassName does not match';
   if (!sameVolumeMode(volume, claim)) return 'incompatible volumeMode';
@@ -48,8 +49,7 @@ const attributesClass = (spec: { readonly volumeAttributesClassName?: string } |
   spec?.volumeAttributesClassName ?? '';
 
 /**
- * The volume that is kept for the claim, or else the one that gives away the least: the fewest access modes beyond
- * those asked for, then the smallest.
+ * The volume that is pre-bound to the claim, or else the best fit: the fewest access modes, then the smallest capacity.
  */
 export function findVolume(
   claim: PersistentVolumeClaim,
@@ -60,30 +60,30 @@ export function findVolume(
   let best: PersistentVolume | undefined;
   for (const volume of volumes) {
     if (taken?.has(volume.metadata?.name ?? '') === true) continue;
-    const isKept = isVolumeOfClaim(volume, claim);
-    if (volume.spec?.claimRef !== undefined && !isKept) continue;
-    if (!couldHold(volume, claim)) continue;
-    const suitsNode = node === undefined || volumeSuitsNode(volume, node);
-    if (isKept) return suitsNode ? volume : undefined;
-    if ((node === undefined && late) || !suitsNode) continue;
+    const isPreBound = isVolumeOfClaim(volume, claim);
+    if (volume.spec?.claimRef !== undefined && !isPreBound) continue;
+    if (!canSatisfy(volume, claim)) continue;
+    const matchesNode = node === undefined || volumeSuitsNode(volume, node);
+    if (isPreBound) return matchesNode ? volume : undefined;
+    if ((node === undefined && late) || !matchesNode) continue;
     if (volume.status?.phase !== 'Available' || volumeClass(volume) !== claimClass(claim)) continue;
     if (filter !== undefined && !labelsMatch(filter, volume.metadata?.labels)) continue;
-    if (best === undefined || wastesLess(volume, best)) best = volume;
+    if (best === undefined || isBetterFit(volume, best)) best = volume;
   }
   return best;
 }
 
-function couldHold(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
+function canSatisfy(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   return (
     volume.metadata?.deletionTimestamp === undefined &&
-    compareQuantities(sizeOf(volume), wantedSize(claim)) >= 0 &&
+    compareQuantities(sizeOf(volume), requestedSize(claim)) >= 0 &&
     sameVolumeMode(volume, claim) &&
     hasAccessModes(volume, claim) &&
     attributesClass(volume.spec) === attributesClass(claim.spec)
   );
 }
 
-function wastesLess(volume: PersistentVolume, best: PersistentVolume): boolean {
+function isBetterFit(volume: PersistentVolume, best: PersistentVolume): boolean {
   const modes = (volume.spec?.accessModes ?? []).length - (best.spec?.accessModes ?? []).length;
   return modes === 0 ? compareQuantities(sizeOf(volume), sizeOf(best)) < 0 : modes < 0;
 }

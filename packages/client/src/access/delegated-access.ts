@@ -1,5 +1,6 @@
-// Who somebody is and what he may do, asked of the API server by daemons that are servers themselves. Answers are kept for
-// a while, so that a scraper that comes every few seconds costs the API server nothing.
+// Delegated authentication and authorization, for daemons that serve HTTP themselves: TokenReview and
+// SubjectAccessReview, with cached results so that a frequent scraper does not load the API server.
+// Upstream: k8s.io/apiserver/pkg/authorization/authorizerfactory/delegating.go.
 import { createHash } from 'node:crypto';
 import { resources, type SubjectAccessReview, type TokenReview } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
@@ -12,76 +13,82 @@ export interface Caller {
   readonly extra?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** What is wanted, as a SubjectAccessReview says it. */
-export type Wanted = Pick<NonNullable<SubjectAccessReview['spec']>, 'resourceAttributes' | 'nonResourceAttributes'>;
+/** The action to authorize, in the form of a SubjectAccessReview. */
+export type AccessAttributes = Pick<
+  NonNullable<SubjectAccessReview['spec']>,
+  'resourceAttributes' | 'nonResourceAttributes'
+>;
 
 export type Permission = { readonly allowed: true } | { readonly allowed: false; readonly reason: string };
 
 export interface Access {
-  /** Whose bearer token this is; undefined when it is nobody's. */
+  /** The user of a bearer token; undefined when the token is not valid. */
   authenticate(token: string): Promise<Caller | undefined>;
-  permit(caller: Caller, wanted: Wanted): Promise<Permission>;
+  permit(caller: Caller, attributes: AccessAttributes): Promise<Permission>;
 }
 
-/** By a certificate that the listener has verified, or by a token. */
+/** A client certificate that the listener has verified, or a bearer token. */
 export interface Credentials {
   readonly certificate?: { readonly commonName: string; readonly organizations: readonly string[] };
   readonly token?: string;
 }
 
-export type Refused = { readonly code: 401 | 403; readonly message: string };
+export type Denial = { readonly code: 401 | 403; readonly message: string };
 
-/** How long answers count. */
-export interface AnswerAges {
+/** How long review results are cached. */
+export interface CacheTtls {
   readonly tokenMs: number;
   readonly allowedMs: number;
   readonly deniedMs: number;
 }
 
-/** Upstream's, of components that serve pages of their own. What was refused may be granted any moment. */
-const usualAges: AnswerAges = { tokenMs: 10_000, allowedMs: 10_000, deniedMs: 0 };
+/**
+ * Upstream's defaults for components with their own endpoints. Denials are not cached: access may be granted at any
+ * time.
+ */
+const defaultTtls: CacheTtls = { tokenMs: 10_000, allowedMs: 10_000, deniedMs: 0 };
 
-/** Who may do everything is not asked about: his requests must pass while the API server is away. */
+/** Members are allowed without a review, so their requests succeed while the API server is down. */
 const superusers = 'system:masters';
-/** Upstream's number. The oldest answers go first. */
-const answersMax = 8_192;
+/** Upstream's cache size. The oldest entry is evicted first. */
+const cacheEntriesMax = 8_192;
 
-class Answers<T> {
+class TtlCache<T> {
   readonly #clock: Clock;
-  readonly #kept = new Map<string, { readonly untilMs: number; readonly answer: T }>();
+  readonly #entries = new Map<string, { readonly expiresMs: number; readonly result: T }>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  async get(key: string, ask: () => Promise<T>, keepMs: (answer: T) => number): Promise<T> {
+  async get(key: string, load: () => Promise<T>, ttlMs: (result: T) => number): Promise<T> {
     const nowMs = this.#clock.monotonicMs();
-    const known = this.#kept.get(key);
-    if (known !== undefined && known.untilMs > nowMs) return known.answer;
-    const answer = await ask();
-    this.#kept.delete(key);
-    this.#kept.set(key, { untilMs: nowMs + keepMs(answer), answer });
-    const oldest = this.#kept.keys().next().value;
-    if (this.#kept.size > answersMax && oldest !== undefined) this.#kept.delete(oldest);
-    return answer;
+    const cached = this.#entries.get(key);
+    if (cached !== undefined && cached.expiresMs > nowMs) return cached.result;
+    const result = await load();
+    this.#entries.delete(key);
+    this.#entries.set(key, { expiresMs: nowMs + ttlMs(result), result });
+    const oldest = this.#entries.keys().next().value;
+    if (this.#entries.size > cacheEntriesMax && oldest !== undefined) this.#entries.delete(oldest);
+    return result;
   }
 }
 
 export class DelegatedAccess implements Access {
   readonly #client: ApiClient;
-  readonly #ages: AnswerAges;
-  readonly #callers: Answers<Caller | undefined>;
-  readonly #permissions: Answers<Permission>;
+  readonly #ttls: CacheTtls;
+  readonly #callers: TtlCache<Caller | undefined>;
+  readonly #permissions: TtlCache<Permission>;
 
-  constructor(client: ApiClient, clock: Clock, ages = usualAges) {
+  constructor(client: ApiClient, clock: Clock, ttls = defaultTtls) {
     this.#client = client;
-    this.#ages = ages;
-    this.#callers = new Answers(clock);
-    this.#permissions = new Answers(clock);
+    this.#ttls = ttls;
+    this.#callers = new TtlCache(clock);
+    this.#permissions = new TtlCache(clock);
   }
 
-  /** Whether somebody may have a page of this daemon. @returns undefined when the request may be answered */
-  async refuse({ certificate, token }: Credentials, verb: string, path: string): Promise<Refused | undefined> {
+  /** Authenticates and authorizes a request for a non-resource path. @returns undefined when it is allowed */
+  async refuse({ certificate, token }: Credentials, verb: string, path: string): Promise<Denial | undefined> {
     const byCertificate = certificate && {
       name: certificate.commonName,
       groups: [...certificate.organizations, 'system:authenticated'],
@@ -94,28 +101,34 @@ export class DelegatedAccess implements Access {
   }
 
   authenticate(token: string): Promise<Caller | undefined> {
-    const { tokenMs, deniedMs } = this.#ages;
-    const ask = async () => {
+    const { tokenMs, deniedMs } = this.#ttls;
+    const load = async () => {
       const review: TokenReview = { spec: { token } };
       const { status } = await this.#client.create(resources.tokenreviews, review);
       const { username: name, uid, groups = [], extra } = status?.user ?? {};
       if (status?.authenticated !== true || name === undefined) return undefined;
       return { name, groups, ...(uid !== undefined && { uid }), ...(extra !== undefined && { extra }) };
     };
-    // Tokens themselves are not kept in memory for longer than needed.
+    // The cache is keyed by a hash, so that it does not hold tokens in memory.
     const key = createHash('sha256').update(token).digest('base64');
-    return this.#callers.get(key, ask, (caller) => (caller === undefined ? deniedMs : tokenMs));
+    return this.#callers.get(key, load, (caller) => (caller === undefined ? deniedMs : tokenMs));
   }
 
-  async permit(caller: Caller, wanted: Wanted): Promise<Permission> {
+  async permit(caller: Caller, attributes: AccessAttributes): Promise<Permission> {
     if (caller.groups.includes(superusers)) return { allowed: true };
-    const { allowedMs, deniedMs } = this.#ages;
+    const { allowedMs, deniedMs } = this.#ttls;
     const { name: user, groups, uid, extra } = caller;
-    const spec = { user, groups, ...(uid !== undefined && { uid }), ...(extra !== undefined && { extra }), ...wanted };
-    const ask = async (): Promise<Permission> => {
+    const spec = {
+      user,
+      groups,
+      ...(uid !== undefined && { uid }),
+      ...(extra !== undefined && { extra }),
+      ...attributes,
+    };
+    const load = async (): Promise<Permission> => {
       const { status } = await this.#client.create(resources.subjectaccessreviews, { spec });
       return status?.allowed === true ? { allowed: true } : { allowed: false, reason: status?.reason ?? '' };
     };
-    return this.#permissions.get(JSON.stringify(spec), ask, ({ allowed }) => (allowed ? allowedMs : deniedMs));
+    return this.#permissions.get(JSON.stringify(spec), load, ({ allowed }) => (allowed ? allowedMs : deniedMs));
   }
 }

@@ -25,8 +25,9 @@ const PATCH_CONTENT_TYPES: Readonly<Record<PatchType, string>> = {
 };
 
 /**
- * Typed access to the API. Every method throws a StatusError when the server refuses, and the transport's own error
- * when no answer came. Nothing is retried here: whether a lost write may be sent again is the caller's knowledge.
+ * Typed access to the API. Every method throws a StatusError when the server rejects the request, and the transport's
+ * error when no response arrives. Nothing is retried: only the caller knows whether a write with an unknown outcome may
+ * be repeated.
  */
 export class ApiClient {
   readonly #transport: Transport;
@@ -53,7 +54,7 @@ export class ApiClient {
     return this.#json('GET', collectionPath(resource, options.namespace) + query, options);
   }
 
-  /** @returns what the server stored; for a subresource (binding, eviction, token) whatever it answers */
+  /** @returns the stored object; for a subresource (binding, eviction, token), that subresource's response */
   create<T extends ApiObject>(resource: Resource<T>, object: T, options: CreateOptions = {}): Promise<Stored<T>> {
     const namespace = options.namespace ?? object.metadata?.namespace;
     if (resource.namespaced && namespace === undefined) {
@@ -64,13 +65,13 @@ export class ApiClient {
       options.subresource === undefined
         ? collectionPath(resource, namespace)
         : objectPath(resource, name, namespace, options.subresource);
-    return this.#json('POST', path + writeQuery(options), options, typed(resource, object, options.subresource));
+    return this.#json('POST', path + writeQuery(options), options, withTypeMeta(resource, object, options.subresource));
   }
 
   update<T extends ApiObject>(resource: Resource<T>, object: T, options: WriteOptions = {}): Promise<Stored<T>> {
     const { name = '', namespace } = object.metadata ?? {};
     const path = objectPath(resource, name, options.namespace ?? namespace, options.subresource);
-    return this.#json('PUT', path + writeQuery(options), options, typed(resource, object, options.subresource));
+    return this.#json('PUT', path + writeQuery(options), options, withTypeMeta(resource, object, options.subresource));
   }
 
   patch<T extends ApiObject>(
@@ -90,22 +91,22 @@ export class ApiClient {
   }
 
   /**
-   * Server-side apply: the object becomes as stated, whether it exists or not, and what this manager stated before and
-   * states no more goes. `config` need not be whole.
+   * Server-side apply: creates or updates the object to match `config`, which may be partial. Fields that this manager
+   * applied before and now omits are removed.
    * @throws StatusError with reason Conflict and a cause for each field that another manager owns
    */
   apply<T extends ApiObject>(resource: Resource<T>, config: ApiObject, options: ApplyOptions): Promise<Stored<T>> {
     const { name = '', namespace } = config.metadata ?? {};
     const scope = options.namespace ?? namespace;
-    const stated = typed(resource, config as T, options.subresource);
-    return this.patch(resource, name, stated, {
+    const body = withTypeMeta(resource, config as T, options.subresource);
+    return this.patch(resource, name, body, {
       ...options,
       ...(scope === undefined ? {} : { namespace: scope }),
       type: 'apply',
     });
   }
 
-  /** @returns the object when it ends gracefully, otherwise a Status */
+  /** @returns the object if it is deleted gracefully, otherwise a Status */
   delete<T extends ApiObject>(resource: Resource<T>, name: string, options: DeleteOptions = {}): Promise<T | Status> {
     return this.#json('DELETE', objectPath(resource, name, options.namespace), options, deleteBody(options));
   }
@@ -117,8 +118,8 @@ export class ApiClient {
   }
 
   /**
-   * Events until the server ends the stream, the signal aborts or the caller stops reading.
-   * @throws StatusError for a refused watch and for an ERROR event, for example reason Expired
+   * Yields events until the server ends the stream, the signal aborts or the caller stops reading.
+   * @throws StatusError for a rejected watch and for an ERROR event, for example with reason Expired
    */
   async *watch<T extends ApiObject>(
     resource: Resource<T>,
@@ -143,11 +144,11 @@ export class ApiClient {
     yield* watchEvents<Stored<T>>(response.body);
   }
 
-  /** Any request. @throws StatusError unless the status is 2xx (or 101) */
+  /** Sends a request to any path. @throws StatusError unless the status is 2xx */
   async raw(request: ApiRequest): Promise<ApiResponse> {
     const response = await this.#transport.request(request);
     if (response.status >= 200 && response.status < 300) return response;
-    throw await errorOf(response, request);
+    throw await readStatusError(response, request);
   }
 
   close(): Promise<void> {
@@ -182,8 +183,10 @@ function writeQuery(options: WriteOptions): string {
   return queryText({ dryRun: options.dryRun === true ? 'All' : undefined, fieldManager, fieldValidation });
 }
 
-/** Objects from lists carry no apiVersion and kind: the resource knows them. A subresource has a kind of its own. */
-function typed<T extends ApiObject>(resource: Resource<T>, object: T, subresource: string | undefined): T {
+/**
+ * Adds apiVersion and kind, which list items lack. Subresources other than status have their own kind and are skipped.
+ */
+function withTypeMeta<T extends ApiObject>(resource: Resource<T>, object: T, subresource: string | undefined): T {
   if (object.kind !== undefined || (subresource !== undefined && subresource !== 'status')) return object;
   const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
   return { apiVersion, kind: resource.kind, ...object };
@@ -201,7 +204,7 @@ function deleteBody(options: DeleteOptions): unknown {
   };
 }
 
-async function errorOf(response: ApiResponse, request: ApiRequest): Promise<StatusError> {
+async function readStatusError(response: ApiResponse, request: ApiRequest): Promise<StatusError> {
   const text = (await readBody(response)).toString('utf8');
   try {
     const status: unknown = parseJson(text);
@@ -209,7 +212,7 @@ async function errorOf(response: ApiResponse, request: ApiRequest): Promise<Stat
       return new StatusError(status as Status);
     }
   } catch {
-    // Not JSON: a proxy or another server answered; its words are kept below.
+    // Not JSON, so a proxy or another server responded. Its text goes into the message below.
   }
   return new StatusError({
     status: 'Failure',

@@ -17,7 +17,9 @@ export interface ListOptions extends ScopedOptions {
   readonly continue?: string;
   readonly resourceVersion?: string;
   readonly resourceVersionMatch?: 'Exact' | 'NotOlderThan';
-  /** Over the connection of the watches. A daemon that starts lists dozens of kinds at once. @default false */
+  /**
+   * Use the HTTP/2 connection that watches share. A starting daemon lists dozens of resources at once. @default false
+   */
   readonly multiplexed?: boolean;
 }
 export interface WatchOptions extends ScopedOptions {
@@ -31,7 +33,7 @@ export interface WriteOptions extends ScopedOptions {
   readonly subresource?: string;
   readonly dryRun?: boolean;
   readonly fieldManager?: string;
-  /** What becomes of unknown and duplicate fields. @default the server's: 'Warn' */
+  /** How the server treats unknown and duplicate fields. @default the server's, 'Warn' */
   readonly fieldValidation?: 'Strict' | 'Warn' | 'Ignore';
 }
 export interface CreateOptions extends WriteOptions {
@@ -45,9 +47,9 @@ export interface PatchOptions extends WriteOptions {
   readonly force?: boolean;
 }
 export interface ApplyOptions extends Omit<WriteOptions, 'fieldManager'> {
-  /** Who states the configuration, and owns what it states from then on. */
+  /** The manager that will own the applied fields. */
   readonly fieldManager: string;
-  /** Take fields from others instead of failing with a conflict. @default false */
+  /** Take ownership of other managers' fields instead of failing with a conflict. @default false */
   readonly force?: boolean;
 }
 export type PropagationPolicy = 'Foreground' | 'Background' | 'Orphan';

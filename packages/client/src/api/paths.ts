@@ -7,7 +7,7 @@ export function collectionPath(resource: Resource, namespace?: string): string {
   return `${root}${scope}/${resource.resource}`;
 }
 
-/** @throws when a namespaced resource is named without its namespace: the path would mean something else. */
+/** @throws TypeError for an empty name or a missing namespace, since the path would address something else */
 export function objectPath(resource: Resource, name: string, namespace?: string, subresource?: string): string {
   if (name === '') throw new TypeError(`Cannot address ${resource.resource}: the name is empty`);
   if (resource.namespaced && (namespace === undefined || namespace === '')) {

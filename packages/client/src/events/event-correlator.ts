@@ -1,11 +1,12 @@
+// Upstream: k8s.io/client-go/tools/record/events_cache.go, EventCorrelator.
 import type { Event } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 
-/** client-go's figures: series remembered, similar events before they are combined, and the time both hold. */
+/** client-go's defaults: the LRU cache size, and how many similar events within the window trigger aggregation. */
 const SERIES_MAX = 4096;
 const SIMILAR_MAX = 10;
 const SIMILAR_WINDOW_MS = 600_000;
-/** A source may send this many events about one object at once, then one in five minutes. */
+/** The spam filter's token bucket, per source and object: a burst of 25, then one event in five minutes. */
 const BURST = 25;
 const REFILL_MS = 300_000;
 
@@ -28,7 +29,7 @@ interface Bucket {
   atMs: number;
 }
 
-/** Decides whether an event is new, the repetition of an earlier one, or one too many. */
+/** Decides whether an event is created, counted on an earlier event, or dropped as spam. */
 export class EventCorrelator {
   readonly #clock: Clock;
   readonly #series = new Map<string, Series>();
@@ -41,7 +42,7 @@ export class EventCorrelator {
 
   correlate(event: Event): Correlated {
     const { involvedObject, source } = event;
-    const about = [
+    const sourceKey = [
       source?.component,
       source?.host,
       involvedObject?.kind,
@@ -50,58 +51,58 @@ export class EventCorrelator {
       involvedObject?.uid,
       involvedObject?.fieldPath,
     ].join('\0');
-    if (!this.#takeToken(about)) return { kind: 'drop' };
-    const similarKey = [about, event.type, event.reason].join('\0');
-    const combined = this.#combines(similarKey, event.message ?? '');
+    if (!this.#takeToken(sourceKey)) return { kind: 'drop' };
+    const similarKey = [sourceKey, event.type, event.reason].join('\0');
+    const combined = this.#shouldAggregate(similarKey, event.message ?? '');
     const message = combined ? `(combined from similar events): ${event.message ?? ''}` : event.message;
     const key = combined ? similarKey : [similarKey, event.message].join('\0');
-    const known = this.#series.get(key);
-    const bounded = { ...event, ...(message === undefined ? {} : { message }) };
-    if (known === undefined) {
-      remember(this.#series, key, { name: event.metadata?.name ?? '', firstTimestamp: event.firstTimestamp, count: 1 });
-      return { kind: 'create', event: bounded, key };
+    const series = this.#series.get(key);
+    const aggregated = { ...event, ...(message === undefined ? {} : { message }) };
+    if (series === undefined) {
+      setLru(this.#series, key, { name: event.metadata?.name ?? '', firstTimestamp: event.firstTimestamp, count: 1 });
+      return { kind: 'create', event: aggregated, key };
     }
-    known.count++;
+    series.count++;
     const bumped: Event = {
-      ...bounded,
-      metadata: { ...event.metadata, name: known.name },
-      count: known.count,
-      ...(known.firstTimestamp === undefined ? {} : { firstTimestamp: known.firstTimestamp }),
+      ...aggregated,
+      metadata: { ...event.metadata, name: series.name },
+      count: series.count,
+      ...(series.firstTimestamp === undefined ? {} : { firstTimestamp: series.firstTimestamp }),
     };
     return { kind: 'bump', event: bumped, key };
   }
 
-  /** The name under which the series' event was stored. */
+  /** Records the name under which the series' event was stored. */
   stored(key: string, name: string): void {
-    const known = this.#series.get(key);
-    if (known !== undefined && known.name !== name) this.#series.set(key, { ...known, name });
+    const series = this.#series.get(key);
+    if (series !== undefined && series.name !== name) this.#series.set(key, { ...series, name });
   }
 
-  #combines(key: string, message: string): boolean {
+  #shouldAggregate(key: string, message: string): boolean {
     const nowMs = this.#clock.monotonicMs();
     let similar = this.#similar.get(key);
     if (similar === undefined || nowMs - similar.lastMs > SIMILAR_WINDOW_MS)
       similar = { messages: new Set(), lastMs: nowMs };
     similar.lastMs = nowMs;
     if (similar.messages.size < SIMILAR_MAX) similar.messages.add(message);
-    remember(this.#similar, key, similar);
+    setLru(this.#similar, key, similar);
     return similar.messages.size >= SIMILAR_MAX;
   }
 
-  #takeToken(about: string): boolean {
+  #takeToken(sourceKey: string): boolean {
     const nowMs = this.#clock.monotonicMs();
-    const bucket = this.#buckets.get(about) ?? { tokens: BURST, atMs: nowMs };
+    const bucket = this.#buckets.get(sourceKey) ?? { tokens: BURST, atMs: nowMs };
     bucket.tokens = Math.min(BURST, bucket.tokens + (nowMs - bucket.atMs) / REFILL_MS);
     bucket.atMs = nowMs;
-    remember(this.#buckets, about, bucket);
+    setLru(this.#buckets, sourceKey, bucket);
     if (bucket.tokens < 1) return false;
     bucket.tokens -= 1;
     return true;
   }
 }
 
-/** Sets and moves to the end; the longest unused entry makes room. */
-function remember<V>(map: Map<string, V>, key: string, value: V): void {
+/** Sets an entry of an LRU cache, evicting the least recently used one when the cache is full. */
+function setLru<V>(map: Map<string, V>, key: string, value: V): void {
   map.delete(key);
   map.set(key, value);
   if (map.size > SERIES_MAX) for (const oldest of map.keys()) return void map.delete(oldest);

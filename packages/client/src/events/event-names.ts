@@ -1,19 +1,23 @@
 import { createHash } from 'node:crypto';
 
-/** Names in one millisecond. */
-const NAMES = 1_000_000;
+/** Distinct names per millisecond. */
+const NAMES_PER_MS = 1_000_000;
 
-/** Names as upstream gives them (nanoseconds in hex), that no other component gives to an event of the same object. */
+/**
+ * Generates event names in upstream's form, `<object>.<nanoseconds in hex>`. A counter stands in for the nanoseconds.
+ */
 export class EventNames {
   #counter: number;
 
-  /** @param source who tells: others begin to count elsewhere */
+  /**
+   * @param source the reporting component; it seeds the counter, so that names of different components do not collide
+   */
   constructor(source: string) {
-    this.#counter = createHash('sha256').update(source).digest().readUInt32BE() % NAMES;
+    this.#counter = createHash('sha256').update(source).digest().readUInt32BE() % NAMES_PER_MS;
   }
 
   next(object: string, nowMs: number): string {
-    this.#counter = (this.#counter + 1) % NAMES;
-    return `${object}.${(BigInt(Math.floor(nowMs)) * BigInt(NAMES) + BigInt(this.#counter)).toString(16)}`;
+    this.#counter = (this.#counter + 1) % NAMES_PER_MS;
+    return `${object}.${(BigInt(Math.floor(nowMs)) * BigInt(NAMES_PER_MS) + BigInt(this.#counter)).toString(16)}`;
   }
 }

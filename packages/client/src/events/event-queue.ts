@@ -1,10 +1,10 @@
 import { isNamespaceTerminating, isNotFound } from '@wherry/api';
 import type { Logger, Scope } from '@wherry/daemon';
 
-/** Events waiting to be sent; more are dropped and counted, for events are best effort. */
+/** Events are best effort: beyond this many unsent ones, new events are dropped and counted. */
 const PENDING_MAX = 1000;
 
-/** Sends events in the background, one after the other; work never waits for them. */
+/** Sends events one at a time in the background, so that callers never wait for them. */
 export class EventQueue {
   readonly #scope: Scope;
   readonly #logger: Logger;
@@ -30,7 +30,7 @@ export class EventQueue {
         try {
           await next();
         } catch (error) {
-          // An event that cannot be stored is lost, as upstream. That is expected of a namespace that ends or is gone.
+          // A failed event is not retried. Failure is expected when the namespace is terminating or deleted.
           const level = signal.aborted || isNamespaceTerminating(error) || isNotFound(error) ? 'debug' : 'warn';
           this.#logger[level]({ err: error, dropped: this.#dropped }, 'cannot write an event');
         }

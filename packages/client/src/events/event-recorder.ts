@@ -1,3 +1,4 @@
+// Upstream: k8s.io/client-go/tools/record/event.go.
 import { type Event, isNotFound, resources } from '@wherry/api';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
@@ -17,7 +18,7 @@ export interface EventRecorderOptions {
   readonly host?: string;
 }
 
-/** Writes core/v1 Events in the background: repeated ones raise a count, floods are held back as in client-go. */
+/** Writes core/v1 Events in the background. A repeated event increments `count`, and floods are rate-limited. */
 export class EventRecorder {
   readonly #options: EventRecorderOptions;
   readonly #correlator: EventCorrelator;
@@ -31,7 +32,7 @@ export class EventRecorder {
     this.#names = new EventNames(`${options.component} ${options.host ?? ''}`);
   }
 
-  /** @param host where it happened; for processes that speak for several hosts */
+  /** @param host overrides the source host, for processes that act for several nodes */
   event(
     regarding: Regarding,
     type: 'Normal' | 'Warning',
@@ -47,7 +48,7 @@ export class EventRecorder {
     const nowMs = this.#options.clock.now();
     const now = rfc3339(nowMs);
     const namespace = reference.namespace ?? 'default';
-    const fresh: Event = {
+    const event: Event = {
       apiVersion: 'v1',
       kind: 'Event',
       metadata: { name: this.#names.next(reference.name ?? '', nowMs), namespace },
@@ -62,10 +63,12 @@ export class EventRecorder {
       reportingComponent: source.component,
       reportingInstance: source.host ?? '',
     };
-    const decided = this.#correlator.correlate(fresh);
-    if (decided.kind === 'drop') return;
+    const correlated = this.#correlator.correlate(event);
+    if (correlated.kind === 'drop') return;
     this.#queue.add(() =>
-      decided.kind === 'create' ? this.#create(decided.event, decided.key) : this.#bump(decided.event, decided.key),
+      correlated.kind === 'create'
+        ? this.#create(correlated.event, correlated.key)
+        : this.#bump(correlated.event, correlated.key),
     );
   }
 
@@ -88,7 +91,7 @@ export class EventRecorder {
       );
     } catch (error) {
       if (!isNotFound(error)) throw error;
-      // It expired meanwhile: the next life of the series starts here.
+      // The stored event has expired, so the series continues in a new one.
       await this.#create(event, key);
     }
   }

@@ -1,6 +1,6 @@
 import type { ApiObject, ObjectReference } from '@wherry/api';
 
-/** What an event is about: an object with its kind, or a reference. */
+/** An event's involved object: the object itself with its kind, or a reference to it. */
 export type Regarding = ObjectReference | (ApiObject & { readonly kind: string });
 
 export function referenceTo(regarding: Regarding): ObjectReference {

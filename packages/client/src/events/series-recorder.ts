@@ -1,3 +1,4 @@
+// Upstream: k8s.io/client-go/tools/events/event_broadcaster.go.
 import { type Event, isNotFound, resources } from '@wherry/api';
 import { pause } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
@@ -6,19 +7,19 @@ import { EventQueue } from './event-queue.ts';
 import type { EventRecorderOptions } from './event-recorder.ts';
 import { type Regarding, referenceTo } from './reference.ts';
 
-/** client-go's figures: after so long without another a series is over, and a long one is written anew that often. */
+/** client-go's defaults: a series is finished after 6 idle minutes, and an active one is written every 30 minutes. */
 const FINISHED_MS = 6 * 60_000;
 const REFRESH_MS = 30 * 60_000;
-/** Beyond this many the oldest is taken for finished. */
+/** Beyond this many series, the oldest is finished early. */
 const SERIES_MAX = 4096;
 
-export interface News {
+export interface EventDetails {
   readonly type: 'Normal' | 'Warning';
   readonly reason: string;
-  /** What was attempted. */
+  /** The operation that was attempted. */
   readonly action: string;
   readonly message: string;
-  /** Who else is concerned. */
+  /** A second object that the event concerns. */
   readonly related?: Regarding;
 }
 
@@ -31,8 +32,8 @@ interface Series {
 }
 
 /**
- * Writes events of the newer kind (events.k8s.io), as upstream's scheduler does: that one goes on is told at once, how
- * often it has come when it is over. So a pod that waits for hours costs a few requests.
+ * Writes events with the series semantics of events.k8s.io, as upstream's scheduler does. The first repetition is
+ * written at once, the final count when the series finishes. A pod that is pending for hours costs only a few requests.
  */
 export class SeriesRecorder {
   readonly #options: EventRecorderOptions;
@@ -45,7 +46,7 @@ export class SeriesRecorder {
     this.#names = new EventNames(this.#instance);
     this.#queue = new EventQueue(options.scope, options.logger);
     options.scope.run('finish event series', async (signal) => {
-      while (await pause(options.clock, FINISHED_MS, signal)) this.#look();
+      while (await pause(options.clock, FINISHED_MS, signal)) this.#flush();
     });
   }
 
@@ -53,7 +54,7 @@ export class SeriesRecorder {
     return `${this.#options.component}-${this.#options.host ?? ''}`;
   }
 
-  event(regarding: Regarding, { type, reason, action, message, related }: News): void {
+  event(regarding: Regarding, { type, reason, action, message, related }: EventDetails): void {
     const involvedObject = referenceTo(regarding);
     const { uid, name = '', namespace = 'default', kind } = involvedObject;
     const key = JSON.stringify([kind, namespace, name, uid, type, reason, action, message]);
@@ -92,29 +93,29 @@ export class SeriesRecorder {
     }
   }
 
-  #look(): void {
+  #flush(): void {
     const nowMs = this.#options.clock.now();
     for (const [key, series] of this.#series) {
-      const isOver = nowMs - series.lastMs >= FINISHED_MS;
-      const isDue = isOver || nowMs - series.writtenMs >= REFRESH_MS;
+      const isFinished = nowMs - series.lastMs >= FINISHED_MS;
+      const isDue = isFinished || nowMs - series.writtenMs >= REFRESH_MS;
       if (isDue && series.count > series.writtenCount) this.#write(series);
-      if (isOver) this.#series.delete(key);
+      if (isFinished) this.#series.delete(key);
     }
   }
 
   #write(series: Series): void {
     series.writtenCount = series.count;
     series.writtenMs = this.#options.clock.now();
-    const told = { series: { count: series.count, lastObservedTime: rfc3339Micro(series.lastMs) } };
+    const patch = { series: { count: series.count, lastObservedTime: rfc3339Micro(series.lastMs) } };
     this.#queue.add(async () => {
       const { client, scope } = this.#options;
       const { name = '', namespace = '' } = series.event.metadata ?? {};
       try {
-        await client.patch(resources.events, name, told, { namespace, signal: scope.signal });
+        await client.patch(resources.events, name, patch, { namespace, signal: scope.signal });
       } catch (error) {
         if (!isNotFound(error)) throw error;
-        // It expired meanwhile.
-        await this.#create({ ...series.event, ...told });
+        // The stored event has expired.
+        await this.#create({ ...series.event, ...patch });
       }
     });
   }

@@ -1,6 +1,6 @@
 export type IndexFunction<T> = (object: T) => readonly string[];
 
-/** Objects by key, with secondary indexes kept beside them. */
+/** Objects by key, with secondary indexes. The counterpart of client-go's `cache.Indexer`. */
 export class Indexer<T> {
   readonly #objects = new Map<string, T>();
   readonly #functions: readonly (readonly [string, IndexFunction<T>])[];

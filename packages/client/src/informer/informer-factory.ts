@@ -10,7 +10,10 @@ export interface InformerOptions<T extends ApiObject> {
   readonly labelSelector?: string;
   readonly fieldSelector?: string;
   readonly indexers?: Readonly<Record<string, IndexFunction<Stored<T>>>>;
-  /** What to keep of each object. Keep the fields of `StoredMeta` that readers use; managedFields are always dropped. */
+  /**
+   * Trims each object before it is cached. Keep the `StoredMeta` fields that readers use. managedFields are always
+   * dropped.
+   */
   readonly project?: (object: Stored<T>) => T;
 }
 
@@ -23,7 +26,9 @@ export interface InformerFactoryOptions {
   readonly scope: Scope;
 }
 
-/** Makes informers that live as long as its scope. Two calls make two caches: share the informer, not the call. */
+/**
+ * Creates informers that run until the scope closes. Unlike client-go's shared factory, each call makes a new cache.
+ */
 export class InformerFactory {
   readonly #options: InformerFactoryOptions;
 
@@ -35,8 +40,8 @@ export class InformerFactory {
     const { client, clock, random, logger, scope } = this.#options;
     const { indexers = {}, project, ...selection } = options;
     const cache = new InformerCache<Stored<T>>(indexers, (object) => {
-      const kept = withoutManagedFields(object);
-      return project === undefined ? kept : (project(kept) as Stored<T>);
+      const trimmed = withoutManagedFields(object);
+      return project === undefined ? trimmed : (project(trimmed) as Stored<T>);
     });
     scope.run(`reflect ${resource.resource}`, (signal) =>
       reflect<T>({ client, resource, cache, clock, random, logger, ...selection }, signal),
@@ -44,7 +49,9 @@ export class InformerFactory {
     return cache;
   }
 
-  /** Keeps the caller's cache equal to all objects of a resource, until `stop` or the end of the scope. */
+  /**
+   * Runs a reflector for all objects of a resource into the caller's cache, until `stop` aborts or the scope closes.
+   */
   feed<T extends ApiObject>(cache: InformerCache<T>, resource: Resource<T>, stop: AbortSignal): void {
     const { client, clock, random, logger, scope } = this.#options;
     scope.run(`reflect ${resource.resource}`, (signal) =>

@@ -1,36 +1,48 @@
+// Upstream: k8s.io/client-go/tools/cache/shared_informer.go, SharedInformer.
 import { type ApiObject, objectKey } from '@wherry/api';
 import { Indexer, type IndexFunction } from './indexer.ts';
 
 export interface Change<T> {
   readonly kind: 'added' | 'updated' | 'deleted';
   readonly key: string;
-  /** The object now, or its last known state when deleted. */
+  /** The current object; for a deletion, its last known state. */
   readonly object: T;
   readonly previous: T | undefined;
 }
 
-/** What a component knows of one resource: a cache that follows the API server. Objects are shared; never change one. */
+/**
+ * An eventually consistent, read-only cache of one resource, keyed by `namespace/name`.
+ *
+ * For each key, the cache goes through a subsequence of the states that the object had on the server, in the same
+ * order. States may be skipped while a watch is broken, and an object that is created and deleted in that time is never
+ * seen. Two informers are not ordered with respect to each other.
+ *
+ * Handlers run synchronously, after the cache has been updated, so they must be quick and must not throw: typically
+ * they add a key to a work queue. An object that is recreated under the same name (a new uid) is reported as deleted
+ * and then added. There is no periodic resync.
+ *
+ * Objects are shared by all readers and must never be mutated.
+ */
 export interface Informer<T extends ApiObject> {
   get(key: string): T | undefined;
   list(): T[];
   byIndex(name: string, value: string): T[];
   readonly size: number;
   /**
-   * Calls back for every object known already (as added) and every later change, in the server's order. Changes seen
-   * while the watch was broken arrive merged: only the last state of an object is sure to be seen.
-   * @returns stops calling back
+   * Calls the handler with `added` for every cached object, and then for every change.
+   * @returns a function that removes the handler
    */
   onChange(handler: (change: Change<T>) => void): () => void;
-  /** Calls back whenever `resourceVersion` has moved, bookmarks included. */
+  /** Calls the handler whenever `resourceVersion` advances, bookmarks included. */
   onProgress(handler: () => void): () => void;
   readonly hasSynced: boolean;
   /** Resolves once the first complete list is in the cache. */
   synced(signal?: AbortSignal): Promise<void>;
-  /** The store's revision this cache has reached; 0 before the first list. */
+  /** The latest resourceVersion that the cache reflects; 0 before the first list. */
   readonly resourceVersion: bigint;
 }
 
-/** The cache behind an informer; its reflector feeds it. */
+/** The writable side of an informer, filled by a reflector. */
 export class InformerCache<T extends ApiObject> implements Informer<T> {
   readonly #objects: Indexer<T>;
   readonly #project: (object: T) => T;
@@ -96,14 +108,15 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
     }
   }
 
-  /** Makes the cache equal to a complete list. */
+  /** Replaces the contents with a complete list, and reports the differences to the handlers. */
   replace(items: readonly T[], resourceVersion: string): void {
     const listed = new Set<string>();
     for (const item of items) {
       const key = objectKey(item);
       listed.add(key);
-      const known = this.#objects.get(key);
-      if (known === undefined || known.metadata?.resourceVersion !== item.metadata?.resourceVersion) this.upsert(item);
+      const cached = this.#objects.get(key);
+      if (cached === undefined || cached.metadata?.resourceVersion !== item.metadata?.resourceVersion)
+        this.upsert(item);
     }
     for (const key of [...this.#objects.keys()]) if (!listed.has(key)) this.remove(key);
     this.progress(resourceVersion);
@@ -118,7 +131,7 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
     const key = objectKey(projected);
     const previous = this.#objects.get(key);
     this.#objects.set(key, projected);
-    // A new uid under an old name: consumers must see the old object end before the new one begins.
+    // The object was recreated under the same name: handlers must see the old one deleted first.
     if (previous !== undefined && previous.metadata?.uid !== projected.metadata?.uid) {
       this.#notify({ kind: 'deleted', key, object: previous, previous });
       this.#notify({ kind: 'added', key, object: projected, previous: undefined });
@@ -127,7 +140,7 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
     this.#notify({ kind: previous === undefined ? 'added' : 'updated', key, object: projected, previous });
   }
 
-  /** @param last the object's final state, when the server told it */
+  /** @param last the object's final state, from the DELETED event */
   remove(key: string, last?: T): void {
     const previous = this.#objects.delete(key);
     if (previous === undefined) return;
@@ -147,7 +160,7 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
   }
 }
 
-/** Drops what no component reads and much memory holds: who set which field. */
+/** Drops managedFields, which take much memory and which no component reads. */
 export function withoutManagedFields<T extends ApiObject>(object: T): T {
   if (object.metadata?.managedFields === undefined) return object;
   const { managedFields: _, ...metadata } = object.metadata;

@@ -1,4 +1,5 @@
-import { type ApiObject, isNotFound, objectKey, type Resource, StatusError, type Stored } from '@wherry/api';
+// Upstream: k8s.io/client-go/tools/cache/reflector.go, ListAndWatch.
+import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, type Stored } from '@wherry/api';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import type { ApiClient } from '../api/api-client.ts';
 import type { InformerCache } from './informer.ts';
@@ -18,44 +19,48 @@ export interface ReflectorOptions<T extends ApiObject> extends Selection {
   readonly logger: Logger;
 }
 
-/** First wait after a failure, doubled up to the maximum: an API server that restarts is found again at once. */
+/** Exponential backoff after a failure. It starts low, so that a restarted API server is used again at once. */
 const BACKOFF_MS_MIN = 50;
 const BACKOFF_MS_MAX = 5_000;
-/** A watch that lasted this long worked. */
+/** A connection that lasts this long resets the backoff. */
 const STABLE_MS_MIN = 1_000;
-/** The server ends a watch after this long, randomised so that a fleet does not come back together (client-go). */
+/** Watch timeout, jittered up to twice this value so that clients do not reconnect together, as in client-go. */
 const WATCH_SECONDS_MIN = 300;
-/** Items of one page of the first list. */
+/** Page size of a list. */
 const PAGE_LIMIT = 10_000;
 
 /**
- * Keeps a cache equal to the server: list, then watch from the list's revision. A broken watch resumes where it
- * stopped; only an expired revision causes a new list, which may not be older than what was seen before.
+ * Keeps a cache in sync with the server until the signal aborts. Errors are logged and retried, never thrown.
+ *
+ * The reflector lists all objects, replaces the cache's contents, and watches from the list's resourceVersion. Every
+ * event, bookmarks included, advances that version. When a watch ends or fails, the next one resumes from it, so no
+ * event is missed or repeated. Only 410 Gone causes a relist, which asks for a version not older than the cache's: the
+ * cache never moves back in time, even when another API server responds.
  */
 export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
   const { clock, random, logger, resource } = options;
   let backoffMs = BACKOFF_MS_MIN;
   let needsList = true;
   let isLost = false;
-  const tell = (what: 'listed, watching' | 'watch lost' | 'watch resumed') => {
-    isLost = what === 'watch lost';
-    logger.info({ resource: resource.resource, resourceVersion: String(options.cache.resourceVersion) }, what);
+  const logState = (state: 'listed, watching' | 'watch lost' | 'watch resumed') => {
+    isLost = state === 'watch lost';
+    logger.info({ resource: resource.resource, resourceVersion: String(options.cache.resourceVersion) }, state);
   };
   while (!signal.aborted) {
     const startedMs = clock.monotonicMs();
     try {
       if (needsList) {
         await list(options, signal);
-        tell('listed, watching');
+        logState('listed, watching');
         backoffMs = BACKOFF_MS_MIN;
       }
       needsList = false;
       await watch(options, signal, () => {
-        if (isLost) tell('watch resumed');
+        if (isLost) logState('watch resumed');
       });
       if (signal.aborted) return;
-      if (!isLost && clock.monotonicMs() - startedMs < WATCH_SECONDS_MIN * 1000) tell('watch lost');
-      // A stream that ends at once, again and again, must not turn into a busy loop.
+      if (!isLost && clock.monotonicMs() - startedMs < WATCH_SECONDS_MIN * 1000) logState('watch lost');
+      // Only a watch that lasted is renewed without a delay; otherwise this could become a busy loop.
       if (clock.monotonicMs() - startedMs > STABLE_MS_MIN) {
         backoffMs = BACKOFF_MS_MIN;
         continue;
@@ -67,14 +72,14 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
         needsList = true;
       } else {
         isLost = true;
-        // A custom resource is asked for a few more times after its definition has gone.
+        // NotFound is expected for a short time after a CustomResourceDefinition is deleted.
         logger[isNotFound(error) ? 'info' : 'warn'](
           { resource: resource.resource, reason: describe(error), backoffMs },
           'list or watch failed',
         );
       }
     }
-    // Only a connection that held shows that the server is back: one that fails at once makes the wait grow.
+    // Only a connection that lasted shows that the server is back. One that fails at once increases the backoff.
     if (clock.monotonicMs() - startedMs > STABLE_MS_MIN) backoffMs = BACKOFF_MS_MIN;
     if (!(await pause(clock, jitter(random, backoffMs, 0.5), signal))) return;
     backoffMs = Math.min(backoffMs * 2, BACKOFF_MS_MAX);
@@ -94,7 +99,7 @@ async function list<T extends ApiObject>(options: ReflectorOptions<T>, signal: A
       limit: PAGE_LIMIT,
       multiplexed: true,
       ...(token === undefined ? {} : { continue: token }),
-      // Never back in time, even from a server whose cache lags; a first list asks for the present.
+      // A relist must not go back in time, even if the server's cache lags. The first list asks for the latest state.
       ...(token === undefined && seen > 0n
         ? { resourceVersion: String(seen), resourceVersionMatch: 'NotOlderThan' as const }
         : {}),
@@ -143,10 +148,6 @@ function selection(options: Selection): Selection {
     ...(labelSelector === undefined ? {} : { labelSelector }),
     ...(fieldSelector === undefined ? {} : { fieldSelector }),
   };
-}
-
-function isExpired(error: unknown): boolean {
-  return error instanceof StatusError && error.code === 410;
 }
 
 function describe(error: unknown): string {

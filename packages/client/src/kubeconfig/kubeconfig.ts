@@ -22,31 +22,31 @@ export interface Kubeconfig {
 }
 
 /**
- * Reads a kubeconfig's current context (or the named one).
- * @param readFile gives the text of a file that the kubeconfig names, relative to the kubeconfig itself
- * @throws when a context, cluster or user is missing, saying which
+ * Resolves a kubeconfig's current context, or the named one.
+ * @param readFile reads a file that the kubeconfig refers to; paths are relative to the kubeconfig
+ * @throws when the context, its cluster or the cluster's server is missing
  */
 export function loadKubeconfig(source: Source, readFile: (path: string) => string, contextName?: string): Kubeconfig {
   const file = (readYaml(source).value ?? {}) as KubeconfigFile;
-  const wanted = contextName ?? file['current-context'] ?? '';
-  const context = file.contexts?.find(({ name }) => name === wanted)?.context;
-  if (context === undefined) throw new Error(`Kubeconfig has no context "${wanted}"`);
+  const selected = contextName ?? file['current-context'] ?? '';
+  const context = file.contexts?.find(({ name }) => name === selected)?.context;
+  if (context === undefined) throw new Error(`Kubeconfig has no context "${selected}"`);
   const cluster = file.clusters?.find(({ name }) => name === context.cluster)?.cluster;
   if (cluster === undefined) throw new Error(`Kubeconfig has no cluster "${context.cluster ?? ''}"`);
   const user = file.users?.find(({ name }) => name === context.user)?.user ?? {};
   const server = cluster['server'];
   if (typeof server !== 'string') throw new Error(`Kubeconfig's cluster "${context.cluster ?? ''}" names no server`);
-  const pem = (from: Readonly<Record<string, unknown>>, key: string): string | undefined => {
-    const data = from[`${key}-data`];
+  const pem = (entry: Readonly<Record<string, unknown>>, key: string): string | undefined => {
+    const data = entry[`${key}-data`];
     if (typeof data === 'string') return Buffer.from(data, 'base64').toString('utf8');
-    const path = from[key];
+    const path = entry[key];
     return typeof path === 'string' ? readFile(path) : undefined;
   };
   const token = typeof user['tokenFile'] === 'string' ? readFile(user['tokenFile']).trim() : user['token'];
   return {
-    context: wanted,
+    context: selected,
     namespace: context.namespace ?? 'default',
-    connection: defined({
+    connection: withoutUndefined({
       server,
       ca: pem(cluster, 'certificate-authority'),
       cert: pem(user, 'client-certificate'),
@@ -58,7 +58,7 @@ export function loadKubeconfig(source: Source, readFile: (path: string) => strin
   };
 }
 
-function defined(
+function withoutUndefined(
   connection: { readonly [K in keyof ServerConnection]: ServerConnection[K] | undefined },
 ): ServerConnection {
   return Object.fromEntries(

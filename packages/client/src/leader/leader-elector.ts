@@ -1,3 +1,4 @@
+// Upstream: k8s.io/client-go/tools/leaderelection/leaderelection.go.
 import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
 import { type Clock, jitter, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
@@ -12,19 +13,19 @@ export interface LeaderElectionOptions {
   readonly name: string;
   /** Unique per process, for example `host_uuid`. */
   readonly identity: string;
-  /** Others take over this long after the last renewal they saw. @default 15000 */
+  /** Candidates take over this long after the last renewal that they observed. @default 15000 */
   readonly leaseDurationMs?: number;
-  /** The leader gives up when it could not renew for this long; below `leaseDurationMs`. @default 10000 */
+  /** The leader steps down after failing to renew for this long. Must be below `leaseDurationMs`. @default 10000 */
   readonly renewDeadlineMs?: number;
-  /** Between tries, times up to 1.2 (upstream's jitter) while waiting for leadership. @default 2000 */
+  /** Interval between attempts. Candidates add upstream's jitter, with a factor of 1.2. @default 2000 */
   readonly retryPeriodMs?: number;
 }
 
 const JITTER_FACTOR = 1.2;
 
 /**
- * Leads, or waits to. Time is always this process's own: a lease counts as expired when its record has not changed
- * for a lease duration on our clock, so clocks may differ, but not their rates.
+ * Leader election on a Lease. A lease counts as expired when its record has not changed for a lease duration on this
+ * process's monotonic clock. That tolerates any clock skew between candidates, but not different clock rates.
  */
 export class LeaderElector {
   readonly #options: Required<LeaderElectionOptions>;
@@ -41,8 +42,8 @@ export class LeaderElector {
   }
 
   /**
-   * Waits for leadership, calls `lead`, and renews until the scope closes or the lease is lost. `onLost` must end
-   * all work at once; it is not called when the scope closed (the lease is released then).
+   * Waits for leadership, calls `lead`, and renews until the scope closes or the lease is lost. `onLost` must stop all
+   * work at once. When the scope closes, the lease is released and `onLost` is not called.
    */
   run(scope: Scope, lead: () => void, onLost: (reason: string) => void): void {
     scope.run('leader election', async (signal) => {
@@ -81,13 +82,13 @@ export class LeaderElector {
         return `lease ${this.#options.name} was not renewed for ${renewDeadlineMs} ms`;
       }
       if (this.#lease !== undefined && this.#lease.spec?.holderIdentity !== this.#options.identity) {
-        return `lease ${this.#options.name} is held by ${this.#lease.spec?.holderIdentity ?? 'nobody'}`;
+        return `lease ${this.#options.name} is held by ${this.#lease.spec?.holderIdentity ?? '<none>'}`;
       }
     }
     return undefined;
   }
 
-  /** One try; false also when the server could not be asked in time. */
+  /** One attempt. @returns false also when the request fails or times out */
   async #tryAcquireOrRenew(signal: AbortSignal, timeoutMs: number): Promise<boolean> {
     const { clock, logger, name } = this.#options;
     const attempt = new AbortController();
@@ -105,7 +106,7 @@ export class LeaderElector {
   async #attempt(signal: AbortSignal): Promise<boolean> {
     const { client, clock, namespace, name, identity, leaseDurationMs } = this.#options;
     const now = rfc3339Micro(clock.now());
-    if (this.#leading && (await this.#renewAsSeen(now, signal))) return true;
+    if (this.#leading && (await this.#renewOptimistically(now, signal))) return true;
     const lease = await this.#read(signal);
     if (lease === undefined) {
       const spec = { ...this.#record(now), acquireTime: now, leaseTransitions: 0 };
@@ -117,20 +118,20 @@ export class LeaderElector {
         throw error;
       }
     }
-    const mine = lease.spec?.holderIdentity === identity;
-    const free = (lease.spec?.holderIdentity ?? '') === '';
-    if (!mine && !free && !this.#isExpired(leaseDurationMs)) return false;
+    const isHolder = lease.spec?.holderIdentity === identity;
+    const isVacant = (lease.spec?.holderIdentity ?? '') === '';
+    if (!isHolder && !isVacant && !this.#isExpired(leaseDurationMs)) return false;
     const spec = {
       ...lease.spec,
       ...this.#record(now),
-      ...(mine ? {} : { acquireTime: now, leaseTransitions: (lease.spec?.leaseTransitions ?? 0) + 1 }),
+      ...(isHolder ? {} : { acquireTime: now, leaseTransitions: (lease.spec?.leaseTransitions ?? 0) + 1 }),
     };
     this.#observe(await client.update(resources.leases, { ...lease, spec }, { signal }));
     return true;
   }
 
-  /** What a leader last saw is its own writing: most renewals need no reading (client-go does the same). */
-  async #renewAsSeen(now: string, signal: AbortSignal): Promise<boolean> {
+  /** The fast path, as in client-go: the leader updates the lease that it last wrote, without reading it first. */
+  async #renewOptimistically(now: string, signal: AbortSignal): Promise<boolean> {
     const seen = this.#lease;
     if (seen?.spec?.holderIdentity !== this.#options.identity) return false;
     try {
@@ -138,7 +139,7 @@ export class LeaderElector {
       this.#observe(await this.#options.client.update(resources.leases, lease, { signal }));
       return true;
     } catch (error) {
-      // Somebody else wrote it, or took it away: what it says now decides.
+      // The lease was changed or deleted by another client: fall back to reading it.
       if (isConflict(error) || isNotFound(error)) return false;
       throw error;
     }
@@ -146,12 +147,12 @@ export class LeaderElector {
 
   async #read(signal: AbortSignal): Promise<Lease | undefined> {
     const { client, namespace, name, leaseDurationMs } = this.#options;
-    // Who only waits is content with the server's memory, which costs the store nothing. What is old there cannot harm:
-    // taking the lease needs its present version.
-    const mayBeOld = !this.#leading && this.#observed !== undefined && !this.#isExpired(leaseDurationMs);
-    const age = mayBeOld ? { resourceVersion: '0' } : {};
+    // A waiting candidate reads from the watch cache (resourceVersion 0), which spares the store. A stale result is
+    // harmless, because acquiring the lease is an update on its current resourceVersion.
+    const allowStale = !this.#leading && this.#observed !== undefined && !this.#isExpired(leaseDurationMs);
+    const consistency = allowStale ? { resourceVersion: '0' } : {};
     try {
-      const lease = await client.get(resources.leases, name, { namespace, signal, ...age });
+      const lease = await client.get(resources.leases, name, { namespace, signal, ...consistency });
       this.#observe(lease);
       return lease;
     } catch (error) {
@@ -175,14 +176,16 @@ export class LeaderElector {
     return this.#observed !== undefined && this.#options.clock.monotonicMs() - this.#observed.atMs >= leaseDurationMs;
   }
 
-  /** Lets the next in line start at once; failing to only makes it wait for the lease to expire. */
+  /**
+   * Releases the lease so that a candidate can take over at once. If that fails, the candidate waits for it to expire.
+   */
   async #release(): Promise<void> {
     const { client, clock, name, logger, retryPeriodMs } = this.#options;
     if (this.#lease === undefined) return;
     const now = rfc3339Micro(clock.now());
     const { holderIdentity: _, ...rest } = this.#lease.spec ?? {};
     const spec = { ...rest, leaseDurationSeconds: 1, renewTime: now, acquireTime: now };
-    // A server that does not answer must not hold the process up.
+    // An unresponsive server must not delay shutdown.
     const attempt = new AbortController();
     const timer = clock.setTimer(retryPeriodMs, () => attempt.abort(new Error(`No answer in ${retryPeriodMs} ms`)));
     try {

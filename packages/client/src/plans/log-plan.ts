@@ -1,15 +1,17 @@
 import type { Logger } from '@wherry/daemon';
 
-/** A plan that was carried out, and what it was made from: the failure lab joins causes to effects on these. */
+/**
+ * An executed plan with its inputs. `wherry why` and the failure lab link causes to effects by these resourceVersions.
+ */
 export interface PlanRecord {
   readonly controller: string;
   readonly key: string;
-  /** Every object the decision rests on, with the version that was read. */
+  /** Every object that the decision depended on, with the version that was read. */
   readonly inputs: readonly { readonly key: string; readonly resourceVersion: string | undefined }[];
-  /** Versions in the watch events that asked for this look, in their order; none when a timer did. */
+  /** resourceVersions of the watch events that queued this reconciliation, in order; none when a timer did. */
   readonly wokenBy?: readonly string[] | undefined;
   readonly why: string;
-  /** What was done; the version is the one the write returned. */
+  /** The writes that were made, each with the resourceVersion that it returned. */
   readonly actions: readonly {
     readonly verb: string;
     readonly key: string;

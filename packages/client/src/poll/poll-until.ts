@@ -1,9 +1,6 @@
 import { type Clock, pause } from '@wherry/daemon';
 
-/**
- * Looks again every `everyMs` until `done` says true.
- * @returns false when the signal ended the wait
- */
+/** Calls `done` every `everyMs` until it returns true. @returns false if the signal aborted first */
 export async function pollUntil(
   clock: Clock,
   everyMs: number,

@@ -7,22 +7,22 @@ export type PublishPlan =
   | { readonly kind: 'none' }
   | { readonly kind: 'create'; readonly slice: EndpointSlice; readonly why: string }
   | { readonly kind: 'update'; readonly slice: EndpointSlice; readonly why: string }
-  /** An address family cannot be changed: the slice goes and comes back. */
+  /** addressType is immutable, so the slice is deleted and then created again. */
   | { readonly kind: 'replace'; readonly current: EndpointSlice; readonly why: string };
 
 export interface OwnEndpoint {
-  /** Of the EndpointSlice; several servers need several. */
+  /** Name of the EndpointSlice. Each replica of a daemon needs its own. */
   readonly name: string;
-  /** Whoever sets up the cluster creates it, without a selector. */
+  /** A Service without a selector, created when the cluster is set up. */
   readonly service: { readonly namespace: string; readonly name: string };
-  /** Who keeps the slice. */
+  /** Value of the managed-by label. */
   readonly manager: string;
   readonly address: string;
-  /** With the names of the Service's ports. */
+  /** Port names must match those of the Service. */
   readonly ports: NonNullable<EndpointSlice['ports']>;
 }
 
-/** The endpoint that brings a Service's traffic to a daemon that is no pod. */
+/** The EndpointSlice that routes a Service's traffic to a daemon that does not run in a pod. */
 export function ownSlice({ name, service, manager, address, ports }: OwnEndpoint): EndpointSlice {
   return {
     apiVersion: 'discovery.k8s.io/v1',
@@ -38,27 +38,27 @@ export function ownSlice({ name, service, manager, address, ports }: OwnEndpoint
   };
 }
 
-export function planPublication(wanted: EndpointSlice, current: EndpointSlice | undefined): PublishPlan {
-  if (current === undefined) return { kind: 'create', slice: wanted, why: 'the endpoint of this server is missing' };
-  if (current.addressType !== wanted.addressType) {
+export function planPublication(desired: EndpointSlice, current: EndpointSlice | undefined): PublishPlan {
+  if (current === undefined) return { kind: 'create', slice: desired, why: 'the endpoint of this server is missing' };
+  if (current.addressType !== desired.addressType) {
     return {
       kind: 'replace',
       current,
-      why: `the endpoint is of family ${current.addressType}, not ${wanted.addressType}`,
+      why: `the endpoint is of family ${current.addressType}, not ${desired.addressType}`,
     };
   }
-  if (essence(current) === essence(wanted)) return { kind: 'none' };
+  if (comparedFields(current) === comparedFields(desired)) return { kind: 'none' };
   const { resourceVersion, uid } = current.metadata ?? {};
   const metadata = {
-    ...wanted.metadata,
-    labels: { ...current.metadata?.labels, ...wanted.metadata?.labels },
+    ...desired.metadata,
+    labels: { ...current.metadata?.labels, ...desired.metadata?.labels },
     ...(resourceVersion === undefined ? {} : { resourceVersion }),
     ...(uid === undefined ? {} : { uid }),
   };
-  return { kind: 'update', slice: { ...wanted, metadata }, why: 'the endpoint leads elsewhere than to this server' };
+  return { kind: 'update', slice: { ...desired, metadata }, why: 'the endpoint does not point to this server' };
 }
 
-function essence({ metadata, endpoints = [], ports = [] }: EndpointSlice): string {
+function comparedFields({ metadata, endpoints = [], ports = [] }: EndpointSlice): string {
   return JSON.stringify([
     metadata?.labels?.[SERVICE_NAME_LABEL],
     metadata?.labels?.[MANAGED_BY_LABEL],

@@ -8,13 +8,13 @@ import { WorkQueue } from '../queue/work-queue.ts';
 import { OwnWrites } from '../writes/own-writes.ts';
 import { planPublication } from './endpoint-plan.ts';
 
-/** A namespace or a right that is not there yet at the start of a cluster should not be waited for long. */
+/** The backoff stays short, because the namespace and RBAC rules may not exist yet while a cluster starts. */
 const RETRY_MS_MAX = 2_000;
-/** How long a stop waits for the endpoint to be taken back. */
+/** How long shutdown waits for the slice to be deleted. */
 const WITHDRAW_MS_MAX = 3_000;
 
 export interface EndpointPublisherOptions {
-  /** In logs: `dns-endpoint`. */
+  /** Controller name in logs, for example `dns-endpoint`. */
   readonly name: string;
   readonly client: ApiClient;
   readonly slices: Informer<EndpointSlice>;
@@ -23,7 +23,7 @@ export interface EndpointPublisherOptions {
   readonly logger: Logger;
 }
 
-/** Keeps this server among the endpoints of its Service while it runs. */
+/** Keeps this daemon's EndpointSlice in place while the daemon runs. */
 export class EndpointPublisher {
   readonly #options: EndpointPublisherOptions;
   readonly #key: string;
@@ -39,7 +39,7 @@ export class EndpointPublisher {
     this.#writes = new OwnWrites(options.clock, options.logger, (key) => this.#queue.add(key));
   }
 
-  /** Begins once the server answers and knows the cluster; the scope's close takes the endpoint back. */
+  /** Starts once the informer has synced. Closing the scope deletes the slice. */
   run(scope: Scope): void {
     const { slices, logger } = this.#options;
     scope.onClose(() => this.#withdraw());
@@ -98,20 +98,24 @@ export class EndpointPublisher {
     this.#writes.deleted(this.#key, slices, this.#key, uid);
   }
 
-  /** Without it the Service would lead to a closed port until the next start. The API server may be away, too. */
+  /**
+   * Deletes the slice, so that the Service does not point to a closed port. Best effort: the API server may be down.
+   */
   async #withdraw(): Promise<void> {
     const { client, clock, logger, wanted } = this.#options;
-    const late = new AbortController();
-    const timer = clock.setTimer(WITHDRAW_MS_MAX, () => late.abort(new Error(`no answer in ${WITHDRAW_MS_MAX} ms`)));
+    const deadline = new AbortController();
+    const timer = clock.setTimer(WITHDRAW_MS_MAX, () =>
+      deadline.abort(new Error(`no answer in ${WITHDRAW_MS_MAX} ms`)),
+    );
     try {
       await client.delete(resources.endpointslices, wanted.metadata?.name ?? '', {
         namespace: this.#namespace,
-        signal: late.signal,
+        signal: deadline.signal,
       });
       this.#log('delete', 'this server stops', undefined);
     } catch (error) {
       if (!(error instanceof StatusError && error.reason === 'NotFound')) {
-        logger.warn({ err: error, key: this.#key }, 'cannot take back the endpoint of this server');
+        logger.warn({ err: error, key: this.#key }, 'cannot delete the endpoint of this server');
       }
     } finally {
       timer.cancel();

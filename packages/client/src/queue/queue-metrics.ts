@@ -1,4 +1,5 @@
-// Upstream's metrics of work queues, of all queues of a process.
+// The `workqueue_*` metrics for all queues of a process.
+// Upstream: k8s.io/component-base/metrics/prometheus/workqueue/metrics.go.
 import type { Metrics } from '@wherry/daemon';
 import type { WorkQueue } from './work-queue.ts';
 
@@ -19,7 +20,7 @@ export class QueueMetrics {
     this.#work = metrics.histogram('workqueue_work_duration_seconds', help, workSeconds, labels);
   }
 
-  /** @returns called with each key that was taken, and when it was done */
+  /** @returns the hooks that a worker calls when it takes a key and when it is done with it */
   of(name: string, queue: WorkQueue): { taken(): void; done(tookMs: number, isRetried: boolean): void } {
     const adds = this.#adds.labels(name);
     const retries = this.#retries.labels(name);

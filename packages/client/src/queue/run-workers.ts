@@ -3,50 +3,54 @@ import type { Clock, Logger, Scope } from '@wherry/daemon';
 import type { QueueMetrics } from './queue-metrics.ts';
 import type { WorkQueue } from './work-queue.ts';
 
-/** What a reconciliation asks for when it has not failed. */
+/** The result of a successful reconciliation, like controller-runtime's `reconcile.Result`. */
 export interface Outcome {
-  /** Come back after this long even if nothing changes. */
+  /** Reconcile the key again after this long, even if nothing changes. */
   readonly requeueAfterMs?: number;
 }
 
 export interface WorkersOptions {
   readonly name: string;
   readonly queue: WorkQueue;
-  /** Keys worked on at once. */
+  /** Number of keys that are reconciled concurrently. */
   readonly workers: number;
   readonly scope: Scope;
   readonly logger: Logger;
-  /** Counts what is done; with the clock that measures it. */
+  /** Work queue metrics, and the clock that measures durations for them. */
   readonly metrics?: { readonly queues: QueueMetrics; readonly clock: Clock };
-  /** Throws to be tried again with back-off; a TerminalError is logged and not tried again. */
+  /**
+   * Reads the current state for a key and acts on it; it is not told which event queued the key. It is never called
+   * concurrently for one key. If it throws, the key is retried with backoff, except for a TerminalError, which is
+   * logged.
+   */
   readonly reconcile: (key: string, signal: AbortSignal) => Promise<Outcome | undefined> | Promise<void>;
 }
 
-/** A failure that trying again cannot cure. */
+/** An error that a retry cannot fix. */
 export class TerminalError extends Error {
   override readonly name = 'TerminalError';
 }
 
-/** Works a queue until the scope closes. */
+/** Starts workers that reconcile the queue's keys until the scope closes. */
 export function runWorkers(options: WorkersOptions): void {
   const { scope, queue, name, metrics } = options;
-  const counted = metrics?.queues.of(name, queue);
+  const hooks = metrics?.queues.of(name, queue);
   scope.onClose(() => queue.close());
   scope.signal.addEventListener('abort', () => queue.close(), { once: true });
   for (let worker = 0; worker < options.workers; worker++) {
     scope.run(`${name} worker ${worker}`, async (signal) => {
       for (let key = await queue.take(); key !== undefined; key = await queue.take()) {
-        counted?.taken();
+        hooks?.taken();
         const startedMs = metrics?.clock.monotonicMs() ?? 0;
-        const isRetried = await workOn(options, key, signal);
-        counted?.done((metrics?.clock.monotonicMs() ?? 0) - startedMs, isRetried);
+        const isRetried = await processKey(options, key, signal);
+        hooks?.done((metrics?.clock.monotonicMs() ?? 0) - startedMs, isRetried);
       }
     });
   }
 }
 
-/** @returns whether the key will be tried again because it failed */
-async function workOn(options: WorkersOptions, key: string, signal: AbortSignal): Promise<boolean> {
+/** @returns whether the key failed and was requeued */
+async function processKey(options: WorkersOptions, key: string, signal: AbortSignal): Promise<boolean> {
   const { queue, reconcile, logger, name } = options;
   try {
     const outcome = await reconcile(key, signal);
@@ -57,13 +61,13 @@ async function workOn(options: WorkersOptions, key: string, signal: AbortSignal)
     if (signal.aborted) return false;
     if (error instanceof TerminalError) {
       queue.forget(key);
-      logger.error({ controller: name, key, err: error }, 'reconcile failed for good');
+      logger.error({ controller: name, key, err: error }, 'reconcile failed with a terminal error');
       return false;
     }
     const waitMs = queue.addRateLimited(key);
-    // Conflicts are the ordinary price of optimistic concurrency, not news.
-    const ordinary = error instanceof StatusError && (error.code === 409 || error.code === 404);
-    logger[ordinary ? 'debug' : 'warn']({ controller: name, key, err: error, waitMs }, 'reconcile failed, will retry');
+    // Conflict and NotFound are routine with optimistic concurrency and lagging caches.
+    const isRoutine = error instanceof StatusError && (error.code === 409 || error.code === 404);
+    logger[isRoutine ? 'debug' : 'warn']({ controller: name, key, err: error, waitMs }, 'reconcile failed, will retry');
     return true;
   } finally {
     queue.done(key);

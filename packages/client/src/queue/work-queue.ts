@@ -1,27 +1,35 @@
+// Upstream: k8s.io/client-go/util/workqueue/queue.go, with its delaying and rate-limiting queues.
 import type { Clock, Timer } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
 
 export interface BackoffLimits {
-  /** Wait after the first failure of a key; doubled with each further one. @default 5 */
+  /** Delay after a key's first failure; it doubles with each further failure. @default 5 */
   readonly baseMs?: number;
-  /** @default 1,000,000 (client-go) */
+  /** Upper bound of the delay. @default 1,000,000, as in client-go */
   readonly maxMs?: number;
 }
 
 /**
- * Keys to be worked on. A key is never worked on twice at once, and never lost: added while it waits, it stays one
- * entry; added while it is being worked on, it comes again afterwards. Its size is bounded by the number of keys.
+ * A FIFO queue of keys that several workers can drain.
+ *
+ * A key that is added several times before a worker takes it is processed once, so the queue is bounded by the number
+ * of keys. A key is never processed by two workers at once: if it is added while it is being processed, it is queued
+ * again when the worker calls `done`. Every `add` is therefore followed by a `take` of that key, unless the queue is
+ * closed first.
+ *
+ * As in client-go, three sets provide this: `queue` (waiting for a worker), `processing` (taken and not done) and
+ * `dirty` (here only the keys that were added while processing).
  */
 export class WorkQueue {
   readonly #clock: Clock;
   readonly #baseMs: number;
   readonly #maxMs: number;
-  readonly #ready = new Set<string>();
-  readonly #working = new Set<string>();
-  readonly #again = new Set<string>();
+  readonly #queue = new Set<string>();
+  readonly #processing = new Set<string>();
+  readonly #dirty = new Set<string>();
   readonly #delayed = new Map<string, { readonly atMs: number; readonly timer: Timer }>();
   readonly #failures = new Map<string, number>();
-  readonly #takers: ((key: string | undefined) => void)[] = [];
+  readonly #idleWorkers: ((key: string | undefined) => void)[] = [];
   #closed = false;
 
   constructor(clock: Clock, limits: BackoffLimits = {}) {
@@ -30,27 +38,27 @@ export class WorkQueue {
     this.#maxMs = limits.maxMs ?? 1_000_000;
   }
 
-  /** Keys that are ready and not taken yet. */
+  /** Number of keys that wait for a worker, not counting delayed ones. */
   get depth(): number {
-    return this.#ready.size;
+    return this.#queue.size;
   }
 
   add(key: string): void {
     if (this.#closed) return;
-    if (this.#working.has(key)) {
-      this.#again.add(key);
+    if (this.#processing.has(key)) {
+      this.#dirty.add(key);
       return;
     }
-    const taker = this.#takers.shift();
-    if (taker === undefined) {
-      this.#ready.add(key);
+    const worker = this.#idleWorkers.shift();
+    if (worker === undefined) {
+      this.#queue.add(key);
       return;
     }
-    this.#working.add(key);
-    taker(key);
+    this.#processing.add(key);
+    worker(key);
   }
 
-  /** Adds the key after `ms`; of several delays of one key the earliest counts. */
+  /** Adds the key after `ms`. If the key is already delayed, the earlier time wins. */
   addAfter(key: string, ms: number): void {
     if (this.#closed) return;
     if (ms <= 0) {
@@ -70,7 +78,7 @@ export class WorkQueue {
     this.#delayed.set(key, { atMs, timer });
   }
 
-  /** Adds the key after its back-off, and counts a failure. @returns the wait */
+  /** Counts a failure and adds the key after its backoff. @returns the delay in milliseconds */
   addRateLimited(key: string): number {
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);
@@ -83,32 +91,32 @@ export class WorkQueue {
     return this.#failures.get(key) ?? 0;
   }
 
-  /** The key succeeded: its back-off starts anew. */
+  /** Resets the key's backoff. Call it after a success. */
   forget(key: string): void {
     this.#failures.delete(key);
   }
 
-  /** The next key, or undefined once the queue is closed. Every key taken must be given back with `done`. */
+  /** Waits for the next key; undefined once the queue is closed. The caller must call `done` for every key it takes. */
   take(): Promise<string | undefined> {
     if (this.#closed) return Promise.resolve(undefined);
-    for (const key of this.#ready) {
-      this.#ready.delete(key);
-      this.#working.add(key);
+    for (const key of this.#queue) {
+      this.#queue.delete(key);
+      this.#processing.add(key);
       return Promise.resolve(key);
     }
-    return new Promise((resolve) => this.#takers.push(resolve));
+    return new Promise((resolve) => this.#idleWorkers.push(resolve));
   }
 
   done(key: string): void {
-    this.#working.delete(key);
-    if (this.#again.delete(key)) this.add(key);
+    this.#processing.delete(key);
+    if (this.#dirty.delete(key)) this.add(key);
   }
 
   close(): void {
     this.#closed = true;
     for (const { timer } of this.#delayed.values()) timer.cancel();
     this.#delayed.clear();
-    this.#ready.clear();
-    for (const taker of this.#takers.splice(0)) taker(undefined);
+    this.#queue.clear();
+    for (const worker of this.#idleWorkers.splice(0)) worker(undefined);
   }
 }

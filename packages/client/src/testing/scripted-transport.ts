@@ -2,7 +2,7 @@ import type { ApiRequest, ApiResponse, Transport } from '../transport/transport.
 
 type Answer = (request: ApiRequest) => ApiResponse | Promise<ApiResponse> | undefined;
 
-/** A transport that answers from a function and remembers what it was asked; for tests of this package. */
+/** A fake transport that responds from a function and records its requests. */
 export class ScriptedTransport implements Transport {
   readonly requests: ApiRequest[] = [];
   readonly #answer: Answer;

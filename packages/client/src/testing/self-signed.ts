@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { SubjectAlternativeNameExtension, X509CertificateGenerator } from '@peculiar/x509';
 
-/** A certificate for 127.0.0.1 that is its own authority, as PEM texts. */
+/** A self-signed certificate for 127.0.0.1 and its key, in PEM. */
 export async function selfSigned(): Promise<{ readonly cert: string; readonly key: string }> {
   const algorithm = { name: 'ECDSA', namedCurve: 'P-256' };
   const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);

@@ -1,7 +1,7 @@
 import type { Metrics } from '@wherry/daemon';
 import type { Transport } from './transport.ts';
 
-/** Counts requests as client-go does: `rest_client_requests_total`. Call it once for each registry. */
+/** Counts requests in client-go's `rest_client_requests_total`. Call it at most once per registry. */
 export function countedTransport(transport: Transport, server: string, metrics: Metrics): Transport {
   const { host } = new URL(server);
   const requests = metrics.counter(

@@ -144,7 +144,7 @@ describe('multiplexed requests', () => {
       const { body } = (await connections.get(watch)) as ApiResponse;
       await setTimeout(2 * quick.silentMsMax);
       silence();
-      await expect(text(body)).rejects.toThrow('No sign of life in 400 ms');
+      await expect(text(body)).rejects.toThrow('No response to PING in 400 ms');
       const again = (await connections.get(watch)) as ApiResponse;
       expect(await first(again.body)).toBe('one\n');
     });

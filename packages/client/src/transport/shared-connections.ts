@@ -3,17 +3,17 @@ import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:
 import type { FaultInjector } from '@wherry/daemon';
 import { type ApiRequest, type ApiResponse, connectionError } from './transport.ts';
 
-/** Streams of one connection; more get another one. The server allows 250. */
+/** Streams per connection; further streams open another connection. The API server allows 250. */
 const STREAMS_MAX = 100;
 /**
- * Bytes a stream that is not read may hold back; all together stay within the connection's, so none stalls another. It is also
- * all that a watch gets in one turn of a busy server's loop (Go's is twice this).
+ * Flow-control window of a stream (Go's is twice this). The connection's window is the sum of all stream windows, so an
+ * unread stream cannot stall another. It also bounds what a watch receives per event-loop turn of a busy server.
  */
 const STREAM_WINDOW_BYTES = 2 << 20;
 const CONNECTION_WINDOW_BYTES = STREAMS_MAX * STREAM_WINDOW_BYTES;
-/** Node's own limit, 10, is less than what streams that are not read may hold back, and refuses new ones beyond it. */
+/** Node's default of 10 is less than unread streams may buffer, and Node rejects new streams above the limit. */
 const SESSION_MEGABYTES_MAX = 2 * (CONNECTION_WINDOW_BYTES >> 20);
-/** How often a connection is asked whether it lives; it is given up when it has not answered by the next time. */
+/** Interval between PINGs. A connection that has not acknowledged one by the next is closed. */
 const SILENT_MS_MAX = 30_000;
 
 /** Empty for plain HTTP. */
@@ -28,21 +28,20 @@ export interface SharedConnectionOptions {
   readonly server: string;
   readonly tls: TlsOptions;
   readonly faults?: FaultInjector | undefined;
-  /** Until the server has begun to speak HTTP/2. */
+  /** Covers the TLS handshake and the server's first SETTINGS frame. */
   readonly connectTimeoutMs: number;
-  /** How long a response may take to begin. */
+  /** How long to wait for response headers. */
   readonly headersTimeoutMs: number;
   readonly silentMsMax?: number;
 }
 
 /**
- * Watches and lists as streams of HTTP/2, all on one connection. A controller-manager has 65 of each: as connections of
- * their own they cost 115 KB at either end, two milliseconds of CPU to begin, and the server ten microseconds an event
- * instead of three.
+ * Multiplexes watches and lists as HTTP/2 streams on one connection. A controller-manager has dozens of watches, and a
+ * connection for each would cost memory at both ends, a TLS handshake, and more server CPU per event.
  */
 export class SharedConnections {
   readonly #options: SharedConnectionOptions;
-  /** Ended instead of their sessions, which wait for ever for what a broken socket cannot write. */
+  /** Closing destroys the sockets, because a session waits forever for writes that a broken socket cannot flush. */
   readonly #sockets = new Set<TLSSocket>();
   #current: Promise<Session | undefined> | undefined;
   #closed = false;
@@ -51,7 +50,7 @@ export class SharedConnections {
     this.#options = options;
   }
 
-  /** @returns undefined when the server speaks no HTTP/2 */
+  /** @returns undefined when the server does not support HTTP/2 */
   async get({ path, headers, signal }: ApiRequest): Promise<ApiResponse | undefined> {
     signal?.throwIfAborted();
     const session = await this.#reserve();
@@ -62,7 +61,7 @@ export class SharedConnections {
       stream.once('close', () => session.streams--);
       return this.#response(stream, signal);
     } catch (error) {
-      // No stream came to be.
+      // No stream was created: release the reservation.
       session.streams--;
       throw error;
     }
@@ -81,13 +80,13 @@ export class SharedConnections {
       };
       signal?.addEventListener('abort', abort, { once: true });
       stream.setTimeout(this.#options.headersTimeoutMs, () =>
-        stream.destroy(connectionError('ETIMEDOUT', 'No answer in time')),
+        stream.destroy(connectionError('ETIMEDOUT', 'Timed out waiting for response headers')),
       );
-      // Also keeps an error that nobody reads, because the reader has left, from ending the process.
+      // This listener also keeps a later error from crashing the process after the reader has stopped.
       stream.on('error', reject);
       stream.once('close', () => {
         signal?.removeEventListener('abort', abort);
-        reject(connectionError('ECONNRESET', 'The connection was closed before the answer began'));
+        reject(connectionError('ECONNRESET', 'The connection was closed before the response headers arrived'));
       });
       stream.once('response', (headers) => {
         stream.setTimeout(0);
@@ -97,7 +96,7 @@ export class SharedConnections {
     });
   }
 
-  /** A connection with room, where one more stream is counted from now on. */
+  /** Reserves one stream on a connection that has capacity, opening a connection if necessary. */
   async #reserve(): Promise<Session | undefined> {
     if (this.#closed) throw new Error('The client is closed');
     this.#current ??= this.#open();
@@ -133,26 +132,28 @@ export class SharedConnections {
       maxSessionMemory: SESSION_MEGABYTES_MAX,
     });
     const opened = this.#current;
-    const leave = (): void => {
+    const retire = (): void => {
       if (opened !== undefined) this.#forget(opened);
     };
     this.#sockets.add(socket);
-    // What it means is said to each stream.
-    http2.on('error', leave);
-    http2.on('goaway', leave);
+    // Each stream receives the error itself; here the session is only taken out of use.
+    http2.on('error', retire);
+    http2.on('goaway', retire);
     http2.on('close', () => {
       this.#sockets.delete(socket);
-      leave();
+      retire();
     });
-    // Node does not notice when a connection is reset before its part of the handshake is sent.
+    // Wait for the server's SETTINGS: Node does not notice a reset that arrives before its own preface is sent.
     await new Promise<void>((resolve, reject) => {
       http2.once('remoteSettings', () => resolve());
       http2.once('error', reject);
-      http2.once('close', () => reject(connectionError('ECONNRESET', 'The connection was closed while it began')));
+      http2.once('close', () =>
+        reject(connectionError('ECONNRESET', 'The connection was closed during the HTTP/2 handshake')),
+      );
     });
     socket.removeAllListeners('timeout');
     http2.setLocalWindowSize(CONNECTION_WINDOW_BYTES);
-    endWhenSilent(http2, socket, this.#options.silentMsMax ?? SILENT_MS_MAX);
+    startHealthCheck(http2, socket, this.#options.silentMsMax ?? SILENT_MS_MAX);
     if (this.#closed) socket.destroy();
     return { http2, streams: 0 };
   }
@@ -186,22 +187,22 @@ interface Session {
   streams: number;
 }
 
-/** A peer that went away without a word, with its machine or its network, would else be waited for for hours. */
-function endWhenSilent(session: ClientHttp2Session, socket: TLSSocket, silentMsMax: number): void {
-  let answered = true;
-  // The session's own timer begins anew with all that is sent; the socket's does not notice.
-  const look = (): void => {
-    if (!answered || session.destroyed) {
-      socket.destroy(connectionError('ETIMEDOUT', `No sign of life in ${silentMsMax} ms`));
+/** A PING health check. Without it, a peer whose host or network has failed would go unnoticed for hours. */
+function startHealthCheck(session: ClientHttp2Session, socket: TLSSocket, silentMsMax: number): void {
+  let acknowledged = true;
+  // Uses the socket's timer, because the session's is reset by every frame that we send.
+  const check = (): void => {
+    if (!acknowledged || session.destroyed) {
+      socket.destroy(connectionError('ETIMEDOUT', `No response to PING in ${silentMsMax} ms`));
       return;
     }
-    answered = false;
+    acknowledged = false;
     session.ping((error) => {
-      answered = error === null;
+      acknowledged = error === null;
     });
-    socket.setTimeout(silentMsMax, look);
+    socket.setTimeout(silentMsMax, check);
   };
-  socket.setTimeout(silentMsMax, look);
+  socket.setTimeout(silentMsMax, check);
 }
 
 function toError(reason: unknown): Error {

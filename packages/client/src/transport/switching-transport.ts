@@ -2,18 +2,18 @@ import type { Clock } from '@wherry/daemon';
 import type { ApiRequest, ApiResponse, Transport } from './transport.ts';
 import { type ServerConnection, undiciTransport } from './undici-transport.ts';
 
-/** What was under way may finish for so long; only watches last longer, and those go on over the new connection. */
-const LINGER_MS = 5_000;
+/** Grace period for requests in flight. Only watches last longer, and they resume on the new connection. */
+const DRAIN_MS = 5_000;
 
 /**
- * A transport whose credentials can be replaced while it is used: requests that come later go over connections with
- * the new ones, and those with the old ones are closed a little later. A server looks at a certificate only when a
- * connection begins, so without this an informer would live on an old one.
+ * A transport whose credentials can be replaced while it is in use. New requests use new connections, and the old
+ * connections are closed after a grace period. A server checks a client certificate only in the TLS handshake, so a
+ * watch would otherwise keep using the old one.
  */
 export class SwitchingTransport implements Transport {
   readonly #clock: Clock;
   readonly #connect: (connection: ServerConnection) => Transport;
-  readonly #leaving = new Set<Transport>();
+  readonly #draining = new Set<Transport>();
   #current: Transport;
 
   constructor(connection: ServerConnection, clock: Clock, connect = undiciTransport) {
@@ -22,14 +22,14 @@ export class SwitchingTransport implements Transport {
     this.#current = connect(connection);
   }
 
-  /** @throws when the credentials cannot be used; then nothing changes */
+  /** @throws when the credentials are invalid; the current ones then stay in use */
   use(connection: ServerConnection): void {
     const next = this.#connect(connection);
     const old = this.#current;
     this.#current = next;
-    this.#leaving.add(old);
-    this.#clock.setTimer(LINGER_MS, () => {
-      if (this.#leaving.delete(old)) void old.close();
+    this.#draining.add(old);
+    this.#clock.setTimer(DRAIN_MS, () => {
+      if (this.#draining.delete(old)) void old.close();
     });
   }
 
@@ -38,8 +38,8 @@ export class SwitchingTransport implements Transport {
   }
 
   async close(): Promise<void> {
-    const all = [...this.#leaving, this.#current];
-    this.#leaving.clear();
+    const all = [...this.#draining, this.#current];
+    this.#draining.clear();
     await Promise.all(all.map((transport) => transport.close()));
   }
 }

@@ -6,9 +6,9 @@ export interface ApiRequest {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array;
   readonly signal?: AbortSignal;
-  /** For what comes in numbers or lasts, and only reads: may share one connection with others of its kind. */
+  /** The request may share an HTTP/2 connection with others. Only for GETs that are numerous or long-lived. */
   readonly multiplexed?: boolean;
-  /** The answer is read to its end at once: a long pause in it means that the connection is broken. */
+  /** The body is not a stream, so a long pause in it means that the connection is broken. */
   readonly whole?: boolean;
 }
 
@@ -16,23 +16,23 @@ export interface ApiResponse {
   readonly status: number;
   /** Lower-case names. */
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
-  /** The body as it arrives; read once, or left unread by aborting the request's signal. */
+  /** The streamed body. Read it once, or abort the request's signal to discard it. */
   readonly body: AsyncIterable<Uint8Array>;
 }
 
-/** How requests reach an API server: over HTTP, or straight into one in the same process (tests, simulation). */
+/** How requests reach an API server: over HTTP, or directly in the same process (tests, simulation). */
 export interface Transport {
-  /** Rejects only when no response came; any status is a response. */
+  /** Rejects only when no response arrives. Any HTTP status resolves. */
   request(request: ApiRequest): Promise<ApiResponse>;
   close(): Promise<void>;
 }
 
-/** A failure of a connection that the transport noticed itself, with the code that the system would give it. */
+/** A connection error that the transport detected itself, with the matching system error code. */
 export function connectionError(code: 'ETIMEDOUT' | 'ECONNRESET', message: string): Error {
   return Object.assign(new Error(message), { code });
 }
 
-/** Largest body that is read as a whole: a full list of a big cluster fits, a runaway server does not. */
+/** Limit for a buffered body. The full list of a large cluster fits. */
 const BODY_BYTES_MAX = 1024 * 1024 * 1024;
 
 export async function readBody(response: ApiResponse): Promise<Buffer> {

@@ -7,7 +7,7 @@ import { connectionError, type Transport } from './transport.ts';
 export interface ServerConnection {
   /** For example `https://127.0.0.1:6443`. */
   readonly server: string;
-  /** PEM texts. */
+  /** `ca`, `cert` and `key` are PEM. */
   readonly ca?: string;
   readonly cert?: string;
   readonly key?: string;
@@ -16,53 +16,53 @@ export interface ServerConnection {
   readonly tlsServerName?: string;
   readonly insecureSkipTlsVerify?: boolean;
   readonly userAgent?: string;
-  /** Sockets to the server, besides the shared ones; further requests wait for one. @default 512 */
+  /** Limit of HTTP/1.1 connections; further requests wait for a free one. @default 512 */
   readonly connectionsMax?: number;
   /** `Host.faults`: link faults then apply to this connection. */
   readonly faults?: FaultInjector | undefined;
 }
 
-/** Each stream has a socket for as long as it lasts: logs that are followed, and watches where there is no HTTP/2. */
+/** A stream occupies a connection while it lasts: followed logs, and watches when HTTP/2 is unavailable. */
 const CONNECTIONS_MAX = 512;
 const CONNECT_TIMEOUT_MS = 10_000;
-/** How long a response may take to begin, and to go on; the server itself answers 504 after 60 s. */
+/** Timeout for response headers and for a pause in a body. The server itself responds with 504 after 60 s. */
 const HEADERS_TIMEOUT_MS = 65_000;
-/** Idle sockets are given up before the server's own keep-alive limit, so no request meets a closing one. */
+/** Shorter than the server's keep-alive timeout, so that no request is sent on a connection that is being closed. */
 const KEEP_ALIVE_MS = 30_000;
 
 /**
- * HTTP/1.1 with keep-alive over TLS for requests: cheaper each in undici than its HTTP/2. Watches, and the lists before
- * them, share a connection of HTTP/2 when the server speaks it.
+ * Sends requests over HTTP/1.1 with keep-alive, which costs less CPU in undici than HTTP/2. Watches and informers'
+ * lists share an HTTP/2 connection if the server supports it.
  */
-export function undiciTransport(connection: ServerConnection, answerMsMax = HEADERS_TIMEOUT_MS): Transport {
+export function undiciTransport(connection: ServerConnection, responseTimeoutMs = HEADERS_TIMEOUT_MS): Transport {
   const { faults } = connection;
   const tls = tlsOptions(connection);
   const agent = new Agent({
     connections: connection.connectionsMax ?? CONNECTIONS_MAX,
     allowH2: false,
     pipelining: 1,
-    headersTimeout: answerMsMax,
+    headersTimeout: responseTimeoutMs,
     bodyTimeout: 0,
     keepAliveTimeout: KEEP_ALIVE_MS,
     connect:
       faults === undefined
         ? { ...tls, timeout: CONNECT_TIMEOUT_MS, keepAlive: true, keepAliveInitialDelay: 15_000 }
-        : breakable(tls, faults),
+        : faultInjectingConnector(tls, faults),
   });
   const shared = new SharedConnections({
     server: connection.server,
     tls,
     faults,
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
-    headersTimeoutMs: answerMsMax,
+    headersTimeoutMs: responseTimeoutMs,
   });
-  const fixed: Record<string, string> = { 'user-agent': connection.userAgent ?? 'wherry' };
-  if (connection.token !== undefined) fixed['authorization'] = `Bearer ${connection.token}`;
+  const defaultHeaders: Record<string, string> = { 'user-agent': connection.userAgent ?? 'wherry' };
+  if (connection.token !== undefined) defaultHeaders['authorization'] = `Bearer ${connection.token}`;
   const isTls = connection.server.startsWith('https:');
   return {
     async request(request) {
       const { method, path, body, signal } = request;
-      const headers = { ...fixed, ...request.headers };
+      const headers = { ...defaultHeaders, ...request.headers };
       if (isTls && request.multiplexed === true) {
         const response = await shared.get({ ...request, headers });
         if (response !== undefined) return response;
@@ -72,10 +72,10 @@ export function undiciTransport(connection: ServerConnection, answerMsMax = HEAD
         method,
         path,
         headers,
-        // Else undici closes the connection after a DELETE with a body, and each deletion costs a TLS handshake.
+        // By default undici closes the connection after a DELETE with a body, which costs a TLS handshake per deletion.
         ...(method === 'DELETE' ? { reset: false } : {}),
         ...(body === undefined ? {} : { body }),
-        ...(request.whole === true ? { bodyTimeout: answerMsMax } : {}),
+        ...(request.whole === true ? { bodyTimeout: responseTimeoutMs } : {}),
         ...(signal === undefined ? {} : { signal }),
       });
       return { status: response.statusCode, headers: response.headers, body: response.body };
@@ -87,8 +87,8 @@ export function undiciTransport(connection: ServerConnection, answerMsMax = HEAD
   };
 }
 
-/** Connections that the failure lab can reach, in place of undici's own. */
-function breakable(tls: TlsOptions, faults: FaultInjector): buildConnector.connector {
+/** Replaces undici's connector with one whose sockets are subject to injected link faults. */
+function faultInjectingConnector(tls: TlsOptions, faults: FaultInjector): buildConnector.connector {
   return ({ hostname, port }, done) => {
     const target = { host: hostname, port: Number(port || 443) };
     const socket = connect({ ...tls, ...target, socket: faults.connect(target), ALPNProtocols: ['http/1.1'] });
@@ -105,7 +105,7 @@ function breakable(tls: TlsOptions, faults: FaultInjector): buildConnector.conne
   };
 }
 
-/** Certificates are read once: a context for each connection would cost 40 KB and half a millisecond. */
+/** Parses the certificates once per client: a secure context per connection costs memory and CPU. */
 function tlsOptions(connection: ServerConnection): TlsOptions {
   const { ca, cert, key, tlsServerName, insecureSkipTlsVerify } = connection;
   if (!connection.server.startsWith('https:')) return {};

@@ -6,11 +6,11 @@ export interface WatchEvent<T> {
   readonly object: T;
 }
 
-/** Longest line of a watch: an object is at most 1.5 MiB in the store. */
+/** Limit for one watch event. A stored object has at most 1.5 MiB. */
 const LINE_BYTES_MAX = 16 * 1024 * 1024;
 const NEWLINE = 0x0a;
 
-/** Lines of a byte stream, without their newline. A last unfinished line is dropped: the stream was cut in it. */
+/** Splits a byte stream into lines, without the newline. An unterminated last line is truncated data and is dropped. */
 export async function* lines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer> {
   let pending: Uint8Array[] = [];
   let pendingBytes = 0;

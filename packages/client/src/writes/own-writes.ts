@@ -2,26 +2,27 @@ import type { ApiObject } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import type { Informer } from '../informer/informer.ts';
 
-type Awaited =
+type Expectation =
   | { readonly kind: 'version'; readonly informer: Informer<ApiObject>; readonly resourceVersion: bigint }
   | { readonly kind: 'deletion'; readonly informer: Informer<ApiObject>; readonly key: string; readonly uid: string };
 
 interface Owner {
-  awaited: Awaited[];
+  pending: Expectation[];
   deadlineMs: number;
-  /** Somebody asked and was told to wait. */
+  /** `settled` returned false, so the key must be requeued. */
   waiting: boolean;
 }
 
 /**
- * How long a cache may lag behind a write before the worker plans on what it sees, and perhaps does it twice: upstream's
- * ExpectationsTimeout. A cache that is overloaded lags for half a minute, and would get more to do.
+ * How long a worker waits for its caches to show a write before it plans anyway and may repeat the write: upstream's
+ * ExpectationsTimeout. It is long because an overloaded cache can lag for half a minute, and repeated writes add load.
  */
 const LAG_MS_MAX = 300_000;
 
 /**
- * What a worker has written and its caches have not shown yet. A plan made before that would repeat the writes: so a
- * worker asks `settled` first, and is called again (through `requeue`) once the caches have caught up.
+ * Tracks the writes that a worker has made and its informers have not shown yet; it replaces upstream's
+ * ControllerExpectations. A plan made from such stale caches would repeat the writes. So a worker checks `settled`
+ * first, and its key is requeued once the caches have caught up.
  */
 export class OwnWrites {
   readonly #clock: Clock;
@@ -36,26 +37,31 @@ export class OwnWrites {
     this.#requeue = requeue;
   }
 
-  /** The owner's worker created or updated an object of `informer`'s resource. */
+  /** Records that the owner's worker created or updated an object of `informer`'s resource. */
   wrote<T extends ApiObject>(ownerKey: string, informer: Informer<T>, resourceVersion: string | undefined): void {
     if (resourceVersion === undefined || resourceVersion === '') return;
     const version = BigInt(resourceVersion);
     if (informer.resourceVersion >= version) return;
-    this.#await(ownerKey, { kind: 'version', informer: informer as Informer<ApiObject>, resourceVersion: version });
+    this.#expect(ownerKey, { kind: 'version', informer: informer as Informer<ApiObject>, resourceVersion: version });
   }
 
-  /** The owner's worker deleted an object: settled once the cache shows it gone or terminating. */
+  /** Records a deletion, which is settled once the cache shows the object gone or terminating. */
   deleted<T extends ApiObject>(ownerKey: string, informer: Informer<T>, objectKey: string, uid: string): void {
-    const awaited: Awaited = { kind: 'deletion', informer: informer as Informer<ApiObject>, key: objectKey, uid };
-    if (!isSeen(awaited)) this.#await(ownerKey, awaited);
+    const expectation: Expectation = {
+      kind: 'deletion',
+      informer: informer as Informer<ApiObject>,
+      key: objectKey,
+      uid,
+    };
+    if (!isObserved(expectation)) this.#expect(ownerKey, expectation);
   }
 
-  /** Whether the caches show all of the owner's writes; if not, its key is queued again when they do. */
+  /** Whether the caches show all of the owner's writes. If not, the key is requeued when they do. */
   settled(ownerKey: string): boolean {
     const owner = this.#owners.get(ownerKey);
     if (owner === undefined) return true;
-    owner.awaited = owner.awaited.filter((awaited) => !isSeen(awaited));
-    if (owner.awaited.length === 0) {
+    owner.pending = owner.pending.filter((expectation) => !isObserved(expectation));
+    if (owner.pending.length === 0) {
       this.#owners.delete(ownerKey);
       return true;
     }
@@ -71,15 +77,15 @@ export class OwnWrites {
     return false;
   }
 
-  /** The owner is gone: nothing to wait for. */
+  /** Drops the expectations of a deleted owner. */
   forget(ownerKey: string): void {
     this.#owners.delete(ownerKey);
   }
 
-  #await(ownerKey: string, awaited: Awaited): void {
-    this.#follow(awaited.informer);
-    const owner = this.#owners.get(ownerKey) ?? { awaited: [], deadlineMs: 0, waiting: false };
-    owner.awaited.push(awaited);
+  #expect(ownerKey: string, expectation: Expectation): void {
+    this.#follow(expectation.informer);
+    const owner = this.#owners.get(ownerKey) ?? { pending: [], deadlineMs: 0, waiting: false };
+    owner.pending.push(expectation);
     owner.deadlineMs = this.#clock.monotonicMs() + LAG_MS_MAX;
     this.#owners.set(ownerKey, owner);
   }
@@ -89,7 +95,7 @@ export class OwnWrites {
     this.#followed.add(informer);
     informer.onProgress(() => {
       for (const [ownerKey, owner] of this.#owners) {
-        if (owner.waiting && owner.awaited.every(isSeen)) this.#wake(ownerKey, owner);
+        if (owner.waiting && owner.pending.every(isObserved)) this.#wake(ownerKey, owner);
       }
     });
   }
@@ -101,8 +107,8 @@ export class OwnWrites {
   }
 }
 
-function isSeen(awaited: Awaited): boolean {
-  if (awaited.kind === 'version') return awaited.informer.resourceVersion >= awaited.resourceVersion;
-  const metadata = awaited.informer.get(awaited.key)?.metadata;
-  return metadata?.uid !== awaited.uid || metadata.deletionTimestamp !== undefined;
+function isObserved(expectation: Expectation): boolean {
+  if (expectation.kind === 'version') return expectation.informer.resourceVersion >= expectation.resourceVersion;
+  const metadata = expectation.informer.get(expectation.key)?.metadata;
+  return metadata?.uid !== expectation.uid || metadata.deletionTimestamp !== undefined;
 }

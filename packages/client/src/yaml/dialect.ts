@@ -1,4 +1,4 @@
-// Upstream's parser, go-yaml v2, takes some text that YAML 1.2 and js-yaml refuse. This file rewrites such text.
+// Upstream's parser, go-yaml v2, accepts some text that YAML 1.2 and js-yaml reject. This file rewrites such text.
 
 /** Characters that rewriting may add to a document. */
 const ADDED_CHARACTERS_MAX = 16 * 1024 * 1024;
@@ -6,7 +6,7 @@ const ADDED_CHARACTERS_MAX = 16 * 1024 * 1024;
 const SPACES = / */y;
 /** Blanks, anchors and tags before a node. */
 const NODE_PREFIX = /[ \t]*(?:[&!]\S*[ \t]*)*/y;
-/** What begins an item, an explicit key or its value. */
+/** The indicator of a sequence item, an explicit key or an explicit value. */
 const INDICATOR = /[-?:](?=\s|$)/y;
 const KEY_END = /[ \t]*:(?=\s|$)/y;
 const BLOCK_HEADER = /[|>][-+\d]*/y;
@@ -69,7 +69,10 @@ class Rewriter {
     }
   }
 
-  /** A position in the last line of a plain or block scalar: it has the lines that are blank or deeper than its parent. */
+  /**
+   * A position in the last line of a plain or block scalar, which includes all blank lines and those deeper than its
+   * parent.
+   */
   #scalarEnd(from: number): number {
     let last = from;
     for (let line = this.#skip(REST_OF_LINE, from); line < this.#text.length; line = this.#skip(REST_OF_LINE, line)) {

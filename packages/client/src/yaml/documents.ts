@@ -1,10 +1,12 @@
-// Splits a file into documents, as kubectl's `YAMLOrJSONDecoder` (k8s.io/apimachinery/pkg/util/yaml) does.
+// Splits a file into documents.
+// Upstream: k8s.io/apimachinery/pkg/util/yaml/decoder.go, YAMLOrJSONDecoder.
 import { parseJson } from '@wherry/formats';
 import { decodeText, type Source } from './encoding.ts';
 import { lineBreaksBefore, readYaml, type YamlDocument, YamlError } from './yaml.ts';
 
 /**
- * The values of a manifest file: JSON objects in a row, or YAML documents between `---` lines. Empty documents are left out.
+ * The values of a manifest file: a stream of JSON objects, or YAML documents between `---` lines. Empty documents are
+ * skipped.
  * @throws YamlError
  */
 export function readDocuments(source: Source): readonly unknown[] {
@@ -13,15 +15,15 @@ export function readDocuments(source: Source): readonly unknown[] {
   const firstLine = 1 + lineBreaksBefore(text, end);
   // One JSON object may be the first document of a YAML file. Two or more are a JSON stream.
   if (values.length > 1 && text.slice(end).trim() !== '') {
-    throw new YamlError(`json: line ${firstLine}: what follows object ${values.length} is no JSON object`);
+    throw new YamlError(`json: line ${firstLine}: what follows object ${values.length} is not a JSON object`);
   }
   const documents = yamlDocuments(text.slice(end), firstLine);
   return [...values, ...documents.map(({ value }) => value).filter((value) => value !== null)];
 }
 
 /**
- * All YAML documents of a text, empty ones too.
- * @param repeatedKeys whether a key that stands twice in a mapping is refused, or the last one counts
+ * All YAML documents of a text, including empty ones.
+ * @param repeatedKeys whether a duplicate key is an error, or the last one wins
  * @deprecated Use `readDocuments` or `readYaml`.
  */
 export function loadYamlDocuments(text: string, repeatedKeys: 'refused' | 'last' = 'refused'): readonly unknown[] {
@@ -39,14 +41,14 @@ function yamlDocuments(text: string, firstLine: number): readonly YamlDocument[]
     if (lines.length > 0) documents.push(readYaml(`${lines.join('\n')}\n`, line - lines.length));
     lines = [];
   };
-  for (const each of text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/)) {
-    const isMarker = /^(?:---|\.\.\.)(?:\s|#|$)/.test(each);
-    // kubectl refuses directives, and content on the line of a marker. Both are YAML and have one meaning.
+  for (const current of text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/)) {
+    const isMarker = /^(?:---|\.\.\.)(?:\s|#|$)/.test(current);
+    // kubectl rejects directives, and content on a marker's line. Both are unambiguous YAML, so they are accepted here.
     const followsDirectives = isMarker && lines.find((before) => !/^\s*(?:#|$)/.test(before))?.startsWith('%') === true;
-    if (followsDirectives && !lines.some((before) => before.startsWith('---'))) lines.push(each);
+    if (followsDirectives && !lines.some((before) => before.startsWith('---'))) lines.push(current);
     else {
       if (isMarker) endDocument();
-      if (!isMarker || !/^...\s*(?:#|$)/.test(each)) lines.push(each);
+      if (!isMarker || !/^...\s*(?:#|$)/.test(current)) lines.push(current);
     }
     line++;
   }
@@ -63,7 +65,7 @@ function leadingJsonObjects(text: string): { readonly values: readonly unknown[]
     try {
       values.push(parseJson(text.slice(end, next)));
     } catch (error) {
-      // It may still be a flow mapping of YAML.
+      // The text may still be a YAML flow mapping.
       if (error instanceof SyntaxError) return { values, end };
       throw error;
     }
@@ -71,7 +73,7 @@ function leadingJsonObjects(text: string): { readonly values: readonly unknown[]
   }
 }
 
-/** @returns undefined unless an object begins at `start`, after blanks, and its braces close */
+/** The end of the object that starts at `start`, after whitespace; undefined if there is none or it is not closed. */
 function jsonObjectEnd(text: string, start: number): number | undefined {
   let depth = 0;
   let inString = false;

@@ -2,9 +2,9 @@
 export type Source = string | Uint8Array;
 
 /**
- * The text of a source: UTF-16 if its byte order mark says so, else UTF-8. The mark itself is dropped.
- * @param invalid kubectl replaces invalid bytes in a manifest by U+FFFD; upstream's YAML parser refuses them
- * @throws TypeError for invalid bytes that are refused
+ * Decodes UTF-16 if the source starts with its byte order mark, otherwise UTF-8. The mark is dropped.
+ * @param invalid kubectl replaces invalid bytes in a manifest with U+FFFD; upstream's YAML parser rejects them
+ * @throws TypeError for invalid bytes, if `invalid` is 'refused'
  */
 export function decodeText(source: Source, invalid: 'replaced' | 'refused' = 'replaced'): string {
   if (typeof source === 'string') return source.startsWith('\uFEFF') ? source.slice(1) : source;

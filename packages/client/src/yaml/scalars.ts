@@ -1,10 +1,11 @@
-// The types of YAML scalars, as `resolve` of go-yaml v2 gives them and `convertToJSONableObject` of sigs.k8s.io/yaml keeps them.
-// That is YAML 1.1 (`yes` is a boolean, `0644` is octal) without timestamps and numbers to the base of 60.
+// Resolves the types of YAML scalars: YAML 1.1 (`yes` is a boolean, `0644` is octal) without timestamps and base-60
+// numbers.
+// Upstream: `resolve` in go-yaml v2 and `convertToJSONableObject` in sigs.k8s.io/yaml.
 
 /** An integer is a bigint here, so that it keeps its digits and differs from a float of the same value. */
 export type Scalar = string | boolean | null | bigint | number;
 
-const words = new Map<string, Scalar>([
+const keywords = new Map<string, Scalar>([
   ...spellings('y Y yes Yes YES true True TRUE on On ON', true),
   ...spellings('n N no No NO false False FALSE off Off OFF', false),
   ...spellings(' ~ null Null NULL', null),
@@ -23,16 +24,16 @@ const BASE64 = /^[A-Za-z\d+/]*={0,2}$/;
 
 /** The value of a scalar that has neither quotes nor a tag. */
 export function plainScalar(text: string): Scalar {
-  const word = words.get(text);
-  if (word !== undefined) return word;
+  const keyword = keywords.get(text);
+  if (keyword !== undefined) return keyword;
   if (!/^[-+.\d]/.test(text)) return text;
   const digits = text.replace(text.startsWith('.') ? /(?<=\d)_(?=\d)/g : /_/g, '');
   const float = FLOAT.test(digits) ? Number(digits) : Number.NaN;
-  return integerOf(digits) ?? (Number.isFinite(float) ? float : text);
+  return parseInteger(digits) ?? (Number.isFinite(float) ? float : text);
 }
 
 /** @returns undefined unless the text is an int64, or a uint64 without a sign */
-function integerOf(text: string): bigint | undefined {
+function parseInteger(text: string): bigint | undefined {
   const [, sign, octal, other] = INTEGER.exec(text) ?? [];
   if (sign === undefined) return undefined;
   const magnitude = BigInt(other ?? `0o${octal}`);

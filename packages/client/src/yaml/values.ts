@@ -1,15 +1,16 @@
-// Makes JSON values from the parser's events, as `decoder` of go-yaml v2 does.
+// Builds JSON values from the parser's events.
+// Upstream: `decoder` in go-yaml v2.
 import { jsonInteger } from '@wherry/formats';
 import { EVENT_ID, type Event, getScalarValue, SCALAR_STYLE, type ScalarEvent } from 'js-yaml';
 import { keyText, plainScalar, type Scalar, taggedScalar } from './scalars.ts';
 
-/** Levels of nesting, with aliases followed. */
+/** Maximum nesting depth, with aliases expanded. */
 export const YAML_DEPTH_MAX = 500;
 
-/** Characters that aliases may add to a document: as many as a request body may have. Upstream counts only nodes. */
+/** Characters that aliases may add to a document: the size limit of a request body. Upstream counts only nodes. */
 const ALIASED_CHARACTERS_MAX = 3 * 1024 * 1024;
 
-/** Further repeated keys are not reported. */
+/** Further duplicate keys are not reported. */
 const REPEATED_KEYS_MAX = 100;
 
 type Mapping = Record<string, unknown>;
@@ -21,24 +22,24 @@ export interface RepeatedKey {
   readonly position: number;
 }
 
-/** The value of the first document among the events of a text. Of repeated keys the last counts. */
+/** Decodes the first document in a text's events. The last of duplicate keys wins. */
 export class DocumentValue {
   readonly repeatedKeys: RepeatedKey[] = [];
   readonly value: unknown;
   readonly #text: string;
   readonly #events: readonly Event[];
-  /** Index of the event that each name is the anchor of, as far as the text has been read. */
+  /** The event index of each anchor name seen so far. */
   readonly #anchors = new Map<string, number>();
-  /** Index of the anchored event by the index of its alias. A name may be given again later. */
+  /** The anchored event's index by its alias's index. It is recorded because an anchor name may be redefined later. */
   readonly #targets = new Map<number, number>();
-  /** Indexes of the aliases being followed. */
-  readonly #following = new Set<number>();
+  /** Indexes of the aliases that are being expanded. */
+  readonly #expanding = new Set<number>();
   #next = 1;
   #nodes = 0;
   #aliasedNodes = 0;
   #aliasedCharacters = 0;
 
-  /** @throws an Error in upstream's words for what JSON cannot hold, and at a limit */
+  /** @throws Error with upstream's message for a value that JSON cannot represent, and when a limit is exceeded */
   constructor(text: string, events: readonly Event[]) {
     this.#text = text;
     this.#events = events;
@@ -62,7 +63,7 @@ export class DocumentValue {
     this.#count(event.type === EVENT_ID.SCALAR ? event.valueEnd - event.valueStart : 0);
     const anchor = this.#text.slice(event.anchorStart, event.anchorEnd);
     if (event.type === EVENT_ID.ALIAS) return this.#alias(at, anchor, depth);
-    if (anchor !== '' && this.#following.size === 0) this.#anchors.set(anchor, at);
+    if (anchor !== '' && this.#expanding.size === 0) this.#anchors.set(anchor, at);
     if (event.type === EVENT_ID.SCALAR) return this.#scalar(event);
     if (event.type === EVENT_ID.MAPPING) return this.#mapping(depth + 1);
     const items: unknown[] = [];
@@ -72,12 +73,12 @@ export class DocumentValue {
 
   #count(characters: number): void {
     this.#nodes++;
-    if (this.#following.size === 0) return;
+    if (this.#expanding.size === 0) return;
     this.#aliasedNodes++;
     this.#aliasedCharacters += characters + 1;
-    // Upstream's share of aliased nodes falls from 99 % at 400,000 nodes to 10 % at 4,000,000.
-    const shareMax = 0.99 - 0.89 * Math.min(1, Math.max(0, (this.#nodes - 400_000) / 3_600_000));
-    const tooManyNodes = this.#nodes > 1_000 && this.#aliasedNodes / this.#nodes > shareMax;
+    // Upstream's allowed ratio of aliased nodes falls from 99 % at 400,000 nodes to 10 % at 4,000,000.
+    const ratioMax = 0.99 - 0.89 * Math.min(1, Math.max(0, (this.#nodes - 400_000) / 3_600_000));
+    const tooManyNodes = this.#nodes > 1_000 && this.#aliasedNodes / this.#nodes > ratioMax;
     if (tooManyNodes || this.#aliasedCharacters > ALIASED_CHARACTERS_MAX) {
       throw new Error('document contains excessive aliasing');
     }
@@ -86,13 +87,13 @@ export class DocumentValue {
   #alias(at: number, name: string, depth: number): Scalar | Mapping | unknown[] {
     const target = this.#targets.get(at) ?? this.#anchors.get(name);
     if (target === undefined) throw new Error(`unknown anchor '${name}' referenced`);
-    if (this.#following.has(at)) throw new Error(`anchor '${name}' value contains itself`);
+    if (this.#expanding.has(at)) throw new Error(`anchor '${name}' value contains itself`);
     this.#targets.set(at, target);
-    this.#following.add(at);
+    this.#expanding.add(at);
     this.#next = target;
     const node = this.#node(depth);
     this.#next = at + 1;
-    this.#following.delete(at);
+    this.#expanding.delete(at);
     return node;
   }
 
@@ -125,7 +126,7 @@ export class DocumentValue {
     return Object.fromEntries(entries);
   }
 
-  /** Unlike YAML's specification, upstream lets merged keys replace those that stand before `<<`. */
+  /** Unlike the YAML specification, upstream lets merged keys override keys that precede `<<`. */
   #merge(entries: Map<string, unknown>, depth: number): void {
     for (const merged of [this.#node(depth)].flat().reverse()) {
       if (typeof merged !== 'object' || merged === null || Object.getPrototypeOf(merged) !== Object.prototype) {

@@ -163,7 +163,7 @@ describe('readDocuments', () => {
   });
 
   it('refuses what follows a JSON stream', () => {
-    expect(() => readDocuments('{"a":1}\n{"b":2}\n{"c":')).toThrow('what follows object 2 is no JSON object');
+    expect(() => readDocuments('{"a":1}\n{"b":2}\n{"c":')).toThrow('what follows object 2 is not a JSON object');
   });
 });
 

@@ -1,21 +1,21 @@
-// The one reader of YAML and JSON files and bodies. js-yaml parses; the values are those of sigs.k8s.io/yaml.
+// The reader for all YAML and JSON files and request bodies. js-yaml parses; the values match sigs.k8s.io/yaml.
 import { type Event, parseEvents, YAMLException } from 'js-yaml';
 import { toYaml12 } from './dialect.ts';
 import { decodeText, type Source } from './encoding.ts';
 import { DocumentValue, YAML_DEPTH_MAX } from './values.ts';
 
-/** Upstream's first line about repeated keys; a line for each key follows. */
+/** The first line of upstream's error for duplicate keys. One line per key follows. */
 export const YAML_STRICT_ERRORS = 'yaml: unmarshal errors:\n';
 
-/** A text that cannot be read. The message is complete, in the form of upstream's. */
+/** Invalid YAML. The message is complete and has upstream's form. */
 export class YamlError extends Error {
   override readonly name = 'YamlError';
 }
 
 export interface YamlDocument {
-  /** A JSON value; null for an empty document. Of repeated keys the last counts. */
+  /** A JSON value; null for an empty document. The last of duplicate keys wins. */
   readonly value: unknown;
-  /** What a strict reader says about repeated keys. Undefined when there are none. */
+  /** The strict-mode error for duplicate keys; undefined when there are none. */
   readonly repeatedKeys: string | undefined;
 }
 
@@ -39,14 +39,17 @@ export function readYaml(source: Source, firstLine = 1): YamlDocument {
   }
 }
 
-/** The parser's events, and the text that their offsets refer to, which has the lines of the given one. */
-export function parseYaml(given: string): { readonly text: string; readonly events: readonly Event[] } {
+/**
+ * Parses into events. Their offsets refer to the returned text, which may be rewritten but keeps the input's line
+ * numbers.
+ */
+export function parseYaml(input: string): { readonly text: string; readonly events: readonly Event[] } {
   const parsed = (text: string) => ({ text, events: parseEvents(text, { maxDepth: YAML_DEPTH_MAX }) });
   try {
-    return parsed(given);
+    return parsed(input);
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;
-    return parsed(toYaml12(given));
+    return parsed(toYaml12(input));
   }
 }
 
@@ -56,7 +59,7 @@ export function lineBreaksBefore(text: string, position: number): number {
   return count;
 }
 
-/** What is wrong with a text that could not be read. */
+/** The message of a parse error. */
 export function yamlProblem(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

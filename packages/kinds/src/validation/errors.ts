@@ -3,7 +3,7 @@ import {
   duplicate as duplicateField,
   type FieldError,
   forbiddenField,
-  internalProblem,
+  internalFieldError,
   invalidValue,
   notFoundValue,
   notSupported as notSupportedField,
@@ -50,7 +50,7 @@ function counted<Given extends unknown[]>(make: (...given: Given) => FieldError)
 
 export const duplicate = counted(duplicateField);
 export const forbidden = counted(forbiddenField);
-export const internal = counted(internalProblem);
+export const internal = counted(internalFieldError);
 export const invalid = counted(invalidValue);
 export const notSupported = counted(notSupportedField);
 export const required = counted(requiredField);

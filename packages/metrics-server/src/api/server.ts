@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { forbidden, internalError, type StatusError, statusErrorOf, unauthorized } from '@wherry/api';
-import type { Access, Wanted } from '@wherry/client';
+import type { Access, AccessAttributes } from '@wherry/client';
 import type { Health, Logger, Metrics } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { type Authorities, callerOf } from '../access/delegated-auth.ts';
@@ -118,7 +118,7 @@ export class MetricsServer {
   }
 }
 
-function attributesOf(path: string, target: Target | undefined, verb: string): Wanted {
+function attributesOf(path: string, target: Target | undefined, verb: string): AccessAttributes {
   if (target === undefined) return { nonResourceAttributes: { path, verb } };
   const { resource, namespace, name } = target;
   return { resourceAttributes: { group: GROUP, version: VERSION, resource, namespace, name, verb } };

@@ -1,0 +1,15 @@
+// Names that an earlier release exported. They stay so that programs which import them keep working.
+export type {
+  /** @deprecated Use `AccessAttributes`. */
+  AccessAttributes as Wanted,
+} from './access/delegated-access.ts';
+export {
+  /** @deprecated Use `createReloadingClient`. */
+  createReloadingClient as createFollowingClient,
+  /** @deprecated Use `ReloadingClientOptions`. */
+  type ReloadingClientOptions as FollowingClientOptions,
+} from './following-client.ts';
+export {
+  /** @deprecated Use `readDocuments` or `readYaml`. */
+  loadYamlDocuments,
+} from './yaml/documents.ts';
