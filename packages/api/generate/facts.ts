@@ -30,7 +30,7 @@ const writingMarks: Readonly<Record<Writing, string>> = { always: 'w', unlessZer
  * - a field is `<name>[!] <type>[ l<listType>][ k<mapKeys,>][ m<mergeKey>][ s<strategy,>][ a<mapType>][ e<enum,>][ d<default>][ z][ w|o]`,
  *   where `z` marks a field whose schema has an empty default, `w` one that Go writes even if it is empty, and `o` one
  *   that it leaves out then;
- * - a type is a letter (see `src/facts/table.ts`), `[]T`, `{}T` or `#<line number of a definition>`.
+ * - a type is a letter (see `src/schema/table.ts`), `[]T`, `{}T` or `#<line number of a definition>`.
  */
 export function factsFile(
   definitions: Definitions,

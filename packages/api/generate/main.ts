@@ -26,7 +26,8 @@ for (const { fullName, kinds } of definitions.all.values()) {
 
 const files = new Map(typeFiles(definitions, flat));
 files.set(
-  'resources.ts',
+  // Outside src/generated: it imports src/meta, which imports the generated types.
+  '../resources/generated/table.ts',
   resourceFile(served, (group, version, kind) => {
     const name = typeNames.get(`${group}/${version}/${kind}`);
     if (name === undefined) throw new Error(`No definition for the served kind ${group}/${version} ${kind}`);

@@ -163,8 +163,8 @@ export function resourceFile(
   }
   return [
     header,
-    `import type { Resource, ServedResource } from '../meta/resource.ts';`,
-    `import type * as T from './types.ts';\n`,
+    `import type { Resource, ServedResource } from '../../meta/resource.ts';`,
+    `import type * as T from '../../generated/types.ts';\n`,
     '/** The preferred version of every served resource, by its plural name. */',
     `export const resources = {\n${constants.join('\n')}\n} as const;\n`,
     '/** Every served resource: the core group first, the preferred version of each group first. */',

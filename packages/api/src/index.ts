@@ -2,13 +2,6 @@
 
 export { applyDefaults } from './defaults/apply-defaults.ts';
 export * from './deprecated.ts';
-export * from './facts/decode.ts';
-export { emptyValue, jsonKind } from './facts/go-values.ts';
-export type * from './facts/schema.ts';
-export { strictJsonProblems } from './facts/strict-json.ts';
-export { facts } from './facts/table.ts';
-export { canonicalTime, TimeFormatError } from './facts/time.ts';
-export { resources, resourceTable } from './generated/resources.ts';
 export type * from './generated/types.ts';
 export * from './json-path/json-path.ts';
 export * from './meta/conditions.ts';
@@ -31,6 +24,13 @@ export * from './quantity/quantity.ts';
 export * from './quota/amounts.ts';
 export * from './quota/evaluators.ts';
 export { scopeRequirements } from './quota/scopes.ts';
+export { resources, resourceTable } from './resources/generated/table.ts';
+export * from './schema/decode.ts';
+export { emptyValue, jsonKind } from './schema/go-values.ts';
+export type * from './schema/nodes.ts';
+export { strictJsonProblems } from './schema/strict-json.ts';
+export { facts } from './schema/table.ts';
+export { canonicalTime, TimeFormatError } from './schema/time.ts';
 export * from './selectors/field-selector.ts';
 export * from './selectors/label-selector.ts';
 export * from './selectors/parse-label-selector.ts';

@@ -8,7 +8,7 @@ export {
   createReloadingClient as createFollowingClient,
   /** @deprecated Use `ReloadingClientOptions`. */
   type ReloadingClientOptions as FollowingClientOptions,
-} from './following-client.ts';
+} from './kubeconfig/reloading-client.ts';
 export {
   /** @deprecated Use `readDocuments` or `readYaml`. */
   loadYamlDocuments,

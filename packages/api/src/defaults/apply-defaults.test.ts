@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decodeObject } from '../facts/decode.ts';
-import { facts } from '../facts/table.ts';
+import { decodeObject } from '../schema/decode.ts';
+import { facts } from '../schema/table.ts';
 import { applyDefaults } from './apply-defaults.ts';
 import { defaultPullPolicy } from './image.ts';
 

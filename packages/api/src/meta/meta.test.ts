@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { resources, resourceTable } from '../generated/resources.ts';
+import { resources, resourceTable } from '../resources/generated/table.ts';
 import { getCondition, setCondition } from './conditions.ts';
 import { percentOf, scaledValue } from './int-or-string.ts';
 import { controllerOf, controllerReference, objectKey, splitKey } from './objects.ts';

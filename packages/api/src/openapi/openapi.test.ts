@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { facts } from '../facts/table.ts';
+import { facts } from '../schema/table.ts';
 import { describedNames } from './descriptions.ts';
 import { enumNames } from './enums.ts';
 import { openApiV2Document } from './v2.ts';

@@ -1,7 +1,8 @@
 // The paths and operations of each resource, from which both OpenAPI v2 and v3 are generated.
-import { facts } from '../facts/table.ts';
-import { resourceTable } from '../generated/resources.ts';
+
 import type { ServedResource, ServedSubresource } from '../meta/resource.ts';
+import { resourceTable } from '../resources/generated/table.ts';
+import { facts } from '../schema/table.ts';
 import { builtInMediaTypes, connectQueries, type MediaTypes } from './parameters.ts';
 
 export type Method = 'get' | 'put' | 'post' | 'patch' | 'delete';

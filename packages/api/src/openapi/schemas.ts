@@ -1,6 +1,6 @@
 // Converts built-in definitions to OpenAPI schemas. Descriptions come from descriptions.ts, not from upstream.
-import type { AnyNode, DefinitionFacts, Field, SchemaNode } from '../facts/schema.ts';
-import { facts } from '../facts/table.ts';
+import type { AnyNode, DefinitionFacts, Field, SchemaNode } from '../schema/nodes.ts';
+import { facts } from '../schema/table.ts';
 import { descriptionOf } from './descriptions.ts';
 import { enumOf } from './enums.ts';
 

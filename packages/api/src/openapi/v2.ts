@@ -1,6 +1,7 @@
 // OpenAPI v2 (Swagger): one document for everything.
-import { facts } from '../facts/table.ts';
-import { resourceTable } from '../generated/resources.ts';
+
+import { resourceTable } from '../resources/generated/table.ts';
+import { facts } from '../schema/table.ts';
 import { type CustomKind, customSchemas } from './custom-kinds.ts';
 import { type Operation, type PathItem, pathsOf, resourcePaths } from './operations.ts';
 import { customMediaTypes, type MediaTypes, parameterType, responseDescriptions } from './parameters.ts';

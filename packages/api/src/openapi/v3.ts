@@ -1,8 +1,8 @@
 // OpenAPI v3: an index, and one document per group and version.
 import { fnv1a64 } from '@wherry/formats';
-import { facts } from '../facts/table.ts';
 import { everyGroupVersion, factsText } from '../generated/facts.ts';
-import { resourceTable } from '../generated/resources.ts';
+import { resourceTable } from '../resources/generated/table.ts';
+import { facts } from '../schema/table.ts';
 import { type CustomKind, customSchemas, listMeta, objectMeta } from './custom-kinds.ts';
 import { type Operation, type PathItem, pathsOf, resourcePaths } from './operations.ts';
 import { customMediaTypes, type MediaTypes, parameterType, responseDescriptions } from './parameters.ts';

@@ -1,7 +1,6 @@
 import { type ApiList, type ApiObject, type Resource, type Status, StatusError, type Stored } from '@wherry/api';
 import { parseJson } from '@wherry/formats';
 import { type ApiRequest, type ApiResponse, readBody, type Transport } from '../transport/transport.ts';
-import { type WatchEvent, watchEvents } from '../watch/watch-stream.ts';
 import {
   type ApplyOptions,
   type CreateOptions,
@@ -16,6 +15,7 @@ import {
   type WriteOptions,
 } from './options.ts';
 import { collectionPath, objectPath } from './paths.ts';
+import { type WatchEvent, watchEvents } from './watch-stream.ts';
 
 const PATCH_CONTENT_TYPES: Readonly<Record<PatchType, string>> = {
   json: 'application/json-patch+json',

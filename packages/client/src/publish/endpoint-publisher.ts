@@ -2,10 +2,10 @@ import { type EndpointSlice, objectKey, resources, StatusError } from '@wherry/a
 import type { Clock, Logger, Scope } from '@wherry/daemon';
 import type { ApiClient } from '../api/api-client.ts';
 import type { Informer } from '../informer/informer.ts';
+import { OwnWrites } from '../informer/own-writes.ts';
 import { logPlan } from '../plans/log-plan.ts';
 import { runWorkers, TerminalError } from '../queue/run-workers.ts';
 import { WorkQueue } from '../queue/work-queue.ts';
-import { OwnWrites } from '../writes/own-writes.ts';
 import { planPublication } from './endpoint-plan.ts';
 
 /** The backoff stays short, because the namespace and RBAC rules may not exist yet while a cluster starts. */

@@ -1,7 +1,7 @@
 import { type Clock, type FaultInjector, type Logger, pause, type Scope } from '@wherry/daemon';
-import { ApiClient } from './api/api-client.ts';
-import { SwitchingTransport } from './transport/switching-transport.ts';
-import { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
+import { ApiClient } from '../api/api-client.ts';
+import { SwitchingTransport } from '../transport/switching-transport.ts';
+import { type ServerConnection, undiciTransport } from '../transport/undici-transport.ts';
 
 /** Interval between reads of the files. Certificates are renewed long before they expire. */
 const RELOAD_INTERVAL_MS = 30_000;

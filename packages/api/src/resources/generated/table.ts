@@ -1,7 +1,7 @@
 // Generated from the official OpenAPI document by `npm run generate`. Do not edit.
 
-import type { Resource, ServedResource } from '../meta/resource.ts';
-import type * as T from './types.ts';
+import type { Resource, ServedResource } from '../../meta/resource.ts';
+import type * as T from '../../generated/types.ts';
 
 /** The preferred version of every served resource, by its plural name. */
 export const resources = {

@@ -1,9 +1,9 @@
 import { resources } from '@wherry/api';
 import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { createReloadingClient } from './following-client.ts';
-import { json, ScriptedTransport } from './testing/scripted-transport.ts';
-import type { ServerConnection } from './transport/undici-transport.ts';
+import { json, ScriptedTransport } from '../testing/scripted-transport.ts';
+import type { ServerConnection } from '../transport/undici-transport.ts';
+import { createReloadingClient } from './reloading-client.ts';
 
 it('takes up credentials that change, and keeps those it has when the new ones cannot be read', async () => {
   const clock = new VirtualClock();

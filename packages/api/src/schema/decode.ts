@@ -2,7 +2,7 @@
 import { isInt64, isJsonNumber, parseJson } from '@wherry/formats';
 import { canonicalQuantity, QuantityFormatError } from '../quantity/quantity.ts';
 import { emptyValue, goType, jsonKind } from './go-values.ts';
-import type { Field, ObjectNode, SchemaNode } from './schema.ts';
+import type { Field, ObjectNode, SchemaNode } from './nodes.ts';
 import { canonicalTime, TimeFormatError } from './time.ts';
 
 /** Whether unknown fields are ignored, warned about or an error. They are always dropped. */

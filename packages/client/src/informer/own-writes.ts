@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
-import type { Informer } from '../informer/informer.ts';
+import type { Informer } from './informer.ts';
 
 type Expectation =
   | { readonly kind: 'version'; readonly informer: Informer<ApiObject>; readonly resourceVersion: bigint }

@@ -1,7 +1,7 @@
 import type { Metrics } from '@wherry/daemon';
-import { ApiClient } from './api/api-client.ts';
-import { countedTransport } from './transport/counted-transport.ts';
-import { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
+import { countedTransport } from '../transport/counted-transport.ts';
+import { type ServerConnection, undiciTransport } from '../transport/undici-transport.ts';
+import { ApiClient } from './api-client.ts';
 
 /** A client for `connection.server`, which the caller must close. @param metrics registry that counts its requests */
 export function createClient(connection: ServerConnection, metrics?: Metrics): ApiClient {

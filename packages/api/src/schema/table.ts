@@ -1,6 +1,6 @@
 // Parses the generated schema table. Each definition is parsed on first use.
 import { everyGroupVersion, factsText } from '../generated/facts.ts';
-import type { AnyNode, DefinitionFacts, Field, ObjectNode, SchemaNode } from './schema.ts';
+import type { AnyNode, DefinitionFacts, Field, ObjectNode, SchemaNode } from './nodes.ts';
 
 const scalars: Readonly<Record<string, SchemaNode>> = {
   s: { type: 'string' },

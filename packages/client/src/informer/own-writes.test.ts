@@ -1,7 +1,7 @@
 import type { Pod } from '@wherry/api';
 import { silentLogger, VirtualClock } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
-import { InformerCache } from '../informer/informer.ts';
+import { InformerCache } from './informer.ts';
 import { OwnWrites } from './own-writes.ts';
 
 function setUp() {

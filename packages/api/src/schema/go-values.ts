@@ -1,5 +1,5 @@
 // Go's zero values, and the type names in its error messages.
-import type { SchemaNode } from './schema.ts';
+import type { SchemaNode } from './nodes.ts';
 
 /** The zero value of a type. It replaces a null in a list or map, and fills a missing field that has no `omitempty`. */
 export function emptyValue(node: SchemaNode): unknown {
