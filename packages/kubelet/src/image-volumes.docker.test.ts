@@ -36,7 +36,7 @@ const events = ({ api }: TestKubelet) => api.list('events').map(({ reason, messa
 it('shows a pod the files of an image, in whole and in part, to be read only', async () => {
   const test = await node.kubelet();
   const { api } = test;
-  const script = `cat /v/changed /p/file; ls /v; echo x > /v/new; /v/busybox true; /one/busybox true; echo end; sleep 100`;
+  const script = `cat /v/changed /p/file; ls /v; echo x > /v/new; /v/busybox echo ran; /one/busybox echo ran; echo end; sleep 100`;
   putPod(api, {
     name: 'reader',
     spec: {
@@ -60,7 +60,7 @@ it('shows a pod the files of an image, in whole and in part, to be read only', a
   expect(log.match(/^\d$/gm)).toEqual(['2', '1']);
   expect(log).not.toContain('removed');
   expect(log).toContain('Read-only file system');
-  expect(log.match(/busybox: Permission denied/g)).toHaveLength(2);
+  expect(log.match(/^ran$/gm)).toHaveLength(2);
   expect(events(test)).toContain(
     `Pulled: Container image "${data}" already present on machine and can be accessed by the pod`,
   );

@@ -322,6 +322,28 @@ describe('kubelet', () => {
     expect(pending()).toBeUndefined();
   });
 
+  it('reports a resize that restarts the container as completed', async () => {
+    const runtime = newRuntime();
+    const { api } = await start({ runtime });
+    const resizePolicy = [{ resourceName: 'memory', restartPolicy: 'RestartContainer' }];
+    const pod = putPod(api, { name: 'a', container: { resizePolicy, resources: { limits: { memory: '32Mi' } } } });
+    await until('it runs', () => isReady(api, 'a'));
+    // A hollow container has no cgroup until it is given one.
+    const { id } = await onlyContainer(runtime);
+    await runtime.updateContainer(id, { cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 32 << 20 });
+    const containers = (pod.spec?.containers ?? []).map((one) => ({
+      ...one,
+      resources: { limits: { memory: '48Mi' } },
+    }));
+    api.put('pods', {
+      ...podOf(api, 'a'),
+      metadata: { ...pod.metadata, generation: 2 },
+      spec: { ...pod.spec, containers },
+    });
+    await until('it has restarted', () => containerOf(api, 'a')?.restartCount === 1);
+    await until('the resize is reported', () => reasons(api).includes('ResizeCompleted'));
+  });
+
   it('runs static pods without the API server, shows them once there is one, and ends them with their files', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'wherry-manifests-'));
     const file = join(folder, 'a.yaml');

@@ -2,6 +2,7 @@
 import { Client, credentials } from '@grpc/grpc-js';
 import type { Clock } from '@wherry/daemon';
 import type { MessageSet } from './message-set.ts';
+import { rpcErrorMessage } from './rpc-error.ts';
 
 /** A message and its service: `csi.v1.Node/NodeGetInfo` takes Nothing and returns NodeGetInfoResponse. */
 export interface Method {
@@ -31,8 +32,7 @@ export class PluginClient implements Disposable {
         value,
         { deadline: this.#clock.now() + timeoutMs },
         (error, answer) => {
-          if (error !== null)
-            reject(new Error(`rpc error: code = ${error.code} desc = ${error.details}`, { cause: error }));
+          if (error !== null) reject(new Error(rpcErrorMessage(error.code, error.details), { cause: error }));
           else if (answer === undefined) reject(new Error(`${path} was answered without a message`));
           else resolve(answer);
         },

@@ -305,8 +305,9 @@ async function resize(state: PodState, pod: Pod, actions: PodActions, environmen
     return resizeRetryMs;
   }
   const { generation } = pod.metadata ?? {};
-  if (actions.update.length > 0) {
-    const containers = actions.update.map(({ name }) => ({
+  const resized = [...actions.update, ...actions.kill.filter(({ reason }) => reason === 'resize')];
+  if (resized.length > 0) {
+    const containers = resized.map(({ name }) => ({
       name,
       resources: containerNamed(pod, name)?.resources ?? {},
     }));

@@ -4,6 +4,7 @@ import type { Container, Probe } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { DeadlineExceeded, withDeadline } from '../concurrency/deadline.ts';
+import { rpcErrorMessage } from '../plugins/rpc-error.ts';
 import { expandAll } from '../podspec/expand.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { checkHealth, servingNames } from './grpc-probe.ts';
@@ -105,7 +106,7 @@ async function probeGrpc(probe: Probe, target: ProbeTarget, clock: Clock, signal
     }
     if (code === codes.deadlineExceeded)
       return failure(`timeout: health rpc did not complete within ${timeoutMs / 1000}s`);
-    if (code !== 0) return failure(`error: health rpc probe failed: rpc error: code = ${code} desc = ${message}`);
+    if (code !== 0) return failure(`error: health rpc probe failed: ${rpcErrorMessage(code, message)}`);
     if (serving === 1) return { kind: 'success', output: 'service healthy' };
     return failure(`service unhealthy (responded with "${servingNames[serving] ?? serving}")`);
   } catch (error) {

@@ -5,9 +5,9 @@ import type { RunCommand } from '../host/commands.ts';
 import type { HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
 
-const options = 'ro,nosuid,nodev,noexec';
+const options = 'ro,nosuid,nodev';
 
-/** What the mount allows counts, not what a container asks for: it can only be read, and nothing in it can be run. */
+/** What the mount allows counts, not what a container asks for: it is read-only, and its programs can be run. */
 const volumeAt = (path: string): HostVolume => ({ path, kind: 'files', readOnly: true, keepsOptions: true });
 
 /** @returns undefined while the pod does not have it */

@@ -1,22 +1,29 @@
 // PersistentVolumes that are a directory or a device of this node.
-import { stat } from 'node:fs/promises';
+import { mkdir, stat } from 'node:fs/promises';
 import type { PersistentVolume } from '@wherry/api';
+import type { RunCommand } from '../host/commands.ts';
 import type { DeviceVolume } from './device-mounts.ts';
 import { hostPath } from './host-path.ts';
 import { files, type HostVolume } from './mount/host-volume.ts';
+import { mountsBelow } from './mount/mounts.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
-/**
- * undefined if the volume is of another kind.
- * @param mount mounts the file system of a device
- */
+/** Each returns the mount point. */
+interface Mounter {
+  device(device: DeviceVolume): Promise<string>;
+  directory(path: string, mountOptions: readonly string[]): Promise<string>;
+}
+
+/** undefined if the volume is of another kind. */
 export async function localVolume(
   { metadata, spec }: PersistentVolume,
   readOnly: boolean,
-  mount: (device: DeviceVolume) => Promise<string>,
+  mount: Mounter,
 ): Promise<HostVolume | undefined> {
   const path = spec?.local?.path ?? (spec?.hostPath === undefined ? undefined : await hostPath(spec.hostPath));
   if (path === undefined) return undefined;
+  // Like a pod's own hostPath, it need not exist: the runtime creates a directory.
+  if (spec?.hostPath !== undefined && spec.volumeMode !== 'Block') return { ...files(path, readOnly), relabel: false };
   const facts = await stat(path).catch((error: unknown) => {
     if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) throw error;
     throw new VolumeError(`path "${path}" does not exist`, { cause: error });
@@ -25,10 +32,26 @@ export async function localVolume(
     if (facts.isBlockDevice()) return { path, kind: 'device', readOnly };
     throw new VolumeError(`path "${path}" is no block device`);
   }
-  const relabel = spec?.local !== undefined && !readOnly;
-  if (!facts.isBlockDevice()) return { ...files(path, readOnly), relabel };
-  const { fsType } = spec?.local ?? {};
   const { mountOptions = [] } = spec ?? {};
-  const mounted = await mount({ name: metadata?.name ?? '', device: path, fsType, mountOptions });
-  return { ...files(mounted, readOnly), relabel };
+  const isReadOnly = readOnly || mountOptions.includes('ro');
+  const at = (point: string): HostVolume => ({ ...files(point, isReadOnly), relabel: !isReadOnly });
+  if (facts.isBlockDevice()) {
+    return at(
+      await mount.device({ name: metadata?.name ?? '', device: path, fsType: spec?.local?.fsType, mountOptions }),
+    );
+  }
+  return at(facts.isDirectory() && mountOptions.length > 0 ? await mount.directory(path, mountOptions) : path);
+}
+
+/** A bind mount takes options only by a remount. */
+export async function bindWithOptions(
+  run: RunCommand,
+  path: string,
+  options: readonly string[],
+  target: string,
+): Promise<string> {
+  await mkdir(target, { recursive: true, mode: 0o750 });
+  if (!(await mountsBelow(target)).includes(target)) await run('mount', ['--bind', path, target]);
+  await run('mount', ['-o', ['remount', 'bind', ...options].join(), target]);
+  return target;
 }

@@ -7,7 +7,7 @@ import type { RunCommand } from '../host/commands.ts';
 import { numericId } from '../podspec/security.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
 import { mountDevice, releaseDevices } from './device-mounts.ts';
-import { localVolume } from './local-volume.ts';
+import { bindWithOptions, localVolume } from './local-volume.ts';
 import type { HostVolume, HostVolumes } from './mount/host-volume.ts';
 import { mustAnswer } from './mount/network-filesystem.ts';
 import { giveToGroup } from './mount/ownership.ts';
@@ -88,12 +88,19 @@ export class StoredVolumes {
     const uid = pod.metadata?.uid ?? '';
     const place = volume.spec?.local?.path ?? volume.spec?.hostPath?.path;
     if (place !== undefined) await mustAnswer(run, place);
-    const found = await localVolume(volume, readOnly, (device) =>
-      this.#turns.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
-    );
+    const found = await localVolume(volume, readOnly, {
+      device: (device) => this.#turns.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
+      directory: (path, options) =>
+        bindWithOptions(
+          run,
+          path,
+          options,
+          podPaths(rootDirectory, uid).volume('local-volume', volume.metadata?.name ?? ''),
+        ),
+    });
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
     // Host paths are the node's own files, whoever mounts them.
-    if (group !== undefined && !readOnly && found?.kind === 'files' && volume.spec?.local !== undefined) {
+    if (group !== undefined && found?.kind === 'files' && !found.readOnly && volume.spec?.local !== undefined) {
       // This one link is the administrator's; those inside the volume are not followed.
       await giveToGroup(run, await realpath(found.path), { group, policy, readOnly });
     }

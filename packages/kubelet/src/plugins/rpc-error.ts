@@ -1,0 +1,10 @@
+/** gRPC status codes by number, as Go's `codes.Code` prints them. */
+const codeNames = `OK Canceled Unknown InvalidArgument DeadlineExceeded NotFound AlreadyExists PermissionDenied
+  ResourceExhausted FailedPrecondition Aborted OutOfRange Unimplemented Internal Unavailable DataLoss Unauthenticated`.split(
+  /\s+/,
+);
+
+/** A failed gRPC call in the words of Go's client, which upstream's events quote. */
+export function rpcErrorMessage(code: number, details: string): string {
+  return `rpc error: code = ${codeNames[code] ?? `Code(${code})`} desc = ${details}`;
+}
