@@ -45,14 +45,25 @@ async function unbind(path: string): Promise<void> {
 
 const say = (what: string, volumeId: string): void => void process.stdout.write(`${what} ${volumeId}\n`);
 
+/** The volume attribute `fail` names a call that fails. With `record`, each request is written to a file of the volume. */
+async function followAttributes(call: 'stage' | 'publish', request: VolumeRequest): Promise<void> {
+  const { fail, record } = request.volumeContext;
+  if (fail === call) throw new Error(`${call} was told to fail`);
+  if (record === undefined) return;
+  const text = JSON.stringify(request, undefined, 1).replaceAll(root, '');
+  await writeFile(join(dataOf(request.volumeId), `.${call}`), `${text}\n`);
+}
+
 const node = {
   NodeGetInfo: () => ({ nodeId, maxVolumesPerNode: 5 }),
   NodeGetCapabilities: () => ({
     capabilities: ['STAGE_UNSTAGE_VOLUME', 'EXPAND_VOLUME'].map((type) => ({ rpc: { type } })),
   }),
-  async NodeStageVolume({ volumeId, stagingTargetPath }: VolumeRequest) {
+  async NodeStageVolume(request: VolumeRequest) {
+    const { volumeId, stagingTargetPath } = request;
     say('stage', volumeId);
     await makeData(dataOf(volumeId));
+    await followAttributes('stage', request);
     await bind(dataOf(volumeId), stagingTargetPath, false);
     return {};
   },
@@ -61,7 +72,8 @@ const node = {
     await unbind(stagingTargetPath);
     return {};
   },
-  async NodePublishVolume({ volumeId, stagingTargetPath, targetPath, readonly, volumeContext }: VolumeRequest) {
+  async NodePublishVolume(request: VolumeRequest) {
+    const { volumeId, stagingTargetPath, targetPath, readonly, volumeContext } = request;
     say('publish', volumeId);
     const isEphemeral = volumeContext['csi.storage.k8s.io/ephemeral'] === 'true';
     const from = isEphemeral ? dataOf(volumeId) : stagingTargetPath;
@@ -70,6 +82,7 @@ const node = {
       await writeFile(join(from, 'pod'), volumeContext['csi.storage.k8s.io/pod.name'] ?? '');
       await writeFile(join(from, 'tokens'), volumeContext['csi.storage.k8s.io/serviceAccount.tokens'] ?? '');
     }
+    await followAttributes('publish', request);
     await bind(from, targetPath, readonly);
     return {};
   },

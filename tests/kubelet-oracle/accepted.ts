@@ -5,6 +5,13 @@ export const newerWords: readonly (readonly [RegExp, string])[] = [
   [/already present on machine$/, '$& and can be accessed by the pod'],
 ];
 
+/**
+ * The start of a FailedMount event, which is not compared. Upstream names the stage of its volume manager and the
+ * PersistentVolume; Wherry has one stage, `MountVolume.SetUp`, and names the pod's volume.
+ */
+export const mountStages =
+  /^(MountVolume\..*? for volume "[^"]*" : |Unable to attach or mount volumes: .*?\]: )(NodeAffinity check failed: |.* lifecycle mode: )?/;
+
 interface AcceptedDifference {
   /** Matches a difference as the report prints it. */
   readonly difference: RegExp;
@@ -118,6 +125,42 @@ const accepted: readonly AcceptedDifference[] = [
   {
     difference: /^output main only official: "kubernetes\.io\/config\.(seen|source)/,
     reason: 'Upstream adds two annotations of its own to its copy of a pod, and the downward API shows them',
+  },
+  {
+    difference: /./,
+    cases: /^local-file$/,
+    reason: 'Upstream refuses a local volume that is a regular file; Wherry mounts it, as its earlier releases did',
+  },
+  {
+    difference: /^output main/,
+    cases: /^csi-read-only-volume$/,
+    reason: "Upstream leaves a PersistentVolume's `csi.readOnly` to the attacher; Wherry also publishes it read-only",
+  },
+  {
+    difference: /^event only official: Normal SuccessfulMountVolume/,
+    cases: /^device-/,
+    reason: 'Upstream reports the links that it makes to a block device; Wherry makes none',
+  },
+  {
+    difference: /^event only official: Warning FailedMount .*PVC is not bound/,
+    cases: /^claim-ephemeral$/,
+    reason: 'Wherry waits a few seconds for a claim to be bound before it reports the pod',
+  },
+  {
+    difference:
+      /^event only \w+: Warning FailedMount .*(secret.*absent|no volume plugin matched|git-repo|absent\.wherry)/,
+    cases: /^(csi-\w+-secret-absent|no-plugin-|inline-no-driver)/,
+    reason: 'The same failure in other words: a missing secret, volume plugin or CSI driver',
+  },
+  {
+    difference: /failed to prepare subPath for volumeMount/,
+    cases: /^local-sub-path-link-out$/,
+    reason: 'Both refuse a subPath that leaves its volume; only Wherry gives that reason',
+  },
+  {
+    difference: /no runtime for \\"absent|Unknown runtime specified absent/,
+    cases: /^class-unknown-handler$/,
+    reason: 'Each runtime has its own message for an unknown handler',
   },
 ];
 

@@ -1,5 +1,5 @@
 import { compare } from '../oracle/differences.ts';
-import { newerWords } from './accepted.ts';
+import { mountStages, newerWords } from './accepted.ts';
 import { type Observation, sortedJson } from './observe.ts';
 
 /** What must differ between two nodes: names, addresses, ids and times. */
@@ -49,7 +49,7 @@ function statusOf({ status }: Observation): unknown {
 const eventsOf = ({ events }: Observation): readonly string[] =>
   events.map(({ type, reason, involvedObject, message, source }) =>
     plain(
-      `${type} ${reason} ${involvedObject.fieldPath ?? 'pod'} by ${source['component']}@${source['host']}: ${JSON.stringify(message)}`,
+      `${type} ${reason} ${involvedObject.fieldPath ?? 'pod'} by ${source['component']}@${source['host']}: ${JSON.stringify(message.replace(mountStages, 'MOUNT FAILED: '))}`,
     ),
   );
 

@@ -25,7 +25,7 @@ const canRun = hasCgroupV1 && (await condaPrograms([`kubernetes-node=${officialV
 test.skipIf(!canRun)(
   'pods have the status and logs that the official kubelet gives them (cgroup v1 only)',
   async () => {
-    await withNodes(true, async ({ official, wherry }) => {
+    await withNodes({ official: true }, async ({ official, wherry }) => {
       // On a busy machine the official kubelet adds events about its own retries.
       const seen = async (side, name) => ({ ...(await observe(side, name, cases[name])), events: [] });
       const compared = share.map(async (name) => {

@@ -52,12 +52,16 @@ async function observeAll(sideName: SideName, side: Side, cases: readonly NamedC
   await Promise.all(Array.from({ length: podsAtOnce }, work));
 }
 
-if (!values.report) {
-  const due = chosen.filter((named) => !values.differing || differences(named).length > 0);
+for (const containerd2 of values.report ? [] : [false, true]) {
+  const due = chosen
+    .filter(({ podCase }) => (podCase.containerd2 ?? false) === containerd2)
+    .filter((named) => !values.differing || differences(named).length > 0);
   const ours = due.filter((named) => !values.resume || kept('wherry', named) === undefined);
   const theirs = due.filter((named) => values.fresh || kept('official', named) === undefined);
+  if (ours.length + theirs.length === 0) continue;
   process.stdout.write(`Running ${ours.length} pods on Wherry's kubelet and ${theirs.length} on the official one\n`);
-  await withNodes(theirs.length > 0, async ({ wherry, official }) => {
+  const csi = due.some(({ group }) => group === 'csi');
+  await withNodes({ official: theirs.length > 0, containerd2, csi }, async ({ wherry, official }) => {
     await Promise.all([observeAll('wherry', wherry, ours), observeAll('official', official, theirs)]);
   });
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { join } from 'node:path';
 import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 import { testFolder } from '../harness/test-folder.ts';
@@ -9,6 +10,7 @@ import { makeImages, removeImages } from './images.ts';
 import { create, type Side, send } from './observe.ts';
 import { removeOfficialNode, startOfficialNode } from './official-node.ts';
 import { fixtures } from './pod-case.ts';
+import { detachLoopDevices, startDrivers } from './storage.ts';
 
 /** Holds the files of images and of `hostPath` volumes. */
 export const scratch = testFolder('kubelet-oracle-files');
@@ -23,27 +25,43 @@ interface NodeStatus {
   readonly conditions: readonly { readonly type: string; readonly status: string }[];
 }
 
-/** Starts a cluster with a node of ours and, if it is needed, the official one. Removes them after `use`. */
+interface Needs {
+  readonly official: boolean;
+  readonly containerd2?: boolean;
+  readonly csi?: boolean;
+}
+
+/** Starts a cluster with Wherry's node and what else is needed. Removes them after `use`. */
 export async function withNodes(
-  needsOfficial: boolean,
+  needs: Needs,
   use: (sides: Readonly<Record<'wherry' | 'official', Side>>) => Promise<void>,
 ): Promise<void> {
   await removeNodes();
   const registry = createServer((_, response) => response.writeHead(404).end()).listen(registryPort, '127.0.0.1');
+  let stopDrivers = (): void => {};
   try {
     await Promise.all([once(registry, 'listening'), cluster.up()]);
     await makeImages(scratch);
     const api = new ApiClient(cluster.credentials().server, cluster.credentials());
-    const sideOf = (n: number): Side => ({ cluster, api, node: `node-${n}`, namespace: `pods-${n}` });
-    const [wherry, official] = [sideOf(1), sideOf(2)];
+    const side = (n: number, root: string, enter: readonly string[]): Side => ({
+      cluster,
+      api,
+      node: `node-${n}`,
+      namespace: `pods-${n}`,
+      root,
+      enter,
+    });
+    const wherry = side(1, join(cluster.home, cluster.name, 'data/node-1'), []);
     const { addresses } = await prepare(wherry);
-    if (needsOfficial) {
-      await startOfficialNode(cluster, addresses.find(({ type }) => type === 'InternalIP')?.address ?? '');
-      await prepare(official);
-    }
+    const address = addresses.find(({ type }) => type === 'InternalIP')?.address ?? '';
+    const enter = needs.official ? await startOfficialNode(cluster, address, needs.containerd2 === true) : [];
+    const official = side(2, '/var/lib/kubelet', enter);
+    if (needs.official) await prepare(official);
+    if (needs.csi) stopDrivers = await startDrivers(needs.official ? [wherry, official] : [wherry]);
     await use({ wherry, official }).finally(() => api.close());
   } finally {
     registry.close();
+    stopDrivers();
     await removeNodes();
   }
 }
@@ -52,6 +70,7 @@ async function removeNodes(): Promise<void> {
   await removeOfficialNode();
   await cluster.down();
   await removeImages();
+  await detachLoopDevices(scratch);
   for (const folder of [scratch, cluster.home]) rmSync(folder, { recursive: true, force: true });
 }
 

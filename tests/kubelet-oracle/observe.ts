@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '../harness/cluster.ts';
+import { succeed } from '../harness/run.ts';
 import type { ApiClient, ApiRequest } from '../oracle/api-client.ts';
 import type { Fields, PodCase, Step } from './pod-case.ts';
 
@@ -9,6 +10,10 @@ export interface Side {
   readonly api: ApiClient;
   readonly node: string;
   readonly namespace: string;
+  /** The kubelet's root directory. */
+  readonly root: string;
+  /** Put before a command to run it in the kubelet's namespaces. */
+  readonly enter: readonly string[];
 }
 
 export interface PodEvent {
@@ -44,14 +49,39 @@ export async function send({ api }: Side, request: ApiRequest): Promise<unknown>
   return JSON.parse(body.toString());
 }
 
+/** The cluster-scoped kinds that cases create. All others are namespaced kinds of the core group. */
+const clusterKinds: Readonly<Record<string, readonly [apiVersion: string, path: string]>> = {
+  PersistentVolume: ['v1', '/api/v1/persistentvolumes'],
+  CSIDriver: ['storage.k8s.io/v1', '/apis/storage.k8s.io/v1/csidrivers'],
+  RuntimeClass: ['node.k8s.io/v1', '/apis/node.k8s.io/v1/runtimeclasses'],
+};
+
 export function create(side: Side, object: Fields): Promise<unknown> {
-  const path = `/api/v1/namespaces/${side.namespace}/${String(object['kind']).toLowerCase()}s?fieldValidation=Strict`;
-  const body = JSON.stringify({ apiVersion: 'v1', ...object }).replaceAll('NAMESPACE', side.namespace);
-  return send(side, { method: 'POST', path, body });
+  const kind = String(object['kind']);
+  const [apiVersion, path] = clusterKinds[kind] ?? [
+    'v1',
+    `/api/v1/namespaces/${side.namespace}/${kind.toLowerCase()}s`,
+  ];
+  const body = JSON.stringify({ apiVersion, ...object }).replaceAll('NAMESPACE', side.namespace);
+  return send(side, { method: 'POST', path: `${path}?fieldValidation=Strict`, body });
 }
 
-/** Makes the pod, takes its steps, and deletes it. */
-export async function observe(side: Side, name: string, { metadata, spec, steps }: PodCase): Promise<Observation> {
+async function prepare(side: Side, { before, objects = [] }: PodCase): Promise<void> {
+  if (before !== undefined) await succeed('sh', ['-ec', before]);
+  for (const object of objects) {
+    const { metadata, spec } = (await create(side, object)) as { metadata: { name: string }; spec?: Fields };
+    if (spec?.['volumeName'] === undefined) continue;
+    const path = `/api/v1/namespaces/${side.namespace}/persistentvolumeclaims/${metadata.name}`;
+    const isBound = await matches('"phase":"Bound"', async () => sortedJson(await send(side, { method: 'GET', path })));
+    if (!isBound) throw new Error(`The claim ${metadata.name} was not bound`);
+  }
+}
+
+/** Creates the pod, takes its steps, and deletes it. */
+export async function observe(side: Side, name: string, template: PodCase): Promise<Observation> {
+  const podCase: PodCase = JSON.parse(JSON.stringify(template).replaceAll('CASE', `${side.namespace}-${name}`));
+  const { metadata, spec, steps } = podCase;
+  await prepare(side, podCase);
   const run = new PodRun(side, name);
   const held = { ...metadata, name, finalizers: ['wherry.test/observed'] };
   await create(side, { kind: 'Pod', metadata: held, spec: { ...spec, nodeName: side.node } });

@@ -21,8 +21,15 @@ const sandboxImage = 'wherry/pause:1';
 /**
  * Starts the official kubelet on a containerd of its own, as a further node of the cluster. It has no default route.
  * @param peerAddress of the cluster's own node: the official one joins the same bridge
+ * @param containerd2 use that of Debian testing in place of the machine's
+ * @returns what to put before a command to run it on the node
  */
-export async function startOfficialNode(cluster: Cluster, peerAddress: string): Promise<void> {
+export async function startOfficialNode(
+  cluster: Cluster,
+  peerAddress: string,
+  containerd2: boolean,
+): Promise<string[]> {
+  const newer = containerd2 ? [join(await unpackedPackage('containerd', 'testing'), 'usr/bin')] : [];
   const [programs, plugins] = await Promise.all([
     fetchFromConda([`kubernetes-node=${officialVersion}`]),
     unpackedPackage('containernetworking-plugins', 'bookworm'),
@@ -44,7 +51,10 @@ export async function startOfficialNode(cluster: Cluster, peerAddress: string): 
   const log = openSync(at('node.log'), 'w');
   const isolated = [`--net=/run/netns/${place.namespace}`, 'unshare', '--mount', '--uts', '--propagation=private'];
   const args = [...isolated, 'sh', '-ec', nodeScript, 'sh', join(programs, 'kubelet'), address];
-  spawn('nsenter', args, { cwd: folder, stdio: ['ignore', log, log], detached: true }).unref();
+  const env = { ...process.env, PATH: [...newer, process.env['PATH']].join(':') };
+  const node = spawn('nsenter', args, { cwd: folder, env, stdio: ['ignore', log, log], detached: true });
+  node.unref();
+  return ['nsenter', `--target=${node.pid}`, '--mount', '--net'];
 }
 
 /** Also what a killed run left. Its mounts end with its last process. */
@@ -135,7 +145,7 @@ const kubeletConfiguration = (pki: string) => ({
   volumePluginDir: at('volume-plugins'),
   eventRecordQPS: 0,
   // On by default in v1.35, which Wherry follows.
-  featureGates: { ContainerRestartRules: true, EnvFiles: true, HostnameOverride: true },
+  featureGates: { ContainerRestartRules: true, EnvFiles: true, HostnameOverride: true, ImageVolume: true },
 });
 
 const podNetwork = {

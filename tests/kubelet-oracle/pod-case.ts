@@ -20,8 +20,14 @@ export type Step =
 /** After the last step the status, the events and the logs of all containers are recorded. */
 export interface PodCase {
   readonly metadata?: Fields;
-  /** NAMESPACE stands for the pod's namespace. */
+  /** Here and below, NAMESPACE stands for the pod's namespace, and CASE for a name that only this pod uses. */
   readonly spec: Fields;
+  /** A shell script that runs on the machine before the pod is created. */
+  readonly before?: string;
+  /** Created before the pod, which waits until a claim that names its volume is bound. */
+  readonly objects?: readonly Fields[];
+  /** The official node needs containerd 2 for it. */
+  readonly containerd2?: boolean;
   readonly steps: readonly Step[];
 }
 

@@ -3,6 +3,8 @@ import { deletion, exits, hooks, restarts } from './life.ts';
 import { admission, image, network, resources } from './placement.ts';
 import { probes, streams } from './probes.ts';
 import { command, env, security } from './process.ts';
+import { runtime } from './runtime.ts';
+import { csi, imageVolumes, persistent } from './storage.ts';
 import { volumes } from './volumes.ts';
 
 export const groups: Readonly<Record<string, Cases>> = {
@@ -16,6 +18,10 @@ export const groups: Readonly<Record<string, Cases>> = {
   command,
   security,
   volumes,
+  persistent,
+  csi,
+  'image-volumes': imageVolumes,
+  runtime,
   network,
   resources,
   admission,

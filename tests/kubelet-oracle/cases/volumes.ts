@@ -3,10 +3,11 @@ import { scratch } from '../nodes.ts';
 import { type Cases, container, ended, type Fields, pod, type Step, table } from '../pod-case.ts';
 
 const listing = `awk '$5 ~ "^/v" { print $5, $6 }' /proc/1/mountinfo | sort
-find /v | sort | while read -r f; do stat -c '%N %A %u:%g' "$f"; [ -f "$f" -a ! -L "$f" ] && head -c 200 "$f" && echo; done; true`;
-const mounted = (source: Fields, mount: Fields = {}, spec: Fields = {}, steps?: Step[]) =>
+find /v ! -name .stage ! -name .publish | sort | while read -r f; do stat -c '%N %A %u:%g' "$f"; [ -f "$f" -a ! -L "$f" ] && head -c 200 "$f" && echo; done; true`;
+/** A pod that lists its volume, after the commands in `first`. */
+export const mounted = (source: Fields, mount: Fields = {}, spec: Fields = {}, steps?: Step[], first = '') =>
   pod(
-    listing,
+    first + listing,
     { volumeMounts: [{ name: 'v', mountPath: '/v', ...mount }], env: [{ name: 'E', value: 'e' }] },
     { volumes: [{ name: 'v', ...source }], ...spec },
     steps,
@@ -19,7 +20,7 @@ const downward = {
 };
 const projected = (...sources: Fields[]) => ({ projected: { sources } });
 const host = (path: string, type: string) => ({ hostPath: { path: `${scratch}/${path}`, type } });
-const failedMount: Step = { event: '^FailedMount' };
+export const failedMount: Step = { event: '^FailedMount' };
 
 const sources: Readonly<Record<string, Fields>> = {
   empty: { emptyDir: {} },
