@@ -7,55 +7,55 @@ import { healthPage } from './server/pages.ts';
 import { raisePriority } from './server/priority.ts';
 import { startStoreServer } from './server/store-server.ts';
 
-/** etcd's names; what etcd allows and we do not (plain http, no client certificates) is refused in `start`. */
+/** Flag names are etcd's. Plain HTTP and disabling client certificates are not supported. */
 const flags = {
   name: { kind: 'string', default: 'default', help: 'human-readable name of this member' },
   'data-dir': { kind: 'string', help: 'directory of the log and the snapshots' },
-  'listen-client-urls': { kind: 'list', default: ['https://127.0.0.1:2379'], help: 'where clients are listened to' },
-  'advertise-client-urls': { kind: 'list', optional: true, help: 'where clients are told to come' },
+  'listen-client-urls': { kind: 'list', default: ['https://127.0.0.1:2379'], help: 'URLs to listen on for clients' },
+  'advertise-client-urls': { kind: 'list', optional: true, help: 'client URLs to advertise' },
   'listen-peer-urls': {
     kind: 'list',
     default: ['https://127.0.0.1:2380'],
-    help: 'where other members are listened to',
+    help: 'URL to listen on for peers',
   },
   'initial-advertise-peer-urls': {
     kind: 'list',
     optional: true,
-    help: 'where the others reach us',
+    help: 'peer URLs to advertise',
   },
   'initial-cluster': {
     kind: 'list',
     optional: true,
-    help: 'all members, name=url,…: of a new cluster, or where they are now',
+    help: 'all members as name=url,…; bootstraps a new cluster, or gives their current peer URLs',
   },
   'initial-cluster-token': {
     kind: 'string',
     optional: true,
-    help: `tells clusters with members of the same names apart ("${INITIAL_CLUSTER_TOKEN}" if not given)`,
+    help: `distinguishes clusters with the same member names ("${INITIAL_CLUSTER_TOKEN}" if not given)`,
   },
-  'initial-cluster-state': { kind: 'string', default: 'new', choices: ['new', 'existing'], help: 'new or existing' },
-  'cert-file': { kind: 'string', help: 'certificate shown to clients' },
-  'key-file': { kind: 'string', help: 'its key' },
-  'trusted-ca-file': { kind: 'string', help: 'CA that clients must be signed by' },
-  'client-cert-auth': { kind: 'boolean', default: true, help: 'always on' },
-  'peer-cert-file': { kind: 'string', help: 'certificate shown to other members' },
-  'peer-key-file': { kind: 'string', help: 'its key' },
-  'peer-trusted-ca-file': { kind: 'string', help: 'CA that other members must be signed by' },
-  'peer-cert-allowed-cn': { kind: 'string', optional: true, help: "common name that members' certificates must have" },
-  'peer-client-cert-auth': { kind: 'boolean', default: true, help: 'always on' },
-  'heartbeat-interval': { kind: 'integer', default: replicaDefaults.heartbeatMs, min: 1, help: 'milliseconds' },
-  'election-timeout': { kind: 'integer', default: replicaDefaults.electionMs, min: 10, help: 'milliseconds' },
-  'pre-vote': { kind: 'boolean', default: replicaDefaults.preVote, help: 'ask the others before opening a term' },
-  'check-quorum': { kind: 'boolean', default: replicaDefaults.checkQuorum, help: 'step down without a majority' },
-  'quota-backend-bytes': { kind: 'integer', default: 0, min: 0, help: 'most bytes of state; 0: 2 GiB' },
-  'snapshot-count': { kind: 'integer', default: replicaDefaults.snapshotCount, min: 1, help: 'entries per snapshot' },
+  'initial-cluster-state': { kind: 'string', default: 'new', choices: ['new', 'existing'], help: 'with an empty data directory: bootstrap a cluster (new) or join one (existing)' },
+  'cert-file': { kind: 'string', help: 'server certificate for clients' },
+  'key-file': { kind: 'string', help: 'private key of --cert-file' },
+  'trusted-ca-file': { kind: 'string', help: 'CA that must have signed client certificates' },
+  'client-cert-auth': { kind: 'boolean', default: true, help: 'require certificates; cannot be turned off' },
+  'peer-cert-file': { kind: 'string', help: 'certificate for peer connections' },
+  'peer-key-file': { kind: 'string', help: 'private key of --peer-cert-file' },
+  'peer-trusted-ca-file': { kind: 'string', help: 'CA that must have signed peer certificates' },
+  'peer-cert-allowed-cn': { kind: 'string', optional: true, help: 'common name required in peer certificates' },
+  'peer-client-cert-auth': { kind: 'boolean', default: true, help: 'require certificates; cannot be turned off' },
+  'heartbeat-interval': { kind: 'integer', default: replicaDefaults.heartbeatMs, min: 1, help: 'time between heartbeats, in milliseconds' },
+  'election-timeout': { kind: 'integer', default: replicaDefaults.electionMs, min: 10, help: 'time without a heartbeat before an election, in milliseconds' },
+  'pre-vote': { kind: 'boolean', default: replicaDefaults.preVote, help: 'run a PreVote before starting a new term' },
+  'check-quorum': { kind: 'boolean', default: replicaDefaults.checkQuorum, help: 'a leader steps down when a quorum stops responding' },
+  'quota-backend-bytes': { kind: 'integer', default: 0, min: 0, help: 'size limit of the state in bytes; 0 means 2 GiB' },
+  'snapshot-count': { kind: 'integer', default: replicaDefaults.snapshotCount, min: 1, help: 'applied entries between snapshots' },
   'snapshot-catchup-entries': {
     kind: 'integer',
     default: replicaDefaults.keptEntries,
     min: 0,
     help: 'entries kept in memory behind a snapshot, for slow followers',
   },
-  'listen-metrics-urls': { kind: 'list', default: [], help: 'where /metrics, /health and /readyz are served (http)' },
+  'listen-metrics-urls': { kind: 'list', default: [], help: 'HTTP URLs that serve /metrics, /health and /readyz' },
 } as const satisfies FlagSpec;
 
 async function start(values: FlagValues<typeof flags>, host: Host): Promise<void> {
@@ -63,7 +63,7 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
   try {
     await raisePriority();
   } catch (error) {
-    host.logger.debug({ err: error }, 'runs at the usual priority: raising it is not allowed');
+    host.logger.debug({ err: error }, 'not permitted to raise the process priority');
   }
   const health = new Health();
   const listenPeerUrl = values['listen-peer-urls'][0] ?? '';
@@ -120,7 +120,7 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
       port: Number(port),
       health,
       metrics: host.metrics,
-      // etcd's own health path and answer.
+      // etcd's /health endpoint.
       extra: (request, response) => {
         const { status, type, body } = healthPage(server.replica);
         const known = request.url === '/health';
@@ -136,7 +136,7 @@ function checkFlags(values: FlagValues<typeof flags>): void {
   const heartbeat = values['heartbeat-interval'];
   const election = values['election-timeout'];
   if (!values['client-cert-auth'] || !values['peer-client-cert-auth']) {
-    throw new Error('Cannot turn client certificates off: the store trusts nobody without one');
+    throw new Error('Cannot turn client certificates off: they are the only authentication of the store');
   }
   if (election < 5 * heartbeat) {
     throw new Error(`--election-timeout ${election} must be at least 5 times --heartbeat-interval ${heartbeat}`);
@@ -149,7 +149,7 @@ async function readTls(ca: string, cert: string, key: string): Promise<TlsFiles>
   return { ca: caText ?? '', cert: certText ?? '', key: keyText ?? '' };
 }
 
-// The same program does what operators want done: they have one file to carry.
+// The same bundle runs the operations of `wherry store`, so they need no second program.
 if (process.argv[2] === 'operate') {
   const { operate } = await import('./operator/operate.ts');
   process.stdout.write(`${JSON.stringify(await operate(process.argv[3] ?? ''))}\n`);

@@ -4,21 +4,21 @@ export interface Timer {
 }
 
 /**
- * Where a component learns the time. Injected everywhere, so that simulations own it and faults can skew it.
- * Wall time may jump; durations are measured on the monotonic reading.
+ * A component's source of time. It is injected, so that simulations can control it and faults can skew it. Wall time
+ * may jump; measure durations with `monotonicMs`.
  */
 export interface Clock {
   /** Wall time in milliseconds since the Unix epoch. */
   now(): number;
   /** Monotonic milliseconds since an arbitrary start, with fractions. */
   monotonicMs(): number;
-  /** Calls `fn` once after `ms` milliseconds (0 = next turn). */
+  /** Calls `fn` once after `ms` milliseconds; 0 means the next event loop iteration. */
   setTimer(ms: number, fn: () => void): Timer;
   /** Resolves after `ms`; rejects with the signal's reason when aborted. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
 }
 
-/** `sleep` for clocks that only bring `setTimer`. */
+/** Implements `sleep` on top of `setTimer`. */
 export function sleepOn(clock: Pick<Clock, 'setTimer'>, ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     if (signal?.aborted) {
@@ -37,7 +37,7 @@ export function sleepOn(clock: Pick<Clock, 'setTimer'>, ms: number, signal?: Abo
   });
 }
 
-/** Like `clock.sleep`, but an abort ends the wait quietly: false says that it was cut short. */
+/** Like `clock.sleep`, but an abort resolves to false instead of rejecting. */
 export async function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<boolean> {
   if (signal.aborted) return false;
   try {

@@ -6,10 +6,10 @@ interface Pending {
   readonly fn: () => void;
 }
 
-/** Turns of the microtask queue given to awaiting code between two timers. */
+/** Microtask rounds that awaiting code gets between two timers. */
 const SETTLE_TURNS = 50;
 
-/** A clock that stands still until told to advance: timers fire in order of time, then of creation. */
+/** A clock that moves only in `advance`. Timers fire in order of due time, then of creation. */
 export class VirtualClock implements Clock {
   #nowMs: number;
   readonly #startMs: number;
@@ -39,12 +39,12 @@ export class VirtualClock implements Clock {
     return sleepOn(this, ms, signal);
   }
 
-  /** Timers not yet fired; for tests that look for leaks. */
+  /** The number of pending timers, for tests that check for leaks. */
   get pendingTimers(): number {
     return this.#timers.size;
   }
 
-  /** Moves time on by `ms`, firing what falls due and letting awaiting code run after each timer. */
+  /** Advances by `ms`, firing due timers and letting awaiting code run after each. */
   async advance(ms: number): Promise<void> {
     const endMs = this.#nowMs + ms;
     await settle();

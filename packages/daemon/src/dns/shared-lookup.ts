@@ -1,12 +1,12 @@
-// getaddrinfo blocks a thread of libuv's pool, at most two run at once, and none can be cancelled. With a name server
-// that does not answer, each retry for an absent peer would hold a thread for seconds, ahead of the peers that are well.
+// getaddrinfo blocks a libuv thread, at most two calls run at once, and none can be cancelled. With an unresponsive
+// name server, retries for one missing peer would hold those threads for seconds and delay the healthy peers.
 import type { LookupOptions } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
 import type { Clock } from '../clock/clock.ts';
 
 /** How long a connection waits for a fresh address of a name that has been resolved before. */
 const FRESH_WAIT_MS = 100;
-/** Answers that are remembered; the one resolved longest ago makes room. */
+/** Cached answers. The one resolved longest ago is evicted. */
 const ANSWERS_MAX = 10_000;
 
 type Answer = Parameters<Parameters<LookupFunction>[2]>;
@@ -18,11 +18,11 @@ interface Query {
 }
 
 /**
- * The same look-up with one query at a time for each name. While a query is slow or fails for the time being, the name's
- * last answer is used, as in RFC 8767; a name that is said not to exist is forgotten.
+ * Wraps `lookup` so that each name has at most one query in flight. While a query is slow or fails temporarily, the
+ * last answer is served (RFC 8767). A name that does not exist is evicted.
  */
 export function sharedLookup(lookup: LookupFunction, clock: Clock): LookupFunction {
-  const known = new Map<string, Answer>();
+  const cache = new Map<string, Answer>();
   const running = new Map<string, Query>();
 
   const start = (key: string, hostname: string, options: LookupOptions): Query => {
@@ -35,20 +35,20 @@ export function sharedLookup(lookup: LookupFunction, clock: Clock): LookupFuncti
       timer.cancel();
       running.delete(key);
       if (fresh[0]?.code === 'EAI_AGAIN') return;
-      known.delete(key);
-      if (fresh[0] === null) known.set(key, fresh);
-      const [oldest] = known.keys();
-      if (oldest !== undefined && known.size > ANSWERS_MAX) known.delete(oldest);
+      cache.delete(key);
+      if (fresh[0] === null) cache.set(key, fresh);
+      const [oldest] = cache.keys();
+      if (oldest !== undefined && cache.size > ANSWERS_MAX) cache.delete(oldest);
     });
     return query;
   };
 
   return (hostname, options, callback) => {
-    // `dns.lookup` has shorter forms, which connections do not use.
+    // Pass through IP addresses and the short signatures of `dns.lookup`, which sockets do not use.
     if (typeof options !== 'object' || isIP(hostname) !== 0) return lookup(hostname, options, callback);
     const key = JSON.stringify([hostname, options]);
     const { answer, overdue } = running.get(key) ?? start(key, hostname, options);
-    const last = known.get(key);
+    const last = cache.get(key);
     const first = last === undefined ? answer : Promise.race([answer, overdue.then(() => last)]);
     void first.then((result) => callback(...(result[0]?.code === 'EAI_AGAIN' ? (last ?? result) : result)));
   };

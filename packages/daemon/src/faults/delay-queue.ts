@@ -3,8 +3,8 @@ import type { Random } from '../random/random.ts';
 import type { Direction } from './fault.ts';
 import type { FaultRegistry } from './fault-registry.ts';
 
-/** What a lost packet costs on TCP at least (Linux: TCP_RTO_MIN). */
-const RESEND_MS = 200;
+/** The minimum cost of a lost packet on TCP (Linux's TCP_RTO_MIN). */
+const RETRANSMIT_MS = 200;
 
 interface Waiting {
   readonly dueMs: number;
@@ -12,7 +12,7 @@ interface Waiting {
   readonly run: () => void;
 }
 
-/** One direction of a connection: what passes keeps its order, and waits for as long as the faults on it say. */
+/** One direction of a relayed connection. It keeps the order of events and delays them as the link faults require. */
 export class DelayQueue {
   readonly #registry: FaultRegistry;
   readonly #peer: string;
@@ -22,7 +22,7 @@ export class DelayQueue {
   readonly #stop: () => void;
   #queue: Waiting[] = [];
   #timer: Timer | undefined;
-  /** Of what waits. */
+  /** Total size of the queued data. */
   sizeBytes = 0;
 
   constructor(registry: FaultRegistry, peer: string, direction: Direction, clock: Clock, random: Random) {
@@ -52,7 +52,7 @@ export class DelayQueue {
     for (const fault of this.#registry.on(this.#peer, this.#direction)) {
       if (fault.effect === 'delay') sumMs += fault.delayMs + Math.round(this.#random.next() * fault.jitterMs);
       if (fault.effect === 'drop')
-        while (this.#random.next() * 100 < fault.percent && sumMs < 60_000) sumMs += RESEND_MS;
+        while (this.#random.next() * 100 < fault.percent && sumMs < 60_000) sumMs += RETRANSMIT_MS;
     }
     return sumMs;
   }
@@ -64,7 +64,7 @@ export class DelayQueue {
       const faults = this.#registry.on(this.#peer, this.#direction);
       if (faults.some(({ effect }) => effect === 'cut')) return;
       const waitMs = this.#queue[0].dueMs - this.#clock.monotonicMs();
-      // A wait ends with the faults that it came from.
+      // Clearing the faults releases delayed data at once.
       if (waitMs > 0 && faults.length > 0) {
         this.#timer = this.#clock.setTimer(waitMs, () => this.#pump());
         return;

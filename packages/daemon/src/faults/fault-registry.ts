@@ -6,51 +6,51 @@ const FAULTS_MAX = 100;
 
 type OfKind<K extends FaultKind> = Extract<Fault, { readonly kind: K }>;
 
-interface Held {
+interface Entry {
   readonly fault: Fault;
   readonly owner: string;
   endsAtMs: number;
   timer: Timer;
 }
 
-/** The faults in force in this process. Each ends by itself unless it is renewed, so none outlives who made it for long. */
+/** The active faults of this process. Each expires unless renewed, so a crashed experiment leaves none behind. */
 export class FaultRegistry {
   readonly #clock: Clock;
   readonly #random: Random;
-  readonly #faults = new Map<string, Held>();
+  readonly #faults = new Map<string, Entry>();
   readonly #listeners = new Set<() => void>();
 
-  /** @param clock the real one: faults must not disturb their own end */
+  /** @param clock the real clock, so that a clock fault cannot delay its own expiry */
   constructor(clock: Clock, random: Random) {
     this.#clock = clock;
     this.#random = random;
   }
 
-  /** @returns its id @throws Error when there are too many */
+  /** @returns the fault's id @throws Error if there are too many faults */
   add(fault: Fault, owner: string, forMs: number): string {
     if (this.#faults.size >= FAULTS_MAX) throw new Error(`There are ${FAULTS_MAX} faults already: clear some first`);
     const id = this.#random.uuid();
-    this.#faults.set(id, { fault, owner, ...this.#lasting(id, forMs) });
-    this.#tell();
+    this.#faults.set(id, { fault, owner, ...this.#expiry(id, forMs) });
+    this.#notify();
     return id;
   }
 
-  /** @returns false when it has ended already */
+  /** @returns false if the fault has already ended */
   renew(id: string, forMs: number): boolean {
-    const held = this.#faults.get(id);
-    if (held === undefined) return false;
-    held.timer.cancel();
-    Object.assign(held, this.#lasting(id, forMs));
+    const entry = this.#faults.get(id);
+    if (entry === undefined) return false;
+    entry.timer.cancel();
+    Object.assign(entry, this.#expiry(id, forMs));
     return true;
   }
 
-  /** @returns false when there is none by that id */
+  /** @returns false if no fault has this id */
   clear(id: string): boolean {
-    const held = this.#faults.get(id);
-    if (held === undefined) return false;
-    held.timer.cancel();
+    const entry = this.#faults.get(id);
+    if (entry === undefined) return false;
+    entry.timer.cancel();
     this.#faults.delete(id);
-    this.#tell();
+    this.#notify();
     return true;
   }
 
@@ -68,7 +68,7 @@ export class FaultRegistry {
     }));
   }
 
-  /** Of several faults of a kind the oldest counts. */
+  /** The oldest active fault of a kind. */
   of<K extends FaultKind>(kind: K): OfKind<K> | undefined {
     return this.all(kind)[0];
   }
@@ -79,23 +79,23 @@ export class FaultRegistry {
       .filter((fault): fault is OfKind<K> => fault.kind === kind);
   }
 
-  /** What is wrong with the way to or from a peer. */
+  /** The link faults for one peer and direction. */
   on(peer: string, direction: Direction): readonly OfKind<'link'>[] {
     return this.all('link').filter(({ peers, directions }) => peers.includes(peer) && directions.includes(direction));
   }
 
-  /** Calls back after each change. @returns how to stop that */
+  /** Calls `listener` after each change. @returns a function that unsubscribes */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }
 
-  #lasting(id: string, forMs: number): Pick<Held, 'endsAtMs' | 'timer'> {
+  #expiry(id: string, forMs: number): Pick<Entry, 'endsAtMs' | 'timer'> {
     const ms = Math.min(forMs, FAULT_MS_MAX);
     return { endsAtMs: this.#clock.monotonicMs() + ms, timer: this.#clock.setTimer(ms, () => this.clear(id)) };
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const listener of [...this.#listeners]) listener();
   }
 }

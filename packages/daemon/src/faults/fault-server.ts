@@ -7,19 +7,19 @@ import type { FaultRegistry } from './fault-registry.ts';
 const BODY_BYTES_MAX = 64 << 10;
 
 export interface FaultServerOptions {
-  /** Path of a Unix socket. Only its owner can open it: that is who may break this daemon. */
+  /** Path of the Unix socket. Its mode is 0600, so only the daemon's user can inject faults. */
   readonly socket: string;
   readonly registry: FaultRegistry;
-  /** What this daemon has ports for; other faults are refused. */
+  /** The fault kinds that this daemon supports; others are rejected. */
   readonly kinds: ReadonlySet<FaultKind>;
   readonly daemon: string;
   readonly logger: Logger;
 }
 
 /**
- * Where faults are made and taken back, as JSON over HTTP:
- * `GET /faults`, `POST /faults {fault, owner, forMs}`, `PUT /faults/ID {forMs}`, `DELETE /faults/ID`, `DELETE /faults`.
- * @returns how to close it
+ * Serves the fault injection API, JSON over HTTP: `GET /faults`, `POST /faults {fault, owner, forMs}`, `PUT /faults/ID
+ * {forMs}`, `DELETE /faults/ID`, `DELETE /faults`.
+ * @returns a function that closes the server
  */
 export async function startFaultServer(options: FaultServerOptions): Promise<() => Promise<void>> {
   const server = createServer((request, response) => {
@@ -28,7 +28,7 @@ export async function startFaultServer(options: FaultServerOptions): Promise<() 
       (error: unknown) => reply(response, 400, { message: error instanceof Error ? error.message : String(error) }),
     );
   });
-  // One that a killed process left behind.
+  // Remove a socket left by a killed process.
   await rm(options.socket, { force: true });
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);
@@ -41,12 +41,12 @@ export async function startFaultServer(options: FaultServerOptions): Promise<() 
   };
 }
 
-interface Answer {
+interface Reply {
   readonly status: number;
   readonly body?: unknown;
 }
 
-async function handle(options: FaultServerOptions, request: IncomingMessage): Promise<Answer> {
+async function handle(options: FaultServerOptions, request: IncomingMessage): Promise<Reply> {
   const { registry, logger } = options;
   const [, collection, id] = (request.url ?? '').split('/');
   if (collection !== 'faults') return { status: 404, body: { message: 'There is only /faults here' } };
@@ -54,17 +54,17 @@ async function handle(options: FaultServerOptions, request: IncomingMessage): Pr
     case 'GET all':
       return { status: 200, body: registry.list() };
     case 'POST all': {
-      const { fault: given, owner, forMs } = await bodyOf(request);
-      const fault = parseFault(given);
+      const { fault: spec, owner, forMs } = await readBody(request);
+      const fault = parseFault(spec);
       if (!options.kinds.has(fault.kind)) {
         throw new Error(`${options.daemon} has no ${fault.kind} to break: it has ${[...options.kinds].join(', ')}`);
       }
-      const made = registry.add(fault, String(owner ?? 'somebody'), durationOf(forMs));
-      logger.warn({ event: { kind: 'fault', id: made, fault } }, 'fault begins');
-      return { status: 201, body: { id: made } };
+      const faultId = registry.add(fault, String(owner ?? 'somebody'), parseForMs(forMs));
+      logger.warn({ event: { kind: 'fault', id: faultId, fault } }, 'fault begins');
+      return { status: 201, body: { id: faultId } };
     }
     case 'PUT one':
-      return { status: registry.renew(id ?? '', durationOf((await bodyOf(request))['forMs'])) ? 200 : 404 };
+      return { status: registry.renew(id ?? '', parseForMs((await readBody(request))['forMs'])) ? 200 : 404 };
     case 'DELETE one':
       return { status: registry.clear(id ?? '') ? 200 : 404 };
     case 'DELETE all':
@@ -75,12 +75,12 @@ async function handle(options: FaultServerOptions, request: IncomingMessage): Pr
   }
 }
 
-function durationOf(value: unknown): number {
+function parseForMs(value: unknown): number {
   if (typeof value === 'number' && value > 0 && value <= FAULT_MS_MAX) return value;
   throw new Error(`"forMs" must be a number up to ${FAULT_MS_MAX}: every fault has an end`);
 }
 
-async function bodyOf(request: IncomingMessage): Promise<Readonly<Record<string, unknown>>> {
+async function readBody(request: IncomingMessage): Promise<Readonly<Record<string, unknown>>> {
   const chunks: Buffer[] = [];
   let sizeBytes = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {

@@ -1,104 +1,104 @@
-/** What happens to bytes on their way between this process and another. */
+/** What a link fault does to the traffic between this process and a peer. */
 export type LinkEffect =
-  /** Nothing arrives, and nobody is told: connections stay open and silent, as with a cable pulled. */
+  /** A partition: connections stay open, but nothing arrives and no error is reported. */
   | { readonly effect: 'cut' }
   | { readonly effect: 'delay'; readonly delayMs: number; readonly jitterMs: number }
-  /** Lost packets are sent again by the kernel, so on TCP a loss is a wait. */
+  /** Packet loss. TCP retransmits, so it appears as delay. */
   | { readonly effect: 'drop'; readonly percent: number };
 
 export type Direction = 'in' | 'out';
 
-/** One thing that goes wrong in a daemon that runs, at one of the ports it has to the world. */
+/** A fault injected into a running daemon. */
 export type Fault =
   | ({
       readonly kind: 'link';
-      /** `host:port` of those that this daemon connects to, or the path of a Unix socket. */
+      /** The `host:port` or Unix socket path of peers that this daemon connects to. */
       readonly peers: readonly string[];
       readonly directions: readonly Direction[];
     } & LinkEffect)
-  /** `skewMs` on the wall clock; `rate` 2 lets all time pass twice as fast. */
+  /** `skewMs` offsets the wall clock. A `rate` of 2 makes time pass twice as fast. */
   | { readonly kind: 'clock'; readonly skewMs: number; readonly rate: number }
   | { readonly kind: 'disk'; readonly effect: 'slow'; readonly delayMs: number }
   /**
-   * `full`: writes find no room. `fsync`: the next one fails. `torn`: the next write is half done when the process dies.
-   * `corrupt`: a byte of what was written last is another one; the next start reads it.
+   * `full`: creating files fails with ENOSPC. `fsync`: the next sync fails. `torn`: the process dies halfway through
+   * the next write. `corrupt`: a bit of the last write flips, which the next start detects.
    */
   | { readonly kind: 'disk'; readonly effect: 'full' | 'fsync' | 'torn' | 'corrupt' }
-  /** An API server looks only this often at what the store has: its memory, and all watches, are that much behind. */
+  /** The API server's watch cache, and so every watch, lags the store by up to `lagMs`. */
   | { readonly kind: 'cache'; readonly lagMs: number }
-  /** An API server ends all watches, and new ones at once. */
+  /** The API server ends all watches, including new ones. */
   | { readonly kind: 'watch'; readonly effect: 'drop' }
-  /** Whatever an API server writes of an object (`resource/namespace/name`), this field of it has this value in the store. */
+  /** Whenever the API server stores the object (`resource/namespace/name`), this field is overwritten with `value`. */
   | { readonly kind: 'field'; readonly object: string; readonly path: readonly string[]; readonly value: unknown };
 
 export type FaultKind = Fault['kind'];
 
-/** A fault that is in force. */
+/** An active fault. */
 export interface ActiveFault {
   readonly id: string;
   readonly fault: Fault;
-  /** Who made it, for people. */
+  /** Who injected the fault, for display. */
   readonly owner: string;
   readonly endsInMs: number;
 }
 
-/** No fault outlives this without being renewed: whoever made it may be gone. */
+/** The longest that a fault lasts without renewal. */
 export const FAULT_MS_MAX = 3_600_000;
 const PEERS_MAX = 100;
 
-/** @throws Error that names what is wrong with it */
+/** @throws Error that describes the invalid field */
 export function parseFault(value: unknown): Fault {
-  const given = objectOf(value);
-  switch (given['kind']) {
+  const input = requireObject(value);
+  switch (input['kind']) {
     case 'link':
-      return { kind: 'link', peers: peersOf(given['peers']), directions: directionsOf(given), ...linkEffectOf(given) };
+      return { kind: 'link', peers: parsePeers(input['peers']), directions: parseDirections(input), ...parseLinkEffect(input) };
     case 'clock':
       return {
         kind: 'clock',
-        skewMs: numberOf(given, 'skewMs', -1e12, 1e12, 0),
-        rate: numberOf(given, 'rate', 0.01, 100, 1),
+        skewMs: readNumber(input, 'skewMs', -1e12, 1e12, 0),
+        rate: readNumber(input, 'rate', 0.01, 100, 1),
       };
     case 'disk': {
-      const effect = oneOf(given, 'effect', ['slow', 'full', 'fsync', 'torn', 'corrupt']);
+      const effect = readChoice(input, 'effect', ['slow', 'full', 'fsync', 'torn', 'corrupt']);
       if (effect !== 'slow') return { kind: 'disk', effect };
-      return { kind: 'disk', effect, delayMs: numberOf(given, 'delayMs', 0, 600_000) };
+      return { kind: 'disk', effect, delayMs: readNumber(input, 'delayMs', 0, 600_000) };
     }
     case 'cache':
-      return { kind: 'cache', lagMs: numberOf(given, 'lagMs', 0, 600_000) };
+      return { kind: 'cache', lagMs: readNumber(input, 'lagMs', 0, 600_000) };
     case 'watch':
-      return { kind: 'watch', effect: oneOf(given, 'effect', ['drop']) };
+      return { kind: 'watch', effect: readChoice(input, 'effect', ['drop']) };
     case 'field': {
-      const { object, path, value } = given;
+      const { object, path, value } = input;
       if (!isText(object) || !Array.isArray(path) || path.length === 0 || !path.every(isText) || value === undefined) {
         throw new Error('A fault of a field needs "object", "path" (its parts) and "value"');
       }
       return { kind: 'field', object, path, value };
     }
     default:
-      throw new Error(`A fault's kind must be link, clock, disk, cache, watch or field, not ${text(given['kind'])}`);
+      throw new Error(`A fault's kind must be link, clock, disk, cache, watch or field, not ${text(input['kind'])}`);
   }
 }
 
-function linkEffectOf(given: Given): LinkEffect {
-  const effect = oneOf(given, 'effect', ['cut', 'delay', 'drop']);
+function parseLinkEffect(input: Input): LinkEffect {
+  const effect = readChoice(input, 'effect', ['cut', 'delay', 'drop']);
   if (effect === 'cut') return { effect };
-  if (effect === 'drop') return { effect, percent: numberOf(given, 'percent', 0, 100) };
+  if (effect === 'drop') return { effect, percent: readNumber(input, 'percent', 0, 100) };
   return {
     effect,
-    delayMs: numberOf(given, 'delayMs', 0, 600_000),
-    jitterMs: numberOf(given, 'jitterMs', 0, 600_000, 0),
+    delayMs: readNumber(input, 'delayMs', 0, 600_000),
+    jitterMs: readNumber(input, 'jitterMs', 0, 600_000, 0),
   };
 }
 
-function peersOf(value: unknown): readonly string[] {
+function parsePeers(value: unknown): readonly string[] {
   if (!Array.isArray(value) || value.length === 0 || value.length > PEERS_MAX || !value.every(isText)) {
     throw new Error(`"peers" must be 1 to ${PEERS_MAX} addresses (host:port, or a Unix socket's path)`);
   }
   return value;
 }
 
-function directionsOf(given: Given): readonly Direction[] {
-  const { directions = ['in', 'out'] } = given;
+function parseDirections(input: Input): readonly Direction[] {
+  const { directions = ['in', 'out'] } = input;
   const isDirection = (each: unknown): each is Direction => each === 'in' || each === 'out';
   if (!Array.isArray(directions) || directions.length === 0 || !directions.every(isDirection)) {
     throw new Error('"directions" must hold "in", "out" or both');
@@ -106,22 +106,22 @@ function directionsOf(given: Given): readonly Direction[] {
   return directions;
 }
 
-type Given = Readonly<Record<string, unknown>>;
+type Input = Readonly<Record<string, unknown>>;
 
-function objectOf(value: unknown): Given {
+function requireObject(value: unknown): Input {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new Error('A fault is an object');
-  return value as Given;
+  return value as Input;
 }
 
-function numberOf(given: Given, name: string, min: number, max: number, fallback?: number): number {
-  const value = given[name] ?? fallback;
+function readNumber(input: Input, name: string, min: number, max: number, fallback?: number): number {
+  const value = input[name] ?? fallback;
   if (typeof value === 'number' && value >= min && value <= max) return value;
   throw new Error(`"${name}" must be a number from ${min} to ${max}, not ${text(value)}`);
 }
 
-function oneOf<const T extends string>(given: Given, name: string, values: readonly T[]): T {
-  const found = values.find((each) => each === given[name]);
-  if (found === undefined) throw new Error(`"${name}" must be one of ${values.join(', ')}, not ${text(given[name])}`);
+function readChoice<const T extends string>(input: Input, name: string, values: readonly T[]): T {
+  const found = values.find((each) => each === input[name]);
+  if (found === undefined) throw new Error(`"${name}" must be one of ${values.join(', ')}, not ${text(input[name])}`);
   return found;
 }
 

@@ -1,7 +1,7 @@
 import { type Clock, sleepOn } from '../clock/clock.ts';
 import type { FaultRegistry } from './fault-registry.ts';
 
-/** The clock of a daemon whose time can be made wrong. Timers that are running keep the pace they were set at. */
+/** Wraps a clock so that clock faults apply to it. Running timers keep the rate at which they were set. */
 export function faultyClock(real: Clock, registry: FaultRegistry): Clock {
   let rate = 1;
   let fromMs = 0;
@@ -14,7 +14,7 @@ export function faultyClock(real: Clock, registry: FaultRegistry): Clock {
     rate = registry.of('clock')?.rate ?? 1;
   });
   const clock: Clock = {
-    // What a fast clock has gained is lost again when it is right again: the wall clock is set, as by NTP.
+    // When the fault ends, the wall clock steps back to the real time, as with NTP.
     now: () => {
       const fault = registry.of('clock');
       return fault === undefined ? real.now() : real.now() + fault.skewMs + gainedMs(real, rate, fromRealMs);

@@ -2,48 +2,48 @@ import { rmSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import type { DelayQueue } from './delay-queue.ts';
 
-/** Bytes that may wait in a lane before their sender is held back. */
+/** Queued bytes at which the sender is paused. */
 const WAITING_BYTES_MAX = 1 << 20;
 
 export type Target = { readonly host: string; readonly port: number } | { readonly path: string };
 
 /**
- * Passes connections on to a target, each direction by a lane. A socket of its own is needed, for TLS and HTTP/2 work
- * differently on streams that the kernel knows nothing of.
- * @param path of the Unix socket to listen on; open when this returns
+ * Relays connections to `target`, with a delay queue per direction. A real socket is needed, because Node's TLS and
+ * HTTP/2 behave differently on JavaScript streams.
+ * @param path the Unix socket to listen on; it accepts connections when this returns
  */
 export function relay(
   path: string,
   target: Target,
-  lanes: () => { readonly in: DelayQueue; readonly out: DelayQueue },
+  createQueues: () => { readonly in: DelayQueue; readonly out: DelayQueue },
 ): void {
   // One that a killed process left behind.
   rmSync(path, { force: true });
-  const server = createServer({ allowHalfOpen: true }, (near) => {
-    const far = connect({ ...target, allowHalfOpen: true });
-    far.setNoDelay(true);
-    const { in: incoming, out: outgoing } = lanes();
-    join(near, far, outgoing);
-    join(far, near, incoming);
+  const server = createServer({ allowHalfOpen: true }, (client) => {
+    const upstream = connect({ ...target, allowHalfOpen: true });
+    upstream.setNoDelay(true);
+    const { in: incoming, out: outgoing } = createQueues();
+    forward(client, upstream, outgoing);
+    forward(upstream, client, incoming);
   });
   server.listen(path);
   server.unref();
 }
 
 /** What happens to the one end is news to the other, and comes by the lane as well: a cut cable tells of no death. */
-function join(from: Socket, to: Socket, lane: DelayQueue): void {
-  const ease = () => void (lane.sizeBytes < WAITING_BYTES_MAX && !to.writableNeedDrain && from.resume());
+function forward(from: Socket, to: Socket, queue: DelayQueue): void {
+  const resumeIfDrained = () => void (queue.sizeBytes < WAITING_BYTES_MAX && !to.writableNeedDrain && from.resume());
   from.on('data', (chunk: Buffer) => {
-    lane.pass(chunk.length, () => {
+    queue.pass(chunk.length, () => {
       to.write(chunk);
-      ease();
+      resumeIfDrained();
     });
-    if (lane.sizeBytes >= WAITING_BYTES_MAX || to.writableNeedDrain) from.pause();
+    if (queue.sizeBytes >= WAITING_BYTES_MAX || to.writableNeedDrain) from.pause();
   });
-  to.on('drain', ease);
-  from.on('end', () => lane.pass(0, () => to.end()));
+  to.on('drain', resumeIfDrained);
+  from.on('end', () => queue.pass(0, () => to.end()));
   // Its close follows.
   from.on('error', () => undefined);
-  from.on('close', () => lane.pass(0, () => to.destroy()));
-  to.on('close', () => lane.close());
+  from.on('close', () => queue.pass(0, () => to.destroy()));
+  to.on('close', () => queue.close());
 }

@@ -3,7 +3,7 @@ import { parseDuration } from '@wherry/formats';
 interface Common<T> {
   /** One line for --help. */
   readonly help: string;
-  /** Taken when nothing is given; without it the flag is required, unless `optional`. */
+  /** The value if the flag is absent. Without a default the flag is required, unless `optional`. */
   readonly default?: T;
   readonly optional?: true;
 }
@@ -44,7 +44,7 @@ export type FlagValues<S extends FlagSpec> = {
 
 type Value = string | number | boolean | readonly string[];
 
-/** All problems of a command line at once. */
+/** Reports all problems of a command line together. */
 export class FlagError extends Error {
   readonly problems: readonly string[];
   constructor(problems: readonly string[]) {
@@ -95,7 +95,7 @@ function collect(spec: FlagSpec, argv: readonly string[], problems: string[]): M
     const flag = Object.hasOwn(spec, name) ? spec[name] : undefined;
     if (flag === undefined) {
       problems.push(`Unknown flag --${name}`);
-      // Its value, if any, would only be reported a second time.
+      // Skip its value, which would otherwise be reported as an unexpected argument.
       if (equals === -1 && argv[index + 1]?.startsWith('--') === false) index++;
       continue;
     }
@@ -142,7 +142,7 @@ function parseValue(name: string, flag: Flag, texts: readonly string[], problems
   }
 }
 
-/** The flags as lines for --help. */
+/** Formats the flags for --help. */
 export function describeFlags(spec: FlagSpec): string {
   return Object.entries(spec)
     .map(([name, flag]) => {

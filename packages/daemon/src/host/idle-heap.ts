@@ -1,13 +1,13 @@
 import { performance } from 'node:perf_hooks';
 
-/** Between looks: until the first collection, which frees what the start needed, and after it. */
-const LOOK_MS_FIRST = 5_000;
-const LOOK_MS = 60_000;
-/** Part of the time that the event loop may have been busy since the last look. */
+/** Check intervals before and after the first collection, which frees the garbage of startup. */
+const FIRST_CHECK_MS = 5_000;
+const CHECK_MS = 60_000;
+/** Highest event loop utilization that counts as idle. */
 const BUSY_RATIO_MAX = 0.05;
 /** Less garbage than this is not worth a collection. */
 const GARBAGE_BYTES_MIN = 2 << 20;
-/** A full collection of a heap of this size stops the process for about 30 ms; larger ones are left to the engine. */
+/** A full collection of this heap size pauses for about 30 ms. Larger heaps are left to V8. */
 const HEAP_BYTES_MAX = 48 << 20;
 
 /** V8's collector, which exists with --expose-gc. */
@@ -18,16 +18,16 @@ type Collect = (options: {
 }) => void;
 
 /**
- * Collects garbage while there is nothing else to do. V8 collects when much was allocated, which in an idle daemon is
- * hours later, if ever: what it needed to start, a fifth of its memory, would stay.
+ * Collects garbage while the process is idle. V8 collects only after enough allocation, so an idle daemon would keep
+ * its startup garbage, about a fifth of its memory, for hours.
  */
 export function collectWhenIdle(collect: Collect | undefined = globalThis.gc as Collect | undefined): void {
   if (collect === undefined) return;
   let before = performance.eventLoopUtilization();
   let keptBytes = 0;
-  const look = (): void => {
+  const check = (): void => {
     collectIfWorthIt();
-    setTimeout(look, keptBytes === 0 ? LOOK_MS_FIRST : LOOK_MS).unref();
+    setTimeout(check, keptBytes === 0 ? FIRST_CHECK_MS : CHECK_MS).unref();
   };
   const collectIfWorthIt = (): void => {
     const busy = performance.eventLoopUtilization(before).utilization;
@@ -37,5 +37,5 @@ export function collectWhenIdle(collect: Collect | undefined = globalThis.gc as 
     collect({ type: 'major', execution: 'sync', flavor: 'last-resort' });
     keptBytes = process.memoryUsage().heapUsed;
   };
-  setTimeout(look, LOOK_MS_FIRST).unref();
+  setTimeout(check, FIRST_CHECK_MS).unref();
 }

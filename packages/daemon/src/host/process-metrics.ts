@@ -3,9 +3,8 @@ import { performance } from 'node:perf_hooks';
 import { Counter, Gauge, type Registry } from 'prom-client';
 
 /**
- * What upstream's daemons say about their process, and what Node.js knows of its heap, all read when somebody asks.
- * prom-client's own set keeps a timer of 10 ms and an observer of collections running in every daemon: 100 wake-ups a
- * second each, more than half of what an idle control plane did.
+ * Registers upstream's process metrics and Node's heap metrics, all read at scrape time. prom-client's default set is
+ * not used, because its 10 ms timer and GC observer wake an idle daemon 100 times a second.
  */
 export function addProcessMetrics(registry: Registry): void {
   const registers = [registry];
@@ -61,7 +60,7 @@ function openFilesMax(): number | undefined {
 
 function openFiles(): number | undefined {
   if (process.platform !== 'linux') return undefined;
-  // Reading the folder takes one itself.
+  // Reading the directory uses one descriptor itself.
   return readdirSync('/proc/self/fd').length - 1;
 }
 

@@ -17,10 +17,10 @@ import { addProcessMetrics } from './process-metrics.ts';
 import { systemClock } from './system-clock.ts';
 import { systemRandom } from './system-random.ts';
 
-/** How long a daemon may take to end after its first signal. */
+/** Deadline for a graceful shutdown. */
 const SHUTDOWN_MS_MAX = 10_000;
 
-/** What a daemon is given by its host. */
+/** The dependencies that `runDaemon` injects into a daemon. */
 export interface Host {
   readonly clock: Clock;
   readonly random: Random;
@@ -28,9 +28,9 @@ export interface Host {
   readonly metrics: Metrics;
   /** Undefined without `--enable-fault-injection`, so the hooks then cost nothing. */
   readonly faults?: FaultInjector | undefined;
-  /** Closes on the first signal; a failure of work started directly in it ends the process. */
+  /** Shuts down gracefully and exits with `code`. */
   readonly scope: Scope;
-  /** Ends the process in an orderly way with an exit code. */
+  /** Re-executes the process at once, keeping its pid. For a leader that has lost its lease. */
   exit(code: number, reason: string): void;
   /** Drops all work at once and begins anew, with the same process id: for a leader that may no longer act as one. */
   restart(reason: string): void;
@@ -49,12 +49,12 @@ export interface Daemon<S extends FlagSpec> {
 export let runningHost: Host | undefined;
 
 const commonFlags = {
-  v: { kind: 'integer', default: 2, min: 0, max: 10, help: 'log verbosity; 4 and more logs debug lines' },
-  'check-flags': { kind: 'boolean', default: false, help: 'only say what is wrong with the other flags, and end' },
+  v: { kind: 'integer', default: 2, min: 0, max: 10, help: 'log verbosity; 4 or more enables debug lines' },
+  'check-flags': { kind: 'boolean', default: false, help: 'validate the other flags and exit' },
   'enable-fault-injection': {
     kind: 'string',
     optional: true,
-    help: 'Unix socket at which this process can be told to fail; for experiments only',
+    help: 'Unix socket on which to serve the fault injection API; for experiments only',
   },
 } as const satisfies FlagSpec;
 
@@ -73,8 +73,8 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
   if (flags['check-flags'] === true) process.exit(0);
   const level: LogLevel = Number(flags['v']) >= 4 ? 'debug' : 'info';
   const logger = createLogger(daemon.name, level);
-  const crash = (error: unknown, what: string): never => {
-    logger.error({ err: error }, what);
+  const crash = (error: unknown, message: string): never => {
+    logger.error({ err: error }, message);
     process.exit(1);
   };
   const scope = new Scope(daemon.name, logger, (work, error) => crash(error, `${work} failed`));
@@ -127,11 +127,11 @@ function enableFaultInjection(
 ): FaultInjector {
   const registry = new FaultRegistry(systemClock, systemRandom);
   const kinds = new Set<FaultKind>(['link', 'clock', ...(daemon.faultKinds ?? [])]);
-  scope.run('fault door', async () => {
+  scope.run('fault server', async () => {
     const close = await startFaultServer({ socket, registry, kinds, daemon: daemon.name, logger });
     scope.onClose(close);
   });
-  logger.warn({ socket }, 'this process can be told to fail');
+  logger.warn({ socket }, 'fault injection is enabled');
   return createFaultInjector(registry, socket, systemClock, systemRandom);
 }
 

@@ -4,7 +4,7 @@ import { type Clock, sleepOn } from '../clock/clock.ts';
 /** Longest delay a Node timer takes before it overflows and fires at once. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
-/** The machine's own time. */
+/** The real clock. */
 export const systemClock: Clock = {
   now: () => Date.now(),
   monotonicMs: () => performance.now(),

@@ -1,10 +1,10 @@
 import { randomBytes, randomInt, randomUUID } from 'node:crypto';
 import type { Random } from '../random/random.ts';
 
-/** Node's own function ends here; numbers stay exact up to 2^53. */
+/** The limit of `crypto.randomInt`. */
 const RANDOM_INT_MAX = 2 ** 48 - 1;
 
-/** The machine's own randomness, fit for secrets. */
+/** Cryptographically secure randomness. */
 export const systemRandom: Random = {
   next: () => randomBytes(4).readUInt32BE() / 0x1_0000_0000,
   integer: (maxExclusive) => {

@@ -1,7 +1,7 @@
 /** Fields of a log line; errors go under `err`. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** What components log through: structured fields first, then a sentence. */
+/** A structured logger: fields first, then the message. */
 export interface Logger {
   debug(fields: LogFields, message: string): void;
   info(fields: LogFields, message: string): void;
@@ -13,7 +13,7 @@ export interface Logger {
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent';
 
-/** Says nothing; for tests. */
+/** Discards everything; for tests. */
 export const silentLogger: Logger = {
   debug() {},
   info() {},

@@ -1,10 +1,10 @@
-// From what iptables-save prints, and what is wanted, to the input of `iptables-restore --noflush`.
+// Computes the input of `iptables-restore --noflush` from the output of iptables-save and the desired rules.
 
-/** One owner's part of one table. */
+/** The chains of one table that one component owns. */
 export interface IptablesTable {
   /** Rules by chain, without `-A chain`. All names begin with the owner's prefix. */
   readonly chains: ReadonlyMap<string, readonly string[]>;
-  /** Rules of built-in chains that lead to the owner's, as iptables-save prints them: `OUTPUT -j X`. */
+  /** Rules in built-in chains that jump to the owner's chains, as iptables-save prints them: `OUTPUT -j X`. */
   readonly jumps: readonly string[];
 }
 
@@ -30,7 +30,7 @@ export function parseSaved(text: string, prefix: string): IptablesRules {
   return tables;
 }
 
-/** Rules are counted, not compared: iptables prints them in a form of its own. */
+/** Whether all desired rules are present. Rules are counted rather than compared, because iptables reformats them. */
 export function isComplete(saved: IptablesRules, wanted: IptablesRules): boolean {
   return [...wanted].every(([name, { chains, jumps }]) => {
     const present = saved.get(name) ?? EMPTY;
@@ -47,13 +47,13 @@ export function restoreScript(before: IptablesRules, after: IptablesRules): stri
     .flatMap((name) => {
       const [old, next] = [before.get(name) ?? EMPTY, after.get(name) ?? EMPTY];
       const changed = [...next.chains].filter(([chain, rules]) => !sameRules(old.chains.get(chain), rules));
-      const gone = [...old.chains.keys()].filter((chain) => !next.chains.has(chain));
+      const removed = [...old.chains.keys()].filter((chain) => !next.chains.has(chain));
       const lines = [
-        ...[...changed.map(([chain]) => chain), ...gone].map((chain) => `:${chain} - [0:0]`),
+        ...[...changed.map(([chain]) => chain), ...removed].map((chain) => `:${chain} - [0:0]`),
         ...changed.flatMap(([chain, rules]) => rules.map((rule) => `-A ${chain} ${rule}`)),
         ...old.jumps.filter((jump) => !next.jumps.includes(jump)).map((jump) => `-D ${jump}`),
         ...next.jumps.filter((jump) => !old.jumps.includes(jump)).map((jump) => `-I ${jump}`),
-        ...gone.map((chain) => `-X ${chain}`),
+        ...removed.map((chain) => `-X ${chain}`),
       ];
       return lines.length === 0 ? [] : [`*${name}\n${lines.join('\n')}\nCOMMIT\n`];
     })

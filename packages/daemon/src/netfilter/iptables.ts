@@ -3,11 +3,11 @@ import { type CommandResult, isUnavailable, type Refusal, type RunCommand, refus
 
 type Family = 'IPv4' | 'IPv6';
 
-/** In the order in which they are tried: the back end that the machine chose for itself comes first. */
+/** In probing order. The machine's default backend comes first. */
 const VARIANTS = ['iptables', 'iptables-nft', 'iptables-legacy'] as const;
 export type IptablesVariant = (typeof VARIANTS)[number];
 
-/** For the lock of the legacy back end. */
+/** How long to wait for the legacy backend's xtables lock. */
 const LOCK_WAIT_SECONDS = 5;
 
 const UNREADABLE = { code: 1, stdout: '', stderr: 'it does not list the rules that it has loaded' };
@@ -25,13 +25,13 @@ class IptablesError extends Error {
   }
 }
 
-/** The chains of one address family whose names begin with a prefix. No other rule is changed. */
+/** Manages the chains of one address family whose names begin with a prefix. Other rules are left alone. */
 export class IptablesChains {
   readonly #run: RunCommand;
   readonly #program: string;
   readonly #prefix: string;
-  /** Undefined: unknown, so the next write begins by reading. */
-  #inForce: IptablesRules | undefined;
+  /** The rules last written. Undefined if unknown; the next write then reads them first. */
+  #applied: IptablesRules | undefined;
 
   constructor(run: RunCommand, variant: IptablesVariant, family: Family, prefix: string) {
     this.#run = run;
@@ -39,27 +39,27 @@ export class IptablesChains {
     this.#prefix = prefix;
   }
 
-  /** Each table changes at once. @throws when the rules may not be in force */
+  /** Each table is updated atomically. @throws if the rules may not be applied */
   async write(wanted: IptablesRules): Promise<void> {
-    const known = this.#inForce;
-    this.#inForce = undefined;
+    const known = this.#applied;
+    this.#applied = undefined;
     const script = restoreScript(known ?? (await this.#read()), wanted);
     if (script !== '') await this.#call('restore', ['-w', `${LOCK_WAIT_SECONDS}`, '--noflush'], script);
-    this.#inForce = wanted;
+    this.#applied = wanted;
   }
 
-  /** Whether all that was last written is still there; if not, the next write restores it. */
+  /** Whether the rules last written are still present. If not, the next write restores them. */
   async isIntact(): Promise<boolean> {
-    const known = this.#inForce;
-    this.#inForce = undefined;
+    const known = this.#applied;
+    this.#applied = undefined;
     if (known === undefined || !isComplete(await this.#read(), known)) return false;
-    this.#inForce = known;
+    this.#applied = known;
     return true;
   }
 
-  /** Also what an earlier run left. Does nothing where this back end does not exist. */
+  /** Removes the chains, including those of an earlier run. Does nothing if this backend is unavailable. */
   async remove(): Promise<void> {
-    this.#inForce = undefined;
+    this.#applied = undefined;
     try {
       await this.write(new Map());
     } catch (error) {
@@ -80,8 +80,8 @@ export class IptablesChains {
 }
 
 /**
- * The first iptables that works on this machine. The samples are loaded into a chain that no packet enters, and removed:
- * the legacy back end's `--test` does not ask the kernel.
+ * Finds the first iptables variant that works. Sample rules are loaded into an unreferenced chain and removed again,
+ * because the legacy backend's `--test` does not consult the kernel.
  * @param samples rules by table
  */
 export async function findIptables(
@@ -116,9 +116,9 @@ export async function findIptables(
   return refusal;
 }
 
-/** Removes the chains with this prefix from both families of every back end but that of `inUse`. */
+/** Removes the chains with this prefix from both families of every backend except that of `inUse`. */
 export async function removeIptablesChains(run: RunCommand, prefix: string, inUse?: IptablesVariant): Promise<void> {
-  const variants = inUse === undefined ? VARIANTS : [await otherBackEnd(run, inUse)];
+  const variants = inUse === undefined ? VARIANTS : [await otherBackend(run, inUse)];
   const failures: Error[] = [];
   for (const variant of variants) {
     for (const family of ['IPv4', 'IPv6'] as const) {
@@ -128,7 +128,7 @@ export async function removeIptablesChains(run: RunCommand, prefix: string, inUs
   if (failures.length > 0) throw new AggregateError(failures, failures[0]?.message);
 }
 
-async function otherBackEnd(run: RunCommand, variant: IptablesVariant): Promise<IptablesVariant> {
+async function otherBackend(run: RunCommand, variant: IptablesVariant): Promise<IptablesVariant> {
   const { stdout } = await run([`${variant}-restore`, '--version']);
   return stdout.includes('nf_tables') ? 'iptables-legacy' : 'iptables-nft';
 }

@@ -1,14 +1,14 @@
 // Tables are named with their family, as `ip wherry-proxy`.
 import { isUnavailable, type Refusal, type RunCommand, refusalOf } from './run-command.ts';
 
-/** Runs the commands as one transaction. @throws when nft refuses; nothing of it is in force then */
+/** Runs the commands as one transaction. @throws if nft rejects them; nothing is applied then */
 export async function loadNft(run: RunCommand, commands: readonly string[]): Promise<void> {
   if (commands.length === 0) return;
   const result = await run(['nft', '-f', '-'], `${commands.join('\n')}\n`);
   if (result.code !== 0) throw new Error(refusalOf('nft', result).reason);
 }
 
-/** Has nft and the kernel check the commands; changes nothing. @returns undefined if both accept them */
+/** Checks the commands with nft and the kernel without applying them. @returns undefined if both accept them */
 export async function nftRefusal(run: RunCommand, commands: readonly string[]): Promise<Refusal | undefined> {
   const result = await run(['nft', '-c', '-f', '-'], `${commands.join('\n')}\n`);
   return result.code === 0 ? undefined : refusalOf('nft', result);
@@ -28,7 +28,7 @@ export async function removeNftTables(run: RunCommand, tables: readonly string[]
   await loadNft(run, commands);
 }
 
-/** What a table holds, as far as a flush would change it. */
+/** The properties of a table that a flush would change. */
 export interface NftExpectation {
   readonly rules: number;
   /** Names of sets and maps that have elements. With none, elements are not read, which is faster for large tables. */

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 
-/** Output of a program is read up to here; none of ours prints more. */
+/** Limit on a command's output. */
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 /** Loading the rules of 10,000 Services takes seconds. */
 const COMMAND_MS_MAX = 120_000;
@@ -13,7 +13,7 @@ export interface CommandResult {
   readonly stderr: string;
 }
 
-/** Runs a program of the node: argv, text for its standard input. A missing program is a result: see `isNotInstalled`. */
+/** Runs a program with optional standard input. A missing program is a result, not an error: see `isNotInstalled`. */
 export type RunCommand = (argv: readonly string[], input?: string) => Promise<CommandResult>;
 
 /**
@@ -25,7 +25,7 @@ export function commandRunner(prefix: readonly string[] = []): RunCommand {
   return async (argv, input) => {
     const script = input === undefined ? 'exec "$@" </dev/null' : 'cat | "$@"';
     const [command = '', ...rest] = [...prefix, '/bin/sh', '-c', script, 'sh', ...argv];
-    // In a process group of its own, so that the whole pipeline can be ended.
+    // Use a separate process group, so that the whole pipeline can be killed.
     const child = spawn(command, rest, { stdio: 'pipe', detached: true });
     const done = Promise.withResolvers<number>();
     const overdue = AbortSignal.timeout(COMMAND_MS_MAX);
@@ -33,7 +33,7 @@ export function commandRunner(prefix: readonly string[] = []): RunCommand {
     overdue.addEventListener('abort', abandon);
     child.once('error', (cause) => done.reject(new Error(`Cannot run ${command}: ${cause.message}`, { cause })));
     child.once('close', (code) => done.resolve(code ?? -1));
-    // A program that ends early closes its input; its exit code tells why.
+    // A program that exits early closes its input; the exit code reports the reason.
     child.stdin.on('error', () => child.stdin.destroy());
     child.stdin.end(input);
     try {
@@ -51,7 +51,7 @@ export function isNotInstalled({ code }: CommandResult): boolean {
   return code === NOT_FOUND;
 }
 
-/** The program is missing, or the kernel lacks what it talks to: no rules of that kind can exist. */
+/** Whether the program is missing or the kernel lacks its subsystem, in which case no such rules can exist. */
 export function isUnavailable(result: CommandResult): boolean {
   return isNotInstalled(result) || /not supported/i.test(result.stderr);
 }
@@ -68,9 +68,9 @@ const REASON_CHARACTERS_MAX = 300;
 export function refusalOf(program: string, result: CommandResult): Refusal {
   if (isNotInstalled(result)) return { isInstalled: false, reason: `${program} is not installed` };
   const lines = result.stderr.split('\n').map((line) => line.trim());
-  // nft repeats the command below its complaint, and underlines it.
-  const words = lines.filter((line) => !/^[\s^~]*$/.test(line)).slice(0, 2);
-  const reason = words.join(' ').slice(0, REASON_CHARACTERS_MAX) || `exit code ${result.code}`;
+  // Keep the error and the command that nft echoes, but not the underline.
+  const details = lines.filter((line) => !/^[\s^~]*$/.test(line)).slice(0, 2);
+  const reason = details.join(' ').slice(0, REASON_CHARACTERS_MAX) || `exit code ${result.code}`;
   return { isInstalled: true, reason: `${program} refused: ${reason}` };
 }
 

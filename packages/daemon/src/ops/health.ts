@@ -1,18 +1,19 @@
-/** Says why something is unhealthy, or nothing when it is well. */
+// Upstream: staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go.
+/** Returns the reason for being unhealthy, or undefined if healthy. */
 export type HealthCheck = () => string | undefined | Promise<string | undefined>;
 
-/** How often a check went well and badly, and how it did last. */
+/** A check's success and error counts, and its last result. */
 interface Results {
   success: number;
   error: number;
-  isWell: boolean;
+  isHealthy: boolean;
 }
 
-/** The three probes' checks by name: `healthz` is the union that older clients ask for. */
+/** Named health checks. `livez` runs the liveness checks; `readyz` and the older `healthz` run all checks. */
 export class Health {
   readonly #live = new Map<string, HealthCheck>([['ping', () => undefined]]);
   readonly #ready = new Map<string, HealthCheck>();
-  /** By the labels that `/metrics/slis` gives them. */
+  /** Keyed by the label set in `/metrics/slis`. */
   readonly #results = new Map<string, Results>();
 
   addLive(name: string, check: HealthCheck): void {
@@ -23,17 +24,17 @@ export class Health {
     this.#ready.set(name, check);
   }
 
-  #count(labels: string, isWell: boolean): void {
-    const results = this.#results.get(labels) ?? { success: 0, error: 0, isWell };
-    results[isWell ? 'success' : 'error']++;
-    results.isWell = isWell;
+  #count(labels: string, isHealthy: boolean): void {
+    const results = this.#results.get(labels) ?? { success: 0, error: 0, isHealthy };
+    results[isHealthy ? 'success' : 'error']++;
+    results.isHealthy = isHealthy;
     this.#results.set(labels, results);
   }
 
-  /** `/metrics/slis` (KEP-3466): results of all checks that anybody asked for, in Prometheus' text format. */
+  /** `/metrics/slis` (KEP-3466): the results of the checks run so far, in the Prometheus text format. */
   slis(): string {
     const all = [...this.#results];
-    const now = all.map(([labels, { isWell }]) => `kubernetes_healthcheck{${labels}} ${isWell ? 1 : 0}\n`);
+    const now = all.map(([labels, { isHealthy }]) => `kubernetes_healthcheck{${labels}} ${isHealthy ? 1 : 0}\n`);
     const totals = all.flatMap(([labels, results]) =>
       (['error', 'success'] as const)
         .filter((status) => results[status] > 0)
@@ -50,9 +51,9 @@ export class Health {
   }
 
   /**
-   * Answers `/healthz`, `/livez`, `/readyz` (each also with `/<check>`) as upstream: `ok`, or a line for every check
-   * when asked verbosely or when one fails.
-   * @returns undefined when the path is no health path
+   * Serves `/healthz`, `/livez` and `/readyz`, each also with `/<check>`. The body is `ok`, or one line per check if
+   * verbose or failing.
+   * @returns undefined for any other path
    */
   async answer(
     path: string,

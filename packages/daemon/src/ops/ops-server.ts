@@ -12,14 +12,14 @@ export interface OpsServerOptions {
   readonly port: number;
   readonly health: Health;
   readonly metrics: Metrics;
-  /** PEM texts; plain HTTP without. */
+  /** PEM texts. Without them the server uses plain HTTP. */
   readonly tls?: {
     readonly cert: string;
     readonly key: string;
-    /** Clients may show certificates of this authority; whoever needs them looks at the socket. */
+    /** Requests client certificates of this CA without requiring them. Handlers read them from the socket. */
     readonly clientCa?: string;
   };
-  /** Answers other paths; 404 without. */
+  /** Handles other paths, which otherwise return 404. */
   readonly extra?: RequestListener;
 }
 
@@ -31,12 +31,12 @@ export interface OpsServer {
 /** Serves `/healthz`, `/livez`, `/readyz` and `/metrics` of a daemon. */
 export async function startOpsServer(options: OpsServerOptions): Promise<OpsServer> {
   const listener: RequestListener = (request, response) => {
-    answer(options, request, response).catch((error: unknown) => {
+    handle(options, request, response).catch((error: unknown) => {
       if (!response.headersSent) response.writeHead(500);
       response.end(error instanceof Error ? error.message : String(error));
     });
   };
-  const server: Server = options.tls ? createTlsServer(tlsOf(options.tls), listener) : createServer(listener);
+  const server: Server = options.tls ? createTlsServer(tlsOptions(options.tls), listener) : createServer(listener);
   await new Promise<void>((resolve, reject) => {
     server.once('error', (cause) =>
       reject(new Error(`Cannot listen on ${formatHostPort(options.host, options.port)}: ${cause.message}`, { cause })),
@@ -53,12 +53,12 @@ export async function startOpsServer(options: OpsServerOptions): Promise<OpsServ
   };
 }
 
-function tlsOf({ cert, key, clientCa }: NonNullable<OpsServerOptions['tls']>): ServerOptions {
+function tlsOptions({ cert, key, clientCa }: NonNullable<OpsServerOptions['tls']>): ServerOptions {
   if (clientCa === undefined) return { cert, key };
   return { cert, key, ca: clientCa, requestCert: true, rejectUnauthorized: false };
 }
 
-async function answer(options: OpsServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function handle(options: OpsServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const url = new URL(request.url ?? '/', 'http://daemon');
   if (url.pathname === '/metrics') {
     response.setHeader('content-type', options.metrics.registry.contentType);
@@ -70,7 +70,7 @@ async function answer(options: OpsServerOptions, request: IncomingMessage, respo
     response.end(options.health.slis());
     return;
   }
-  const health = await options.health.answer(url.pathname, url.searchParams.has('verbose'));
+  const health = await options.health.handle(url.pathname, url.searchParams.has('verbose'));
   if (health !== undefined) {
     response.writeHead(health.status, {
       'content-type': 'text/plain; charset=utf-8',

@@ -8,8 +8,8 @@ export interface Observer {
 }
 
 /**
- * A histogram for what happens many times within a request. The library's own looks its labels up anew at each
- * observation, which costs ten times as much as the addition it is for.
+ * A histogram for hot paths. prom-client's looks up the labels on every observation, which costs ten times as much as
+ * the addition.
  */
 export class QuickHistogram {
   readonly #bounds: readonly number[];
@@ -21,7 +21,7 @@ export class QuickHistogram {
     registry.registerMetric({ name, get } as never);
   }
 
-  /** To be kept by the caller: each call begins a new series. */
+  /** Creates a series. Keep the result: calling again with the same labels creates a duplicate. */
   labels(labels: Labels): Observer {
     const bounds = this.#bounds;
     const series = { labels, counts: new Float64Array(bounds.length + 1), sum: 0 };
@@ -45,7 +45,7 @@ export class QuickHistogram {
         const le = boundText(this.#bounds[index]);
         return { metricName: `${name}_bucket`, labels: { ...labels, le }, value: total };
       });
-      // Nothing was seen with these labels yet; upstream has no line for them either.
+      // As upstream, a series without observations is omitted.
       if (total === 0) return [];
       return [
         ...buckets,
@@ -56,7 +56,7 @@ export class QuickHistogram {
   }
 }
 
-/** As Go writes it, for dashboards that ask for a bucket by its text: `1e+06`. */
+/** Formats a bucket bound as Go does (`1e+06`), because dashboards select buckets by this text. */
 function boundText(bound: number | undefined): string {
   if (bound === undefined) return '+Inf';
   return bound < 1e6 ? String(bound) : bound.toExponential().replace(/\+(\d)$/, '+0$1');

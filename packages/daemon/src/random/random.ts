@@ -1,4 +1,4 @@
-/** Where a component gets its randomness; injected so that a seed reproduces a run. */
+/** A component's source of randomness. It is injected, so that a seed reproduces a run. */
 export interface Random {
   /** Uniform in [0, 1). */
   next(): number;
@@ -10,7 +10,7 @@ export interface Random {
   bytes(count: number): Uint8Array;
 }
 
-/** Upstream's alphabet for generated names: no vowels, no look-alikes, so no words come out. */
+/** Upstream's alphabet for generated names. It has no vowels or look-alike digits, so it forms no words. */
 const NAME_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 /** A suffix for generated names, as `generateName` makes it. */

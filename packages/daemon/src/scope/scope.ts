@@ -1,6 +1,6 @@
 import type { Logger } from '../logging/logger.ts';
 
-/** Why a scope's signal was aborted when nothing went wrong. */
+/** The abort reason of a scope that closed normally. */
 export class ScopeClosed extends Error {
   constructor(name: string) {
     super(`Scope "${name}" is closed`);
@@ -8,12 +8,12 @@ export class ScopeClosed extends Error {
   }
 }
 
-/** What to do when background work fails: by default it is logged and the scope lives on. */
+/** Handles a failure of background work. By default it is logged and the scope stays open. */
 export type OnFailure = (name: string, error: unknown) => void;
 
 /**
- * Owns background work: whatever runs in it is aborted, awaited and reported when it closes. Children close before
- * their parent, disposers run last in reverse order.
+ * Owns background work, and aborts and awaits it on `close`. Children close before their parent; disposers run last, in
+ * reverse order.
  */
 export class Scope {
   readonly #name: string;
@@ -64,7 +64,7 @@ export class Scope {
     this.#disposers.push(fn);
   }
 
-  /** Aborts everything and waits for it. Closing again waits for the same end. */
+  /** Aborts all work and waits for it. Repeated calls return the same promise. */
   close(reason: unknown = new ScopeClosed(this.#name)): Promise<void> {
     this.#closing ??= this.#close(reason);
     return this.#closing;

@@ -1,5 +1,5 @@
-// What every SPDY/3 header block is compressed against: a constant of the protocol (its section 2.6.10.1). The words of
-// the first part stand behind their length in four bytes. Both sides check it by its Adler-32 sum, 0xe3c6a7c2.
+// The zlib dictionary of SPDY/3 header blocks (section 2.6.10.1 of the draft). Each word of the first part has a
+// four-byte length prefix. Its Adler-32 checksum is 0xe3c6a7c2.
 
 const words = [
   'options head post put delete trace accept accept-charset accept-encoding accept-language accept-ranges age allow',

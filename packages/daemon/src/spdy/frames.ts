@@ -1,14 +1,14 @@
-// SPDY/3.1 frames, as far as streams of exec and port-forward need them. Pure: bytes in, frames out, and back.
+// Parses and builds the SPDY/3.1 frames that exec, attach and port-forward need.
 
 export type Frame =
-  /** A part of a data frame, as it comes; `fin` with the last part. */
+  /** The part of a data frame that has arrived. `fin` is set only on the last part. */
   | { readonly kind: 'data'; readonly streamId: number; readonly payload: Buffer; readonly fin: boolean }
   | { readonly kind: 'synStream'; readonly streamId: number; readonly fin: boolean; readonly headers: Buffer }
   | { readonly kind: 'headers'; readonly headers: Buffer }
   | { readonly kind: 'reset'; readonly streamId: number }
   | { readonly kind: 'ping'; readonly id: number }
   | { readonly kind: 'goAway' }
-  /** Settings and windows: the clients that speak SPDY to kubelets know no flow control of streams. */
+  /** SETTINGS and WINDOW_UPDATE: Kubernetes' SPDY clients do not use flow control. */
   | { readonly kind: 'ignored' };
 
 export class SpdyError extends Error {
@@ -18,18 +18,18 @@ export class SpdyError extends Error {
 const HEAD_BYTES = 8;
 const VERSION = 3;
 const FLAG_FIN = 1;
-/** Of a control frame; the largest are header blocks of a few hundred bytes. */
+/** Size limit of a control frame. Real header blocks are a few hundred bytes. */
 export const CONTROL_BYTES_MAX = 65_536;
 const ID_MASK = 0x7fff_ffff;
 
 const types = { synStream: 1, synReply: 2, reset: 3, ping: 6, goAway: 7, headers: 8 } as const;
 
-/** Cuts a byte stream into frames. Data is handed on in parts, so only control frames are ever held. */
+/** Splits a byte stream into frames. Data frames are streamed in parts, so only control frames are buffered. */
 export class FrameReader {
   #held: Buffer = Buffer.alloc(0);
   #data: { readonly streamId: number; readonly fin: boolean; left: number } | undefined;
 
-  /** @throws SpdyError when the bytes are no SPDY/3.1 */
+  /** @throws SpdyError if the bytes are not SPDY/3.1 */
   *push(chunk: Buffer): Generator<Frame> {
     let bytes = this.#held.length === 0 ? chunk : Buffer.concat([this.#held, chunk]);
     for (;;) {
@@ -57,7 +57,7 @@ export class FrameReader {
       bytes = bytes.subarray(HEAD_BYTES + length);
       yield frame;
     }
-    // A copy: the chunk's memory belongs to the socket.
+    // Copy, because the socket owns the chunk's memory.
     this.#held = Buffer.from(bytes);
   }
 
@@ -84,7 +84,7 @@ function control(bytes: Buffer): Frame {
       return { kind: 'synStream', streamId: id(), fin, headers: payload.subarray(10) };
     case types.synReply:
     case types.headers:
-      // Nobody waits for them, but they move the compression's state.
+      // The content is unused, but it must be inflated to keep the zlib state in step.
       return { kind: 'headers', headers: payload.subarray(4) };
     case types.reset:
       return { kind: 'reset', streamId: id() };

@@ -1,5 +1,5 @@
-// Header blocks of SPDY/3: pairs of texts behind their lengths, compressed by one zlib stream for each direction of a
-// connection. Blocks must therefore be handled in the order in which they stand on the wire.
+// SPDY/3 header blocks: length-prefixed name/value pairs, compressed by one zlib stream per direction of a connection.
+// Blocks must therefore be processed in wire order.
 import { constants, createDeflate, createInflate, type Deflate, type Inflate } from 'node:zlib';
 import { headerDictionary } from './dictionary.ts';
 import { CONTROL_BYTES_MAX, SpdyError } from './frames.ts';
@@ -11,13 +11,13 @@ export class HeaderReader {
   readonly #inflate: Inflate = createInflate({ dictionary: headerDictionary });
 
   constructor() {
-    // A block may fail after its reader has given up for another reason.
+    // The stream may fail after `read` has already rejected for another reason.
     this.#inflate.on('error', () => undefined);
   }
 
   /** @throws SpdyError when the block is damaged or too large */
   async read(block: Buffer): Promise<Headers> {
-    return parse(await through(this.#inflate, (done) => this.#inflate.write(block, done)));
+    return parse(await collectOutput(this.#inflate, (done) => this.#inflate.write(block, done)));
   }
 
   close(): void {
@@ -30,7 +30,7 @@ export class HeaderWriter {
 
   write(headers: Headers): Promise<Buffer> {
     this.#deflate.write(serialize(headers));
-    return through(this.#deflate, (done) => this.#deflate.flush(constants.Z_SYNC_FLUSH, () => done()));
+    return collectOutput(this.#deflate, (done) => this.#deflate.flush(constants.Z_SYNC_FLUSH, () => done()));
   }
 
   close(): void {
@@ -38,8 +38,8 @@ export class HeaderWriter {
   }
 }
 
-/** What comes out of a zlib stream until `work` is done. */
-function through(stream: Inflate | Deflate, work: (done: (error?: Error | null) => void) => void): Promise<Buffer> {
+/** Collects a zlib stream's output until `work` is done. */
+function collectOutput(stream: Inflate | Deflate, work: (done: (error?: Error | null) => void) => void): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
     let length = 0;
@@ -56,7 +56,7 @@ function through(stream: Inflate | Deflate, work: (done: (error?: Error | null) 
     };
     stream.on('data', onData);
     stream.once('error', settle);
-    // A stream that failed before, or was closed with its connection, calls nobody back.
+    // A destroyed stream would never call back.
     if (stream.destroyed) settle(new Error('the connection is closed'));
     else work(settle);
   });

@@ -1,4 +1,4 @@
-// SPDY/3.1 on the wire, for the kubelet that serves it and the API server that translates to it.
+// The SPDY/3.1 wire format, used by the kubelet and the API server.
 export { headerDictionary } from './dictionary.ts';
 export * from './frames.ts';
 export * from './header-blocks.ts';

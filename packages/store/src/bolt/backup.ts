@@ -20,9 +20,9 @@ import {
 } from './etcd-layout.ts';
 import { BoltWriter, type BucketSource } from './writer.ts';
 
-/** Behind the file, as etcd appends it: a checksum of all of it. */
+/** Size of the SHA-256 that etcd appends to a snapshot file. */
 export const CHECKSUM_BYTES = 32;
-/** Keys or changes gathered between two turns of the event loop: about a millisecond. */
+/** Keys or changes collected per event loop iteration: about a millisecond. */
 const COLLECT_PER_SLICE = 2000;
 
 export interface BackupFacts {
@@ -31,23 +31,25 @@ export interface BackupFacts {
   readonly members: readonly StoredMember[];
 }
 
-/** The state as of now as etcd's own tools read it: a bbolt file and its checksum. Until disposed, all of it stays in memory. */
+/**
+ * The current state as an etcd snapshot: a bbolt file and its checksum. It pins its versions in memory until disposed.
+ */
 export class Backup implements Disposable {
   readonly revision: number;
   readonly #walk: RevisionWalk;
   readonly #writer: BoltWriter;
 
   /**
-   * Gathers and measures; what is written to the store meanwhile is not in it.
-   * @param turn lets others run; rejects to give the backup up
+   * Collects and measures the state. Later writes are not included.
+   * @param yieldToLoop called between steps; a rejection aborts the backup
    */
-  static async take(mvcc: Mvcc, facts: BackupFacts, turn: () => Promise<void>): Promise<Backup> {
+  static async take(mvcc: Mvcc, meta: BackupFacts, yieldToLoop: () => Promise<void>): Promise<Backup> {
     const leases = [...mvcc.leases.all()].map(({ id, ttlSeconds }) => ({ id, ttlSeconds }));
     const walk = new RevisionWalk(mvcc);
     try {
-      while (!walk.collect(COLLECT_PER_SLICE)) await turn();
-      const writer = new BoltWriter(buckets(walk, leases.map(leaseItem), facts));
-      for (const _ of writer.measure()) await turn();
+      while (!walk.collect(COLLECT_PER_SLICE)) await yieldToLoop();
+      const writer = new BoltWriter(buckets(walk, leases.map(leaseItem), meta));
+      for (const _ of writer.measure()) await yieldToLoop();
       return new Backup(walk, writer);
     } catch (error) {
       walk[Symbol.dispose]();
@@ -69,7 +71,7 @@ export class Backup implements Disposable {
     return this.#writer.sizeBytes + CHECKSUM_BYTES;
   }
 
-  /** The whole of it, once. Each chunk costs about a millisecond, and is overwritten by the next. */
+  /** Yields the file; iterate once. Each chunk takes about a millisecond and is overwritten by the next. */
   *chunks(): Generator<Buffer> {
     const hash = createHash('sha256');
     for (const chunk of this.#writer.write()) {
@@ -82,11 +84,11 @@ export class Backup implements Disposable {
 
 type Item = readonly [Buffer, Buffer];
 
-function buckets(walk: RevisionWalk, leases: readonly Item[], facts: BackupFacts): BucketSource[] {
+function buckets(walk: RevisionWalk, leases: readonly Item[], meta: BackupFacts): BucketSource[] {
   const small: Readonly<Record<string, readonly Item[]>> = {
     [LEASE_BUCKET]: leases,
-    [MEMBERS_BUCKET]: facts.members.map(memberItem),
-    [META_BUCKET]: metaItems(walk.compactRevision, facts),
+    [MEMBERS_BUCKET]: meta.members.map(memberItem),
+    [META_BUCKET]: metaItems(walk.compactRevision, meta),
   };
   return [...BUCKETS].sort().map((name) => {
     if (name !== KEY_BUCKET) return smallBucket(name, small[name] ?? []);

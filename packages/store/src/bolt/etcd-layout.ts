@@ -1,16 +1,16 @@
+// The buckets, keys and values of etcd's bbolt backend. Upstream: etcd, server/storage/schema/bucket.go.
 import type { Version } from '../mvcc/version.ts';
 import { ByteReader, ByteWriter, MalformedBytes, varintLength } from '../schema/bytes.ts';
 import { encode, int, leaseId, message } from '../schema/codec.ts';
 import { keyValue } from '../schema/kv-codecs.ts';
 import type { LeaseId } from '../schema/messages.ts';
 
-/** How etcd lays its state out in a bbolt file: names of buckets, and what keys and values in them look like. */
 export const KEY_BUCKET = 'key';
 export const LEASE_BUCKET = 'lease';
 export const META_BUCKET = 'meta';
 export const MEMBERS_BUCKET = 'members';
 
-/** All of etcd's buckets: its tools expect each to be there, if only empty. */
+/** etcd's tools expect all of these buckets to exist, even if empty. */
 export const BUCKETS = [
   'alarm',
   'auth',
@@ -35,7 +35,7 @@ const REVISION_BYTES = 17;
 const MARKED_REVISION_BYTES = 18;
 const SEPARATOR = 0x5f;
 const TOMBSTONE_MARK = 0x74;
-/** Beyond it a revision is no safe integer any more. */
+/** The largest high word of a safe integer. */
 const HIGH_WORD_MAX = 0x1f_ffff;
 
 export interface RevisionKey {
@@ -44,7 +44,7 @@ export interface RevisionKey {
   readonly tombstone: boolean;
 }
 
-/** Eight bytes of revision, "_", eight bytes of place within it, and "t" behind a deletion. */
+/** Eight bytes of main revision, "_", eight bytes of sub revision, and "t" for a tombstone. */
 export function revisionKey(revision: RevisionKey): Buffer {
   const key = Buffer.allocUnsafe(revision.tombstone ? MARKED_REVISION_BYTES : REVISION_BYTES);
   writeUint64(key, revision.main, 0);
@@ -71,7 +71,7 @@ export function keyBytesOf(version: Version): number {
   return version.deleted ? MARKED_REVISION_BYTES : REVISION_BYTES;
 }
 
-/** The stored form of a version; of a deletion the key alone. */
+/** A version as an encoded KeyValue. A tombstone has only the key. */
 export function storedForm(version: Version, writer = new ByteWriter(storedBytesOf(version))): Buffer {
   if (version.deleted) {
     writer.u8(0x0a);
@@ -80,7 +80,7 @@ export function storedForm(version: Version, writer = new ByteWriter(storedBytes
   return writer.finish();
 }
 
-/** Length of `storedForm`, without making it. */
+/** The length of `storedForm`, computed without encoding. */
 export function storedBytesOf(version: Version): number {
   const sized = (length: number) => (length === 0 ? 0 : 1 + varintLength(length) + length);
   const number = (value: number | bigint) => (value === 0 ? 0 : 1 + varintLength(value));
@@ -123,7 +123,7 @@ export interface StoredMember {
   readonly isLearner: boolean;
 }
 
-/** etcd keeps members as JSON, under their number in hexadecimal. */
+/** etcd stores a member as JSON under its hexadecimal ID. */
 export function memberItem(member: StoredMember): readonly [Buffer, Buffer] {
   const json = {
     id: member.id,

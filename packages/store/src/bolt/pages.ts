@@ -1,25 +1,25 @@
 /**
- * bbolt's file format, version 2, little endian: pages of one size. Two meta pages (the valid one with the higher
- * transaction counts), a list of free pages, and B+trees: leaf pages hold items, branch pages the first key and the
- * place of each page below. A bucket is an item of the root tree whose value names the root page of its own tree.
- * A page that holds something larger than a page goes on over the following ones ("overflow").
+ * bbolt's file format, version 2: little-endian pages of one size. There are two meta pages (the valid one with the
+ * higher transaction ID wins), a freelist and B+trees. Leaf pages hold items; branch pages hold each child's first key
+ * and page ID. A bucket is an item of the root tree whose value names its root page. Large items continue on overflow
+ * pages.
  */
 export const PAGE_BYTES = 4096;
 export const PAGE_HEADER_BYTES = 16;
-/** In front of the items, for each: where it is. */
+/** Size of the element header that locates each item in its page. */
 export const ELEMENT_BYTES = 16;
-/** A bucket's value: its root page, and a counter that etcd does not use. */
+/** Size of a bucket's value: its root page ID, and a sequence that etcd does not use. */
 export const BUCKET_BYTES = 16;
 /** Flag of an item that is a bucket. */
 export const BUCKET_FLAG = 1;
-/** Most items in a page: their number has 16 bits, of which bbolt keeps the last value for the free list. */
+/** Items per page. The count has 16 bits, and bbolt reserves 0xffff for the freelist. */
 export const PAGE_ITEMS_MAX = 0xfffe;
 
 export const pageFlags = { branch: 1, leaf: 2, meta: 4, freelist: 16 } as const;
 
 export const META_MAGIC = 0xed0c_daed;
 export const META_VERSION = 2;
-/** A meta page's content up to its checksum. */
+/** Size of a meta page's content before its checksum. */
 export const META_BYTES = 56;
 
 export function writePageHeader(page: Buffer, id: number, flags: number, count: number, overflow: number): void {

@@ -11,10 +11,10 @@ import {
   pageFlags,
 } from './pages.ts';
 
-/** Where a file's bytes come from; gives fewer only at its end. */
+/** Reads from a file. Returns fewer bytes only at its end. */
 export type ReadAt = (position: number, length: number) => Promise<Buffer>;
 
-/** bbolt's own sizes are the operating systems' page sizes. */
+/** bbolt uses the page size of the operating system that created the file. */
 const PAGE_BYTES_SMALLEST = 1 << 10;
 const PAGE_BYTES_LARGEST = 1 << 16;
 /** A tree of 2^64 items would not be deeper. */
@@ -38,20 +38,20 @@ type Page =
   | { readonly kind: 'leaf'; readonly elements: readonly Element[] }
   | { readonly kind: 'branch'; readonly children: readonly number[] };
 
-/** Reads bbolt files, one page at a time; whatever cannot be one is refused with MalformedBytes. */
+/** Reads a bbolt file one page at a time. Invalid content throws MalformedBytes. */
 export class BoltFile {
   readonly #read: ReadAt;
   readonly #meta: Meta;
   readonly #buckets = new Map<string, Buffer>();
-  /** Pages read; a tree that leads in circles would read more than there are. */
+  /** Pages read so far, to detect cycles. */
   #visited = 0;
 
-  /** @throws MalformedBytes if it is no such file */
+  /** @throws MalformedBytes if it is not a bbolt file */
   static async open(read: ReadAt): Promise<BoltFile> {
     const metas: Meta[] = [];
     const first = readMeta(await read(0, PAGE_HEADER_BYTES + META_BYTES + 8));
     if (first !== undefined) metas.push(first);
-    // The second one stands a page further; how large a page is, the first one says if it is whole.
+    // The second meta page is one page in. If the first is damaged, every possible page size is tried.
     const sizes = first === undefined ? possiblePageSizes() : [first.pageBytes];
     for (const pageBytes of sizes) {
       const second = readMeta(await read(pageBytes, PAGE_HEADER_BYTES + META_BYTES + 8));
@@ -73,7 +73,7 @@ export class BoltFile {
     this.#meta = meta;
   }
 
-  /** Bytes of the file proper, without what may have been appended. */
+  /** Size of the bbolt data, without an appended checksum. */
   get sizeBytes(): number {
     return this.#meta.pages * this.#meta.pageBytes;
   }
@@ -82,7 +82,7 @@ export class BoltFile {
     return [...this.#buckets.keys()];
   }
 
-  /** A bucket's items in the order of their keys; none if there is no such bucket. @throws MalformedBytes */
+  /** A bucket's items in key order; none if the bucket does not exist. @throws MalformedBytes */
   async *items(bucket: string): AsyncGenerator<readonly [key: Buffer, value: Buffer]> {
     const value = this.#buckets.get(bucket);
     if (value === undefined) return;

@@ -13,7 +13,7 @@ import {
   writePageHeader,
 } from './pages.ts';
 
-/** One bucket to be written; its items are asked for twice, and must come in the order of their keys both times. */
+/** A bucket to write. `sizes` and `items` must yield the same items, in key order. */
 export interface BucketSource {
   readonly name: string;
   /** Lengths of each item's key and value. */
@@ -21,9 +21,9 @@ export interface BucketSource {
   items(): Iterable<readonly [key: Buffer, value: Buffer]>;
 }
 
-/** Items between two chances for others to run. */
+/** Items measured between two yields. */
 const ITEMS_PER_SLICE = 2000;
-/** Bytes handed out at once, unless one item is larger. */
+/** Size of an output chunk, unless one item is larger. */
 const CHUNK_BYTES = 128 << 10;
 const FREELIST_PAGE = 2;
 const ROOT_PAGE = 3;
@@ -34,31 +34,31 @@ interface BucketPlan {
   readonly firstPage: number;
   readonly leaves: number;
   readonly keyBytesMax: number;
-  /** Pages of the leaves and of all branches above them. */
+  /** Total of leaf and branch pages. */
   readonly pages: number;
   readonly rootPage: number;
 }
 
 /**
- * Writes a bbolt file front to back. The meta pages come first and say where the roots are, so that everything is
- * measured in a first pass; nothing but places of pages is kept between the two.
+ * Writes a bbolt file sequentially. The meta pages come first and point to the roots, so a first pass computes the
+ * layout. Only page numbers are kept between the passes.
  */
 export class BoltWriter {
   readonly #sources: readonly BucketSource[];
   #plans: readonly BucketPlan[] = [];
   #pages = 0;
 
-  /** @param sources in the order of their names */
+  /** @param sources sorted by name */
   constructor(sources: readonly BucketSource[]) {
     this.#sources = sources;
   }
 
-  /** Of the whole file, once it is measured. */
+  /** The file's size; valid after `measure`. */
   get sizeBytes(): number {
     return this.#pages * PAGE_BYTES;
   }
 
-  /** First pass; yields now and then, so that others get their turn. */
+  /** First pass. Yields periodically, so that the caller can run the event loop. */
   *measure(): Generator<void, void> {
     const plans: BucketPlan[] = [];
     let page = FIRST_BUCKET_PAGE;
@@ -71,7 +71,7 @@ export class BoltWriter {
     this.#pages = page;
   }
 
-  /** Second pass: the file in chunks. Each is overwritten by the next: whoever keeps one must copy it. */
+  /** Second pass: yields the file in chunks. Each chunk is overwritten by the next. */
   *write(): Generator<Buffer, void> {
     const pages = new PageBuffer();
     this.#meta(pages, 0);
@@ -107,10 +107,7 @@ export class BoltWriter {
   }
 }
 
-/**
- * Pages on their way out. One buffer serves a whole backup: a new one for each page would have the garbage collector
- * walk the whole state again and again.
- */
+/** The output buffer, reused for a whole backup. Allocating per page would trigger constant garbage collection. */
 class PageBuffer {
   #buffer = Buffer.alloc(CHUNK_BYTES + PAGE_BYTES);
   #used = 0;
@@ -119,7 +116,7 @@ class PageBuffer {
     return this.#used >= CHUNK_BYTES;
   }
 
-  /** So many bytes of zeros, to be written now. */
+  /** Reserves `bytes` zeroed bytes for the caller to fill at once. */
   take(bytes: number): Buffer {
     if (this.#used + bytes > this.#buffer.length) {
       const larger = Buffer.alloc(this.#used + bytes);
@@ -131,7 +128,7 @@ class PageBuffer {
     return page;
   }
 
-  /** All that was taken since the last time. */
+  /** Returns the bytes reserved since the last call. */
   filled(): Buffer {
     const bytes = this.#buffer.subarray(0, this.#used);
     this.#used = 0;
@@ -140,11 +137,11 @@ class PageBuffer {
 }
 
 /** Groups items into pages, the same way in both passes. */
-class LeafFilling {
+class LeafPacker {
   #usedBytes = PAGE_HEADER_BYTES;
   #count = 0;
 
-  /** True if the item belongs to a new page. */
+  /** Adds an item. @returns true if it starts a new page */
   opensPage(keyBytes: number, valueBytes: number): boolean {
     const bytes = ELEMENT_BYTES + keyBytes + valueBytes;
     const opens = this.#count > 0 && (this.#usedBytes + bytes > PAGE_BYTES || this.#count >= PAGE_ITEMS_MAX);
@@ -157,25 +154,25 @@ class LeafFilling {
     return opens;
   }
 
-  /** Pages that what was taken since the last opening needs. */
+  /** Pages that the current leaf needs, including overflow. */
   get pages(): number {
     return Math.ceil(this.#usedBytes / PAGE_BYTES);
   }
 }
 
 function* measureBucket(source: BucketSource, firstPage: number): Generator<void, BucketPlan> {
-  const filling = new LeafFilling();
+  const packer = new LeafPacker();
   let leaves = 1;
   let pages = 0;
   let keyBytesMax = 0;
   let seen = 0;
-  let open = filling.pages;
+  let open = packer.pages;
   for (const [keyBytes, valueBytes] of source.sizes()) {
-    if (filling.opensPage(keyBytes, valueBytes)) {
+    if (packer.opensPage(keyBytes, valueBytes)) {
       pages += open;
       leaves++;
     }
-    open = filling.pages;
+    open = packer.pages;
     keyBytesMax = Math.max(keyBytesMax, keyBytes);
     if (++seen % ITEMS_PER_SLICE === 0) yield;
   }
@@ -186,7 +183,7 @@ function* measureBucket(source: BucketSource, firstPage: number): Generator<void
   return { source, firstPage, leaves, keyBytesMax, pages, rootPage };
 }
 
-/** Number of branch pages of each level above so many leaves, the last one being the root's. */
+/** The number of branch pages on each level above the leaves, with the root's level last. */
 function branchLevels(leaves: number, keyBytesMax: number): number[] {
   const levels: number[] = [];
   const perPage = Math.max(2, Math.floor((PAGE_BYTES - PAGE_HEADER_BYTES) / (ELEMENT_BYTES + keyBytesMax)));
@@ -203,7 +200,7 @@ interface Child {
 }
 
 function* writeBucket(plan: BucketPlan, pages: PageBuffer): Generator<Buffer, void> {
-  const filling = new LeafFilling();
+  const packer = new LeafPacker();
   let page = plan.firstPage;
   let items: (readonly [Buffer, Buffer])[] = [];
   let children: Child[] = [];
@@ -213,7 +210,7 @@ function* writeBucket(plan: BucketPlan, pages: PageBuffer): Generator<Buffer, vo
     items = [];
   };
   for (const item of plan.source.items()) {
-    if (filling.opensPage(item[0].length, item[1].length)) close();
+    if (packer.opensPage(item[0].length, item[1].length)) close();
     items.push(item);
     if (pages.full) yield pages.filled();
   }
@@ -234,7 +231,7 @@ function* writeBucket(plan: BucketPlan, pages: PageBuffer): Generator<Buffer, vo
   if (page !== plan.firstPage + plan.pages) throw new Error(`Bucket ${plan.source.name} changed while it was written`);
 }
 
-/** @returns the number of pages it took */
+/** @returns the number of pages written */
 function leafPage(
   to: PageBuffer,
   id: number,
@@ -250,7 +247,7 @@ function leafPage(
   let position = PAGE_HEADER_BYTES + items.length * ELEMENT_BYTES;
   for (const [key, value] of items) {
     page.writeUInt32LE(itemFlags, element);
-    // Positions count from the element itself.
+    // The position is relative to the element header.
     page.writeUInt32LE(position - element, element + 4);
     page.writeUInt32LE(key.length, element + 8);
     page.writeUInt32LE(value.length, element + 12);

@@ -1,8 +1,7 @@
 import type { WatchBatch } from '../schema/messages.ts';
 
 /**
- * Hands batches from a producer to the one iterating reader. The producer looks at `length` and stops in time; the
- * queue itself never waits.
+ * Passes watch batches to a single async reader. `push` never blocks; the producer checks `length` for backpressure.
  */
 export class BatchQueue implements AsyncIterator<WatchBatch, undefined> {
   readonly #batches: WatchBatch[] = [];
@@ -39,7 +38,7 @@ export class BatchQueue implements AsyncIterator<WatchBatch, undefined> {
     this.#onTaken();
   }
 
-  /** No more batches; with a failure, the reader gets it after what is queued. */
+  /** Ends the queue. A failure is thrown to the reader after the queued batches. */
   end(failure?: unknown): void {
     if (this.#ended) return;
     this.#ended = true;

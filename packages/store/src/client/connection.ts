@@ -3,39 +3,39 @@ import type { MemberId, Revision, StatusResponse, WatchBatch, WatchRequest } fro
 import type { Method } from './methods.ts';
 
 /**
- * One connection to a member, for many requests and watches at a time. Two protocols: our frames, and etcd's gRPC.
- * Failures are `StoreError`s: `unavailable` when a request was certainly not sent, `connectionLost` when nobody knows.
+ * One multiplexed connection to a member, over the framed protocol or gRPC. Failures are `StoreError`s: `unavailable`
+ * if the request was certainly not sent, `connectionLost` if its outcome is unknown.
  */
 export interface StoreConnection {
   readonly endpoint: string;
   /** No new requests can be sent. */
   readonly closed: boolean;
-  /** Grows whenever the member says something. */
+  /** Increases whenever data arrives from the member. */
   readonly received: number;
-  /** After so many attempts without a leader, a follower that is reached over this protocol will do. */
+  /** Connection attempts without a leader after which a follower is accepted. */
   readonly followerFromAttempt: number;
-  /** Makes a member that lives say something. */
+  /** Provokes a response, so that `received` increases if the member is alive. */
   ping(): void;
   call<Q, A>(method: Method<Q, A>, request: Q, signal: AbortSignal): Promise<A>;
-  /** The member's status, as soon as it knows a leader other than `not`; at the latest after `LEADER_WAIT_MS`. */
+  /** The member's status, once it knows a leader other than `not` or after `LEADER_WAIT_MS`. */
   leader(not: MemberId, signal: AbortSignal): Promise<StatusResponse>;
-  /** Opens a watch; returns its number for the calls below. */
+  /** Opens a watch. @returns its id for the methods below */
   watch(request: WatchRequest, events: WatchEvents): number;
-  /** The reader has taken a batch: the member may send one more. */
+  /** Acknowledges a batch, so that the member may send one more. */
   watchTaken(id: number): void;
   /** @param key see `WatchOptions.progressKey` */
   watchProgress(id: number, key: string | undefined): void;
   watchCancel(id: number): void;
-  /** Ends the connection; what was in flight has an unknown outcome. */
+  /** Closes the connection. Requests in flight have an unknown outcome. */
   close(cause: unknown): void;
-  /** No new requests will come: watches are to be opened elsewhere, and the last answer ends the connection. */
+  /** Ends the watches, so that they reopen elsewhere, and closes the connection after the last response. */
   retire(): void;
 }
 
 export interface WatchEvents {
-  /** From here on nothing is missed. */
+  /** The watch exists and delivers every change after `revision`. */
   created(revision: Revision): void;
   batch(batch: WatchBatch): void;
-  /** The watch is over: refused, compacted, or `connectionLost`. */
+  /** The watch has ended: refused, compacted or `connectionLost`. */
   ended(error: StoreError): void;
 }

@@ -6,16 +6,16 @@ import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 
 export interface Dialed {
   readonly stream: Duplex;
-  /** What is spoken over it: our frames, or etcd's gRPC. */
+  /** The negotiated protocol. */
   readonly protocol: 'frames' | 'grpc';
 }
 
-/** Opens a connection to an endpoint; rejects if that fails or the signal aborts. Tests bring their own. */
+/** Opens a connection to an endpoint; rejects on failure or abort. Tests inject their own. */
 export type StoreConnector = (endpoint: string, signal: AbortSignal) => Promise<Dialed>;
 
 /** PEM texts. */
 export interface StoreTls {
-  /** Whose servers are believed; without, those that Node believes. */
+  /** The CA of server certificates; Node's default CAs if absent. */
   readonly ca?: string;
   /** A client certificate signed by the store's CA, and its key. */
   readonly cert?: string;
@@ -25,11 +25,11 @@ export interface StoreTls {
 const DEFAULT_PORT = 2379;
 
 /**
- * Connects to endpoints written as `https://host:port`, or `http://` for an etcd without TLS. In the handshake we offer
- * both protocols: members of our store take the frames, which cost less, and an etcd knows only its own.
+ * Connects to `https://host:port`, or `http://` for an etcd without TLS. ALPN offers both protocols: this store picks
+ * the cheaper framed one, and etcd picks gRPC.
  */
 export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreConnector {
-  // Reading keys and certificates takes longer than a handshake: once is enough.
+  // Created once, because parsing keys and certificates takes longer than a handshake.
   const secureContext = createSecureContext({ ...tls, minVersion: 'TLSv1.2' });
   return (endpoint, signal) =>
     new Promise((resolve, reject) => {

@@ -8,15 +8,15 @@ import { EtcdConnection } from './etcd/etcd-connection.ts';
 import { FramedConnection } from './framed-connection.ts';
 import { Standby } from './standby.ts';
 
-/** How long one endpoint may take to connect and say who it is. */
+/** Timeout for connecting to one endpoint and getting its status. */
 const CONNECT_MS_MAX = 3_000;
-/** Once a member that does not lead has answered, the others have so long to say that they do. */
+/** After a follower has answered, how long to wait for the leader to answer. */
 const OTHERS_MS_MAX = 250;
-/** A member that is silent for so many ticks, asked and not answering, is left: about what an election takes. */
+/** A member that ignores a ping for `SILENT_TICKS_MAX` ticks, about one election timeout, is abandoned. */
 const TICK_MS = 400;
 const SILENT_TICKS_MAX = 3;
 const BACKOFF_MS_MIN = 10;
-/** Short: a member that comes back should be found at once, and an attempt costs little. */
+/** Short, because attempts are cheap and a returning member should be found quickly. */
 const BACKOFF_MS_MAX = 250;
 
 export interface EndpointsParts {
@@ -28,19 +28,21 @@ export interface EndpointsParts {
 }
 
 /**
- * Keeps one connection, to the leader if it can be reached: any member serves, but through the leader a write takes
- * one hop less. All callers share an attempt to connect.
+ * Maintains one active connection, preferably to the leader, which saves writes a hop. All callers share one connection
+ * attempt.
  */
 export class Endpoints {
   readonly #parts: EndpointsParts;
   readonly #stop = new AbortController();
-  /** All that are not closed: the present one, those in waiting, and former ones that still have something to finish. */
+  /** All open connections: the active one, standbys, and retired ones with requests in flight. */
   readonly #open = new Set<StoreConnection>();
   readonly #standby: Standby;
-  /** Who answers at an endpoint, by id; and the one that was lost last: nobody need tell us that it leads. */
+  /**
+   * Member IDs by endpoint. `#lost` is the member abandoned last; reports that it is the leader are considered stale.
+   */
   readonly #ids = new Map<string, MemberId>();
   #lost: MemberId = 0;
-  /** Endpoints whose failure was told and that have not answered since. */
+  /** Endpoints whose failure was logged and that have not answered since. */
   readonly #unusable = new Set<string>();
   #connection: StoreConnection | undefined;
   #connecting: Promise<StoreConnection> | undefined;
@@ -54,7 +56,7 @@ export class Endpoints {
     return this.#stop.signal.aborted;
   }
 
-  /** The connection, waiting for one if need be. Rejects with the signal's reason, or when closed. */
+  /** Returns the active connection, connecting if needed. Rejects with the signal's reason, or when closed. */
   async connection(signal: AbortSignal): Promise<StoreConnection> {
     if (this.#connection?.closed === false) return this.#connection;
     this.#stop.signal.throwIfAborted();
@@ -62,7 +64,7 @@ export class Endpoints {
     return orAborted(this.#connecting, signal);
   }
 
-  /** The member connected to does not lead (any more): look again, unless there is no choice. */
+  /** The connected member is not the leader: reconnect, unless it is the only endpoint. */
   notLeader(connection: StoreConnection): void {
     if (this.#parts.endpoints.length === 1 || connection !== this.#connection) return;
     this.#connection = undefined;
@@ -97,42 +99,42 @@ export class Endpoints {
   #use(connection: StoreConnection): void {
     this.#connection = connection;
     this.#standby.take(connection.endpoint);
-    this.#listen(connection);
+    this.#monitor(connection);
     for (const endpoint of this.#parts.endpoints) {
       if (endpoint === connection.endpoint) continue;
-      void this.#standby.tend(endpoint, () => this.#connection?.endpoint !== endpoint);
+      void this.#standby.maintain(endpoint, () => this.#connection?.endpoint !== endpoint);
     }
   }
 
   /**
-   * Asks all members at once, for one that is paused or cut off may keep us waiting. The leader if one is found, else
-   * any member; the latter only if it stays that way for a few attempts.
+   * Tries all endpoints in parallel, because a paused or partitioned one may hang. Returns the leader, or a follower
+   * after several attempts without one.
    */
   async #tryAll(attempt: number): Promise<StoreConnection | undefined> {
     const { clock, endpoints } = this.#parts;
-    const over = new AbortController();
-    const found: Found[] = [];
+    const attemptDone = new AbortController();
+    const found: Candidate[] = [];
     const chosen = await new Promise<StoreConnection | undefined>((resolve) => {
       let timer: Timer | undefined;
-      const settle = (one: StoreConnection | undefined): void => {
+      const settle = (candidate: StoreConnection | undefined): void => {
         timer?.cancel();
-        resolve(one);
+        resolve(candidate);
       };
       const tries = endpoints.map(async (endpoint) => {
-        const one = await this.#try(endpoint, over.signal);
-        if (one === undefined) return;
-        found.push(one);
-        if (one.leads || endpoints.length === 1) settle(one.connection);
+        const candidate = await this.#try(endpoint, attemptDone.signal);
+        if (candidate === undefined) return;
+        found.push(candidate);
+        if (candidate.isLeader || endpoints.length === 1) settle(candidate.connection);
         else timer ??= clock.setTimer(OTHERS_MS_MAX, () => settle(undefined));
       });
       void Promise.all(tries).then(() => settle(undefined));
     });
-    over.abort(new StoreError('unavailable', { detail: 'another member was chosen' }));
-    // When still nobody leads, a follower can at least answer reads that need no leader.
+    attemptDone.abort(new StoreError('unavailable', { detail: 'another member was chosen' }));
+    // Without a leader, a follower can still serve serializable reads.
     return chosen ?? found.find(({ connection }) => attempt >= connection.followerFromAttempt)?.connection;
   }
 
-  async #try(endpoint: string, attempt: AbortSignal): Promise<Found | undefined> {
+  async #try(endpoint: string, attempt: AbortSignal): Promise<Candidate | undefined> {
     const { clock, logger } = this.#parts;
     const timeout = new AbortController();
     const signal = AbortSignal.any([timeout.signal, attempt, this.#stop.signal]);
@@ -140,25 +142,25 @@ export class Endpoints {
     let connection = this.#standby.take(endpoint);
     try {
       connection ??= await this.#dial(endpoint, signal);
-      // It answers when it knows a new leader: asking again and again would be late, or a burden.
+      // A long poll, which reports a new leader sooner and more cheaply than polling.
       const status = await connection.leader(this.#lost, signal);
       this.#ids.set(endpoint, status.memberId);
       this.#standby.put(connection);
       if (this.#unusable.delete(endpoint)) logger.info({ endpoint }, 'store endpoint is usable again');
-      return { connection, leads: status.leader === status.memberId };
+      return { connection, isLeader: status.leader === status.memberId };
     } catch (error) {
-      // Another member was chosen: this one had no time to answer, and may be of use later.
+      // Another member was chosen before this one answered. Keep the connection as a standby.
       if (attempt.aborted && connection !== undefined) this.#standby.put(connection);
       else connection?.close(error);
-      if (!attempt.aborted) this.#complain(endpoint, error);
+      if (!attempt.aborted) this.#logFailure(endpoint, error);
       return undefined;
     } finally {
       timer.cancel();
     }
   }
 
-  /** Once: a member that is away is tried several times a second. */
-  #complain(endpoint: string, error: unknown): void {
+  /** Warns only once per outage, because an endpoint is retried several times a second. */
+  #logFailure(endpoint: string, error: unknown): void {
     const { logger } = this.#parts;
     const level = this.#unusable.has(endpoint) ? 'debug' : 'warn';
     this.#unusable.add(endpoint);
@@ -172,22 +174,22 @@ export class Endpoints {
       throw signal.reason;
     }
     const onClose = () => {
-      this.#open.delete(made);
-      if (made === this.#connection) this.#lost = this.#ids.get(endpoint) ?? 0;
+      this.#open.delete(connection);
+      if (connection === this.#connection) this.#lost = this.#ids.get(endpoint) ?? 0;
     };
-    const made: StoreConnection =
+    const connection: StoreConnection =
       protocol === 'grpc'
         ? new EtcdConnection(endpoint, stream, this.#parts.clock, onClose)
         : new FramedConnection(endpoint, stream, onClose);
-    this.#open.add(made);
-    return made;
+    this.#open.add(connection);
+    return connection;
   }
 
   /**
-   * A member that is paused or cut off says nothing, not even that its connection is gone. Counted in ticks rather
-   * than by time: after a pause of this process, what has arrived meanwhile is read before the next tick.
+   * Closes the connection if the member goes silent, as a paused or partitioned one does. Silence is counted in ticks,
+   * not elapsed time, so that a pause of this process is not blamed on the member.
    */
-  #listen(connection: StoreConnection): void {
+  #monitor(connection: StoreConnection): void {
     const { clock, endpoints, logger } = this.#parts;
     if (endpoints.length === 1) return;
     let silentTicks = 0;
@@ -208,9 +210,9 @@ export class Endpoints {
   }
 }
 
-interface Found {
+interface Candidate {
   readonly connection: StoreConnection;
-  readonly leads: boolean;
+  readonly isLeader: boolean;
 }
 
 async function orAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {

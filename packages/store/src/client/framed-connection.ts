@@ -18,7 +18,7 @@ interface PendingCall {
   reject(error: unknown): void;
 }
 
-/** The question that makes a member wait until it knows another leader. */
+/** The long poll for a new leader. */
 const leader: Method<{ readonly not: number }, StatusResponse> = {
   kind: requests.leader,
   path: '',
@@ -27,10 +27,10 @@ const leader: Method<{ readonly not: number }, StatusResponse> = {
   repeatable: true,
 };
 
-/** A member of our own store, over its framed protocol. */
+/** A connection to a member of this store over the framed protocol. */
 export class FramedConnection implements StoreConnection {
   readonly endpoint: string;
-  /** Members wait with their answer until they know a leader: after some turns there is none. */
+  /** Each attempt is a long poll, so a few failed ones mean that there is no leader. */
   readonly followerFromAttempt = 3;
   readonly #stream: Duplex;
   readonly #calls = new Map<number, PendingCall>();
@@ -69,16 +69,16 @@ export class FramedConnection implements StoreConnection {
 
   ping(): void {
     const id = this.#nextId();
-    // The answer counts, whatever it is; a connection that fails tells its callers itself.
+    // Any response counts as a sign of life. A failed connection is reported through its other calls.
     this.#calls.set(id, { resolve: () => undefined, reject: () => undefined });
     this.#send(requests.status, id, (writer) => writer.bytes(encode(nothing, {})));
   }
 
-  /** The answer's payload is a view into what was received. */
+  /** Buffers in the response are views into the received data. */
   call<Q, A>(method: Method<Q, A>, request: Q, signal: AbortSignal): Promise<A> {
     return new Promise((resolve, reject) => {
       if (this.#failure !== undefined || signal.aborted) {
-        // Nothing was sent, whatever happened to others.
+        // This request was never sent, so its outcome is known.
         reject(signal.aborted ? signal.reason : new StoreError('unavailable', { cause: this.#failure }));
         return;
       }
@@ -108,7 +108,7 @@ export class FramedConnection implements StoreConnection {
   }
 
   leader(not: MemberId, signal: AbortSignal): Promise<StatusResponse> {
-    // An id of more than 53 bits is none of our members'.
+    // A bigint ID cannot belong to a member of this store.
     return this.call(leader, { not: typeof not === 'number' ? not : 0 }, signal);
   }
 
@@ -179,7 +179,7 @@ export class FramedConnection implements StoreConnection {
     try {
       write?.(this.#writer);
     } catch (error) {
-      // The other requests of this turn are in the same buffer.
+      // Remove the partial frame, because other requests share the buffer.
       this.#writer.truncate(start);
       throw error;
     }

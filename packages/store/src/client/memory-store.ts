@@ -25,7 +25,7 @@ import { plainBatch, plainKeyValue, plainPrevKv, plainRange, plainTxn } from './
 import { checkRequestSize } from './request-size.ts';
 import type { CallOptions, StoreClient, StoreWatch } from './types.ts';
 
-/** Compaction work done at once. */
+/** Compaction steps per `prune` call. */
 const PRUNE_STEPS = 10_000;
 
 export interface MemoryStoreOptions {
@@ -34,8 +34,8 @@ export interface MemoryStoreOptions {
 }
 
 /**
- * The store inside this process: the MVCC rules of the real one, nothing durable, no network. For tests and
- * simulation. Every answer comes on a later microtask, as if it had travelled.
+ * An in-process store for tests and simulations, with the real MVCC rules but no disk or network. Results arrive
+ * asynchronously, like those of a remote store.
  */
 export function createMemoryStore(options: MemoryStoreOptions): StoreClient {
   return new MemoryStore(options.clock);

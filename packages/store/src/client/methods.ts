@@ -27,17 +27,17 @@ import {
   statusResponse,
 } from '../schema/other-codecs.ts';
 
-/** One kind of request, as both protocols know it. */
+/** One kind of request, described for both protocols. */
 export interface Method<Q, A> {
-  /** In our frames. */
+  /** The frame kind in the framed protocol. */
   readonly kind: number;
-  /** In etcd's gRPC API. */
+  /** The method in etcd's gRPC API. */
   readonly path: string;
   readonly request: Codec<Q>;
   readonly response: Codec<A>;
-  /** Where etcd's answer has another form. */
+  /** Set if the gRPC response is encoded differently. */
   readonly etcdResponse?: Pick<Codec<A>, 'read'>;
-  /** Where etcd answers what is a refusal. */
+  /** Set if etcd reports a failure as a successful response. */
   readonly etcdRefusal?: (answer: A) => StoreErrorKind | undefined;
   /** Safe to send again after an unknown outcome. */
   readonly repeatable: boolean;

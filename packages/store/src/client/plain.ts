@@ -1,9 +1,6 @@
 import type { KeyValue, RangeResponse, ResponseOp, TxnResponse, WatchBatch, WatchEvent } from '../schema/messages.ts';
 
-/**
- * Copies out of the store's own structures: versions there change shape on compaction, and holding one would hold
- * history. What a caller gets is his.
- */
+/** Copies a `Version` into a plain object, like the ones a remote store returns. */
 export function plainKeyValue(kv: KeyValue): KeyValue {
   const { key, value, createRevision, modRevision, version, lease } = kv;
   return { key, value, createRevision, modRevision, version, lease };

@@ -6,12 +6,12 @@ import type { StoreConnection } from './connection.ts';
 import type { Endpoints } from './endpoints.ts';
 import type { StoreWatch } from './types.ts';
 
-/** Pause before a watch is opened again after the member ended it. */
+/** Delay before reopening a watch that the member ended. */
 const REOPEN_MS = 50;
 
 /**
- * A watch that outlives connections: it knows the revision it has delivered and goes on behind it, on whatever member
- * is reached next. It ends only for reasons that another attempt would not change.
+ * A watch that survives reconnects by resuming after the last delivered revision, on any member. It ends only on errors
+ * that a retry cannot fix.
  */
 export class RemoteWatch implements StoreWatch {
   readonly #endpoints: Endpoints;
@@ -21,7 +21,7 @@ export class RemoteWatch implements StoreWatch {
   readonly #queue: BatchQueue;
   readonly #stop = new AbortController();
   readonly #onClose: () => void;
-  /** First revision not delivered; 0: "from now on", until a member has said what now is. */
+  /** The first revision not yet delivered. 0 means "from now" until a member reports its revision. */
   #next: number;
   #attached: { readonly connection: StoreConnection; readonly id: number } | undefined;
   #progressAsked = false;
@@ -94,7 +94,7 @@ export class RemoteWatch implements StoreWatch {
   }
 
   #batch(batch: WatchBatch): void {
-    // A member that lags behind the one before may report progress that is none.
+    // A member that lags behind the previous one may report an outdated revision.
     if (batch.progress && batch.revision < this.#next - 1) {
       this.#taken();
       return;
@@ -103,7 +103,7 @@ export class RemoteWatch implements StoreWatch {
     this.#queue.push(batch);
   }
 
-  /** The reader took a batch: the member may send another. */
+  /** Acknowledges a batch, so that the member may send another. */
   #taken(): void {
     this.#attached?.connection.watchTaken(this.#attached.id);
   }
@@ -118,12 +118,12 @@ export class RemoteWatch implements StoreWatch {
       return;
     }
     try {
-      // The next connection waits for a leader by itself; only one that breaks again and again is given time.
+      // Reconnecting already waits for a leader, so delay only after a refusal or a connection that broke quickly.
       const nowMs = this.#clock.monotonicMs();
-      const soon = isStoreError(error, 'connectionLost') && nowMs - this.#openedMs > REOPEN_MS;
-      if (!soon) await this.#clock.sleep(REOPEN_MS, this.#stop.signal);
+      const retryNow = isStoreError(error, 'connectionLost') && nowMs - this.#openedMs > REOPEN_MS;
+      if (!retryNow) await this.#clock.sleep(REOPEN_MS, this.#stop.signal);
     } catch {
-      // Closed while waiting: `close` has ended the queue.
+      // Closed during the delay; `close` has ended the queue.
       return;
     }
     await this.#open();

@@ -2,7 +2,7 @@ import { StoreError } from '../schema/errors.ts';
 import { REQUEST_BYTES_MAX, REQUEST_FRAME_BYTES_MAX } from '../schema/limits.ts';
 
 /**
- * What no client sends, as etcd's own (MaxCallSendMsgSize). An etcd may be set to take anything below it.
+ * The client-side send limit, like clientv3's MaxCallSendMsgSize. etcd can be configured to accept anything below it.
  * @throws StoreError requestTooLarge
  */
 export function checkSendable(sizeBytes: number): void {
@@ -12,7 +12,8 @@ export function checkSendable(sizeBytes: number): void {
 }
 
 /**
- * What our own store would refuse. It closes a connection on an oversized frame, and all requests share that connection.
+ * This store's own limit, checked before sending: an oversized frame would close the connection that all requests
+ * share.
  * @throws StoreError requestTooLarge
  */
 export function checkRequestSize(sizeBytes: number): void {

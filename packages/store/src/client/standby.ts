@@ -1,35 +1,35 @@
 import type { Clock } from '@wherry/daemon';
 import type { StoreConnection } from './connection.ts';
 
-/** A member that is away is tried again so often. */
+/** Interval for reconnecting to an unreachable member. */
 const RETRY_MS = 2_000;
 
 /**
- * Idle connections to the members we do not use: when the present one dies, the next is asked without a handshake,
- * which is most of what a change of leader would else cost a client.
+ * Idle connections to the members not in use. They save the TLS handshake, which would dominate a client's failover
+ * time.
  */
 export class Standby {
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
   readonly #open: (endpoint: string) => Promise<StoreConnection>;
   readonly #connections = new Map<string, StoreConnection>();
-  readonly #tending = new Set<string>();
+  readonly #maintained = new Set<string>();
 
-  /** @param open makes a connection, or rejects */
+  /** @param open opens a connection, or rejects */
   constructor(clock: Clock, signal: AbortSignal, open: (endpoint: string) => Promise<StoreConnection>) {
     this.#clock = clock;
     this.#signal = signal;
     this.#open = open;
   }
 
-  /** Takes a connection out, for use. */
+  /** Removes and returns the connection to an endpoint. */
   take(endpoint: string): StoreConnection | undefined {
     const connection = this.#connections.get(endpoint);
     this.#connections.delete(endpoint);
     return connection?.closed === true ? undefined : connection;
   }
 
-  /** Puts one in, and closes another to the same member: that one is idle, but this one may be chosen any moment. */
+  /** Stores a connection. An older one to the same member is closed, because the new one may be about to be chosen. */
   put(connection: StoreConnection): void {
     const { endpoint } = connection;
     const present = this.#connections.get(endpoint);
@@ -42,10 +42,10 @@ export class Standby {
     present?.close(undefined);
   }
 
-  /** Sees to it that there is one, as long as `wanted`. */
-  async tend(endpoint: string, wanted: () => boolean): Promise<void> {
-    if (this.#tending.has(endpoint)) return;
-    this.#tending.add(endpoint);
+  /** Keeps a connection to the endpoint open while `wanted` returns true. */
+  async maintain(endpoint: string, wanted: () => boolean): Promise<void> {
+    if (this.#maintained.has(endpoint)) return;
+    this.#maintained.add(endpoint);
     try {
       while (wanted() && !this.#signal.aborted) {
         await this.#clock.sleep(RETRY_MS, this.#signal);
@@ -56,7 +56,7 @@ export class Standby {
     } catch (error) {
       if (!this.#signal.aborted) throw error;
     } finally {
-      this.#tending.delete(endpoint);
+      this.#maintained.delete(endpoint);
     }
   }
 }

@@ -21,9 +21,9 @@ const RETRY_MS_MIN = 10;
 const RETRY_MS_MAX = 500;
 
 export interface StoreClientOptions {
-  /** Members' client addresses, `https://host:port`. */
+  /** The members' client URLs, as `https://host:port`. */
   readonly endpoints: readonly string[];
-  /** How to reach them: `networkConnector(…)`. */
+  /** Usually `networkConnector(…)`. */
   readonly connector: StoreConnector;
   readonly clock: Clock;
   readonly random: Random;
@@ -32,7 +32,7 @@ export interface StoreClientOptions {
   readonly requestTimeoutMs?: number;
 }
 
-/** A client of running members. Connects when first used. */
+/** Creates a client of this store or of etcd. It connects on first use. */
 export function createStoreClient(options: StoreClientOptions): StoreClient {
   return new RemoteStore(options);
 }
@@ -114,7 +114,7 @@ class RemoteStore implements StoreClient {
     let lastFailure: unknown;
     let sent = false;
     const timer = clock.setTimer(timeoutMs, () => {
-      // Before anything was sent nothing can have happened.
+      // If nothing was sent, the outcome is known.
       const detail = `no answer within ${timeoutMs} ms`;
       deadline.abort(new StoreError(sent ? 'timeout' : 'unavailable', { detail, cause: lastFailure }));
     });
@@ -130,7 +130,7 @@ class RemoteStore implements StoreClient {
           if (!this.#mayRepeat(method, connection, error)) throw error;
           lastFailure = error;
           sent = false;
-          // The first time, waiting for a connection to a leader is enough.
+          // The first retry needs no backoff, because connecting waits for a leader.
           if (attempt > 0)
             await clock.sleep(exponentialBackoffMs(RETRY_MS_MIN, RETRY_MS_MAX, attempt), deadline.signal);
         }
@@ -141,10 +141,10 @@ class RemoteStore implements StoreClient {
     }
   }
 
-  /** Certainly not applied, or harmless to do twice. */
-  #mayRepeat(method: { readonly repeatable: boolean }, at: StoreConnection, error: unknown): boolean {
+  /** A request is retried if it was certainly not applied, or is idempotent. */
+  #mayRepeat(method: { readonly repeatable: boolean }, connection: StoreConnection, error: unknown): boolean {
     if (!(error instanceof StoreError) || this.#endpoints.closed) return false;
-    if (isStoreError(error, 'notLeader', 'noLeader', 'leaderChanged')) this.#endpoints.notLeader(at);
+    if (isStoreError(error, 'notLeader', 'noLeader', 'leaderChanged')) this.#endpoints.notLeader(connection);
     if (isStoreError(error, 'notLeader', 'noLeader', 'unavailable')) return true;
     return method.repeatable && isStoreError(error, 'leaderChanged', 'connectionLost', 'stopped');
   }

@@ -19,7 +19,7 @@ import type {
 } from '../schema/messages.ts';
 
 export interface CallOptions {
-  /** Gives the request up; the call rejects with the signal's reason. A write may still happen. */
+  /** Aborts the request, which then rejects with the signal's reason. A write may still be applied. */
   readonly signal?: AbortSignal;
   /** @default the client's `requestTimeoutMs` */
   readonly timeoutMs?: number;
@@ -28,18 +28,17 @@ export interface CallOptions {
 export interface WatchOptions {
   readonly signal?: AbortSignal;
   /**
-   * A key within what is watched that may be written to: an etcd before 3.4.31 or 3.5.13 cannot be asked for progress,
-   * but the event of a write tells it as well. Without, such an etcd leaves requests for progress unanswered.
+   * A writable key inside the watched range. etcd before 3.4.31 and 3.5.13 does not support progress requests, so the
+   * client writes this key and its event shows the progress. Without it, those versions ignore progress requests.
    */
   readonly progressKey?: string;
 }
 
 /**
- * The store as its one user sees it. Two implementations: over connections to the members (`createStoreClient`), and
- * in this process (`createMemoryStore`, for tests and simulation), both with the same MVCC rules.
+ * The API server's interface to storage, implemented by `createStoreClient` and by the in-process `createMemoryStore`.
  *
- * Failures are `StoreError`s. Nothing is retried behind the caller's back except reads and watches, which are safe to
- * repeat: after `error.outcome === 'unknown'` a write may or may not have happened, and only the caller can find out.
+ * Failures are `StoreError`s. The client retries only reads, watches and requests that were certainly not applied.
+ * After `error.outcome === 'unknown'` a write may or may not have happened, and the caller must find out.
  */
 export interface StoreClient extends AsyncDisposable {
   /** Linearizable unless `serializable`. @throws StoreError compacted, futureRevision, unavailable, timeout */
@@ -60,7 +59,7 @@ export interface StoreClient extends AsyncDisposable {
     id: number | bigint,
     options?: CallOptions & { readonly keys?: boolean },
   ): Promise<LeaseTimeToLiveResponse>;
-  /** Of the member connected to (not necessarily the leader). */
+  /** The status of the connected member, which may not be the leader. */
   status(options?: CallOptions): Promise<StatusResponse>;
   /** Ends watches and connections; requests in flight reject. */
   close(): Promise<void>;

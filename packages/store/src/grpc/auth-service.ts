@@ -4,8 +4,8 @@ import { type GrpcMethod, unary } from './method.ts';
 import type { ServiceParts } from './services.ts';
 
 /**
- * What an etcd without users and roles answers while authentication is off. Here a client certificate is what lets
- * somebody in, and there is nothing else.
+ * The errors that etcd returns with authentication disabled and no users or roles. This store authenticates by client
+ * certificate only.
  */
 const refused: Readonly<Record<string, StoreErrorKind>> = {
   AuthEnable: 'noRootUser',
@@ -25,9 +25,9 @@ export function authMethods({ replica, facts }: ServiceParts): Readonly<Record<s
   const revision = () => ({ revision: replica.mvcc.revision });
   const refusing = (kind: StoreErrorKind) =>
     unary<object, Empty>(facts, nothing, empty, (_, answer) => answer({ refused: kind }));
-  /** etcd would keep them for the day authentication is switched on: it never is, and nobody may think so. */
-  const adding = (nameless: StoreErrorKind) =>
-    unary(facts, named, empty, ({ name }, answer) => answer({ refused: name === '' ? nameless : 'authNotEnabled' }));
+  /** etcd would store the user or role for later. Authentication can never be enabled here, so adding one fails. */
+  const adding = (emptyNameError: StoreErrorKind) =>
+    unary(facts, named, empty, ({ name }, answer) => answer({ refused: name === '' ? emptyNameError : 'authNotEnabled' }));
   const none = unary(facts, nothing, empty, (_, answer) => answer(revision()));
   return {
     ...Object.fromEntries(Object.entries(refused).map(([name, kind]) => [name, refusing(kind)])),
@@ -35,7 +35,7 @@ export function authMethods({ replica, facts }: ServiceParts): Readonly<Record<s
     RoleAdd: adding('emptyRole'),
     UserList: none,
     RoleList: none,
-    // As etcd: what is off can be switched off.
+    // As in etcd, disabling succeeds when authentication is already off.
     AuthDisable: none,
     AuthStatus: unary(facts, nothing, authStatus, (_, answer) => answer({ ...revision(), enabled: false })),
   };

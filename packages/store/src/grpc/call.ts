@@ -15,30 +15,30 @@ const OK_TRAILERS = encodeHeaders([['grpc-status', '0']]);
 /** Longer timers would fire at once. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
-/** What a method does with one call. */
+/** A method's callbacks for one call. */
 export interface CallHandler {
-  /** A whole message. @throws MalformedBytes: the call is refused */
+  /** A complete message. @throws MalformedBytes, which fails the call */
   message(bytes: Buffer): void;
-  /** The client has sent all it will. */
+  /** The client has finished sending. */
   halfClosed?(): void;
-  /** What had to wait could be sent. */
+  /** Buffered output has been sent. */
   drained?(): void;
-  /** The call is over, whoever ended it: nothing can be sent any more. */
+  /** The call has ended, from either side. */
   closed?(): void;
 }
 
-/** One gRPC call on an HTTP/2 stream: messages both ways, a deadline, and a status at the end. */
+/** The server side of one gRPC call on an HTTP/2 stream: messages, deadline and final status. */
 export class GrpcCall {
   readonly #stream: Stream;
   readonly #logger: Logger;
   readonly #onSent: () => void;
   #handler: CallHandler | undefined;
   #deadline: Timer | undefined;
-  /** Messages of this turn of the event loop, for one write. */
+  /** The messages of this event loop iteration, coalesced into one write. */
   #writer: ByteWriter | undefined;
   #state: 'new' | 'responding' | 'finished' = 'new';
 
-  /** @param onSent something went to the client */
+  /** @param onSent called when anything is sent to the client */
   constructor(stream: Stream, logger: Logger, onSent: () => void) {
     this.#stream = stream;
     this.#logger = logger;
@@ -50,17 +50,17 @@ export class GrpcCall {
     return this.#state !== 'finished';
   }
 
-  /** The client does not want to be served by a member that has no leader (clientv3.WithRequireLeader). */
+  /** Whether the client set clientv3.WithRequireLeader. */
   get requiresLeader(): boolean {
     return this.#stream.headers.get('hasleader') === 'true';
   }
 
-  /** Bytes the client has not taken yet. */
+  /** Bytes not yet sent. */
   get waitingBytes(): number {
     return this.#stream.waitingBytes + (this.#writer?.length ?? 0);
   }
 
-  /** Gives the call to its method. */
+  /** Starts delivering the call's events to its handler. */
   serve(handler: CallHandler, clock: Clock): void {
     this.#handler = handler;
     const reader = new MessageReader(REQUEST_FRAME_BYTES_MAX);
@@ -89,8 +89,8 @@ export class GrpcCall {
   }
 
   /**
-   * Sends a message of a stream; messages of one turn of the event loop leave together.
-   * @param sizeBytes about how large it will be
+   * Sends one message of a streaming response.
+   * @param sizeBytes an estimate of its size
    */
   send(write: (writer: ByteWriter) => void, sizeBytes = 1024): void {
     if (!this.open) return;
@@ -101,7 +101,7 @@ export class GrpcCall {
     writeMessage(this.#writer, write);
   }
 
-  /** The one message of an answer, and its good end. */
+  /** Sends a unary response and the OK status. */
   reply(write: (writer: ByteWriter) => void): void {
     if (!this.open) return;
     const writer = new ByteWriter(128);
@@ -118,8 +118,8 @@ export class GrpcCall {
     const fresh = this.#state === 'new';
     this.#end();
     this.#onSent();
-    if (fresh) this.#stream.sendHeaders(encodeHeaders([...RESPONSE_FIELDS, ...fieldsOf(status)]), true);
-    else this.#stream.sendTrailers(status === OK ? OK_TRAILERS : encodeHeaders(fieldsOf(status)));
+    if (fresh) this.#stream.sendHeaders(encodeHeaders([...RESPONSE_FIELDS, ...statusFields(status)]), true);
+    else this.#stream.sendTrailers(status === OK ? OK_TRAILERS : encodeHeaders(statusFields(status)));
   }
 
   #respond(): void {
@@ -176,7 +176,7 @@ function writeMessage(writer: ByteWriter, write: (writer: ByteWriter) => void): 
   writer.u32At(start + 1, writer.length - start - PREFIX_BYTES);
 }
 
-function fieldsOf({ code, message }: GrpcStatus): readonly Field[] {
+function statusFields({ code, message }: GrpcStatus): readonly Field[] {
   const status: Field = ['grpc-status', String(code)];
   return message === '' ? [status] : [status, ['grpc-message', encodeMessage(message)]];
 }

@@ -1,3 +1,4 @@
+// Messages that only the gRPC API uses. Upstream: etcd, api/etcdserverpb/rpc.proto.
 import {
   bool,
   bound,
@@ -17,24 +18,23 @@ import {
 import type { LeaseId, MemberId, Revision, WatchEvent, WatchRequest } from '../schema/messages.ts';
 import { nothing, watchEvent, watchRequest } from '../schema/other-codecs.ts';
 
-/** Messages that only the gRPC door has. Field numbers are etcd's (api/etcdserverpb/rpc.proto). */
 const EMPTY = Buffer.alloc(0);
 const NO_REVISION = 0 as Revision;
 
-/** A member's or cluster's number from a client: beyond 2^53 it cannot be one of ours, and is read as one that is not. */
+/** A member ID from a client. One beyond 2^53 cannot be ours, so it is clamped to an ID that does not exist. */
 const foreignId: FieldType<number> = { ...bound, write: memberId.write };
 
 export interface Empty {
   readonly revision: Revision;
 }
 
-/** A request or response whose fields we do not look at: nothing but a header. */
+/** A message with only a header. */
 export const empty: Codec<Empty> = message<Empty>({ revision: [1, header<Revision>()] }, { revision: NO_REVISION });
 
 export interface WatchCreate extends WatchRequest {
   /** 0: the store chooses. */
   readonly watchId: number;
-  /** Large responses come in parts. */
+  /** Split large responses into fragments. */
   readonly fragment: boolean;
 }
 
@@ -45,7 +45,9 @@ const watchOptions = message<{ readonly watchId: number; readonly fragment: bool
 
 const watchId = message<{ readonly watchId: number }>({ watchId: [1, bound] }, { watchId: 0 });
 
-/** One of the three; of one that is none, nothing is known. `create` is read twice: part of it is a WatchRequest. */
+/**
+ * etcd's WatchRequest, a oneof. `create` stays encoded, because `watchRequest` and `watchOptions` each decode a part.
+ */
 interface WatchCall {
   readonly create?: Buffer;
   readonly cancel?: { readonly watchId: number };
@@ -261,7 +263,7 @@ export const snapshotPart = message<SnapshotPart>(
   { revision: NO_REVISION, remainingBytes: 0, blob: EMPTY },
 );
 
-/** A user or a role to be added, as far as it matters. */
+/** The name in a UserAdd or RoleAdd request. */
 export const named = message<{ readonly name: string }>({ name: [1, text] }, { name: '' });
 
 export interface DowngradeRequest {

@@ -23,11 +23,11 @@ const NOT_GRPC = encodeHeaders([[':status', '415']]);
 const NO_TRAILERS = encodeHeaders([]);
 const NOT_POST = encodeHeaders([[':status', '405']]);
 
-/** One connection of etcd's gRPC API. */
+/** Serves etcd's gRPC API on one connection. */
 export function serveGrpc(socket: Duplex, parts: GrpcDoorParts): void {
   const { logger, clock } = parts;
   const pings = new PingPolicy(clock);
-  const onSent = () => pings.answered();
+  const onSent = () => pings.dataSent();
   new Connection(socket, {
     onStream: (stream) => serveCall(stream, parts, onSent),
     onPing: (busy) => pings.allows(busy),

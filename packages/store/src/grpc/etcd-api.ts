@@ -2,12 +2,12 @@ import { NOBODY } from '../raft/types.ts';
 import type { GrpcDoorParts } from './door.ts';
 import { etcdMethods, type ServiceParts } from './services.ts';
 
-/** As long as etcd's requests last. */
+/** etcd's request timeout. */
 const REQUEST_MS_MAX = 7_000;
 
-/** etcd's whole API over one member, for any number of connections. */
+/** etcd's gRPC API for one member, shared by all connections. */
 export interface EtcdApi extends GrpcDoorParts {
-  /** The member has had no leader for long: calls that want one end, so that their clients look elsewhere. */
+  /** Ends the calls that require a leader, so that their clients try another member. */
   leaderLost(): void;
 }
 

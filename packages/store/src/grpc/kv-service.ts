@@ -1,3 +1,4 @@
+// Upstream: etcd, server/etcdserver/api/v3rpc/key.go.
 import type { Command, CommandResponse } from '../replica/command.ts';
 import type { Answer } from '../replica/waiters.ts';
 import type { Codec } from '../schema/codec.ts';
@@ -16,19 +17,19 @@ import {
 import { type GrpcMethod, unary } from './method.ts';
 import type { ServiceParts } from './services.ts';
 
-/** Steps of a physical compaction between two turns of the event loop: about a millisecond. */
+/** Steps of a physical compaction per event loop iteration: about a millisecond. */
 const PRUNE_STEPS = 10_000;
 
 export function kvMethods(parts: ServiceParts): Readonly<Record<string, GrpcMethod>> {
   const { requests, facts } = parts;
-  /** The command's kind and its response's codec belong together; the compiler cannot see through the log. */
+  /** The response codec must match the command's kind; the types cannot check this. */
   const command = <Q, R extends object>(
     request: Codec<Q>,
     response: Codec<R>,
-    commandOf: (request: Q) => Command,
+    toCommand: (request: Q) => Command,
   ): GrpcMethod =>
-    unary(facts, request, response, (made, answer, encoded) =>
-      requests.command(commandOf(made), encoded, answer as Answer<object> as Answer<CommandResponse>),
+    unary(facts, request, response, (decoded, answer, encoded) =>
+      requests.command(toCommand(decoded), encoded, answer as Answer<object> as Answer<CommandResponse>),
     );
   return {
     Range: unary(facts, rangeRequest, rangeResponse, (request, answer) => requests.range(request, answer)),
@@ -46,7 +47,7 @@ export function kvMethods(parts: ServiceParts): Readonly<Record<string, GrpcMeth
   };
 }
 
-/** Does the work of a compaction at once instead of bit by bit, still without holding others up. */
+/** Runs a physical compaction to its end, yielding to the event loop between steps. */
 function prune(parts: ServiceParts, done: () => void): void {
   if (parts.replica.mvcc.prune(PRUNE_STEPS)) done();
   else parts.clock.setTimer(0, () => prune(parts, done));

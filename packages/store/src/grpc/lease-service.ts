@@ -1,3 +1,4 @@
+// Upstream: etcd, server/etcdserver/api/v3rpc/lease.go.
 import { isRefusal } from '../mvcc/refusal.ts';
 import type { CommandResponse } from '../replica/command.ts';
 import type { Answer } from '../replica/waiters.ts';
@@ -39,7 +40,7 @@ export function leaseMethods(parts: ServiceParts): Readonly<Record<string, GrpcM
   };
 }
 
-/** One stream renews any number of leases; a lease that does not exist is answered with no time to live. */
+/** One stream renews any number of leases. As in etcd, an unknown lease gets a TTL of 0. */
 function keepAlive(parts: ServiceParts): GrpcMethod {
   const { requests, replica, facts } = parts;
   return (call) => {

@@ -1,3 +1,4 @@
+// Upstream: etcd, server/etcdserver/api/v3rpc/maintenance.go.
 import { Backup } from '../bolt/backup.ts';
 import { hashKv } from '../bolt/kv-hash.ts';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
@@ -28,13 +29,13 @@ const VERSIONS_PER_SLICE = 2000;
 
 export function maintenanceMethods(parts: ServiceParts): Readonly<Record<string, GrpcMethod>> {
   const { cluster, facts, logger, replica, clock } = parts;
-  const turn = () => clock.sleep(0);
+  const yieldToLoop = () => clock.sleep(0);
   const hash = async (revision: number): Promise<HashAnswer | Refusal> => {
-    const hashed = await hashKv(replica.mvcc, revision, turn);
+    const hashed = await hashKv(replica.mvcc, revision, yieldToLoop);
     return isRefusal(hashed) ? hashed : { revision: replica.mvcc.revision, ...hashed };
   };
   return {
-    Status: unary(facts, nothing, statusAnswer, (_, answer) => answer(statusOf(parts))),
+    Status: unary(facts, nothing, statusAnswer, (_, answer) => answer(memberStatus(parts))),
     Alarm: unary(facts, alarmRequest, alarmAnswer, (request, answer) => {
       const act = async () => {
         const action = alarmAction(request);
@@ -45,7 +46,7 @@ export function maintenanceMethods(parts: ServiceParts): Readonly<Record<string,
     }),
     Defragment: unary(facts, nothing, empty, (_, answer) => {
       const defragment = async () => {
-        while (!replica.mvcc.defragment(VERSIONS_PER_SLICE)) await turn();
+        while (!replica.mvcc.defragment(VERSIONS_PER_SLICE)) await yieldToLoop();
         return { revision: replica.mvcc.revision };
       };
       return settle(defragment(), answer, logger);
@@ -59,11 +60,11 @@ export function maintenanceMethods(parts: ServiceParts): Readonly<Record<string,
     Downgrade: unary<DowngradeRequest, Empty>(facts, downgradeRequest, empty, (request, answer) =>
       answer(refusedDowngrade(request)),
     ),
-    Snapshot: snapshotMethod(parts, (mvcc, backupFacts) => Backup.take(mvcc, backupFacts, turn)),
+    Snapshot: snapshotMethod(parts, (mvcc, backupMeta) => Backup.take(mvcc, backupMeta, yieldToLoop)),
   };
 }
 
-function statusOf({ cluster, replica }: ServiceParts): StatusAnswer {
+function memberStatus({ cluster, replica }: ServiceParts): StatusAnswer {
   const { version, dbSizeBytes, ...status } = cluster.status();
   const revision: Revision = replica.mvcc.revision;
   return {
@@ -75,7 +76,7 @@ function statusOf({ cluster, replica }: ServiceParts): StatusAnswer {
   };
 }
 
-/** There is no earlier version that could read the directory of this one. */
+/** Downgrades are always refused: no earlier version can read this data directory. */
 function refusedDowngrade({ action, version }: DowngradeRequest): Refusal {
   if (action === 'cancel') return { refused: 'noDowngrade' };
   return { refused: /^\d+\.\d+(\.\d+)?$/.test(version) ? 'noDowngradeTo' : 'badDowngradeVersion' };

@@ -7,20 +7,20 @@ import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
 import type { CallHandler, GrpcCall } from './call.ts';
 import { grpcCodes, statusOf } from './status.ts';
 
-/** Makes the handler of one call. */
+/** Creates the handler of one call. */
 export type GrpcMethod = (call: GrpcCall) => CallHandler;
 
-/** What methods have to know of their member. */
+/** What methods need from their member. */
 export interface Facts {
-  /** What a response's header says beside the revision, as of now. */
+  /** The current fields of a response header. */
   (): HeaderFacts;
-  /** Calls back as soon as there is a leader, or when waiting longer is no use. */
+  /** Calls back once there is a leader, or after the request timeout. */
   whenLed(then: () => void): void;
 }
 
 /**
- * A method of one request and one response. Without a leader it waits for one, as an etcd does.
- * @param handle `encoded`: the request as it came, for the log
+ * A unary method. Like etcd, it waits for a leader if there is none.
+ * @param handle receives `encoded`, the raw request, to put in the log
  */
 export function unary<Q, R extends object>(
   facts: Facts,
@@ -29,39 +29,42 @@ export function unary<Q, R extends object>(
   handle: (request: Q, answer: Answer<R>, encoded: Buffer) => void,
 ): GrpcMethod {
   return (call) => {
-    let taken = false;
+    let received = false;
     let hasWaited = false;
     const answer: Answer<R> = (outcome) => {
       if (isRefusal(outcome)) call.finish(statusOf(outcome));
       else call.reply((writer) => response.write(writer, outcome, facts()));
     };
-    const carryOut = (bytes: Buffer): void => {
-      const patient: Answer<R> = (outcome) => {
+    const execute = (bytes: Buffer): void => {
+      const retryWithLeader: Answer<R> = (outcome) => {
         if (hasWaited || !isRefusal(outcome) || outcome.refused !== 'noLeader') return answer(outcome);
-        // Certainly not done, so it may be tried again.
+        // `noLeader` means that nothing was proposed, so one retry is safe.
         hasWaited = true;
-        facts.whenLed(() => call.open && carryOut(bytes));
+        facts.whenLed(() => call.open && execute(bytes));
       };
-      handle(request.read(new ByteReader(bytes)), patient, bytes);
+      handle(request.read(new ByteReader(bytes)), retryWithLeader, bytes);
     };
     return {
       message(bytes) {
-        if (taken) {
+        if (received) {
           call.finish({ code: grpcCodes.internal, message: 'this method takes one message, not several' });
           return;
         }
-        taken = true;
+        received = true;
         if (bytes.length > REQUEST_BYTES_MAX) answer({ refused: 'requestTooLarge' });
-        else carryOut(bytes);
+        else execute(bytes);
       },
       halfClosed() {
-        if (!taken) call.finish({ code: grpcCodes.internal, message: 'this method takes one message, not none' });
+        if (!received) call.finish({ code: grpcCodes.internal, message: 'this method takes one message, not none' });
       },
     };
   };
 }
 
-/** Answers with what a promise brings; one that fails ends the call, and is logged: it should have been a refusal. */
+/**
+ * Answers with a promise's result. A rejection is a bug, since expected failures are refusals; it is logged and fails
+ * the call.
+ */
 export async function settle<T extends object>(
   promise: Promise<T | Refusal>,
   answer: Answer<T>,

@@ -17,7 +17,7 @@ export interface ServiceParts {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly facts: Facts;
-  /** Calls that end when the member has no leader for long. */
+  /** Streaming calls to notify when the member has been without a leader for too long. */
   readonly watches: Set<{ leaderLost(): void }>;
 }
 

@@ -8,12 +8,12 @@ import type { GrpcMethod } from './method.ts';
 import type { ServiceParts } from './services.ts';
 import { grpcCodes, OK, statusOf } from './status.ts';
 
-/** Most of a snapshot that waits for a client to take it. */
+/** Unsent bytes at which the stream pauses. */
 const WAITING_BYTES_MAX = 1 << 20;
-/** What a part takes beside its bytes. */
+/** Size of a SnapshotResponse without its blob. */
 const PART_OVERHEAD_BYTES = 128;
 
-/** etcd's Maintenance.Snapshot: the state as a file, in as many messages as its reader's pace allows. */
+/** etcd's Maintenance.Snapshot: streams a backup file at the client's pace. */
 export function snapshotMethod(
   parts: ServiceParts,
   take: (mvcc: Mvcc, facts: BackupFacts) => Promise<Backup>,

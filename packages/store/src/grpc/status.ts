@@ -1,7 +1,7 @@
 import type { Refusal } from '../mvcc/refusal.ts';
 import { storeErrors } from '../schema/errors.ts';
 
-/** gRPC's status codes, as far as we answer with them ourselves; the store's own are in `schema/errors.ts`. */
+/** The gRPC status codes that the transport uses. Those of store errors are in `schema/errors.ts`. */
 export const grpcCodes = {
   ok: 0,
   invalidArgument: 3,
@@ -19,14 +19,16 @@ export interface GrpcStatus {
 
 export const OK: GrpcStatus = { code: grpcCodes.ok, message: '' };
 
-/** Texts that stand alone: official clients turn a text they know into a typed error, so nothing may be added to it. */
+/**
+ * etcd's clients map exact messages to typed errors, so details are appended only to errors that etcd does not have.
+ */
 export function statusOf({ refused, detail }: Refusal): GrpcStatus {
   const { grpcCode: code, message } = storeErrors[refused];
-  const ours = refused === 'invalidArgument' || refused === 'unavailable' || refused === 'unimplemented';
-  return { code, message: ours && detail !== undefined ? `${message}: ${detail}` : message };
+  const allowsDetail = refused === 'invalidArgument' || refused === 'unavailable' || refused === 'unimplemented';
+  return { code, message: allowsDetail && detail !== undefined ? `${message}: ${detail}` : message };
 }
 
-/** `grpc-message` as the protocol wants it: UTF-8, with everything but printable ASCII, and "%", as %XX. */
+/** Percent-encodes `grpc-message`: UTF-8, with "%" and everything but printable ASCII as %XX. */
 export function encodeMessage(message: string): string {
   if (/^[ -$&-~]*$/.test(message)) return message;
   let encoded = '';
@@ -46,7 +48,7 @@ const TIMEOUT_UNITS_MS: Readonly<Record<string, number>> = {
   n: 1e-6,
 };
 
-/** Milliseconds of a `grpc-timeout` header; undefined if it is none. Rounded up: a client's deadline is never early. */
+/** Parses `grpc-timeout` to milliseconds, rounded up so that a deadline never fires early; undefined if malformed. */
 export function parseTimeout(text: string): number | undefined {
   const found = /^(\d{1,8})([HMSmun])$/.exec(text);
   const unit = TIMEOUT_UNITS_MS[found?.[2] ?? ''];

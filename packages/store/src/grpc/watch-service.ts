@@ -10,14 +10,16 @@ import type { GrpcMethod } from './method.ts';
 import type { ServiceParts } from './services.ts';
 import { statusOf } from './status.ts';
 
-/** Stands for no watch, or for all of the stream. */
+/** etcd's InvalidWatchID: no watch, or all watches of the stream. */
 const NO_WATCH = -1;
 const NO_REVISION = 0 as Revision;
 const SMALLEST_KEY = Buffer.from([0]);
-/** What an event costs on the wire beside its bytes, roughly. */
+/** Approximate encoded size of an event without its key and values. */
 const EVENT_OVERHEAD_BYTES = 40;
 
-/** etcd's Watch: many watches on one call, told apart by their numbers. */
+/**
+ * etcd's Watch: many watches on one call, identified by watch ID. Upstream: etcd, server/etcdserver/api/v3rpc/watch.go.
+ */
 export function watchMethod(parts: ServiceParts): GrpcMethod {
   return (call) => new Watches(call, parts);
 }
@@ -57,13 +59,13 @@ class Watches implements CallHandler {
     this.#watches.clear();
   }
 
-  /** The member has had no leader for long. */
+  /** The member has been without a leader for too long. */
   leaderLost(): void {
     if (this.#call.requiresLeader) this.#call.finish(statusOf({ refused: 'noLeader' }));
   }
 
   #create(request: WatchCreate): void {
-    const problem = this.#problemWith(request);
+    const problem = this.#validate(request);
     if (problem !== undefined) {
       this.#send({ watchId: NO_WATCH, created: true, canceled: true, cancelReason: problem });
       return;
@@ -80,27 +82,27 @@ class Watches implements CallHandler {
         refused: (refusal) => {
           this.#watches.delete(id);
           const { compactRevision = 0 } = refusal;
-          // As etcd's: of a watch that asks for what is compacted only that is said, not even the revision.
-          const said =
+          // As in etcd, a compacted watch reports only the compact revision: no reason and no header revision.
+          const details =
             compactRevision === 0
               ? { cancelReason: storeErrors[refusal.refused].message }
               : { compactRevision, revision: NO_REVISION };
-          this.#send({ watchId: id, canceled: true, ...said });
+          this.#send({ watchId: id, canceled: true, ...details });
         },
         mayBatch: () => this.#call.waitingBytes <= GRPC_CALL_OUT_BYTES_MAX,
         current: () => this.#answerProgress(),
       },
-      // What the reader can take is HTTP/2's business.
+      // No batch window: HTTP/2 provides the flow control.
       Number.POSITIVE_INFINITY,
     );
     this.#watches.set(id, watch);
   }
 
-  #problemWith({ key, rangeEnd, startRevision = 0, watchId }: WatchCreate): string | undefined {
+  #validate({ key, rangeEnd, startRevision = 0, watchId }: WatchCreate): string | undefined {
     if (startRevision < 0) return storeErrors.compacted.message;
     if (this.#watches.has(watchId) && watchId !== 0) return 'mvcc: duplicate watch ID provided on the WatchStream';
-    const ofAll = this.#parts.replica.mvcc.watches.size;
-    if (this.#watches.size >= CONNECTION_WATCHES_MAX || ofAll >= WATCHES_MAX)
+    const memberWatches = this.#parts.replica.mvcc.watches.size;
+    if (this.#watches.size >= CONNECTION_WATCHES_MAX || memberWatches >= WATCHES_MAX)
       return storeErrors.tooManyRequests.message;
     const start = key.length === 0 ? SMALLEST_KEY : (key as Buffer);
     const toTheEnd = rangeEnd?.length === 1 && rangeEnd[0] === 0;
@@ -131,7 +133,7 @@ class Watches implements CallHandler {
     }
   }
 
-  /** Everything up to the store's revision has been sent on every watch: say so, once for all. */
+  /** Answers a progress request, once for the stream, when every watch has reached the current revision. */
   #answerProgress(): void {
     if (!this.#progressAsked) return;
     for (const watch of this.#watches.values()) if (!watch.current) return;
@@ -140,7 +142,7 @@ class Watches implements CallHandler {
   }
 
   #send(answer: Partial<WatchAnswer> & { readonly watchId: number }): void {
-    const whole: WatchAnswer = {
+    const response: WatchAnswer = {
       revision: this.#parts.replica.mvcc.revision,
       created: false,
       canceled: false,
@@ -150,11 +152,11 @@ class Watches implements CallHandler {
       events: [],
       ...answer,
     };
-    this.#call.send((writer) => watchAnswer.write(writer, whole, this.#parts.facts()));
+    this.#call.send((writer) => watchAnswer.write(writer, response, this.#parts.facts()));
   }
 }
 
-/** Cuts the events of a response so that no part is much larger than the largest request. At least one part. */
+/** Splits events into one or more fragments of about `bytesMax`. */
 export function fragments(events: readonly WatchEvent[], bytesMax = REQUEST_BYTES_MAX): (readonly WatchEvent[])[] {
   const parts: WatchEvent[][] = [[]];
   let sizeBytes = 0;
@@ -171,7 +173,7 @@ export function fragments(events: readonly WatchEvent[], bytesMax = REQUEST_BYTE
   return parts;
 }
 
-/** A stream that wants a leader is not even begun without one. */
+/** Whether the call requires a leader and there is none. */
 export function lacksLeader(call: GrpcCall, { replica }: Pick<ServiceParts, 'replica'>): boolean {
   return call.requiresLeader && replica.raft.leader === NOBODY;
 }

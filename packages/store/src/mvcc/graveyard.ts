@@ -2,61 +2,61 @@ import { type KeyRow, type KeyTable, keyColumns } from './key-table.ts';
 import { RowList } from './row-list.ts';
 import type { VersionRow, VersionTable } from './version-table.ts';
 
-/** Gives back the rows of compacted versions: at once, or when nobody reads them any more. */
+/** Frees the rows of compacted versions: at once, or when the last reader that pins them is done. */
 export class Graveyard {
   readonly #keys: KeyTable;
   readonly #versions: VersionTable;
-  /** Up to which revision each reader has noted rows. */
+  /** Each reader pins the rows up to its revision. */
   readonly #readers = new Set<{ readonly revision: number }>();
-  /** Nobody's but for readers. */
-  readonly #waiting = new RowList<VersionRow>();
+  /** Compacted rows that readers still pin. */
+  readonly #pinned = new RowList<VersionRow>();
 
   constructor(keys: KeyTable, versions: VersionTable) {
     this.#keys = keys;
     this.#versions = versions;
   }
 
-  /** Keeps rows of versions up to a revision until the returned function is called. */
-  keep(revision: number): () => void {
+  /** Pins the rows of versions up to `revision` until the returned function is called. */
+  pin(revision: number): () => void {
     const reader = { revision };
     this.#readers.add(reader);
     return () => void this.#readers.delete(reader);
   }
 
-  bury(version: VersionRow): void {
+  release(version: VersionRow): void {
     const key = this.#versions.key(version);
-    // What is last known of a key goes last, for older versions tell by it how the key is named.
-    if (this.#isRead(version) || (this.#keys.head(key) === version && this.#waitingOf(key) > 0)) {
-      this.#waiting.push(version);
-      this.#keys.set(key, keyColumns.waiting, this.#waitingOf(key) + 1);
+    // A key's newest version is freed last, because freeing it frees the key's name, which older versions still need.
+    if (this.#isPinned(version) || (this.#keys.head(key) === version && this.#pinnedCount(key) > 0)) {
+      this.#pinned.push(version);
+      this.#keys.set(key, keyColumns.pinned, this.#pinnedCount(key) + 1);
     } else this.#remove(version);
   }
 
-  /** Once the last reader is gone: gives back up to `countMax` rows. Returns whether those were all. */
+  /** Frees up to `countMax` rows, unless readers remain. @returns false if there is more to do now */
   clear(countMax: number): boolean {
     if (this.#readers.size > 0) return true;
-    const count = Math.min(countMax, this.#waiting.length);
+    const count = Math.min(countMax, this.#pinned.length);
     for (let position = 0; position < count; position++) {
-      const version = this.#waiting.at(position);
+      const version = this.#pinned.at(position);
       const key = this.#versions.key(version);
-      this.#keys.set(key, keyColumns.waiting, this.#waitingOf(key) - 1);
+      this.#keys.set(key, keyColumns.pinned, this.#pinnedCount(key) - 1);
       this.#remove(version);
     }
-    this.#waiting.drop(count);
-    return this.#waiting.length === 0;
+    this.#pinned.drop(count);
+    return this.#pinned.length === 0;
   }
 
-  #isRead(version: VersionRow): boolean {
+  #isPinned(version: VersionRow): boolean {
     const revision = this.#versions.modRevision(version);
     for (const reader of this.#readers) if (reader.revision >= revision) return true;
     return false;
   }
 
-  #waitingOf(key: KeyRow): number {
-    return this.#keys.get(key, keyColumns.waiting);
+  #pinnedCount(key: KeyRow): number {
+    return this.#keys.get(key, keyColumns.pinned);
   }
 
-  /** A tombstone that is still its key's newest version when it goes was the last thing known of the key. */
+  /** Freeing a key's newest version, which is then a tombstone, frees the key too. */
   #remove(version: VersionRow): void {
     const key = this.#versions.key(version);
     if (this.#keys.head(key) === version) this.#keys.remove(key);

@@ -1,7 +1,7 @@
 import { RowList } from './row-list.ts';
 import { NO_VERSION, type VersionRow, type VersionTable } from './version-table.ts';
 
-/** Every change since the last compaction in the order it happened: what watches catch up from. */
+/** Every change since the last compaction, in order. Unsynced watchers catch up from it. */
 export class History {
   readonly #versions: VersionTable;
   readonly #changes = new RowList<VersionRow>();
@@ -18,7 +18,7 @@ export class History {
     this.#changes.push(change);
   }
 
-  /** The change at a position counted from the oldest one kept; none behind the newest. */
+  /** The change at `position`, counted from the oldest one kept; `NO_VERSION` past the newest. */
   at(position: number): VersionRow {
     return position < this.#changes.length ? this.#changes.at(position) : NO_VERSION;
   }

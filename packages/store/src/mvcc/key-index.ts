@@ -6,11 +6,11 @@ import type { VersionTable } from './version-table.ts';
 /** Keys per page before it is split in two. */
 const PAGE_KEYS_MAX = 256;
 
-/** A run of neighbouring keys, with what is needed to count them without looking at each. */
+/** A sorted run of keys, with totals that allow counting without visiting each key. */
 interface Page {
-  /** Its index among `#numbered`. */
+  /** Index in `#numbered`. */
   readonly number: number;
-  /** No key here comes before it, none on earlier pages after it. */
+  /** Lower bound of this page's keys, and upper bound of earlier pages. */
   readonly from: ByteString;
   readonly keys: Int32Array;
   count: number;
@@ -21,14 +21,14 @@ interface Page {
 }
 
 /**
- * All keys in byte order: a hash table to find one, sorted pages to walk many. Inserting moves at most one page's
- * worth of numbers; finding a place is two binary searches.
+ * All keys in byte order: a hash table for lookups and sorted pages for ranges. An insert moves at most one page of row
+ * numbers, and a seek is two binary searches. Upstream's counterpart: etcd, server/storage/mvcc/index.go.
  */
 export class KeyIndex {
   readonly #keys: KeyTable;
   readonly #versions: VersionTable;
   readonly #map: KeyMap;
-  /** In order. */
+  /** Sorted by `from`. */
   readonly #pages: Page[] = [];
   readonly #numbered: (Page | undefined)[] = [];
   readonly #freeNumbers: number[] = [];
@@ -48,28 +48,28 @@ export class KeyIndex {
     return this.#find(name, hashOf(name));
   }
 
-  /** Finds a key, making it if it does not exist. */
+  /** Finds a key, creating it if needed. */
   ensure(name: ByteString): KeyRow {
     const hash = hashOf(name);
     const found = this.#find(name, hash);
     return found === NO_KEY ? this.#insert(name, hash) : found;
   }
 
-  /** The key's row stays as it is. */
+  /** Removes the key from the index without freeing its row. */
   remove(key: KeyRow): void {
     const page = this.#pageOf(key);
     const at = page.keys.indexOf(key);
     page.keys.copyWithin(at, at + 1, page.count);
     page.count--;
     this.#map.remove(key);
-    // The first page stays, for something has to begin with the first key.
+    // The first page is kept even when empty, so that every key has a page.
     if (page.count > 0 || page.from === '') return;
     this.#pages.splice(this.#pages.indexOf(page), 1);
     this.#numbered[page.number] = undefined;
     this.#freeNumbers.push(page.number);
   }
 
-  /** Notes a change of a key. @param live what it adds to the number of keys that exist */
+  /** Records a change of a key. @param live the change in the number of live keys: -1, 0 or 1 */
   changed(key: KeyRow, revision: number, live: number): void {
     const page = this.#pageOf(key);
     page.live += live;
@@ -90,8 +90,8 @@ export class KeyIndex {
   }
 
   /**
-   * Number of keys in [start, end) at `revision`; whole pages that have not changed since are added up at once.
-   * @param exists tells whether a key existed at the revision
+   * Counts the keys in [start, end) at `revision`. Pages unchanged since then contribute their total.
+   * @param exists whether a key existed at the revision
    */
   count(start: ByteString, end: ByteString | undefined, revision: number, exists: (key: KeyRow) => boolean): number {
     let count = 0;
@@ -135,7 +135,7 @@ export class KeyIndex {
     return key;
   }
 
-  /** Splits in the middle, or at the end if that is where the next key goes: ascending keys then fill pages. */
+  /** Splits a page in the middle, or at the end if the new key goes there, so that ascending inserts fill pages. */
   #split(index: number, page: Page, insertAt: number, name: ByteString): Page {
     const middle = insertAt === page.count ? insertAt : page.count >> 1;
     const upper = this.#makePage(insertAt === page.count ? name : this.#keys.name(page.keys[middle] as KeyRow));
@@ -164,7 +164,7 @@ export class KeyIndex {
     return this.#numbered[this.#keys.get(key, keyColumns.page)] as Page;
   }
 
-  /** Index of the page that holds `name` or would. */
+  /** Index of the page that holds or would hold `name`. */
   #pageAt(name: ByteString): number {
     let low = 0;
     let high = this.#pages.length - 1;
@@ -186,18 +186,18 @@ export class KeyIndex {
     return end === undefined || (next !== undefined && next.from <= end) ? page.count : this.#lowerBound(page, end);
   }
 
-  /** Position of the first key of the page that does not come before `name`. */
+  /** Position of the page's first key that is ≥ `name`. */
   #lowerBound(page: Page, name: ByteString): number {
     const keys = this.#keys;
     let low = 0;
     let high = page.count;
     if (high === 0) return 0;
-    // Many come in order.
+    // Fast path: keys are often inserted in ascending order.
     const last = page.keys[high - 1] as KeyRow;
     const lastCommon = keys.commonLength(last, name, 0);
     if (keys.isBefore(last, name, lastCommon)) return high;
     high--;
-    // Neighbours begin alike, and what lies between two keys has all that these have in common.
+    // A key between two bounds shares their common prefix with `name`, so comparisons can skip it.
     let lowCommon = 0;
     let highCommon = lastCommon;
     while (low < high) {

@@ -2,25 +2,22 @@ import type { ByteString } from '../schema/keys.ts';
 import { type KeyRow, type KeyTable, keyColumns, NO_KEY } from './key-table.ts';
 
 /** A power of two. */
-const PARTS = 256;
-const PART_PLACES_INITIAL = 16;
-/** Keys with one and the same hash that are looked at: more there are only if somebody chose their names for that. */
-const TWINS_MAX = 32;
+const SHARDS = 256;
+const SHARD_SLOTS_INITIAL = 16;
+/** Keys with an identical hash to compare before giving up. Only deliberately colliding names exceed this. */
+const COLLISIONS_MAX = 32;
 
-/** A hash table: a key lies in the place that its hash tells, or in the next free one. */
-interface Part {
+/** A hash table with linear probing. */
+interface Shard {
   keys: Int32Array;
   hashes: Int32Array;
   count: number;
 }
 
-/**
- * Finds a key by its name. Many small tables: one large one moves all it holds whenever it doubles, and with a million keys
- * nobody is answered for as long as that takes.
- */
+/** Maps key names to rows. It is sharded because rehashing one table of a million keys would block the event loop. */
 export class KeyMap {
   readonly #keys: KeyTable;
-  readonly #parts: readonly Part[] = Array.from({ length: PARTS }, () => emptyPart(PART_PLACES_INITIAL));
+  readonly #shards: readonly Shard[] = Array.from({ length: SHARDS }, () => emptyShard(SHARD_SLOTS_INITIAL));
   #size = 0;
 
   constructor(keys: KeyTable) {
@@ -31,56 +28,56 @@ export class KeyMap {
     return this.#size;
   }
 
-  /** @returns undefined if it gave up looking: then only the order of keys can tell */
+  /** @returns undefined after too many collisions; the caller must then search the sorted index */
   find(name: ByteString, hash: number): KeyRow | undefined {
-    const { keys, hashes } = this.#partOf(hash);
+    const { keys, hashes } = this.#shardFor(hash);
     const mask = keys.length - 1;
-    let twins = 0;
-    for (let place = firstPlace(hash, mask); keys[place] !== NO_KEY; place = (place + 1) & mask) {
-      if (hashes[place] !== hash) continue;
-      const key = keys[place] as KeyRow;
+    let collisions = 0;
+    for (let slot = homeSlot(hash, mask); keys[slot] !== NO_KEY; slot = (slot + 1) & mask) {
+      if (hashes[slot] !== hash) continue;
+      const key = keys[slot] as KeyRow;
       if (this.#keys.isNamed(key, name)) return key;
-      if (++twins === TWINS_MAX) return undefined;
+      if (++collisions === COLLISIONS_MAX) return undefined;
     }
     return NO_KEY;
   }
 
-  /** The key must not be there yet. */
+  /** The key must not be present yet. */
   add(key: KeyRow, hash: number): void {
-    const part = this.#partOf(hash);
-    // Three quarters full.
-    if (4 * part.count >= 3 * part.keys.length) grow(part);
-    insert(part, key, hash);
-    part.count++;
+    const shard = this.#shardFor(hash);
+    // Maximum load factor: 3/4.
+    if (4 * shard.count >= 3 * shard.keys.length) grow(shard);
+    insert(shard, key, hash);
+    shard.count++;
     this.#size++;
   }
 
-  /** Moves up what would not be found any more behind an empty place. */
+  /** Backward-shift deletion: moves up the entries that a probe would otherwise miss behind the empty slot. */
   remove(key: KeyRow): void {
     const hash = this.#keys.get(key, keyColumns.hash);
-    const part = this.#partOf(hash);
-    const { keys, hashes } = part;
+    const shard = this.#shardFor(hash);
+    const { keys, hashes } = shard;
     const mask = keys.length - 1;
-    let empty = firstPlace(hash, mask);
+    let empty = homeSlot(hash, mask);
     while (keys[empty] !== key) empty = (empty + 1) & mask;
-    for (let place = (empty + 1) & mask; keys[place] !== NO_KEY; place = (place + 1) & mask) {
-      const wanted = firstPlace(hashes[place] as number, mask);
-      if (((place - wanted) & mask) < ((place - empty) & mask)) continue;
-      keys[empty] = keys[place] as number;
-      hashes[empty] = hashes[place] as number;
-      empty = place;
+    for (let slot = (empty + 1) & mask; keys[slot] !== NO_KEY; slot = (slot + 1) & mask) {
+      const home = homeSlot(hashes[slot] as number, mask);
+      if (((slot - home) & mask) < ((slot - empty) & mask)) continue;
+      keys[empty] = keys[slot] as number;
+      hashes[empty] = hashes[slot] as number;
+      empty = slot;
     }
     keys[empty] = NO_KEY;
-    part.count--;
+    shard.count--;
     this.#size--;
   }
 
-  #partOf(hash: number): Part {
-    return this.#parts[hash & (PARTS - 1)] as Part;
+  #shardFor(hash: number): Shard {
+    return this.#shards[hash & (SHARDS - 1)] as Shard;
   }
 }
 
-/** Four characters at a time. */
+/** Hashes four characters per step. */
 export function hashOf(name: ByteString): number {
   const { length } = name;
   let hash = length;
@@ -91,40 +88,40 @@ export function hashOf(name: ByteString): number {
       (name.charCodeAt(i + 1) << 8) |
       (name.charCodeAt(i + 2) << 16) |
       (name.charCodeAt(i + 3) << 24);
-    hash = mixed(hash ^ four);
+    hash = mix(hash ^ four);
   }
-  for (; i < length; i++) hash = mixed(hash ^ name.charCodeAt(i));
+  for (; i < length; i++) hash = mix(hash ^ name.charCodeAt(i));
   return hash ^ (hash >>> 16);
 }
 
-function mixed(hash: number): number {
+function mix(hash: number): number {
   const product = Math.imul(hash, 0x9e3779b1 | 0);
   return product ^ (product >>> 15);
 }
 
-function emptyPart(places: number): Part {
-  return { keys: new Int32Array(places), hashes: new Int32Array(places), count: 0 };
+function emptyShard(slots: number): Shard {
+  return { keys: new Int32Array(slots), hashes: new Int32Array(slots), count: 0 };
 }
 
-function grow(part: Part): void {
-  const { keys, hashes } = part;
-  part.keys = new Int32Array(2 * keys.length);
-  part.hashes = new Int32Array(2 * keys.length);
-  for (let place = 0; place < keys.length; place++) {
-    const key = keys[place] as KeyRow;
-    if (key !== NO_KEY) insert(part, key, hashes[place] as number);
+function grow(shard: Shard): void {
+  const { keys, hashes } = shard;
+  shard.keys = new Int32Array(2 * keys.length);
+  shard.hashes = new Int32Array(2 * keys.length);
+  for (let slot = 0; slot < keys.length; slot++) {
+    const key = keys[slot] as KeyRow;
+    if (key !== NO_KEY) insert(shard, key, hashes[slot] as number);
   }
 }
 
-function insert({ keys, hashes }: Part, key: KeyRow, hash: number): void {
+function insert({ keys, hashes }: Shard, key: KeyRow, hash: number): void {
   const mask = keys.length - 1;
-  let place = firstPlace(hash, mask);
-  while (keys[place] !== NO_KEY) place = (place + 1) & mask;
-  keys[place] = key;
-  hashes[place] = hash;
+  let slot = homeSlot(hash, mask);
+  while (keys[slot] !== NO_KEY) slot = (slot + 1) & mask;
+  keys[slot] = key;
+  hashes[slot] = hash;
 }
 
-/** The lowest bits have chosen the part. */
-function firstPlace(hash: number, mask: number): number {
+/** Skips the low bits, which select the shard. */
+function homeSlot(hash: number, mask: number): number {
   return (hash >>> 8) & mask;
 }

@@ -5,32 +5,32 @@ import type { VersionRow } from './version-table.ts';
 
 declare const brand: unique symbol;
 
-/** Number of a key that exists, or existed after the last compaction; NONE: no key. */
+/** Row number of a key that exists, or has existed since the last compaction. */
 export type KeyRow = number & { readonly [brand]: 'KeyRow' };
 
 export const NO_KEY = NONE as KeyRow;
 
-/** Words of a key's row. */
+/** The 32-bit columns of a key's row. */
 export const keyColumns = {
   slab: 0,
   offset: 1,
   length: 2,
-  /** Newest version, perhaps a tombstone; NONE only while the key is being written for the first time. */
+  /** The newest version, possibly a tombstone. `NONE` only during the key's first write. */
   head: 3,
-  /** Where it stands in the order of keys: see `KeyIndex`. */
+  /** The key's page in `KeyIndex`. */
   page: 4,
   hash: 5,
-  /** Neighbours among the keys of its lease: see `LeaseBook`. */
+  /** Links in the list of the keys of one lease; see `LeaseTable`. */
   leaseNext: 6,
   leasePrevious: 7,
-  /** How many of its versions a `Graveyard` keeps. */
-  waiting: 8,
+  /** Number of this key's compacted versions that `RowReclaimer` still holds. */
+  pinned: 8,
 } as const;
 const WIDTH = 10;
 
 type Column = (typeof keyColumns)[keyof typeof keyColumns];
 
-/** What is known of each key beside its versions. */
+/** The name and per-key metadata of every key. */
 export class KeyTable {
   readonly #rows = new Rows(WIDTH);
   readonly #names = new Slabs();
@@ -65,7 +65,7 @@ export class KeyTable {
     return this.#rows.word(row, keyColumns.length);
   }
 
-  /** The slab that holds its name, for `offset` and `length` bytes. */
+  /** The slab that holds the key's name, at `offset` for `length` bytes. */
   bytes(row: KeyRow): Buffer {
     return this.#names.bytes(this.#rows.word(row, keyColumns.slab));
   }
@@ -80,8 +80,8 @@ export class KeyTable {
   }
 
   /**
-   * How many bytes the key's name and `other` have in common at their beginning.
-   * @param known that many are known to be
+   * Length of the common prefix of the key's name and `other`.
+   * @param known a length that is already known to match
    */
   commonLength(row: KeyRow, other: ByteString, known: number): number {
     const bytes = this.bytes(row);
@@ -96,7 +96,7 @@ export class KeyTable {
     return this.length(row) === name.length && this.commonLength(row, name, 0) === name.length;
   }
 
-  /** Whether the key comes before `other` in byte order, of which it shares `common` bytes and no more. */
+  /** Whether the key sorts before `other`, given the length of their common prefix. */
   isBefore(row: KeyRow, other: ByteString, common: number): boolean {
     if (common === other.length) return false;
     return (
@@ -104,7 +104,7 @@ export class KeyTable {
     );
   }
 
-  /** Copies the name out of a slab that is nearly dead. */
+  /** Moves the name out of a sparse slab. */
   defragment(row: KeyRow): void {
     const slab = this.#rows.word(row, keyColumns.slab);
     if (!this.#names.isSparse(slab)) return;

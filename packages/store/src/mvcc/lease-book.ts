@@ -4,19 +4,19 @@ import { type KeyRow, type KeyTable, keyColumns, NO_KEY } from './key-table.ts';
 
 export interface Lease {
   readonly id: LeaseId;
-  /** What was granted. How much is left is the leader's business (replica/lease-timer.ts): it needs a clock. */
+  /** The granted TTL. Only the leader tracks the remaining time (replica/lease-timer.ts). */
   readonly ttlSeconds: number;
 }
 
 /** A lease's keys form a list through `leaseNext` and `leasePrevious` of their rows. */
-interface HeldLease extends Lease {
+interface LeaseEntry extends Lease {
   first: KeyRow;
 }
 
-/** The replicated part of leases: which exist, and which keys go when one is revoked. */
+/** The replicated part of leases: which exist, and which keys are attached to each. */
 export class LeaseBook {
   readonly #keys: KeyTable;
-  readonly #leases = new Map<LeaseId, HeldLease>();
+  readonly #leases = new Map<LeaseId, LeaseEntry>();
 
   constructor(keys: KeyTable) {
     this.#keys = keys;
@@ -42,7 +42,7 @@ export class LeaseBook {
     this.#leases.delete(id);
   }
 
-  /** The names of its keys, in order. */
+  /** The names of the attached keys, sorted. */
   keysOf(id: LeaseId): ByteString[] {
     const names: ByteString[] = [];
     for (let key = this.#leases.get(id)?.first ?? NO_KEY; key !== NO_KEY; key = this.#next(key)) {
@@ -60,17 +60,17 @@ export class LeaseBook {
     if (joined !== undefined) this.#attach(joined, key);
   }
 
-  #attach(lease: HeldLease, key: KeyRow): void {
+  #attach(lease: LeaseEntry, key: KeyRow): void {
     this.#keys.set(key, keyColumns.leaseNext, lease.first);
     this.#keys.set(key, keyColumns.leasePrevious, NO_KEY);
     if (lease.first !== NO_KEY) this.#keys.set(lease.first, keyColumns.leasePrevious, key);
     lease.first = key;
   }
 
-  #detach(lease: HeldLease, key: KeyRow): void {
+  #detach(lease: LeaseEntry, key: KeyRow): void {
     const next = this.#next(key);
     const previous = this.#keys.get(key, keyColumns.leasePrevious) as KeyRow;
-    // A backup may hold keys of a lease that it does not hold, and that is granted later.
+    // A restored key may name a lease that was missing from the backup and granted later; it is not in that list.
     if (previous === NO_KEY && lease.first !== key) return;
     if (previous === NO_KEY) lease.first = next;
     else this.#keys.set(previous, keyColumns.leaseNext, next);

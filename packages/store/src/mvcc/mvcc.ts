@@ -14,13 +14,13 @@ import { WatchHub } from './watch-hub.ts';
 const NO_LEASE = 0 as LeaseId;
 const FIRST_REVISION = 1 as Revision;
 const EMPTY = Buffer.alloc(0);
-/** Bytes of values moved in one go. */
+/** Value bytes that one `defragment` call may move. */
 const MOVED_BYTES_MAX = 1 << 20;
 
 /**
- * The replicated state: keys with their history, leases, watches. Deterministic: the same calls in the same order
- * give the same state on every member. Reading is in `range.ts`, changing in `txn.ts`; both work on the parts here.
- * Keys and versions are rows of tables; a `Version` is made of one when somebody asks for it.
+ * The replicated state: keys with their history, leases and watches. It is deterministic, so the same calls give the
+ * same state on every member. Reads are in `range.ts`, writes in `txn.ts`. Keys and versions are table rows; `Version`
+ * objects are created on demand. Upstream's counterpart: etcd, server/storage/mvcc/kvstore.go.
  */
 export class Mvcc {
   readonly keys = new KeyTable();
@@ -29,16 +29,16 @@ export class Mvcc {
   readonly leases = new LeaseBook(this.keys);
   readonly history = new History(this.versions);
   readonly watches: WatchHub = new WatchHub(this);
-  readonly #graveyard = new Graveyard(this.keys, this.versions);
+  readonly #reclaimer = new Graveyard(this.keys, this.versions);
   #revision: Revision = FIRST_REVISION;
   #compactRevision = 0;
   #sizeBytes = 0;
-  /** Changes at the front of `history` whose predecessors are cut off already. */
-  #cut = 0;
+  /** Number of changes at the front of `history` whose predecessors are already pruned. */
+  #prunedChanges = 0;
   #changes: VersionRow[] = [];
-  /** Readers of history that must not lose any of it under way. */
+  /** Number of readers that currently block pruning. */
   #holds = 0;
-  /** Where `defragment` goes on. */
+  /** The key at which `defragment` resumes. */
   #cursor: ByteString = '';
 
   /** Revision of the newest change set. */
@@ -56,7 +56,7 @@ export class Mvcc {
     return this.#sizeBytes;
   }
 
-  /** Revision that changes made now belong to. */
+  /** The revision of the open change set. */
   get nextRevision(): Revision {
     return (this.#revision + 1) as Revision;
   }
@@ -70,7 +70,7 @@ export class Mvcc {
     return new Version(this.keys, this.versions, version);
   }
 
-  /** The version of a key that was newest at `revision`; none if it had none, or was deleted. */
+  /** The version of a key at `revision`; `NO_VERSION` if the key did not exist then. */
   versionAt(key: KeyRow, revision: number): VersionRow {
     const { versions } = this;
     let version = this.keys.head(key);
@@ -95,7 +95,7 @@ export class Mvcc {
     this.#change(key, { createRevision: 0 as Revision, version: 0, lease: NO_LEASE }, EMPTY, -1);
   }
 
-  /** Closes the change set: its changes become one revision, and watches learn of it. Returns the newest revision. */
+  /** Commits the open change set as one revision and notifies watchers. @returns the current revision */
   commit(): Revision {
     if (this.#changes.length > 0) {
       this.#revision = this.nextRevision;
@@ -105,7 +105,7 @@ export class Mvcc {
     return this.#revision;
   }
 
-  /** Forgets history below `revision`; the work itself is done in slices by `prune`. */
+  /** Marks history below `revision` as compacted. `prune` removes it incrementally. */
   compact(revision: number): Refusal | undefined {
     if (revision <= this.#compactRevision) {
       return { refused: 'compacted', compactRevision: this.#compactRevision };
@@ -116,8 +116,8 @@ export class Mvcc {
   }
 
   /**
-   * Goes on that much higher, with everything before compacted: a client that has seen more than this state holds is told
-   * to read everything again, and never sees a revision go back.
+   * Raises the revision and compacts everything before it (etcdutl's --bump-revision with --mark-compacted). A client
+   * that has seen a newer state must then relist, and never sees the revision go back.
    */
   leap(revisions: number): void {
     this.#revision = (this.#revision + revisions) as Revision;
@@ -126,21 +126,21 @@ export class Mvcc {
   }
 
   /**
-   * Does up to `stepsMax` steps of the compaction that is due. A change at or below the compacted revision hides its
-   * predecessor for good, so each step is one cut. While somebody holds history, it waits.
-   * @returns true when nothing is left to do
+   * Performs up to `stepsMax` steps of pending compaction. Each step removes the predecessor of one change at or below
+   * the compacted revision. Does nothing while a `hold` is active.
+   * @returns true when there is nothing more to do now
    */
   prune(stepsMax: number): boolean {
     if (this.#holds > 0) return true;
     const { history, versions } = this;
-    const buried = this.#graveyard.clear(stepsMax);
+    const reclaimed = this.#reclaimer.clear(stepsMax);
     for (let step = 0; step < stepsMax; step++) {
-      const change = history.at(this.#cut);
+      const change = history.at(this.#prunedChanges);
       if (change === NO_VERSION || versions.modRevision(change) > this.#compactRevision) {
         this.#dropHistory();
-        return buried;
+        return reclaimed;
       }
-      this.#cut++;
+      this.#prunedChanges++;
       const previous = versions.previous(change);
       if (previous !== NO_VERSION) this.#forget(previous);
       versions.cut(change);
@@ -149,7 +149,7 @@ export class Mvcc {
     return false;
   }
 
-  /** Keeps `prune` from cutting anything until the returned function is called. */
+  /** Blocks `prune` until the returned function is called. */
   hold(): () => void {
     let held = true;
     this.#holds++;
@@ -159,18 +159,15 @@ export class Mvcc {
     };
   }
 
-  /**
-   * Keeps all rows of now as they are until the returned function is called, also of versions that are compacted
-   * meanwhile: for whoever has noted their numbers.
-   */
+  /** Keeps all current rows valid, even if compacted meanwhile, until the returned function is called. */
   keepRows(): () => void {
-    return this.#graveyard.keep(this.#revision);
+    return this.#reclaimer.pin(this.#revision);
   }
 
   /**
-   * Moves keys and values out of slabs that are nearly dead, so that these can be freed. Looks at about `versionsMax`
-   * versions from where the last call stopped.
-   * @returns true when it has come to the last key
+   * Moves keys and values out of sparse slabs so that those can be freed. Visits about `versionsMax` versions, resuming
+   * where the last call stopped.
+   * @returns true when it has reached the last key
    */
   defragment(versionsMax: number): boolean {
     const { keys, versions } = this;
@@ -194,17 +191,17 @@ export class Mvcc {
   }
 
   /**
-   * Puts back a version read from a snapshot or a backup; versions of a key oldest first.
-   * @param value a place among `versions.values`
+   * Adds a version from a snapshot or backup. A key's versions must come oldest first.
+   * @param value a location in `versions.values`
    */
-  restoreVersion(key: KeyRow, facts: VersionFacts, value: Place): VersionRow {
+  restoreVersion(key: KeyRow, meta: VersionFacts, value: Place): VersionRow {
     const { versions } = this;
     const previous = this.keys.head(key);
     const wasAlive = previous !== NO_VERSION && !versions.isDeleted(previous);
-    return this.#add(key, facts, value, Number(facts.version > 0) - Number(wasAlive));
+    return this.#add(key, meta, value, Number(meta.version > 0) - Number(wasAlive));
   }
 
-  /** Ends a restore. */
+  /** Completes a restore. */
   restoreCounters(revision: Revision, compactRevision: number): void {
     this.#revision = revision;
     this.#compactRevision = compactRevision;
@@ -212,21 +209,21 @@ export class Mvcc {
 
   #change(
     key: KeyRow,
-    made: { readonly createRevision: Revision; readonly version: number; readonly lease: LeaseId },
+    fields: { readonly createRevision: Revision; readonly version: number; readonly lease: LeaseId },
     value: Uint8Array,
     live: number,
   ): void {
-    const facts = { ...made, modRevision: this.nextRevision, sub: this.#changes.length };
-    const row = this.#add(key, facts, this.versions.values.add(value), live);
+    const meta = { ...fields, modRevision: this.nextRevision, sub: this.#changes.length };
+    const row = this.#add(key, meta, this.versions.values.add(value), live);
     this.#changes.push(row);
     this.history.push(row);
   }
 
-  /** @param live what it adds to the number of keys that exist */
-  #add(key: KeyRow, facts: VersionFacts, value: Place, live: number): VersionRow {
-    const row = this.versions.add(key, facts, value, this.keys.head(key));
+  /** @param live the change in the number of live keys: -1, 0 or 1 */
+  #add(key: KeyRow, meta: VersionFacts, value: Place, live: number): VersionRow {
+    const row = this.versions.add(key, meta, value, this.keys.head(key));
     this.keys.set(key, keyColumns.head, row);
-    this.index.changed(key, facts.modRevision, live);
+    this.index.changed(key, meta.modRevision, live);
     this.#sizeBytes += this.sizeOf(row);
     return row;
   }
@@ -237,20 +234,20 @@ export class Mvcc {
 
   #forget(version: VersionRow): void {
     this.#sizeBytes -= this.sizeOf(version);
-    this.#graveyard.bury(version);
+    this.#reclaimer.release(version);
   }
 
-  /** Changes of the compacted revision itself stay, tombstones too: a watch may start there. */
+  /** Keeps the changes of the compacted revision itself, including tombstones, because a watch may start there. */
   #dropHistory(): void {
     const { history, keys, versions } = this;
-    const gone = Math.min(history.positionOf(this.#compactRevision), this.#cut);
-    for (let position = 0; position < gone; position++) {
+    const dropped = Math.min(history.positionOf(this.#compactRevision), this.#prunedChanges);
+    for (let position = 0; position < dropped; position++) {
       const change = history.at(position);
       if (!versions.isDeleted(change) || keys.head(versions.key(change)) !== change) continue;
       this.index.remove(versions.key(change));
       this.#forget(change);
     }
-    history.drop(gone);
-    this.#cut -= gone;
+    history.drop(dropped);
+    this.#prunedChanges -= dropped;
   }
 }

@@ -1,3 +1,4 @@
+// Upstream: etcd, server/etcdserver/txn (Range).
 import { type ByteString, toByteString } from '../schema/keys.ts';
 import type { KeySelection, KeyValue, RangeRequest, RangeResponse } from '../schema/messages.ts';
 import { type KeyRow, NO_KEY } from './key-table.ts';
@@ -8,10 +9,10 @@ import { NO_VERSION, type VersionRow } from './version-table.ts';
 
 const EMPTY = Buffer.alloc(0);
 
-/** A selection in the form the index takes. */
+/** A key selection in the form that the index takes. */
 export interface Span {
   readonly start: ByteString;
-  /** undefined: to the last key. Ignored if `single`. */
+  /** Exclusive; undefined means to the last key. Ignored if `single`. */
   readonly end: ByteString | undefined;
   readonly single: boolean;
 }
@@ -28,7 +29,7 @@ export function spanHolds(span: Span, key: ByteString): boolean {
   return span.single ? key === span.start : key >= span.start && (span.end === undefined || key < span.end);
 }
 
-/** Whether a read at `revision` (0: now) can be answered. Inside a transaction its own changes can be read too. */
+/** Rejects a read at a future or compacted revision. 0 means the current revision. */
 export function checkRevision(mvcc: Mvcc, revision: number): Refusal | undefined {
   if (revision > mvcc.revision) return { refused: 'futureRevision' };
   if (revision > 0 && revision < mvcc.compactRevision) {
@@ -38,24 +39,24 @@ export function checkRevision(mvcc: Mvcc, revision: number): Refusal | undefined
 }
 
 export function range(mvcc: Mvcc, request: RangeRequest): RangeResponse | Refusal {
-  const wanted = request.revision ?? 0;
-  const refusal = checkRevision(mvcc, wanted);
+  const requested = request.revision ?? 0;
+  const refusal = checkRevision(mvcc, requested);
   if (refusal !== undefined) return refusal;
   // An open transaction reads its own writes, which carry the next revision.
   const now = mvcc.changed ? mvcc.nextRevision : mvcc.revision;
-  const revision = wanted > 0 ? wanted : now;
+  const revision = requested > 0 ? requested : now;
   const span = spanOf(request);
   const limit = request.limit !== undefined && request.limit > 0 ? request.limit : Number.POSITIVE_INFINITY;
   if (request.countOnly === true) {
     return { revision: now, kvs: [], more: false, count: countAt(mvcc, span, revision) };
   }
-  const whole = needsAll(request);
-  // One more than asked for tells whether there is more.
-  const found = collect(mvcc, span, revision, whole ? Number.POSITIVE_INFINITY : limit + 1);
-  const count = whole || found.length <= limit ? found.length : countAt(mvcc, span, revision);
+  const readsAll = needsAll(request);
+  // One extra key shows whether `more` is true.
+  const found = collect(mvcc, span, revision, readsAll ? Number.POSITIVE_INFINITY : limit + 1);
+  const count = readsAll || found.length <= limit ? found.length : countAt(mvcc, span, revision);
   const versions = found.map((version) => mvcc.read(version));
-  const sorted = whole || (request.sortTarget ?? 'key') !== 'key';
-  const chosen = sorted ? arrange(versions, request) : versions;
+  const sorted = readsAll || (request.sortTarget ?? 'key') !== 'key';
+  const chosen = sorted ? filterAndSort(versions, request) : versions;
   const more = chosen.length > limit;
   if (more) chosen.length = limit;
   return { revision: now, kvs: request.keysOnly === true ? chosen.map(withoutValue) : chosen, more, count };
@@ -82,7 +83,7 @@ function countAt(mvcc: Mvcc, span: Span, revision: number): number {
   return mvcc.index.count(span.start, span.end, revision, (key) => mvcc.versionAt(key, revision) !== NO_VERSION);
 }
 
-/** Without a sort order a limit chooses by key and only what it leaves is sorted: odd, but what etcd does. */
+/** Whether the limit applies only after sorting and filtering. Without a sort order, etcd limits by key first. */
 function needsAll(request: RangeRequest): boolean {
   const byKey = request.sortTarget === undefined || request.sortTarget === 'key';
   return (
@@ -95,7 +96,7 @@ function needsAll(request: RangeRequest): boolean {
   );
 }
 
-function arrange(found: readonly Version[], request: RangeRequest): Version[] {
+function filterAndSort(found: readonly Version[], request: RangeRequest): Version[] {
   const above = (value: number, max: number | undefined) => max !== undefined && max > 0 && value > max;
   const kept = found.filter(
     (version) =>
@@ -106,7 +107,7 @@ function arrange(found: readonly Version[], request: RangeRequest): Version[] {
   );
   const descending = request.sortOrder === 'descend';
   const target = request.sortTarget ?? 'key';
-  // That is how they come.
+  // The versions are already in key order.
   if (target === 'key') return descending ? kept.reverse() : kept;
   const sign = descending ? -1 : 1;
   return kept.sort((a, b) => sign * compareBy(target, a, b));
@@ -123,7 +124,7 @@ function compareBy(target: Exclude<RangeRequest['sortTarget'], 'key' | undefined
     case 'value':
       return a.value.compare(b.value);
     case 'unknown':
-      throw new Error('A range with an unknown sort target has passed the door');
+      throw new Error('A range with an unknown sort target has passed validation');
   }
 }
 

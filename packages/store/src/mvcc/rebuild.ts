@@ -6,7 +6,7 @@ import { NO_VERSION } from './version-table.ts';
 const NO_LEASE = 0 as LeaseId;
 const EMPTY = Buffer.alloc(0);
 
-/** One stored change: what it wrote, or, of a deletion, only the key. */
+/** One change in a backup. For a deletion, `kv` has only the key. */
 export interface StoredChange {
   readonly revision: number;
   readonly sub: number;
@@ -23,31 +23,31 @@ export class Rebuild {
     this.#mvcc.leases.grant(id, ttlSeconds);
   }
 
-  /** @returns what is wrong with it, if something is: then the backup is of no use */
+  /** @returns a description of the problem if the change is invalid, which makes the backup unusable */
   change({ revision, sub, deleted, kv }: StoredChange): string | undefined {
     const { revision: lastRevision, sub: lastSub } = this.#last;
     if (revision < lastRevision || (revision === lastRevision && sub <= lastSub)) {
       return `change ${revision}/${sub} comes after ${lastRevision}/${lastSub}`;
     }
     if (kv.key.length === 0) return `change ${revision}/${sub} has no key`;
-    const whole =
+    const isConsistent =
       kv.modRevision === revision && kv.version > 0 && kv.createRevision > 0 && kv.createRevision <= revision;
-    if (!deleted && !whole) return `change ${revision}/${sub} says it is ${kv.modRevision}, version ${kv.version}`;
+    if (!deleted && !isConsistent) return `change ${revision}/${sub} says it is ${kv.modRevision}, version ${kv.version}`;
     this.#last = { revision, sub };
     const { history, index, versions } = this.#mvcc;
-    const made = deleted
+    const fields = deleted
       ? { createRevision: 0 as Revision, version: 0, lease: NO_LEASE }
       : { createRevision: kv.createRevision, version: kv.version, lease: kv.lease };
     const value = versions.values.add(deleted ? EMPTY : kv.value);
-    const facts = { ...made, modRevision: revision as Revision, sub };
-    history.push(this.#mvcc.restoreVersion(index.ensure(toByteString(kv.key)), facts, value));
+    const meta = { ...fields, modRevision: revision as Revision, sub };
+    history.push(this.#mvcc.restoreVersion(index.ensure(toByteString(kv.key)), meta, value));
     return undefined;
   }
 
   /**
-   * The state.
-   * @param compactRevision what the backup's store had compacted, 0 if nothing
-   * @param bumpRevisions see `Mvcc.leap`
+   * Returns the finished state.
+   * @param compactRevision the backup's compacted revision, or 0
+   * @param bumpRevisions see `Mvcc.bumpRevision`
    */
   finish(compactRevision: number, bumpRevisions: number): Mvcc {
     const mvcc = this.#mvcc;

@@ -1,6 +1,6 @@
 import type { StoreErrorKind } from '../schema/errors.ts';
 
-/** An expected "no": nothing was changed. */
+/** An expected failure, returned rather than thrown. `storeErrors` has its message and gRPC code. */
 export interface Refusal {
   readonly refused: StoreErrorKind;
   readonly detail?: string;

@@ -6,9 +6,8 @@ import type { Version } from './version.ts';
 import { NO_VERSION, type VersionRow, type VersionTable } from './version-table.ts';
 
 /**
- * All that is kept of the state as of now, in order of revision, as etcd's backend holds it: every change after the
- * compacted revision, and of older ones what each key was at it. Only their numbers are taken, in slices; all else stays
- * where it is until the walk is disposed.
+ * Iterates over the current state in revision order, as etcd's backend stores it: each key's version at the compacted
+ * revision, then every later change. It collects only row numbers, incrementally, and pins those rows until disposed.
  */
 export class RevisionWalk implements Disposable {
   readonly revision: number;
@@ -16,7 +15,7 @@ export class RevisionWalk implements Disposable {
   readonly #mvcc: Mvcc;
   readonly #releaseHistory: () => void;
   readonly #releaseRows: () => void;
-  /** Sorted runs of what a compaction has left over, one for each slice. */
+  /** Versions at or below the compacted revision, as one sorted run per `collect` call. */
   readonly #old: Int32Array[] = [];
   readonly #recent = new RowList<VersionRow>();
   #cursor: ByteString | undefined = '';
@@ -30,14 +29,14 @@ export class RevisionWalk implements Disposable {
     if (mvcc.compactRevision === 0) this.#cursor = undefined;
   }
 
-  /** Looks at up to `countMax` keys or changes. Call until it returns true: then all is gathered, and history let go. */
+  /** Visits up to `countMax` keys or changes. Call it until it returns true; pruning may then resume. */
   collect(countMax: number): boolean {
     if (this.#cursor !== undefined) {
       this.#collectOld(this.#cursor, countMax);
       return false;
     }
     const { history, versions } = this.#mvcc;
-    // Positions hold: nothing is dropped from the front meanwhile.
+    // Positions are stable, because the hold keeps history from being dropped.
     const next = history.positionOf(this.compactRevision + 1) + this.#recent.length;
     for (let at = next; at < next + countMax; at++) {
       const change = history.at(at);
@@ -55,7 +54,7 @@ export class RevisionWalk implements Disposable {
     this.#releaseRows();
   }
 
-  /** What was gathered, oldest first. May be walked more than once. */
+  /** The collected versions, oldest first. May be iterated more than once. */
   *versions(): Generator<Version> {
     for (const row of this.rows()) yield this.#mvcc.read(row);
   }
@@ -83,7 +82,7 @@ export class RevisionWalk implements Disposable {
       this.#old.push(Int32Array.from(run).sort((a, b) => byRevision(versions, a as VersionRow, b as VersionRow)));
   }
 
-  /** A tombstone of the compacted revision itself is still history: a watch may start there. */
+  /** A tombstone at the compacted revision itself is kept, because a watch may start there. */
   #atCompaction(key: KeyRow): VersionRow {
     const { keys, versions } = this.#mvcc;
     let version = keys.head(key);
@@ -106,10 +105,10 @@ interface Run {
   first: VersionRow;
 }
 
-/** Joins sorted runs with a heap of their first elements, one element at a time. */
+/** K-way merge of sorted runs, using a min-heap. */
 function* merge(versions: VersionTable, runs: readonly Int32Array[]): Generator<VersionRow> {
   const heap: Run[] = runs.map((rows) => ({ rows, at: 0, first: rows[0] as VersionRow }));
-  for (let i = (heap.length >> 1) - 1; i >= 0; i--) sink(versions, heap, i);
+  for (let i = (heap.length >> 1) - 1; i >= 0; i--) siftDown(versions, heap, i);
   for (;;) {
     const top = heap[0];
     if (top === undefined) return;
@@ -118,11 +117,11 @@ function* merge(versions: VersionTable, runs: readonly Int32Array[]): Generator<
     const last = next === undefined ? heap.pop() : undefined;
     if (next !== undefined) top.first = next as VersionRow;
     else if (heap.length > 0 && last !== undefined) heap[0] = last;
-    sink(versions, heap, 0);
+    siftDown(versions, heap, 0);
   }
 }
 
-function sink(versions: VersionTable, heap: Run[], from: number): void {
+function siftDown(versions: VersionTable, heap: Run[], from: number): void {
   for (let i = from; ; ) {
     let least = i;
     for (const child of [2 * i + 1, 2 * i + 2]) {

@@ -1,10 +1,10 @@
 const BLOCK_BITS = 10;
-/** Rows per block: growing and dropping then never moves more than one block's worth. */
+/** Rows per block. With blocks, growing and dropping never copy the list. */
 const BLOCK_ROWS = 1 << BLOCK_BITS;
 
-/** A list of row numbers off the JavaScript heap, which grows at its end and shrinks at its front. */
+/** A FIFO list of row numbers, stored off the JavaScript heap. */
 export class RowList<Row extends number> {
-  /** All full but the last one. */
+  /** All blocks but the last are full. */
   readonly #blocks: Int32Array[] = [];
   /** Rows at the front of the first block that are dropped already. */
   #start = 0;
@@ -15,18 +15,18 @@ export class RowList<Row extends number> {
   }
 
   push(row: Row): void {
-    const place = this.#start + this.#length++;
-    if (place >> BLOCK_BITS === this.#blocks.length) this.#blocks.push(new Int32Array(BLOCK_ROWS));
-    (this.#blocks[place >> BLOCK_BITS] as Int32Array)[place & (BLOCK_ROWS - 1)] = row;
+    const index = this.#start + this.#length++;
+    if (index >> BLOCK_BITS === this.#blocks.length) this.#blocks.push(new Int32Array(BLOCK_ROWS));
+    (this.#blocks[index >> BLOCK_BITS] as Int32Array)[index & (BLOCK_ROWS - 1)] = row;
   }
 
-  /** The row at a position counted from the oldest one kept, which must be there. */
+  /** The row at `position`, counted from the oldest one kept. The position must exist. */
   at(position: number): Row {
-    const place = this.#start + position;
-    return (this.#blocks[place >> BLOCK_BITS] as Int32Array)[place & (BLOCK_ROWS - 1)] as Row;
+    const index = this.#start + position;
+    return (this.#blocks[index >> BLOCK_BITS] as Int32Array)[index & (BLOCK_ROWS - 1)] as Row;
   }
 
-  /** Forgets the `count` oldest. */
+  /** Drops the `count` oldest rows. */
   drop(count: number): void {
     this.#start += count;
     this.#length -= count;

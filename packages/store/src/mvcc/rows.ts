@@ -1,28 +1,28 @@
 const BLOCK_BITS = 10;
 const BLOCK_ROWS = 1 << BLOCK_BITS;
 
-/** Stands for no row: the first one is never given out. */
+/** The null row. Row 0 is never allocated. */
 export const NONE = 0;
 
 /**
- * A table of numbers off the JavaScript heap, where the garbage collector never looks. A row lies in one piece, about a
- * cache line. Blocks are added one at a time, so growing never moves what is there; rows given back are used again.
+ * A table of numbers stored off the JavaScript heap, so the garbage collector does not scan it. A row is contiguous,
+ * about one cache line. The table grows by blocks without copying, and freed rows are reused.
  */
 export class Rows {
   readonly #width: number;
-  /** The same memory twice: as integers of 32 bits and as numbers of 64. */
+  /** Two views of the same memory: 32-bit integers and 64-bit floats. */
   readonly #words: Int32Array[] = [];
   readonly #numbers: Float64Array[] = [];
   #end = NONE + 1;
-  /** The row given back last; each tells in its first word which was before it. */
+  /** Head of the free list, which is linked through each row's first word. */
   #free = NONE;
 
-  /** @param width words of a row, an even number */
+  /** @param width 32-bit words per row; must be even */
   constructor(width: number) {
     this.#width = width;
   }
 
-  /** What stood in the row is still there. */
+  /** Allocates a row. A reused row is not cleared. */
   add(): number {
     const row = this.#free;
     if (row !== NONE) {
@@ -52,7 +52,7 @@ export class Rows {
     block[(row & (BLOCK_ROWS - 1)) * this.#width + column] = value;
   }
 
-  /** @param column counted in numbers: each takes the place of two words */
+  /** @param column counted in 64-bit units */
   number(row: number, column: number): number {
     const block = this.#numbers[row >> BLOCK_BITS] as Float64Array;
     return block[(row & (BLOCK_ROWS - 1)) * (this.#width >> 1) + column] as number;

@@ -2,7 +2,7 @@ import type { Revision, WatchEvent } from '../schema/messages.ts';
 import type { Mvcc } from './mvcc.ts';
 import { NO_VERSION, type VersionRow } from './version-table.ts';
 
-/** A change as watchers are told of it: made when the first of them wants it, and the same for all. */
+/** A watch event that is built lazily, once, and shared by all watchers. */
 export class SharedEvent {
   readonly kind: 'put' | 'delete';
   readonly revision: Revision;
@@ -22,7 +22,7 @@ export class SharedEvent {
     return this.#mvcc.sizeOf(this.#change);
   }
 
-  /** Only to be asked while the change is what it was: compaction gives its row to another. */
+  /** Call this before the next compaction step, which may reuse the change's row. */
   as(prevKv: boolean): WatchEvent {
     this.#plain ??= { kind: this.kind, kv: this.#mvcc.read(this.#change) };
     if (!prevKv) return this.#plain;

@@ -1,14 +1,14 @@
-/** Size of the first slab; each is twice as large as the one before, up to a limit, so that a small store stays small. */
+/** Size of the first slab. Sizes double up to a limit, so that a small store stays small. */
 const SLAB_BYTES_INITIAL = 16 << 10;
 const SLAB_BYTES_MAX = 1 << 20;
-/** What takes more of a slab than this gets one of its own. */
-const SHARED_PART = 1 / 4;
-/** A full slab of which less than this is alive is worth moving out of. */
-const SPARSE_PART = 1 / 4;
-/** Number of the slab that all empty things lie in. */
+/** A value larger than this fraction of a slab gets its own slab. */
+const SHARED_FRACTION = 1 / 4;
+/** A full slab whose live fraction is below this is worth defragmenting. */
+const SPARSE_FRACTION = 1 / 4;
+/** The slab that all empty values refer to. */
 const EMPTY_SLAB = 0;
 
-/** A block of bytes off the JavaScript heap that holds many values or keys, written once from front to back. */
+/** An append-only block of off-heap bytes that holds many values or keys. */
 interface Slab {
   readonly number: number;
   readonly bytes: Buffer;
@@ -24,8 +24,8 @@ export interface Place {
 }
 
 /**
- * Keeps bytes out of the garbage collector's way. They are never overwritten, so views handed out stay true; a slab
- * goes when nothing in it is alive any more, and its number is used again.
+ * Stores bytes outside the JavaScript heap. Bytes are never overwritten, so views stay valid. A slab is dropped when it
+ * has no live bytes, and its number is reused.
  */
 export class Slabs {
   readonly #slabs: (Slab | undefined)[] = [];
@@ -34,18 +34,18 @@ export class Slabs {
   #nextBytes = SLAB_BYTES_INITIAL;
 
   constructor() {
-    // Nothing fits in, so a fresh store holds no memory at all.
+    // Start with an empty slab, so that a new store allocates nothing.
     this.#current = this.#make(Buffer.alloc(0));
   }
 
-  /** Copies `value` in: what came from a socket would otherwise pin the whole chunk it arrived in. */
+  /** Copies `value`; otherwise it would pin the whole socket chunk it arrived in. */
   add(value: Uint8Array): Place {
     const place = this.#reserve(value.length);
     if (value.length > 0) this.bytes(place.slab).set(value, place.offset);
     return place;
   }
 
-  /** Copies in a string of one character per byte. */
+  /** Copies a latin1 string. */
   addLatin1(value: string): Place {
     const place = this.#reserve(value.length);
     this.bytes(place.slab).write(value, place.offset, 'latin1');
@@ -53,7 +53,7 @@ export class Slabs {
   }
 
   /**
-   * Takes over bytes that are never written again. All of them count as alive: the caller gives back what is not.
+   * Uses an immutable buffer as a slab without copying. All its bytes count as live until the caller releases them.
    * @returns the slab's number
    */
   adopt(bytes: Buffer): number {
@@ -63,7 +63,7 @@ export class Slabs {
     return slab.number;
   }
 
-  /** A part of a slab that was taken over. */
+  /** A location inside an adopted slab. */
   placeIn(slab: number, offset: number, length: number): Place {
     return length === 0 ? { slab: EMPTY_SLAB, offset: 0, length } : { slab, offset, length };
   }
@@ -72,33 +72,33 @@ export class Slabs {
     return (this.#slabs[slab] as Slab).bytes;
   }
 
-  /** Gives back that many bytes of a slab. */
+  /** Marks `length` bytes of a slab as dead. */
   release(number: number, length: number): void {
     const slab = this.#slabs[number] as Slab;
     slab.liveBytes -= length;
     this.#dropIfDead(slab);
   }
 
-  /** True if so little of the slab is alive that its survivors should be copied elsewhere. */
+  /** Whether the slab has so few live bytes that they should be moved elsewhere. */
   isSparse(number: number): boolean {
     const slab = this.#slabs[number] as Slab;
-    return slab !== this.#current && slab.liveBytes < slab.bytes.length * SPARSE_PART;
+    return slab !== this.#current && slab.liveBytes < slab.bytes.length * SPARSE_FRACTION;
   }
 
   #reserve(length: number): Place {
     if (length === 0) return { slab: EMPTY_SLAB, offset: 0, length };
-    const slab = this.#roomFor(length);
+    const slab = this.#slabFor(length);
     const offset = slab.usedBytes;
     slab.usedBytes += length;
     slab.liveBytes += length;
     return { slab: slab.number, offset, length };
   }
 
-  #roomFor(length: number): Slab {
+  #slabFor(length: number): Slab {
     const before = this.#current;
-    const isShared = length <= this.#nextBytes * SHARED_PART;
+    const isShared = length <= this.#nextBytes * SHARED_FRACTION;
     if (isShared && before.usedBytes + length <= before.bytes.length) return before;
-    // Never from Node's shared pool: its 8 KiB blocks would live as long as the smallest value in them.
+    // Avoid Node's Buffer pool: its 8 KiB blocks would stay alive as long as any value in them.
     const slab = this.#make(Buffer.allocUnsafeSlow(isShared ? this.#nextBytes : length));
     this.#nextBytes = Math.min(2 * this.#nextBytes, SLAB_BYTES_MAX);
     if (isShared) {

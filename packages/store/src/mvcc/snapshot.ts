@@ -8,28 +8,28 @@ import { NO_VERSION, type VersionRow } from './version-table.ts';
 
 const HEAD = 1;
 const KEYS = 2;
-/** Keys looked up at once. */
-const KEYS_PER_LOOK = 256;
+/** Keys fetched from the index at once. */
+const KEYS_PER_FETCH = 256;
 const LEASES_PER_CHUNK = 5_000;
-/** Revisions whose changes are put in order in one go when a state is read. */
+/** Revisions whose changes are sorted in one step while a snapshot is loaded. */
 const REVISIONS_PER_RUN = 2_048;
 const NO_LEASE = 0 as LeaseId;
 
 /**
- * Turns the state as of now into chunks, a slice at a time while the store goes on changing. It holds for as long as
- * nobody calls `prune`: later versions are skipped, earlier ones are still there.
+ * Serializes the current state into chunks while writes continue. Later versions are skipped. `prune` must not run
+ * meanwhile, because it would remove versions that are still needed.
  */
 export class SnapshotSource {
   readonly #mvcc: Mvcc;
   readonly #revision: Revision;
   readonly #compactRevision: number;
-  /** Those not written yet; a lease never changes. */
+  /** Leases not written yet. Leases are immutable. */
   readonly #leases: Lease[];
   #headTaken = false;
-  /** Where the next look begins; undefined after the last key. */
+  /** The key at which the next fetch starts; undefined after the last key. */
   #cursor: ByteString | undefined = '';
   #keys: KeyRow[] = [];
-  /** Versions of the key at hand that are not written yet, newest first. */
+  /** Unwritten versions of the current key, newest first. */
   #versions: VersionRow[] = [];
 
   constructor(mvcc: Mvcc) {
@@ -40,19 +40,19 @@ export class SnapshotSource {
   }
 
   /**
-   * The next chunk, of about `bytesMax`; undefined after the last one.
-   * @param writer into whose memory it goes; with the same one again, over the chunk before
+   * The next chunk, of about `bytesMax`; undefined after the last.
+   * @param writer holds the chunk; reusing a writer overwrites the previous chunk
    */
   next(bytesMax: number, writer: ByteWriter = new ByteWriter()): Buffer | undefined {
     writer.restart();
     if (!this.#headTaken || this.#leases.length > 0) return this.#head(writer);
-    if (!this.#moveOn()) return undefined;
+    if (!this.#advance()) return undefined;
     writer.u8(KEYS);
-    while (writer.length < bytesMax && this.#moveOn()) this.#writeKey(writer, bytesMax);
+    while (writer.length < bytesMax && this.#advance()) this.#writeKey(writer, bytesMax);
     return writer.finish();
   }
 
-  /** Repeated with more leases as long as there are any. */
+  /** The header chunk. It is repeated until all leases are written. */
   #head(writer: ByteWriter): Buffer {
     this.#headTaken = true;
     writer.u8(HEAD);
@@ -65,22 +65,22 @@ export class SnapshotSource {
     return writer.finish();
   }
 
-  /** Makes sure that there is a version to write. */
-  #moveOn(): boolean {
+  /** Advances to the next version to write. @returns false at the end */
+  #advance(): boolean {
     while (this.#versions.length === 0) {
       const key = this.#keys.pop();
       if (key !== undefined) this.#versions = this.#versionsOf(key);
       else if (this.#cursor === undefined) return false;
-      else this.#look(this.#cursor);
+      else this.#fetchKeys(this.#cursor);
     }
     return true;
   }
 
-  #look(from: ByteString): void {
+  #fetchKeys(from: ByteString): void {
     const found: KeyRow[] = [];
     this.#cursor = undefined;
     this.#mvcc.index.walk(from, undefined, (key) => {
-      if (found.length < KEYS_PER_LOOK) return found.push(key) > 0;
+      if (found.length < KEYS_PER_FETCH) return found.push(key) > 0;
       this.#cursor = this.#mvcc.keys.name(key);
       return false;
     });
@@ -93,7 +93,7 @@ export class SnapshotSource {
     for (let version = keys.head(key); version !== NO_VERSION; version = versions.previous(version)) {
       const modRevision = versions.modRevision(version);
       if (modRevision > this.#revision) continue;
-      // What a compaction hides may still be there, because cutting it off takes a while.
+      // Pruning is incremental, so compacted versions may still be present.
       if (modRevision < this.#compactRevision && versions.isDeleted(version)) break;
       found.push(version);
       if (modRevision <= this.#compactRevision) break;
@@ -101,7 +101,7 @@ export class SnapshotSource {
     return found;
   }
 
-  /** As many versions as fit, oldest first: a key that changes all the time goes on in the next chunk. */
+  /** Writes as many versions as fit, oldest first. The rest of the key continues in the next chunk. */
   #writeKey(writer: ByteWriter, bytesMax: number): void {
     const { keys, versions } = this.#mvcc;
     const due = this.#versions;
@@ -127,18 +127,18 @@ export class SnapshotSource {
 }
 
 /**
- * Builds a state from chunks: `add` them all, then `settle` until it is true, then take it.
+ * Builds a state from chunks: `add` all of them, call `settle` until it returns true, then use `mvcc`.
  * @throws MalformedBytes
  */
 export class SnapshotSink {
   readonly mvcc = new Mvcc();
-  /** Changes that are still history, by revision in runs, for keys come in order of their names. */
+  /** Uncompacted changes, bucketed by revision. Chunks are in key order, but history must be in revision order. */
   readonly #runs = new Map<number, VersionRow[]>();
   #order: number[] | undefined;
   #revision = 0 as Revision;
   #compactRevision = 0;
 
-  /** Keeps the chunk: values stay where they are in it. */
+  /** Retains the chunk: values are not copied out of it. */
   add(chunk: Buffer): void {
     const reader = new ByteReader(chunk);
     const type = reader.u8();
@@ -152,7 +152,7 @@ export class SnapshotSink {
     } else throw new MalformedBytes(`unknown snapshot chunk ${type}`);
   }
 
-  /** Does a slice of what is left to do, and tells whether that was all. */
+  /** Sorts one bucket into history. @returns true when the state is complete */
   settle(): boolean {
     if (this.#revision === 0) throw new MalformedBytes('snapshot without a head');
     this.#order ??= [...this.#runs.keys()].sort((a, b) => b - a);
@@ -175,17 +175,17 @@ export class SnapshotSink {
     while (!reader.done) this.mvcc.leases.grant(reader.wide() as LeaseId, reader.varint());
   }
 
-  /** Returns the bytes of its values. */
+  /** @returns the total size of the key's values */
   #addKey(reader: ByteReader, slab: number): number {
     const { index, keys, leases, versions } = this.mvcc;
     const key = index.ensure(reader.sizedLatin1());
-    // It may go on from the chunk before.
+    // The key may continue from the previous chunk.
     const known = keys.head(key);
     let valueBytes = 0;
     let count = reader.size();
     if (count === 0) throw new MalformedBytes('key without versions');
     for (; count > 0; count--) {
-      const facts = {
+      const meta = {
         modRevision: reader.varint() as Revision,
         sub: reader.varint(),
         createRevision: reader.varint() as Revision,
@@ -193,10 +193,10 @@ export class SnapshotSink {
         lease: reader.wide() as LeaseId,
       };
       const length = reader.size();
-      const version = this.mvcc.restoreVersion(key, facts, versions.values.placeIn(slab, reader.offset, length));
+      const version = this.mvcc.restoreVersion(key, meta, versions.values.placeIn(slab, reader.offset, length));
       reader.skip(length);
       valueBytes += length;
-      if (facts.modRevision >= this.#compactRevision) this.#remember(facts.modRevision, version);
+      if (meta.modRevision >= this.#compactRevision) this.#remember(meta.modRevision, version);
     }
     const newest = keys.head(key);
     leases.move(key, known === NO_VERSION ? NO_LEASE : versions.lease(known), versions.lease(newest));

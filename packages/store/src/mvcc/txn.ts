@@ -22,7 +22,7 @@ import { NO_VERSION } from './version-table.ts';
 
 const NO_LEASE = 0 as LeaseId;
 
-/** Each of these is one change set: it happens as a whole or is refused as a whole. */
+/** Like the other writes in this file, a put is one change set: it is applied entirely or not at all. */
 export function put(mvcc: Mvcc, request: PutRequest): PutResponse | Refusal {
   const refusal = checkPut(mvcc, request);
   if (refusal !== undefined) return refusal;
@@ -38,7 +38,7 @@ export function deleteRange(mvcc: Mvcc, request: DeleteRangeRequest): DeleteRang
 }
 
 export function txn(mvcc: Mvcc, request: TxnRequest): TxnResponse | Refusal {
-  // All that can be refused is found before the first change, so that no half-done transaction ever needs undoing.
+  // All checks run before the first change, so a transaction never needs a rollback.
   const plan = choose(mvcc, request);
   if (isRefusal(plan)) return plan;
   const response = run(mvcc, plan);
@@ -60,7 +60,7 @@ export function revokeLease(mvcc: Mvcc, id: LeaseId): Revision | Refusal {
   return mvcc.commit();
 }
 
-/** A transaction with its branch chosen, also in nested ones: etcd decides all comparisons on the state before. */
+/** A transaction with all branches chosen. As in etcd, nested comparisons also see the state before the transaction. */
 interface Plan {
   readonly succeeded: boolean;
   readonly steps: readonly { readonly op: RequestOp; readonly nested?: Plan }[];
@@ -136,10 +136,10 @@ function runPut(mvcc: Mvcc, request: PutRequest): PutResponse {
 }
 
 function runDelete(mvcc: Mvcc, request: DeleteRangeRequest): DeleteRangeResponse {
-  const doomed = collect(mvcc, spanOf(request), Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
-  const prevKvs = request.prevKv === true ? doomed.map((version) => mvcc.read(version)) : [];
-  for (const version of doomed) mvcc.delete(mvcc.versions.key(version));
-  return { revision: openRevision(mvcc), deleted: doomed.length, prevKvs };
+  const deleted = collect(mvcc, spanOf(request), Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
+  const prevKvs = request.prevKv === true ? deleted.map((version) => mvcc.read(version)) : [];
+  for (const version of deleted) mvcc.delete(mvcc.versions.key(version));
+  return { revision: openRevision(mvcc), deleted: deleted.length, prevKvs };
 }
 
 function openRevision(mvcc: Mvcc): Revision {
@@ -156,7 +156,7 @@ function holds(mvcc: Mvcc, compare: Compare): boolean {
   const span = spanOf(compare);
   if (span.single) return matches(compare, live(mvcc, span.start));
   const versions = collect(mvcc, span, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
-  // etcd: a range without keys is compared once, as a missing key.
+  // As in etcd, an empty range is compared once, as a missing key.
   if (versions.length === 0) return matches(compare, undefined);
   return versions.every((version) => matches(compare, mvcc.read(version)));
 }

@@ -1,3 +1,4 @@
+// Request checks that need no state and run before replication. Upstream: etcd, server/etcdserver/api/v3rpc/key.go.
 import { toByteString } from '../schema/keys.ts';
 import { NO_OPERATION } from '../schema/kv-codecs.ts';
 import type { Compare, PutRequest, RangeRequest, RequestOp, TxnRequest } from '../schema/messages.ts';
@@ -6,10 +7,9 @@ import type { Refusal } from './refusal.ts';
 
 /** Operations per branch of a transaction, and comparisons (etcd's --max-txn-ops). */
 export const TXN_OPS_MAX = 128;
-/** Transactions inside transactions, so that a request cannot exhaust the stack. */
+/** Nesting limit, so that a request cannot exhaust the stack. */
 const TXN_DEPTH_MAX = 16;
 
-/** Checks that need no state: done at the door, before anything is replicated. Rules and order as etcd's v3rpc. */
 export function checkKey(request: { readonly key: { readonly length: number } }): Refusal | undefined {
   return request.key.length === 0 ? { refused: 'emptyKey' } : undefined;
 }
@@ -48,7 +48,7 @@ function checkOp(op: RequestOp, depth: number): Refusal | undefined {
   return op.kind === 'put' ? checkPutShape(op.request) : checkKey(op.request);
 }
 
-/** Whether a transaction changes nothing, whichever way it goes: then it is a read. */
+/** Whether neither branch of the transaction writes, so it can be served as a read. */
 export function isReadOnly({ success = [], failure = [] }: TxnRequest): boolean {
   return [...success, ...failure].every((op) => op.kind === 'range' || (op.kind === 'txn' && isReadOnly(op.request)));
 }
@@ -63,15 +63,15 @@ function overlaps(ops: readonly RequestOp[] | undefined): Refusal | undefined {
   return touch(ops ?? []) === undefined ? { refused: 'duplicateKey' } : undefined;
 }
 
-/** What a branch touches; undefined if it does so twice. */
+/** The keys that a branch puts and deletes; undefined if they overlap. */
 function touch(ops: readonly RequestOp[]): Touched | undefined {
-  const mine: Touched = { puts: new Set(), deletes: [] };
-  for (const op of ops) if (op.kind === 'deleteRange') mine.deletes.push(spanOf(op.request));
+  const touched: Touched = { puts: new Set(), deletes: [] };
+  for (const op of ops) if (op.kind === 'deleteRange') touched.deletes.push(spanOf(op.request));
   for (const op of ops) {
     if (op.kind !== 'put') continue;
     const key = toByteString(op.request.key);
-    if (mine.puts.has(key) || deletes(mine, key)) return undefined;
-    mine.puts.add(key);
+    if (touched.puts.has(key) || deletes(touched, key)) return undefined;
+    touched.puts.add(key);
   }
   for (const op of ops) {
     if (op.kind !== 'txn') continue;
@@ -79,15 +79,15 @@ function touch(ops: readonly RequestOp[]): Touched | undefined {
     const branches = [touch(op.request.success ?? []), touch(op.request.failure ?? [])];
     for (const branch of branches) {
       if (branch === undefined) return undefined;
-      for (const key of branch.puts) if (mine.puts.has(key) || deletes(mine, key)) return undefined;
-      for (const key of mine.puts) if (deletes(branch, key)) return undefined;
+      for (const key of branch.puts) if (touched.puts.has(key) || deletes(touched, key)) return undefined;
+      for (const key of touched.puts) if (deletes(branch, key)) return undefined;
     }
     for (const branch of branches) {
-      for (const key of branch?.puts ?? []) mine.puts.add(key);
-      mine.deletes.push(...(branch?.deletes ?? []));
+      for (const key of branch?.puts ?? []) touched.puts.add(key);
+      touched.deletes.push(...(branch?.deletes ?? []));
     }
   }
-  return mine;
+  return touched;
 }
 
 function deletes(touched: Touched, key: string): boolean {

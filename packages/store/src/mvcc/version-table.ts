@@ -5,12 +5,12 @@ import { type Place, Slabs } from './slabs.ts';
 
 declare const brand: unique symbol;
 
-/** Number of a version. It is given to another one once compaction has removed this one. */
+/** Row number of a version. It is reused after compaction removes the version. */
 export type VersionRow = number & { readonly [brand]: 'VersionRow' };
 
 export const NO_VERSION = NONE as VersionRow;
 
-/** What a version is beside its key and value. */
+/** A version's fields other than its key and value. */
 export interface VersionFacts {
   readonly modRevision: Revision;
   /** Position among the changes of its revision. */
@@ -21,9 +21,9 @@ export interface VersionFacts {
   readonly lease: LeaseId;
 }
 
-/** Columns of 64 bits, counted as such. */
+/** 64-bit columns, indexed in 64-bit units. */
 const wide = { modRevision: 0, createRevision: 1, version: 2 } as const;
-/** Columns of 32 bits behind them. */
+/** 32-bit columns, which follow the 64-bit ones. */
 const narrow = {
   leaseLow: 6,
   leaseHigh: 7,
@@ -38,21 +38,21 @@ const WIDTH = 14;
 const WORD = 2 ** 32;
 
 /**
- * All states of all keys: each a put or a tombstone. Newest first, versions of a key form a chain through `previous`,
- * so that reading at an old revision walks back and compaction is one cut.
+ * All versions of all keys, each a put or a tombstone. A key's versions are linked newest first through `previous`: a
+ * historical read walks the chain, and compaction cuts it.
  */
 export class VersionTable {
   readonly #rows = new Rows(WIDTH);
   readonly values = new Slabs();
 
-  add(key: KeyRow, facts: VersionFacts, value: Place, previous: VersionRow): VersionRow {
+  add(key: KeyRow, meta: VersionFacts, value: Place, previous: VersionRow): VersionRow {
     const rows = this.#rows;
     const row = rows.add() as VersionRow;
-    rows.setNumber(row, wide.modRevision, facts.modRevision);
-    rows.setNumber(row, wide.createRevision, facts.createRevision);
-    rows.setNumber(row, wide.version, facts.version);
-    this.#setLease(row, facts.lease);
-    rows.setWord(row, narrow.sub, facts.sub);
+    rows.setNumber(row, wide.modRevision, meta.modRevision);
+    rows.setNumber(row, wide.createRevision, meta.createRevision);
+    rows.setNumber(row, wide.version, meta.version);
+    this.#setLease(row, meta.lease);
+    rows.setWord(row, narrow.sub, meta.sub);
     rows.setWord(row, narrow.key, key);
     rows.setWord(row, narrow.previous, previous);
     this.#place(row, value);
@@ -88,7 +88,7 @@ export class VersionTable {
     return this.#rows.word(row, narrow.key) as KeyRow;
   }
 
-  /** The version before it of the same key; none once that is compacted. */
+  /** The key's previous version; `NO_VERSION` once that is compacted. */
   previous(row: VersionRow): VersionRow {
     return this.#rows.word(row, narrow.previous) as VersionRow;
   }
@@ -105,7 +105,7 @@ export class VersionTable {
     return (Number.isSafeInteger(id) ? id : (BigInt(high) << 32n) + BigInt(low)) as LeaseId;
   }
 
-  /** The slab that holds its value, for `offset` and `length` bytes. */
+  /** The slab that holds the value, at `offset` for `length` bytes. */
   bytes(row: VersionRow): Buffer {
     return this.values.bytes(this.#rows.word(row, narrow.slab));
   }
@@ -118,7 +118,7 @@ export class VersionTable {
     return this.#rows.word(row, narrow.length);
   }
 
-  /** Copies the value out of a slab that is nearly dead. Returns how many bytes that were. */
+  /** Moves the value out of a sparse slab. @returns the bytes moved */
   defragment(row: VersionRow): number {
     const slab = this.#rows.word(row, narrow.slab);
     if (!this.values.isSparse(slab)) return 0;
@@ -133,7 +133,7 @@ export class VersionTable {
     const wideId: number | bigint = id;
     const isNumber = typeof wideId === 'number';
     const high = isNumber ? Math.floor(wideId / WORD) : Number(BigInt.asIntN(32, wideId >> 32n));
-    // Stored as a word, a number keeps its lowest 32 bits.
+    // Storing a number in an Int32Array keeps its low 32 bits.
     this.#rows.setWord(row, narrow.leaseLow, isNumber ? wideId : Number(BigInt.asUintN(32, wideId)));
     this.#rows.setWord(row, narrow.leaseHigh, high);
   }

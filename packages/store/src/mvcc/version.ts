@@ -2,12 +2,12 @@ import type { KeyValue, LeaseId, Revision } from '../schema/messages.ts';
 import type { KeyTable } from './key-table.ts';
 import type { VersionRow, VersionTable } from './version-table.ts';
 
-/** What keeping one version costs beside its value and key: its row, its key's, their places in index and history. */
+/** Bytes that a version costs beyond its key and value: its rows, and its entries in the index and history. */
 export const VERSION_OVERHEAD_BYTES = 128;
 
 /**
- * One version as it is handed out. It stays as it is when the store has long forgotten it; its bytes stay in their slabs
- * until somebody looks.
+ * An immutable copy of a version's row that stays valid after compaction. Key and value are lazy views into their
+ * slabs.
  */
 export class Version implements KeyValue {
   readonly modRevision: Revision;
@@ -16,7 +16,7 @@ export class Version implements KeyValue {
   readonly createRevision: Revision;
   readonly version: number;
   readonly lease: LeaseId;
-  /** Of the value, in bytes. */
+  /** Length of the value in bytes. */
   readonly length: number;
   readonly keyLength: number;
   readonly #keyBytes: Buffer;

@@ -6,14 +6,14 @@ import type { Refusal } from './refusal.ts';
 import { SharedEvent } from './shared-event.ts';
 import { NO_VERSION, type VersionRow } from './version-table.ts';
 
-/** Events a watcher may leave untaken before it is sent to catch up from history instead. */
+/** Pending events above which a watcher falls behind and must catch up from history. */
 export const WATCHER_PENDING_MAX = 4096;
-/** Changes looked at for a watcher that catches up, in one go, so that it does not hold up the others. */
+/** Changes scanned per catch-up step, so that one watcher does not block the event loop. */
 const CATCH_UP_CHANGES_MAX = 2048;
 /** Payload after which a batch is closed (at the end of a revision). */
 const BATCH_BYTES_MAX = 1 << 20;
 
-/** One watch. `behind`: it reads from history at `nextRevision`; `synced`: each commit reaches it. */
+/** One watch. A `synced` watcher receives each commit; one that is `behind` (etcd's unsynced) reads history. */
 export interface Watcher {
   readonly span: Span;
   readonly prevKv: boolean;
@@ -21,16 +21,16 @@ export interface Watcher {
   readonly noDelete: boolean;
   readonly onReady: () => void;
   state: 'synced' | 'behind' | 'closed';
-  /** Nothing before this revision is delivered (again). */
+  /** The first revision not yet delivered. */
   nextRevision: number;
-  /** Synced only: what matched and was not taken yet. */
+  /** Synced only: matching events that were not taken yet. */
   pending: WatchEvent[];
   pendingBytes: number;
 }
 
 /**
- * Delivers changes to watchers. Watchers pull; a watcher that does not is dropped to `behind` and later reads from
- * history, so nobody ever waits for it and its memory is bounded.
+ * Delivers changes to watchers, which pull them. A slow watcher falls `behind` and later reads from history, so it
+ * never blocks writes and its memory is bounded. Upstream's counterpart: etcd, server/storage/mvcc/watchable_store.go.
  */
 export class WatchHub {
   readonly #mvcc: Mvcc;
@@ -81,13 +81,12 @@ export class WatchHub {
     }
   }
 
-  /** Tells synced watchers of a change set. */
+  /** Offers a committed change set to the synced watchers. */
   commit(changes: readonly VersionRow[]): void {
     if (this.#count === 0) return;
     const { keys, versions } = this.#mvcc;
     for (const change of changes) {
       const name = keys.name(versions.key(change));
-      // Made once for all who want it.
       const event = new SharedEvent(this.#mvcc, change);
       const exact = this.#byKey.get(name);
       if (exact !== undefined) for (const watcher of exact) this.#offer(watcher, event);
@@ -96,8 +95,8 @@ export class WatchHub {
   }
 
   /**
-   * The next events of a watcher, whole revisions. `undefined`: nothing new, and everything up to the store's
-   * revision has been delivered. An empty batch from a watcher that is behind means: ask again.
+   * The watcher's next events, in whole revisions. `undefined` means that everything up to the current revision has
+   * been delivered. An empty batch means that the watcher is catching up: call again.
    */
   take(watcher: Watcher): WatchBatch | Refusal | undefined {
     if (watcher.state === 'closed') return undefined;
@@ -112,8 +111,8 @@ export class WatchHub {
   }
 
   /**
-   * Moves all watchers to the hub of a state that replaces this one (a snapshot from the leader): each goes on from
-   * its history, or learns that it is compacted.
+   * Moves all watchers to the state that a leader's snapshot installed. Each resumes from the new history, or fails as
+   * compacted.
    */
   moveTo(successor: WatchHub): void {
     for (const watcher of this.watchers) this.#fallBehind(watcher);
@@ -128,7 +127,7 @@ export class WatchHub {
 
   #offer(watcher: Watcher, event: SharedEvent): void {
     if (watcher.state !== 'synced' || event.revision < watcher.nextRevision || !passes(watcher, event)) return;
-    // They leave as one batch, which is to stay small: history gives them in several.
+    // Pending events are sent as one batch, which must stay small. Catching up from history splits them.
     if (watcher.pending.length >= WATCHER_PENDING_MAX || watcher.pendingBytes >= BATCH_BYTES_MAX) {
       this.#fallBehind(watcher);
       return;
@@ -157,15 +156,15 @@ export class WatchHub {
     }
     const events: WatchEvent[] = [];
     let position = history.positionOf(watcher.nextRevision);
-    let looked = 0;
+    let scanned = 0;
     let sizeBytes = 0;
     let upTo = watcher.nextRevision - 1;
     for (let change = history.at(position); change !== NO_VERSION; change = history.at(++position)) {
       const modRevision = versions.modRevision(change);
-      // Only between revisions may a batch end.
-      if (modRevision !== upTo && (looked >= CATCH_UP_CHANGES_MAX || sizeBytes >= BATCH_BYTES_MAX)) break;
+      // A batch may end only between revisions.
+      if (modRevision !== upTo && (scanned >= CATCH_UP_CHANGES_MAX || sizeBytes >= BATCH_BYTES_MAX)) break;
       upTo = modRevision;
-      looked++;
+      scanned++;
       if (!spanHolds(watcher.span, keys.name(versions.key(change)))) continue;
       const event = new SharedEvent(this.#mvcc, change);
       if (!passes(watcher, event)) continue;

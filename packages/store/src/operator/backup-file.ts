@@ -17,12 +17,12 @@ import { ByteReader, MalformedBytes } from '../schema/bytes.ts';
 import { keyValue } from '../schema/kv-codecs.ts';
 import { crc32c } from '../wal/crc32c.ts';
 
-/** Files are made of whole disk sectors; one that is not by just this much ends in a checksum (etcd's rule). */
+/** As in etcd, a file has a checksum if its size exceeds a multiple of this by exactly the checksum's size. */
 const SECTOR_BYTES = 512;
 const BLOCK_BYTES = 256 << 10;
 const BLOCKS_KEPT = 32;
 
-/** What etcd's `snapshot status` says of a backup. */
+/** The output of etcd's `snapshot status`. */
 export interface BackupStatus {
   /** CRC32C over the names of its buckets and all their items. */
   readonly hash: number;
@@ -32,21 +32,23 @@ export interface BackupStatus {
   readonly totalSize: number;
 }
 
-/** A backup of etcd or of this store: a bbolt file, with a checksum behind it unless it was copied from a data directory. */
+/**
+ * A snapshot file of etcd or this store: bbolt data, followed by a checksum unless it was copied from a data directory.
+ */
 export class BackupFile implements AsyncDisposable {
   readonly #handle: FileHandle;
   readonly #path: string;
   readonly #bolt: BoltFile;
 
   /**
-   * @param skipHashCheck take a file without a checksum, or with a wrong one
-   * @throws Error naming the file when it is none, or is not as it was written
+   * @param skipHashCheck accept a missing or wrong checksum
+   * @throws Error naming the file if it is invalid or damaged
    */
   static async open(path: string, skipHashCheck: boolean): Promise<BackupFile> {
     const handle = await open(path, 'r');
     try {
       if (!skipHashCheck) await verifyChecksum(handle, path);
-      return new BackupFile(handle, path, await naming(path, () => BoltFile.open(readAhead(handle))));
+      return new BackupFile(handle, path, await withPathInErrors(path, () => BoltFile.open(readAhead(handle))));
     } catch (error) {
       await handle.close();
       throw error;
@@ -64,7 +66,7 @@ export class BackupFile implements AsyncDisposable {
   }
 
   status(): Promise<BackupStatus> {
-    return naming(this.#path, async () => {
+    return withPathInErrors(this.#path, async () => {
       let hash = 0;
       let totalKey = 0;
       let revision = 0;
@@ -80,9 +82,9 @@ export class BackupFile implements AsyncDisposable {
     });
   }
 
-  /** The state it holds. @param bumpRevisions see `Rebuild.finish` */
+  /** Loads the state. @param bumpRevisions see `Rebuild.finish` */
   restore(bumpRevisions: number): Promise<Mvcc> {
-    return naming(this.#path, async () => {
+    return withPathInErrors(this.#path, async () => {
       const missing = BUCKETS.filter((name) => name === KEY_BUCKET && !this.#bolt.bucketNames.includes(name));
       if (missing.length > 0) throw new MalformedBytes(`it has no bucket "${missing[0]}": it is not etcd's`);
       const rebuild = new Rebuild();
@@ -100,7 +102,7 @@ export class BackupFile implements AsyncDisposable {
     });
   }
 
-  /** A compaction that was decided but not finished is finished by restoring. */
+  /** A scheduled but unfinished compaction is completed by the restore. */
   async #compactRevision(): Promise<number> {
     let compacted = 0;
     for await (const [key, value] of this.#bolt.items(META_BUCKET)) {
@@ -112,7 +114,7 @@ export class BackupFile implements AsyncDisposable {
   }
 }
 
-async function naming<T>(path: string, work: () => Promise<T>): Promise<T> {
+async function withPathInErrors<T>(path: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
@@ -145,7 +147,7 @@ async function verifyChecksum(handle: FileHandle, path: string): Promise<void> {
   }
 }
 
-/** Pages are small and lie near each other: whole blocks are read, and the last ones kept. */
+/** Reads through a cache of large blocks, because pages are small and mostly adjacent. */
 function readAhead(handle: FileHandle): ReadAt {
   const blocks = new Map<number, Buffer>();
   const block = async (index: number): Promise<Buffer> => {

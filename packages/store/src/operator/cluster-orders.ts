@@ -24,38 +24,37 @@ import type { OrderOf } from './orders.ts';
 
 type MemberOrder = OrderOf<'memberList' | 'memberAdd' | 'memberRemove' | 'memberUpdate' | 'memberPromote'>;
 
-/** As etcd shows it. */
+/** Formats an ID as etcdctl does. */
 const hex = (id: MemberId): string => BigInt.asUintN(64, BigInt(id)).toString(16);
 
-/** Members with their ids as etcd shows them. */
-function shown(members: readonly MemberMessage[]): object {
+function withHexIds(members: readonly MemberMessage[]): object {
   return { members: members.map((member) => ({ ...member, id: hex(member.id) })) };
 }
 
 export async function changeMembers(client: GrpcChannel, order: MemberOrder): Promise<object> {
-  const idOf = async (member: string) => memberNamed(await listMembers(client), member).id;
+  const idOf = async (member: string) => findMember(await listMembers(client), member).id;
   switch (order.kind) {
     case 'memberList':
-      return shown(await listMembers(client));
+      return withHexIds(await listMembers(client));
     case 'memberAdd': {
       const { peerUrls, isLearner } = order;
       const added = await client.unary('Cluster/MemberAdd', memberAddRequest, { peerUrls, isLearner }, memberAdded);
-      return { ...shown(added.members), added: hex(added.member.id) };
+      return { ...withHexIds(added.members), added: hex(added.member.id) };
     }
     case 'memberRemove':
     case 'memberPromote': {
       const method = order.kind === 'memberRemove' ? 'Cluster/MemberRemove' : 'Cluster/MemberPromote';
       const request = { id: await idOf(order.member) };
-      return shown((await client.unary(method, memberIdRequest, request, membersAnswer)).members);
+      return withHexIds((await client.unary(method, memberIdRequest, request, membersAnswer)).members);
     }
     case 'memberUpdate': {
       const request = { id: await idOf(order.member), peerUrls: order.peerUrls };
-      return shown((await client.unary('Cluster/MemberUpdate', memberUpdateRequest, request, membersAnswer)).members);
+      return withHexIds((await client.unary('Cluster/MemberUpdate', memberUpdateRequest, request, membersAnswer)).members);
     }
   }
 }
 
-/** The alarms that are on, or that were and are lifted now. */
+/** Lists the active alarms, and disarms them if `disarm` is set. */
 export async function alarms(client: GrpcChannel, disarm: boolean): Promise<object> {
   const call = (request: AlarmRequest) => client.unary('Maintenance/Alarm', alarmRequest, request, alarmAnswer);
   const [{ alarms: raised }, members] = await Promise.all([
@@ -67,16 +66,16 @@ export async function alarms(client: GrpcChannel, disarm: boolean): Promise<obje
   return { alarms: raised.map(({ memberId, alarm }: AlarmMember) => ({ member: nameOf(memberId), alarm })) };
 }
 
-/** Resolves when the room is free again. @param revision the present one when there is none */
+/** Compacts physically. @param wanted defaults to the current revision */
 export async function compact(client: GrpcChannel, wanted: number | undefined): Promise<object> {
   const revision = wanted ?? (await client.unary('Maintenance/Status', nothing, {}, statusAnswer)).revision;
   await client.unary('KV/Compact', compactRequest, { revision, physical: true }, compactResponse);
   return { revision };
 }
 
-/** Each endpoint's own view. */
+/** The status that each endpoint reports. */
 export async function statusOfAll(clients: readonly GrpcChannel[]): Promise<object> {
-  const members = await askEach(clients, async (client) => {
+  const members = await callEach(clients, async (client) => {
     const [status, list] = await Promise.all([
       client.unary('Maintenance/Status', nothing, {}, statusAnswer),
       client.unary('Cluster/MemberList', memberListRequest, { linearizable: false }, membersAnswer),
@@ -87,25 +86,25 @@ export async function statusOfAll(clients: readonly GrpcChannel[]): Promise<obje
   return { members };
 }
 
-/** Each endpoint's hash at the last revision that all have, so that they can be compared while writes go on. */
+/** Hashes each endpoint at the newest revision that all have, so that results are comparable during writes. */
 export async function hashOfAll(clients: readonly GrpcChannel[]): Promise<object> {
-  const statuses = await askEach(clients, (client) => client.unary('Maintenance/Status', nothing, {}, statusAnswer));
+  const statuses = await callEach(clients, (client) => client.unary('Maintenance/Status', nothing, {}, statusAnswer));
   const revisions = statuses.flatMap((status) => ('error' in status ? [] : [status.revision]));
   if (revisions.length === 0) return { members: statuses };
   const revision = Math.min(...revisions);
-  const members = await askEach(clients, async (client) => {
+  const members = await callEach(clients, async (client) => {
     const { hash, compactRevision } = await client.unary('Maintenance/HashKV', hashRequest, { revision }, hashAnswer);
     return { hash, compactRevision, revision };
   });
   return { members };
 }
 
-/** An endpoint that does not answer says why. */
-function askEach<T extends object>(clients: readonly GrpcChannel[], ask: (client: GrpcChannel) => Promise<T>) {
+/** Calls every endpoint. A failed call yields its error instead of a result. */
+function callEach<T extends object>(clients: readonly GrpcChannel[], call: (client: GrpcChannel) => Promise<T>) {
   return Promise.all(
     clients.map(async (client) => {
       try {
-        return { endpoint: client.url, ...(await ask(client)) };
+        return { endpoint: client.url, ...(await call(client)) };
       } catch (error) {
         if (!(error instanceof CallFailed)) throw error;
         return { endpoint: client.url, error: error.message };
@@ -114,24 +113,24 @@ function askEach<T extends object>(clients: readonly GrpcChannel[], ask: (client
   );
 }
 
-/** Only the member that leads can hand leadership over: it is looked for. */
+/** Finds the leader and transfers leadership to `member`. */
 export async function moveLeader(clients: readonly GrpcChannel[], member: string): Promise<object> {
   return askLeader(clients, async (client) => {
-    const { id, name } = memberNamed(await listMembers(client), member);
+    const { id, name } = findMember(await listMembers(client), member);
     await client.unary('Maintenance/MoveLeader', memberIdRequest, { id }, empty);
     return { leader: name };
   });
 }
 
-/** Asks one member after the other until one does not send us on; what it refuses then is final. */
+/** Tries the endpoints in order, skipping those that are unreachable or not the leader. Any other error is final. */
 export async function askLeader(
   clients: readonly GrpcChannel[],
-  ask: (client: GrpcChannel) => Promise<object>,
+  call: (client: GrpcChannel) => Promise<object>,
 ): Promise<object> {
   let last: CallFailed | undefined;
   for (const client of clients) {
     try {
-      return await ask(client);
+      return await call(client);
     } catch (error) {
       if (!(error instanceof CallFailed)) throw error;
       last = error;
@@ -145,7 +144,7 @@ async function listMembers(client: GrpcChannel): Promise<readonly MemberMessage[
   return (await client.unary('Cluster/MemberList', memberListRequest, { linearizable: true }, membersAnswer)).members;
 }
 
-function memberNamed(members: readonly MemberMessage[], wanted: string): MemberMessage {
+function findMember(members: readonly MemberMessage[], wanted: string): MemberMessage {
   const found = members.find(({ id, name }) => name === wanted || hex(id) === wanted.toLowerCase());
   if (found !== undefined) return found;
   const known = members.map(({ id, name }) => `${name} (${hex(id)})`).join(', ');

@@ -12,20 +12,20 @@ import { countKeys } from './survivor.ts';
 const CONNECT_MS_MAX = 5_000;
 
 /**
- * Does what an operator asks for. @param text an Order as JSON
- * @returns the result, or `{ error }` with a sentence for the operator
+ * Runs one `wherry store` operation. @param text an Operation as JSON
+ * @returns the result, or `{ error }` with a message for the operator
  */
 export async function operate(text: string): Promise<object> {
   const order = JSON.parse(text) as Order;
   try {
-    return await carryOut(order);
+    return await execute(order);
   } catch (error) {
     if (error instanceof Error) return { error: error.message };
     throw error;
   }
 }
 
-async function carryOut(order: Order): Promise<object> {
+async function execute(order: Order): Promise<object> {
   switch (order.kind) {
     case 'snapshotStatus': {
       await using backup = await BackupFile.open(order.file, order.skipHashCheck);

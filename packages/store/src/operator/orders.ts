@@ -1,4 +1,4 @@
-/** How to reach a store. Files hold PEM texts. */
+/** A store's endpoints, and the paths of the PEM files to connect with. */
 export interface Connection {
   readonly endpoints: readonly string[];
   readonly ca: string;
@@ -6,13 +6,13 @@ export interface Connection {
   readonly key: string;
 }
 
-/** One member of a cluster that is made from a backup. */
+/** One member of a cluster restored from a backup. */
 export interface RestoredMember {
   readonly name: string;
   readonly dataDir: string;
 }
 
-/** What an operator can have done. The command line passes it as JSON, and gets JSON back. */
+/** An administrative operation. The CLI passes it as JSON and reads a JSON result. */
 export type Order =
   | { readonly kind: 'status' | 'hashKv'; readonly connection: Connection }
   | { readonly kind: 'memberList'; readonly connection: Connection }
@@ -33,11 +33,11 @@ export type Order =
   | { readonly kind: 'memberPromote'; readonly connection: Connection; readonly member: string }
   | { readonly kind: 'moveLeader'; readonly connection: Connection; readonly member: string }
   | { readonly kind: 'alarmList' | 'alarmDisarm'; readonly connection: Connection }
-  /** Forgets all before a revision, the present one if none is given, and gives back the room. */
+  /** Compacts history before `revision`, by default the current one, and frees the space. */
   | { readonly kind: 'compact'; readonly connection: Connection; readonly revision?: number }
-  /** What a member's directory holds; the member may run. */
+  /** Describes a data directory. Its member may be running. */
   | { readonly kind: 'inspect'; readonly dataDir: string }
-  /** Makes the member of a directory the only one of a new cluster; what it was before goes to `setAside`. */
+  /** Makes a member the only one of a new cluster. Its old directory is moved to `setAside`. */
   | {
       readonly kind: 'recover';
       readonly dataDir: string;
@@ -51,7 +51,7 @@ export type Order =
       readonly file: string;
       readonly skipHashCheck: boolean;
       readonly bumpRevisions: number;
-      /** `name=url,…` of all members; those to be restored here are in `members`. */
+      /** `name=url,…` of all members. `members` lists those to restore on this machine. */
       readonly initialCluster: string;
       readonly initialClusterToken: string;
       readonly members: readonly RestoredMember[];

@@ -7,11 +7,11 @@ import type { OrderOf } from './orders.ts';
 import { restoreMember } from './restore.ts';
 import { countKeys, readSurvivor } from './survivor.ts';
 
-/** What a directory holds, for an operator who has to choose. */
+/** Summarizes a data directory, so that an operator can choose the member to recover from. */
 export async function inspectMember({ dataDir }: OrderOf<'inspect'>): Promise<object> {
-  const survivor = await readSurvivor(dataDir);
-  if (survivor === undefined) return { empty: true };
-  const { identity, cluster, mvcc, term, index } = survivor;
+  const data = await readSurvivor(dataDir);
+  if (data === undefined) return { empty: true };
+  const { identity, cluster, mvcc, term, index } = data;
   const members = cluster.members.map(({ id, name, clientUrls }) => ({ id: id.toString(16), name, clientUrls }));
   return {
     member: cluster.member(identity.memberId as NodeId)?.name ?? '',
@@ -25,18 +25,17 @@ export async function inspectMember({ dataDir }: OrderOf<'inspect'>): Promise<ob
 }
 
 /**
- * Makes a member that has lost the others for good the only member of a new cluster with all that it holds. Revisions go
- * on higher and everything before is compacted: a client that saw more than this member did reads everything again. The
- * cluster's id is new, so that no former member can ever speak to it.
+ * Turns a member that has lost its quorum for good into a single-member cluster, like etcd's --force-new-cluster. The
+ * revision is bumped and compacted, so that clients relist. The new cluster ID locks out former members.
  */
 export async function recoverAlone({ dataDir, bumpRevisions, setAside }: OrderOf<'recover'>): Promise<object> {
   const draft = `${dataDir}.recovered`;
   const unlock = await lockDirectory(dataDir, process.pid);
   let recovered: object;
   try {
-    // Left over when an earlier attempt was broken off.
+    // Remove the leftovers of an interrupted attempt.
     await rm(draft, { recursive: true, force: true });
-    recovered = await draftAlone(dataDir, draft, bumpRevisions);
+    recovered = await writeRecoveredMember(dataDir, draft, bumpRevisions);
   } finally {
     await unlock();
   }
@@ -45,12 +44,12 @@ export async function recoverAlone({ dataDir, bumpRevisions, setAside }: OrderOf
   return recovered;
 }
 
-async function draftAlone(dataDir: string, draft: string, bumpRevisions: number): Promise<object> {
-  const survivor = await readSurvivor(dataDir);
-  const own = survivor?.cluster.member(survivor.identity.memberId as NodeId);
-  if (survivor === undefined || own === undefined)
+async function writeRecoveredMember(dataDir: string, draft: string, bumpRevisions: number): Promise<object> {
+  const data = await readSurvivor(dataDir);
+  const own = data?.cluster.member(data.identity.memberId as NodeId);
+  if (data === undefined || own === undefined)
     throw new Error(`Cannot recover from ${dataDir}: no member is in it`);
-  const { mvcc, cluster, identity } = survivor;
+  const { mvcc, cluster, identity } = data;
   mvcc.leap(bumpRevisions);
   const { revision } = mvcc;
   await restoreMember(mvcc, draft, {

@@ -11,16 +11,16 @@ import { SnapshotWriter } from '../wal/snapshot-file.ts';
 import { Wal } from '../wal/wal.ts';
 
 const CHUNK_BYTES = 512 << 10;
-/** A restored log begins here, on every member alike: as if each had been sent this state by a leader. */
+/** Every restored member starts as if a leader had sent it a snapshot at this index and term. */
 const FIRST_INDEX = 1 as LogIndex;
 const FIRST_TERM = 1 as Term;
 
 /**
- * Makes the directory of a member of a new cluster that starts with a state. It appears whole or not at all.
- * @throws Error if there is something in the directory already
+ * Atomically creates the data directory of a new cluster's member that starts with the given state.
+ * @throws Error if the directory is not empty
  */
 export async function restoreMember(mvcc: Mvcc, dataDir: string, { identity, cluster }: Founding): Promise<void> {
-  if ((await entriesOf(dataDir)).length > 0) {
+  if ((await listDirectory(dataDir)).length > 0) {
     throw new Error(`Cannot restore into ${dataDir}: it is not empty, and nothing in it may be lost`);
   }
   const draft = `${dataDir}.restoring`;
@@ -48,7 +48,7 @@ export async function restoreMember(mvcc: Mvcc, dataDir: string, { identity, clu
   await parent.syncDirectory();
 }
 
-async function entriesOf(path: string): Promise<readonly string[]> {
+async function listDirectory(path: string): Promise<readonly string[]> {
   try {
     return await readdir(path);
   } catch (error) {

@@ -5,10 +5,7 @@ import type { GrpcChannel } from '../client/etcd/channel.ts';
 import { nothing, snapshotPart } from '../grpc/codecs.ts';
 import { ByteReader } from '../schema/bytes.ts';
 
-/**
- * Saves a member's state in a file. It is written beside and gets its name when it is whole, checked and durable.
- * @throws Error if there is such a file already
- */
+/** Saves a member's snapshot. It is written to a temporary file, which is renamed once verified and durable. */
 export async function saveSnapshot(clients: readonly GrpcChannel[], file: string): Promise<object> {
   const [client] = clients;
   if (client === undefined) throw new Error('Cannot save a snapshot: no endpoint is given');
@@ -23,7 +20,7 @@ export async function saveSnapshot(clients: readonly GrpcChannel[], file: string
       const part = snapshotPart.read(new ByteReader(message));
       revision = part.revision;
       const bytes = Buffer.concat([tail, part.blob]);
-      // What comes last is the checksum of all before it.
+      // The last bytes are the checksum of everything before them.
       const kept = Math.min(CHECKSUM_BYTES, bytes.length);
       hash.update(bytes.subarray(0, bytes.length - kept));
       tail = bytes.subarray(bytes.length - kept);

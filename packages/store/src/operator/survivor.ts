@@ -14,35 +14,34 @@ import { openRealDisk } from '../wal/real-disk.ts';
 import { ForeignData } from '../wal/recovery.ts';
 import type { WalIdentity } from '../wal/wal.ts';
 
-/** All that a member's directory holds, as if every entry of its log had been agreed on. */
+/** The state in a data directory, with every log entry applied whether or not it was committed. */
 export interface Survivor extends State {
   readonly identity: WalIdentity;
-  /** Of the last entry in the log: who has the higher term, then the higher index, has the newest. */
+  /** Term and index of the last log entry. The member with the highest term, then index, has the newest data. */
   readonly term: number;
   readonly index: number;
 }
 
 /**
- * Reads a member's directory and changes nothing in it, so that the member may run meanwhile. Entries of which the
- * member does not know whether a majority had them are taken too: one may have been answered with "written", and none
- * can be contradicted any more.
- * @returns undefined if there is nothing in the directory
+ * Reads a data directory without changing it, so its member may be running. Entries not known to be committed are
+ * applied too: they may have been acknowledged, and no member is left to overwrite them.
+ * @returns undefined if the directory has no WAL
  * @throws CorruptFile, ForeignData
  */
 export async function readSurvivor(dataDir: string): Promise<Survivor | undefined> {
   const folder = join(dataDir, 'member');
   if (!(await holdsLog(folder))) return undefined;
-  const nobody = () => {
+  const rejectOldFormat = () => {
     throw new ForeignData(`Cannot use ${dataDir}: it was made by an earlier version; start its member once`);
   };
-  const recovered = await recoverMember(unchanged(await openRealDisk(folder)), nobody, silentLogger);
+  const recovered = await recoverMember(readOnly(await openRealDisk(folder)), rejectOldFormat, silentLogger);
   await recovered.wal.close();
   const { identity, mvcc, cluster, persisted } = recovered;
   const state: State = { mvcc, cluster };
   const { snapshot, entries } = persisted;
-  const waiting = entries.filter(({ index }) => index > snapshot.index);
-  for (const entry of waiting) replay(state, entry);
-  const { term, index } = waiting.at(-1) ?? snapshot;
+  const unapplied = entries.filter(({ index }) => index > snapshot.index);
+  for (const entry of unapplied) replay(state, entry);
+  const { term, index } = unapplied.at(-1) ?? snapshot;
   return { ...state, identity, term, index };
 }
 
@@ -67,32 +66,32 @@ async function holdsLog(folder: string): Promise<boolean> {
   }
 }
 
-/** A disk that can be read; what is written to it is forgotten, such as the mending of a torn end. */
-function unchanged(disk: Disk): Disk {
-  const forgotten = async () => undefined;
+/** Wraps a disk so that writes, such as the repair of a torn WAL tail, are discarded. */
+function readOnly(disk: Disk): Disk {
+  const discard = async () => undefined;
   const empty: DiskFile = {
     read: async () => Buffer.alloc(0),
     size: async () => 0,
-    writeDurably: forgotten,
-    write: forgotten,
-    sync: forgotten,
-    truncate: forgotten,
-    close: forgotten,
+    writeDurably: discard,
+    write: discard,
+    sync: discard,
+    truncate: discard,
+    close: discard,
   };
   return {
     path: disk.path,
     list: () => disk.list(),
     read: (name) => disk.read(name),
     open: async (name) => {
-      // Opening would make it.
+      // Opening a missing file would create it.
       if (!(await disk.list()).includes(name)) return empty;
       const file = await disk.open(name);
       const { read, size, close } = file;
       return { ...empty, read, size, close };
     },
-    rename: forgotten,
-    remove: forgotten,
-    syncDirectory: forgotten,
+    rename: discard,
+    remove: discard,
+    syncDirectory: discard,
     freeBytes: () => disk.freeBytes(),
   };
 }

@@ -1,12 +1,13 @@
+// Upstream: etcd-io/raft, confchange/confchange.go.
 import { membersOf } from './quorum.ts';
 import type { Configuration, ConfigurationChange, NodeId } from './types.ts';
 
 export type ChangeOutcome =
   | { readonly configuration: Configuration }
-  /** The change makes no sense here; nothing is changed. */
+  /** The change is invalid for this configuration, which stays as it is. */
   | { readonly refused: string };
 
-/** Sets that are being changed. */
+/** A mutable copy of a configuration. */
 interface Draft {
   readonly voters: Set<NodeId>;
   readonly outgoing: Set<NodeId>;
@@ -15,8 +16,8 @@ interface Draft {
 }
 
 /**
- * The configuration after a change, by the rules of etcd-io/raft's ConfChangeV2: an empty change leaves the joint
- * configuration, several at once (or a transition asked for) enter one, a single one is made directly.
+ * Applies a ConfChangeV2. An empty change leaves the joint configuration; several changes at once, or an explicit
+ * transition, enter one; a single change is applied directly.
  */
 export function changeConfiguration(before: Configuration, change: ConfigurationChange): ChangeOutcome {
   if (leavesJoint(change)) return leaveJoint(before);
@@ -24,7 +25,7 @@ export function changeConfiguration(before: Configuration, change: Configuration
   return changeOne(before, change);
 }
 
-/** Whether the change is the one by which a joint configuration ends. */
+/** Whether this is the empty change that ends a joint configuration. */
 export function leavesJoint(change: ConfigurationChange): boolean {
   return change.changes.length === 0 && change.transition === 'auto';
 }
@@ -40,9 +41,9 @@ export function isJoint({ outgoing }: Configuration): boolean {
 function enterJoint(before: Configuration, change: ConfigurationChange): ChangeOutcome {
   if (isJoint(before)) return { refused: 'the configuration is joint already' };
   if (before.voters.length === 0) return { refused: 'a configuration without voters cannot become joint' };
-  const draft = draftOf(before);
+  const draft = toDraft(before);
   for (const id of before.voters) draft.outgoing.add(id);
-  return finished(draft, change, change.transition !== 'jointExplicit');
+  return applyChanges(draft, change, change.transition !== 'jointExplicit');
 }
 
 function leaveJoint(before: Configuration): ChangeOutcome {
@@ -54,10 +55,10 @@ function leaveJoint(before: Configuration): ChangeOutcome {
 
 function changeOne(before: Configuration, change: ConfigurationChange): ChangeOutcome {
   if (isJoint(before)) return { refused: 'the configuration is joint: it has to be left first' };
-  return finished(draftOf(before), change, false);
+  return applyChanges(toDraft(before), change, false);
 }
 
-function finished(draft: Draft, change: ConfigurationChange, autoLeave: boolean): ChangeOutcome {
+function applyChanges(draft: Draft, change: ConfigurationChange, autoLeave: boolean): ChangeOutcome {
   for (const { kind, id } of change.changes) {
     if (kind === 'addVoter') addVoter(draft, id);
     else if (kind === 'addLearner') addLearner(draft, id);
@@ -80,7 +81,7 @@ function addVoter({ voters, learners, learnersNext }: Draft, id: NodeId): void {
   voters.add(id);
 }
 
-/** A voter of the outgoing half stays one until that half is gone: nobody is voter and learner at a time. */
+/** A demoted voter of the outgoing half waits in `learnersNext`: no member may be voter and learner at once. */
 function addLearner({ voters, outgoing, learners, learnersNext }: Draft, id: NodeId): void {
   voters.delete(id);
   (outgoing.has(id) ? learnersNext : learners).add(id);
@@ -92,7 +93,7 @@ function remove({ voters, learners, learnersNext }: Draft, id: NodeId): void {
   learnersNext.delete(id);
 }
 
-function draftOf({ voters, outgoing, learners, learnersNext }: Configuration): Draft {
+function toDraft({ voters, outgoing, learners, learnersNext }: Configuration): Draft {
   return {
     voters: new Set(voters),
     outgoing: new Set(outgoing),
@@ -105,12 +106,12 @@ function sorted(ids: Iterable<NodeId>): NodeId[] {
   return [...new Set(ids)].sort((a, b) => a - b);
 }
 
-/** What must hold of every configuration. Returns what is wrong, if anything. */
+/** Returns the first invariant that the configuration violates, if any. */
 export function problemOf(configuration: Configuration): string | undefined {
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
-  for (const id of learners) if (voters.includes(id) || outgoing.includes(id)) return `${id} votes and learns`;
-  for (const id of learnersNext) if (!outgoing.includes(id)) return `${id} is to learn, but is no outgoing voter`;
-  for (const id of learnersNext) if (voters.includes(id)) return `${id} is to vote and to learn`;
-  if (outgoing.length === 0 && (learnersNext.length > 0 || autoLeave)) return 'it is not joint, yet to be left';
-  return membersOf(configuration).length > 0 && voters.length === 0 ? 'nobody votes' : undefined;
+  for (const id of learners) if (voters.includes(id) || outgoing.includes(id)) return `${id} is both voter and learner`;
+  for (const id of learnersNext) if (!outgoing.includes(id)) return `${id} is in learnersNext but is not an outgoing voter`;
+  for (const id of learnersNext) if (voters.includes(id)) return `${id} is in both voters and learnersNext`;
+  if (outgoing.length === 0 && (learnersNext.length > 0 || autoLeave)) return 'it has learnersNext or autoLeave but is not joint';
+  return membersOf(configuration).length > 0 && voters.length === 0 ? 'it has no voters' : undefined;
 }

@@ -1,18 +1,18 @@
 const BLOCK_BYTES = 64 << 10;
-/** What takes more of a block than this keeps a memory of its own. */
-const SHARED_PART = 1 / 4;
+/** Data larger than this fraction of a block gets its own allocation. */
+const SHARED_FRACTION = 1 / 4;
 
 /**
- * Where the data of the log's entries lies: side by side, since entries come and go in order. Left where it arrived, a
- * hundred bytes would keep the whole chunk of a socket or of Node's pool alive, on quiet members until the next snapshot.
+ * Copies the data of log entries into shared blocks, which works because entries are added and dropped in order.
+ * Otherwise a small entry would pin a whole socket chunk or Buffer pool slab until the next snapshot.
  */
 export class EntryBytes {
   #block = Buffer.alloc(0);
   #usedBytes = 0;
 
-  /** @returns the same bytes, in a memory of which they are not a small part */
+  /** @returns the same bytes, in memory that pins little else */
   keep(data: Buffer): Buffer {
-    if (data.length > BLOCK_BYTES * SHARED_PART) {
+    if (data.length > BLOCK_BYTES * SHARED_FRACTION) {
       return data.length >= data.buffer.byteLength / 2 ? data : copy(data, Buffer.allocUnsafeSlow(data.length));
     }
     if (this.#usedBytes + data.length > this.#block.length) {

@@ -2,13 +2,13 @@ import { EntryBytes } from './entry-bytes.ts';
 import type { Entry, HardState, LogIndex, Persisted, SnapshotMeta, Term } from './types.ts';
 
 /**
- * The log in memory: everything since (a little before) the last snapshot. Knows what is committed, what is durable
- * here and what was handed out for applying; always `applied ≤ min(committed, persisted)`.
+ * The in-memory log, from shortly before the last snapshot. Always `applied ≤ min(committed, persisted)`. Upstream:
+ * etcd-io/raft, log.go.
  */
 export class RaftLog {
   #entries: Entry[] = [];
   readonly #bytes = new EntryBytes();
-  /** Where the configuration entries are, in order: there are few of them. */
+  /** Indexes of the configuration entries, ascending. There are few. */
   #configurations: LogIndex[] = [];
   /** Index and term of the entry before the first one kept. */
   #baseIndex: LogIndex;
@@ -59,12 +59,12 @@ export class RaftLog {
     return this.termAt(index) === term;
   }
 
-  /** Raft §5.4.1: whether a log that ends like this is at least as up to date as ours. */
+  /** Raft §5.4.1: whether a log with this last entry is at least as up to date as this one. */
   isUpToDate(lastIndex: LogIndex, lastTerm: Term): boolean {
     return lastTerm > this.lastTerm || (lastTerm === this.lastTerm && lastIndex >= this.lastIndex);
   }
 
-  /** Entries from `from` on, at most `bytesMax` of data but at least one. */
+  /** Entries `from` to `to` inclusive, with at most `bytesMax` of data but at least one entry. */
   slice(from: LogIndex, to: LogIndex, bytesMax: number): Entry[] {
     const result: Entry[] = [];
     let sizeBytes = 0;
@@ -90,7 +90,7 @@ export class RaftLog {
     return this.#configurations.some((index) => index >= from && index <= to);
   }
 
-  /** Takes over a leader's entries that follow a matching one; only a real conflict cuts ours off. */
+  /** Appends a leader's entries. Only a conflicting entry truncates the log, so a delayed duplicate removes nothing. */
   merge(entries: readonly Entry[]): void {
     for (const [i, entry] of entries.entries()) {
       if (this.matches(entry.index, entry.term)) continue;
@@ -101,13 +101,13 @@ export class RaftLog {
   }
 
   /**
-   * Highest index ≤ `index` whose term is ≤ `term`: the two logs cannot agree above it (etcd's findConflictByTerm).
-   * Also gives the term there, 0 if it is compacted away.
+   * The highest index ≤ `index` whose term is ≤ `term`; the two logs cannot match above it. Also returns the term
+   * there, or 0 if it is compacted.
    */
   agreeAtMost(index: number, term: number): { readonly index: LogIndex; readonly term: Term } {
     for (let i = index; i > 0; i--) {
-      const ours = this.termAt(i);
-      if (ours === undefined || ours <= term) return { index: i as LogIndex, term: (ours ?? 0) as Term };
+      const localTerm = this.termAt(i);
+      if (localTerm === undefined || localTerm <= term) return { index: i as LogIndex, term: (localTerm ?? 0) as Term };
     }
     return { index: 0 as LogIndex, term: 0 as Term };
   }
@@ -126,8 +126,8 @@ export class RaftLog {
   }
 
   /**
-   * Up to and including the first configuration entry; that one only if the commit index that covers it is durable,
-   * or after a crash we would count with a configuration of the past.
+   * Entries to apply, up to and including the first configuration entry. That entry waits until the commit index
+   * covering it is durable; otherwise a crash could bring back the old quorum.
    */
   takeApplicable(bytesMax: number, durableCommit: LogIndex): Entry[] {
     const to = this.applicableTo(durableCommit);
@@ -138,8 +138,8 @@ export class RaftLog {
   }
 
   /**
-   * The commit index as others may hear it: a member that is told of its removal goes, and if we forgot in a crash that it
-   * was decided, we might need its vote.
+   * The commit index to send to followers. It stops before a configuration entry whose commit is not durable here: a
+   * member that learns of its removal exits, and a leader that forgot the commit in a crash might need its vote.
    */
   tellableTo(durableCommit: LogIndex): LogIndex {
     const first = this.#configurations.find((index) => index > durableCommit);
@@ -153,12 +153,12 @@ export class RaftLog {
     return (durableCommit >= first ? first : first - 1) as LogIndex;
   }
 
-  /** A write that ended with this entry is durable; it may have been overwritten by a newer leader since. */
+  /** The write that ended with this entry is durable. Ignored if a newer leader has overwritten the entry since. */
   persistedTo(index: LogIndex, term: Term): void {
     if (index > this.persisted && this.matches(index, term)) this.persisted = index;
   }
 
-  /** Starts over from a leader's snapshot. */
+  /** Replaces the log with a leader's snapshot. */
   reset(snapshot: SnapshotMeta): void {
     this.#entries = [];
     this.#configurations = [];
@@ -171,7 +171,9 @@ export class RaftLog {
     this.unstableFrom = next(snapshot.index);
   }
 
-  /** A snapshot of our own exists: forget entries below `keepFrom`, which may lag for slow followers. */
+  /**
+   * Drops entries below `keepFrom` after a local snapshot. `keepFrom` may lie before the snapshot, for slow followers.
+   */
   compact(snapshot: SnapshotMeta, keepFrom: LogIndex): void {
     assert(snapshot.index <= this.applied, `Snapshot at ${snapshot.index} is ahead of what is applied`);
     if (snapshot.index > this.snapshot.index) this.snapshot = snapshot;
@@ -205,7 +207,7 @@ export function next(index: LogIndex): LogIndex {
   return (index + 1) as LogIndex;
 }
 
-/** Broken invariants stop the member: durable state plus a restart is safer than going on. */
+/** A broken invariant stops the member: restarting from durable state is safer than continuing. */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new Error(`Raft invariant broken: ${message}`);
 }

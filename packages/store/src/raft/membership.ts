@@ -1,3 +1,4 @@
+// Membership changes. Upstream: etcd-io/raft, raft.go (applyConfChange, switchToConfig).
 import { changeConfiguration, isJoint } from './configuration.ts';
 import { assert } from './log.ts';
 import { Progress } from './progress.ts';
@@ -8,16 +9,16 @@ import { becomeFollower, envelope, isVoter, type RaftState, sendEarly } from './
 import { type Configuration, type ConfigurationChange, type LogIndex, NOBODY, type RefusalReason } from './types.ts';
 
 /**
- * Leader: puts a change of configuration into the log. One at a time, and the next one only once the one before is
- * applied here (Raft thesis §4.1); in a joint configuration only the change that leaves it.
+ * Leader: appends a configuration change. Only one may be pending until it is applied here (thesis §4.1). In a joint
+ * configuration only the change that leaves it is accepted.
  */
 export function proposeConfiguration(state: RaftState, change: ConfigurationChange, data: Buffer): void {
-  const reason = refusalOf(state, change);
+  const reason = checkProposal(state, change);
   if (reason !== undefined) state.outbox.refused.push({ data, reason });
   else append(state, data);
 }
 
-function refusalOf(state: RaftState, change: ConfigurationChange): RefusalReason | undefined {
+function checkProposal(state: RaftState, change: ConfigurationChange): RefusalReason | undefined {
   if (state.role !== 'leader') return 'noLeader';
   if (state.transferee !== NOBODY) return 'transferring';
   if (state.log.applied < state.pendingConfiguration || state.configuring !== undefined) return 'pendingChange';
@@ -25,7 +26,7 @@ function refusalOf(state: RaftState, change: ConfigurationChange): RefusalReason
   return 'refused' in after ? 'impossibleChange' : undefined;
 }
 
-/** Leader: the joint configuration is applied and to be left without being asked. */
+/** Leader: whether the joint configuration is applied and must now be left automatically. */
 export function leaveIsDue(state: RaftState): boolean {
   const { configuration, log } = state;
   return (
@@ -38,7 +39,7 @@ export function leaveIsDue(state: RaftState): boolean {
   );
 }
 
-/** An entry without data: whoever applies it leaves the joint configuration. */
+/** Appends an empty configuration entry, which leaves the joint configuration when applied. */
 export function proposeLeave(state: RaftState): void {
   append(state, Buffer.alloc(0));
 }
@@ -50,7 +51,7 @@ function append(state: RaftState, data: Buffer): void {
   state.broadcastDue = true;
 }
 
-/** The driver has applied the entry that was handed out last. @param change undefined: it had no effect */
+/** The driver has applied the last configuration entry it was given. @param change undefined if it had no effect */
 export function configure(state: RaftState, index: LogIndex, change: ConfigurationChange | undefined): void {
   assert(state.configuring === index, `Configuration of entry ${index} was applied, ${state.configuring} is due`);
   state.configuring = undefined;
@@ -65,32 +66,36 @@ function switchTo(state: RaftState, configuration: Configuration): void {
   for (const id of members) {
     if (id === state.config.id || state.progress.has(id)) continue;
     const progress = new Progress(state.config, state.log.lastIndex);
-    // It has had no chance yet to be heard of.
+    // Count a new member as active, or the next CheckQuorum could run before it has had time to answer.
     progress.active = true;
     state.progress.set(id, progress);
   }
   if (!isVoter(state)) {
-    resign(state);
+    stepDown(state);
     return;
   }
   for (const id of state.progress.keys()) {
     if (members.includes(id)) continue;
-    // Best effort: tells it that its removal is committed.
+    // Best effort: tell the member that its removal is committed.
     sendCommit(state, id);
     state.progress.delete(id);
   }
   if (state.transferee !== NOBODY && !votersOf(configuration).includes(state.transferee)) state.transferee = NOBODY;
+  // The quorum has changed, which may commit entries and confirm reads.
   advanceCommit(state);
   confirmReads(state);
   state.broadcastDue = true;
 }
 
-/** A leader that is no voter any more goes, and names a successor so that nobody waits for a timeout. */
-function resign(state: RaftState): void {
+/**
+ * A leader that is no longer a voter steps down. It sends TimeoutNow to an up-to-date voter to avoid an election
+ * timeout.
+ */
+function stepDown(state: RaftState): void {
   broadcast(state);
-  const heirs = votersOf(state.configuration).filter((id) => state.progress.get(id)?.match === state.log.lastIndex);
-  const [heir] = heirs;
-  if (heir !== undefined) sendEarly(state, { ...envelope(state, heir), kind: 'timeoutNow' });
+  const successors = votersOf(state.configuration).filter((id) => state.progress.get(id)?.match === state.log.lastIndex);
+  const [successor] = successors;
+  if (successor !== undefined) sendEarly(state, { ...envelope(state, successor), kind: 'timeoutNow' });
   becomeFollower(state, state.term, NOBODY);
 }
 
@@ -100,7 +105,7 @@ function sendCommit(state: RaftState, to: Parameters<typeof envelope>[1]): void 
   sendEarly(state, { ...envelope(state, to), kind: 'heartbeat', commit, round: state.heartbeatRound });
 }
 
-/** Whether somebody may campaign: not while a committed change waits to be applied, for its quorum may be another. */
+/** False while a committed configuration change is unapplied (etcd's hasUnappliedConfChanges). */
 export function knowsItsConfiguration({ log, configuring }: RaftState): boolean {
   return configuring === undefined && !log.hasConfiguration(log.applied + 1, log.committed);
 }

@@ -2,18 +2,17 @@ import { next } from './log.ts';
 import type { LogIndex, RaftConfig } from './types.ts';
 
 /**
- * What a leader knows of a follower (etcd-io/raft's tracker.Progress).
- * `probe`: one message at a time until the logs are known to match; `replicate`: a pipeline of messages;
- * `snapshot`: nothing until the snapshot has arrived.
+ * The leader's view of one follower. `probe`: one AppendEntries at a time until the logs match. `replicate`: pipelined
+ * AppendEntries. `snapshot`: paused until InstallSnapshot ends. Upstream: etcd-io/raft, tracker/progress.go.
  */
 export class Progress {
   readonly #config: RaftConfig;
   state: 'probe' | 'replicate' | 'snapshot' = 'probe';
   match = 0 as LogIndex;
   next: LogIndex;
-  /** Heard of since the last check-quorum. */
+  /** Whether the follower has answered since the last CheckQuorum. */
   active = false;
-  /** Highest heartbeat round answered. */
+  /** Highest heartbeat round acknowledged; it confirms ReadIndex requests. */
   round = 0;
   #probeSent = false;
   #pendingSnapshot = 0;
@@ -35,7 +34,7 @@ export class Progress {
     );
   }
 
-  /** A message with entries up to `lastIndex` (or none) leaves. */
+  /** Records an AppendEntries with `count` entries that ends at `lastIndex`. */
   sent(lastIndex: LogIndex, count: number, sizeBytes: number): void {
     if (this.state === 'probe') {
       this.#probeSent = true;
@@ -47,18 +46,18 @@ export class Progress {
     this.#inflightBytes += sizeBytes;
   }
 
-  /** The follower has everything up to `match`. Returns true if that was news. */
+  /** The follower's log matches up to `match`. @returns whether `match` advanced */
   acknowledge(match: LogIndex): boolean {
-    const news = match > this.match;
-    if (news) this.match = match;
+    const advanced = match > this.match;
+    if (advanced) this.match = match;
     if (this.next <= match) this.next = next(match);
     this.#probeSent = false;
     if (this.state === 'replicate') this.#free(match);
     else if (this.state === 'probe' || match >= this.#pendingSnapshot) this.becomeReplicate();
-    return news;
+    return advanced;
   }
 
-  /** The follower refused an append after `prevIndex`; returns false if the refusal is stale. */
+  /** The follower rejected the AppendEntries after `prevIndex`. @returns false if the rejection is stale */
   reject(prevIndex: LogIndex, agreeAt: LogIndex): boolean {
     if (this.state === 'snapshot') return false;
     const stale = this.state === 'replicate' ? prevIndex <= this.match : prevIndex !== this.next - 1;
@@ -84,16 +83,16 @@ export class Progress {
     this.#pendingSnapshot = index;
   }
 
-  /** The stream ended. Unless it arrived we start from what the follower had. */
+  /** The snapshot stream ended. If it failed, probing resumes from the follower's old match index. */
   snapshotDone(delivered: boolean): void {
     if (this.state !== 'snapshot') return;
     if (!delivered) this.#pendingSnapshot = 0;
     this.becomeProbe();
-    // Its reply to the snapshot, or the next heartbeat's, lets the probe go.
+    // Stay paused until the follower replies to the snapshot or to the next heartbeat.
     this.#probeSent = true;
   }
 
-  /** A heartbeat was answered: whatever was lost on the way may be tried again. */
+  /** A heartbeat was acknowledged. Allow one more AppendEntries, in case all those in flight were lost. */
   resume(): void {
     this.active = true;
     this.#probeSent = false;

@@ -1,32 +1,32 @@
+// Upstream: etcd-io/raft, quorum/majority.go and quorum/joint.go.
 import type { Configuration, LogIndex, NodeId } from './types.ts';
 
-/** All whose votes count: in a joint configuration those of both halves. */
+/** All voters, including the outgoing half of a joint configuration. */
 export function votersOf({ voters, outgoing }: Configuration): NodeId[] {
   return outgoing.length === 0 ? [...voters] : [...new Set([...voters, ...outgoing])];
 }
 
-/** All that get the log, in order of their ids. */
+/** All voters and learners, sorted by ID. */
 export function membersOf(configuration: Configuration): NodeId[] {
   const { learners, learnersNext } = configuration;
   return [...new Set([...votersOf(configuration), ...learners, ...learnersNext])].sort((a, b) => a - b);
 }
 
 /**
- * The highest index that a quorum has reached: a majority of `voters`, and of `outgoing` where there are any. Nobody
- * decides in an empty half, so it does not hold the other one back.
+ * The highest index that a majority of `voters` and a majority of `outgoing` have reached. An empty half is ignored.
  */
 export function quorumIndex({ voters, outgoing }: Configuration, matchOf: (id: NodeId) => LogIndex): LogIndex {
   return Math.min(majorityIndex(voters, matchOf), majorityIndex(outgoing, matchOf)) as LogIndex;
 }
 
-/** Whether a quorum consists of members for which `holds` is true. */
+/** Whether the members for which `holds` is true form a quorum. */
 export function hasQuorum({ voters, outgoing }: Configuration, holds: (id: NodeId) => boolean): boolean {
   return hasMajority(voters, holds) && hasMajority(outgoing, holds);
 }
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 
-/** `lost` as soon as one half cannot agree any more. */
+/** `lost` as soon as either half can no longer reach a majority. */
 export function voteResult(configuration: Configuration, votes: ReadonlyMap<NodeId, boolean>): VoteResult {
   if (hasQuorum(configuration, (id) => votes.get(id) === true)) return 'won';
   if (hasQuorum(configuration, (id) => votes.get(id) !== false)) return 'pending';

@@ -43,25 +43,25 @@ import {
   type Term,
 } from './types.ts';
 
-interface Handed {
+interface UnpersistedOutput {
   readonly sequence: number;
   readonly term: Term;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  /** Commit index that becomes durable with it. */
+  /** The commit index that becomes durable with this output. */
   readonly commit: LogIndex;
 }
 
 /**
- * One member's consensus as a state machine without clock, disk or network: `step` takes an input, `take` tells what
- * is to be done. The driver may step several inputs before it takes, and take again before it has reported the last
- * output as persisted; outputs are to be made durable in order.
+ * One member's Raft state machine, without clock, disk or network. `step` takes an input; `take` returns the work to do
+ * (etcd's Ready). The driver may step several times before it takes, and take again before the last output is
+ * persisted, but it must persist outputs in order. Upstream: etcd-io/raft, raft.go and rawnode.go.
  */
 export class Raft {
   readonly #state: RaftState;
   #sequence = 0;
-  /** Outputs handed out and not reported durable. */
-  readonly #handed: Handed[] = [];
+  /** Outputs that were taken and are not yet reported durable. */
+  readonly #unpersisted: UnpersistedOutput[] = [];
   #lastHardState: HardState;
 
   constructor(config: RaftConfig, persisted: Persisted) {
@@ -101,7 +101,7 @@ export class Raft {
       outbox: emptyOutbox(),
     };
     resetTimers(this.#state);
-    this.#leadIfAlone();
+    this.#campaignIfSoleVoter();
   }
 
   get role(): Role {
@@ -112,7 +112,7 @@ export class Raft {
     return this.#state.term;
   }
 
-  /** NOBODY if unknown. */
+  /** `NO_MEMBER` if no leader is known. */
   get leader(): NodeId {
     return this.#state.leader;
   }
@@ -129,7 +129,7 @@ export class Raft {
     return this.#state.log.firstIndex;
   }
 
-  /** For checkers and status: the whole state, not to be changed. */
+  /** The whole state, read-only, for status and the simulation's checkers. */
   get inspect(): Readonly<RaftState> {
     return this.#state;
   }
@@ -141,7 +141,7 @@ export class Raft {
         this.#tick();
         return;
       case 'message':
-        this.#message(input.message);
+        this.#onMessage(input.message);
         return;
       case 'propose':
         propose(state, input.data);
@@ -151,13 +151,13 @@ export class Raft {
         return;
       case 'configure':
         configure(state, input.index, input.change);
-        this.#leadIfAlone();
+        this.#campaignIfSoleVoter();
         return;
       case 'read':
         requestRead(state, state.config.id, input.context);
         return;
       case 'persisted':
-        this.#persisted(input.sequence);
+        this.#onPersisted(input.sequence);
         return;
       case 'connection':
         connectionChanged(state, input.peer, input.up);
@@ -173,7 +173,7 @@ export class Raft {
     }
   }
 
-  /** Everything to be done since the last call. */
+  /** Returns the work that has accumulated since the last call. */
   take(): Output {
     const state = this.#state;
     if (leaveIsDue(state)) proposeLeave(state);
@@ -181,11 +181,11 @@ export class Raft {
     const { outbox, log } = state;
     state.outbox = emptyOutbox();
     const entries = log.takeUnstable();
-    const hardState = this.#changedHardState(entries.length > 0 || outbox.install !== undefined || this.#commitMatters);
+    const hardState = this.#changedHardState(entries.length > 0 || outbox.install !== undefined || this.#hasNewlyCommittedConfChange);
     const sequence = ++this.#sequence;
     if (hardState !== undefined || entries.length > 0) {
       const { lastIndex, lastTerm } = log;
-      this.#handed.push({ sequence, term: state.term, lastIndex, lastTerm, commit: this.#lastHardState.commit });
+      this.#unpersisted.push({ sequence, term: state.term, lastIndex, lastTerm, commit: this.#lastHardState.commit });
     }
     const apply =
       state.configuring === undefined ? log.takeApplicable(state.config.applyBytesMax, state.durableCommit) : [];
@@ -194,7 +194,7 @@ export class Raft {
     return { sequence, hardState, entries, apply, ...outbox };
   }
 
-  /** True if `take` would return something to do. */
+  /** Whether `take` would return any work. */
   get ready(): boolean {
     const { outbox, log, broadcastDue } = this.#state;
     return (
@@ -202,7 +202,7 @@ export class Raft {
       log.unstableFrom <= log.lastIndex ||
       (this.#state.configuring === undefined && log.applicableTo(this.#state.durableCommit) > log.applied) ||
       leaveIsDue(this.#state) ||
-      this.#changedHardState(this.#commitMatters, false) !== undefined ||
+      this.#changedHardState(this.#hasNewlyCommittedConfChange, false) !== undefined ||
       outbox.install !== undefined ||
       outbox.sendNow.length +
         outbox.sendAfterPersist.length +
@@ -213,21 +213,21 @@ export class Raft {
     );
   }
 
-  /** A configuration entry is committed, and must not be acted upon before that is durable. */
-  get #commitMatters(): boolean {
+  /** Whether a configuration entry is newly committed. It may be applied only once that commit index is durable. */
+  get #hasNewlyCommittedConfChange(): boolean {
     const { log } = this.#state;
     return log.hasConfiguration(this.#lastHardState.commit + 1, log.committed);
   }
 
-  /** Nobody to ask: leading at once saves an election timeout at each start. */
-  #leadIfAlone(): void {
+  /** A sole voter campaigns at once, which saves an election timeout at each start. */
+  #campaignIfSoleVoter(): void {
     const state = this.#state;
     const [only, ...others] = votersOf(state.configuration);
     if (only !== state.config.id || others.length > 0 || state.role !== 'follower') return;
-    if (state.leader === NOBODY) campaign(state, 'vote');
+    if (state.leader === NOBODY) campaign(state, 'election');
   }
 
-  /** A commit index alone is not worth a write: it is learnt again, so it only rides along. */
+  /** The HardState to persist, if it changed. The commit index can be relearned, so it counts only `withCommit`. */
   #changedHardState(withCommit: boolean, remember = true): HardState | undefined {
     const { term, vote, log } = this.#state;
     const last = this.#lastHardState;
@@ -249,6 +249,7 @@ export class Raft {
     state.heartbeatElapsed++;
     if (state.electionElapsed >= state.config.electionTicks) {
       state.electionElapsed = 0;
+      // A leadership transfer that has not finished within an election timeout is abandoned.
       state.transferee = NOBODY;
       if (state.config.checkQuorum) checkQuorum(state);
       if (this.role !== 'leader') return;
@@ -256,22 +257,28 @@ export class Raft {
     if (state.heartbeatElapsed >= state.config.heartbeatTicks) broadcastHeartbeat(state);
   }
 
-  #message(message: Message): void {
+  #onMessage(message: Message): void {
     const state = this.#state;
     if (message.to !== state.config.id || message.from === state.config.id) return;
     state.coldStart = false;
     if (message.term > state.term) {
-      const asksForVote = message.kind === 'preVote' || message.kind === 'vote';
-      if (asksForVote && !message.transfer && state.config.checkQuorum && hasLiveLeader(state)) {
+      const isVoteRequest = message.kind === 'preVote' || message.kind === 'vote';
+      // Leader stickiness (thesis §4.2.3): while the leader is alive, neither adopt the term nor answer, unless the
+      // leader itself ordered the election. Unlike etcd, keep a PreVote: its sender may just have noticed the leader's
+      // death first.
+      if (isVoteRequest && !message.transfer && state.config.checkQuorum && hasLiveLeader(state)) {
         if (message.kind === 'preVote') {
           state.deferredPreVote = message;
           state.deferredTicks = 0;
         }
         return;
       }
-      const promisesNothing = message.kind === 'preVote' || (message.kind === 'preVoteReply' && message.granted);
-      if (!promisesNothing) becomeFollower(state, message.term, isFromLeader(message) ? message.from : NOBODY);
+      // PreVote and its grant carry a term that no member has entered yet. Any other higher term is real (Raft §5.1).
+      const isPreVoteTerm = message.kind === 'preVote' || (message.kind === 'preVoteReply' && message.granted);
+      if (!isPreVoteTerm) becomeFollower(state, message.term, isFromLeader(message) ? message.from : NOBODY);
     } else if (message.term < state.term) {
+      // Stale messages are dropped. A stale leader or pre-candidate gets a rejection with the current term, or it would
+      // keep retrying.
       if (isFromLeader(message)) answerStale(state, message.from);
       else if (message.kind === 'preVote') onVoteRequest(state, message);
       return;
@@ -293,7 +300,7 @@ export class Raft {
       case 'append':
       case 'heartbeat':
       case 'snapshot':
-        this.#fromLeader(message);
+        this.#onLeaderMessage(message);
         return;
       case 'appendReply':
         onAppendReply(state, message);
@@ -302,13 +309,14 @@ export class Raft {
         onAppendReject(state, message);
         return;
       case 'heartbeatReply':
-        this.#heartbeatReply(message);
+        this.#onHeartbeatReply(message);
         return;
       case 'timeoutNow':
         onTimeoutNow(state);
         return;
       case 'propose':
-        if (state.role === 'leader') this.#proposeForOther(message.data);
+        // Not forwarded a second time, so a proposal cannot loop between members.
+        if (state.role === 'leader') this.#proposeForwarded(message.data);
         return;
       case 'readIndex':
         requestRead(state, message.from, message.context);
@@ -318,17 +326,18 @@ export class Raft {
     }
   }
 
-  /** Whoever forwarded it learns of a refusal by time: it may be a follower of somebody else by now. */
-  #proposeForOther(data: readonly Buffer[]): void {
+  /** Drops the refusals of a forwarded proposal: the follower's request times out or fails when the leader changes. */
+  #proposeForwarded(data: readonly Buffer[]): void {
     const { refused } = this.#state.outbox;
     const { length } = refused;
     propose(this.#state, data);
     refused.length = length;
   }
 
-  #fromLeader(message: MessageOf<'append'> | MessageOf<'heartbeat'> | MessageOf<'snapshot'>): void {
+  #onLeaderMessage(message: MessageOf<'append'> | MessageOf<'heartbeat'> | MessageOf<'snapshot'>): void {
     const state = this.#state;
     assert(state.role !== 'leader', `Members ${message.from} and ${state.config.id} both lead term ${state.term}`);
+    // Another candidate has won this term (Raft §5.2).
     if (state.role !== 'follower') becomeFollower(state, state.term, message.from);
     state.leader = message.from;
     state.electionElapsed = 0;
@@ -338,28 +347,30 @@ export class Raft {
     else onSnapshot(state, message);
   }
 
-  #heartbeatReply(message: MessageOf<'heartbeatReply'>): void {
+  #onHeartbeatReply(message: MessageOf<'heartbeatReply'>): void {
     const state = this.#state;
     const progress = state.progress.get(message.from);
     if (progress === undefined) return;
     progress.resume();
     progress.round = Math.max(progress.round, message.round);
+    // The follower is alive but behind. Even an empty AppendEntries reveals whether earlier ones were lost.
     if (progress.match < state.log.lastIndex) sendAppends(state, message.from, progress, true);
     confirmReads(state);
   }
 
-  #persisted(sequence: number): void {
+  #onPersisted(sequence: number): void {
     const state = this.#state;
-    for (let first = this.#handed[0]; first !== undefined && first.sequence <= sequence; first = this.#handed[0]) {
-      this.#handed.shift();
+    for (let first = this.#unpersisted[0]; first !== undefined && first.sequence <= sequence; first = this.#unpersisted[0]) {
+      this.#unpersisted.shift();
       state.persistedTerm = first.term;
-      // What the others could not be told before.
+      // The commit of a configuration entry is now durable, so followers may learn of it.
       if (state.role === 'leader' && state.log.hasConfiguration(state.durableCommit + 1, first.commit)) {
         state.broadcastDue = true;
       }
       state.durableCommit = Math.max(state.durableCommit, first.commit) as LogIndex;
       state.log.persistedTo(first.lastIndex, first.lastTerm);
     }
+    // The leader's own log and a candidate's own vote count toward the quorum only once they are durable.
     if (state.role === 'leader') advanceCommit(state);
     else if (state.role === 'candidate') countOwnVote(state);
   }
@@ -370,6 +381,7 @@ export class Raft {
     if (state.role !== 'leader' || progress === undefined || !votersOf(state.configuration).includes(to)) return;
     state.transferee = to;
     state.electionElapsed = 0;
+    // Thesis §3.10: bring the target up to date, then send TimeoutNow. Proposals are refused meanwhile.
     sendAppends(state, to, progress, false);
     maybeHandOver(state);
   }

@@ -3,22 +3,23 @@ import { broadcastHeartbeat } from './replication.ts';
 import { envelope, type RaftState, sendEarly } from './state.ts';
 import { type LogIndex, type MessageOf, NOBODY, type NodeId } from './types.ts';
 
-/** A leader that has not answered is asked again this often before the question is given up. */
-const ASKED_MAX = 15;
+/** A forwarded ReadIndex is retried this many times before it is dropped. */
+const RETRIES_MAX = 15;
 
 /**
- * Linearizable reads without a log entry (Raft thesis §6.4): the leader notes its commit index and confirms with a
- * round of heartbeats that it still leads. All reads that wait when a round starts share it. Leases are not used:
- * fast failover lets a new leader be elected before an old lease would end.
+ * ReadIndex (thesis §6.4): the leader records its commit index and confirms its leadership with one heartbeat round,
+ * shared by all waiting reads. Lease reads would be unsafe here, because early campaigns can elect a new leader before
+ * the old lease ends. Upstream: etcd-io/raft, read_only.go.
  */
 export function requestRead(state: RaftState, from: NodeId, context: number): void {
   if (state.role !== 'leader') {
+    // A follower forwards only its own reads, and only to a known leader.
     if (state.role !== 'follower' || state.leader === NOBODY || from !== state.config.id) refuse(state, from, context);
     else if (state.askedReads.size >= state.config.readsMax) {
       state.outbox.refusedReads.push({ context, reason: 'tooManyReads' });
     } else {
       state.askedReads.set(context, 0);
-      ask(state, context);
+      sendReadIndex(state, context);
     }
     return;
   }
@@ -27,28 +28,30 @@ export function requestRead(state: RaftState, from: NodeId, context: number): vo
     if (from === config.id) state.outbox.refusedReads.push({ context, reason: 'tooManyReads' });
     return;
   }
-  // Before its first commit a leader does not know how much of the log is committed.
+  // Until it commits an entry of its own term, a leader does not know the true commit index.
   if (log.termAt(log.committed) !== state.term) {
     earlyReads.push({ from, context });
     return;
   }
+  // A sole voter is its own quorum.
   if (votersOf(state.configuration).length === 1) {
-    answer(state, from, context, log.committed);
+    releaseRead(state, from, context, log.committed);
     return;
   }
+  // A round already in flight began before this read and cannot confirm it, so the read waits for the next.
   const idle = pendingReads.length === 0;
   pendingReads.push({ from, context, index: log.committed, round: state.heartbeatRound + 1 });
   if (idle) startRound(state);
 }
 
-/** Follower, each tick: the question or its answer may have been lost on the way (etcd asks again after 500 ms). */
+/** Follower, on each tick: resends ReadIndex, which may have been lost. etcd's server retries after 500 ms. */
 export function askAgain(state: RaftState): void {
-  const patience = Math.ceil(state.config.electionTicks / 2);
+  const retryTicks = Math.ceil(state.config.electionTicks / 2);
   for (const [context, before] of state.askedReads) {
     const ticks = before + 1;
-    if (ticks > ASKED_MAX * patience) state.askedReads.delete(context);
+    if (ticks > RETRIES_MAX * retryTicks) state.askedReads.delete(context);
     else state.askedReads.set(context, ticks);
-    if (ticks % patience === 0) ask(state, context);
+    if (ticks % retryTicks === 0) sendReadIndex(state, context);
   }
 }
 
@@ -58,7 +61,7 @@ export function releaseEarlyReads(state: RaftState): void {
   for (const { from, context } of waiting) requestRead(state, from, context);
 }
 
-/** A follower answered a heartbeat; rounds that a quorum has answered free their reads. */
+/** Releases the reads whose heartbeat round a quorum has acknowledged. */
 export function confirmReads(state: RaftState): void {
   const { pendingReads } = state;
   if (pendingReads.length === 0) return;
@@ -66,7 +69,7 @@ export function confirmReads(state: RaftState): void {
   for (const read of pendingReads) {
     const holds = (id: NodeId) => id === state.config.id || (state.progress.get(id)?.round ?? 0) >= read.round;
     if (!hasQuorum(state.configuration, holds)) break;
-    answer(state, read.from, read.context, read.index);
+    releaseRead(state, read.from, read.context, read.index);
     confirmed++;
   }
   if (confirmed === 0) return;
@@ -80,7 +83,7 @@ export function onReadIndexReply(state: RaftState, message: MessageOf<'readIndex
   state.outbox.reads.push({ context: message.context, index: message.index });
 }
 
-function ask(state: RaftState, context: number): void {
+function sendReadIndex(state: RaftState, context: number): void {
   sendEarly(state, { ...envelope(state, state.leader), kind: 'readIndex', context });
 }
 
@@ -89,7 +92,7 @@ function startRound(state: RaftState): void {
   broadcastHeartbeat(state);
 }
 
-function answer(state: RaftState, to: NodeId, context: number, index: LogIndex): void {
+function releaseRead(state: RaftState, to: NodeId, context: number, index: LogIndex): void {
   if (to === state.config.id) state.outbox.reads.push({ context, index });
   else sendEarly(state, { ...envelope(state, to), kind: 'readIndexReply', context, index });
 }

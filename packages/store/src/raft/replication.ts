@@ -1,3 +1,4 @@
+// Log replication: AppendEntries, heartbeats and InstallSnapshot. Upstream: etcd-io/raft, raft.go.
 import { assert, next } from './log.ts';
 import type { Progress } from './progress.ts';
 import { quorumIndex } from './quorum.ts';
@@ -5,7 +6,7 @@ import { releaseEarlyReads } from './reads.ts';
 import { envelope, type RaftState, sendEarly, sizeOf } from './state.ts';
 import { type LogIndex, type MessageOf, NOBODY, type NodeId, type RefusalReason } from './types.ts';
 
-/** A proposal, here or forwarded by a follower. */
+/** Appends a proposal on the leader, forwards it from a follower, or refuses it. */
 export function propose(state: RaftState, data: readonly Buffer[]): void {
   const refuse = (reason: RefusalReason) => {
     for (const each of data) state.outbox.refused.push({ data: each, reason });
@@ -18,42 +19,44 @@ export function propose(state: RaftState, data: readonly Buffer[]): void {
   else appendOwn(state, data);
 }
 
-/** Leader: appends in its own term; the entries leave when the turn ends. */
+/** Leader: appends entries in the current term. They are sent at the next `take`. */
 export function appendOwn(state: RaftState, data: readonly Buffer[]): void {
   state.log.append(state.term, data);
   for (const each of data) state.uncommittedBytes += each.length;
   state.broadcastDue = true;
 }
 
-/** Leader: something became durable here or elsewhere; commits what a quorum has. */
+/** Leader: advances the commit index to what a quorum has persisted. */
 export function advanceCommit(state: RaftState): void {
   const { log } = state;
   const index = quorumIndex(state.configuration, (id) =>
     id === state.config.id ? log.persisted : (state.progress.get(id)?.match ?? (0 as LogIndex)),
   );
+  // Only an entry of the current term is committed by counting replicas (Raft §5.4.2, figure 8).
   if (index <= log.committed || log.termAt(index) !== state.term) return;
   state.uncommittedBytes = Math.max(
     0,
     state.uncommittedBytes - sizeOf(log.slice(next(log.committed), index, Infinity)),
   );
-  const told = log.tellableTo(state.durableCommit);
+  const advertised = log.tellableTo(state.durableCommit);
   log.commitTo(index);
-  if (log.tellableTo(state.durableCommit) > told) state.broadcastDue = true;
+  if (log.tellableTo(state.durableCommit) > advertised) state.broadcastDue = true;
   releaseEarlyReads(state);
 }
 
-/** Leader, end of a turn: brings every follower what it lacks, as far as flow control lets it. */
+/** Leader: sends each follower the entries it lacks, as far as flow control allows. */
 export function broadcast(state: RaftState): void {
   state.broadcastDue = false;
   for (const [id, progress] of state.progress) sendAppends(state, id, progress, true);
 }
 
-/** @param evenEmpty also send without entries, to tell the commit index */
+/** @param evenEmpty also send an AppendEntries without entries, to deliver the commit index */
 export function sendAppends(state: RaftState, to: NodeId, progress: Progress, evenEmpty: boolean): void {
   const { log, config } = state;
   for (let first = true; !progress.paused; first = false) {
     const prevIndex = (progress.next - 1) as LogIndex;
     const prevTerm = log.termAt(prevIndex);
+    // The entries that the follower needs are compacted.
     if (prevTerm === undefined) {
       sendSnapshot(state, to, progress);
       return;
@@ -70,20 +73,23 @@ export function sendAppends(state: RaftState, to: NodeId, progress: Progress, ev
 export function broadcastHeartbeat(state: RaftState): void {
   state.heartbeatElapsed = 0;
   for (const [id, progress] of state.progress) {
+    // A heartbeat has no consistency check, so it must not commit beyond the follower's match index.
     const commit = Math.min(progress.match, state.log.tellableTo(state.durableCommit)) as LogIndex;
     sendEarly(state, { ...envelope(state, id), kind: 'heartbeat', commit, round: state.heartbeatRound });
   }
 }
 
-/** Follower: entries from the leader of our term. */
+/** Follower: handles AppendEntries from the leader of the current term. */
 export function onAppend(state: RaftState, message: MessageOf<'append'>): void {
   const { log } = state;
   const head = envelope(state, message.from);
   const reply = (match: LogIndex) => state.outbox.sendAfterPersist.push({ ...head, kind: 'appendReply', match });
+  // A delayed message. Committed entries always match the leader's, so report the commit index.
   if (message.prevIndex < log.committed) {
     reply(log.committed);
     return;
   }
+  // The consistency check failed (Raft §5.3): hint at the last index where the logs can match.
   if (!log.matches(message.prevIndex, message.prevTerm)) {
     const hint = log.agreeAtMost(Math.min(message.prevIndex, log.lastIndex), message.prevTerm);
     const { prevIndex } = message;
@@ -92,23 +98,26 @@ export function onAppend(state: RaftState, message: MessageOf<'append'>): void {
   }
   log.merge(message.entries);
   const lastNew = (message.prevIndex + message.entries.length) as LogIndex;
+  // Entries after `lastNew` are unverified and may still be overwritten.
   log.commitTo(Math.min(message.commit, lastNew) as LogIndex);
   reply(lastNew);
 }
 
 export function onHeartbeat(state: RaftState, message: MessageOf<'heartbeat'>): void {
   const { lastIndex } = state.log;
-  // The leader never names more than we have acknowledged.
+  // A heartbeat's commit index never exceeds what this follower acknowledged, so a shorter log means lost data.
   assert(message.commit <= lastIndex, `Entries ${lastIndex + 1} to ${message.commit} were acknowledged and are lost`);
   state.log.commitTo(message.commit);
   sendEarly(state, { ...envelope(state, message.from), kind: 'heartbeatReply', round: message.round });
 }
 
-/** Follower: a snapshot has arrived whole. */
+/** Follower: handles InstallSnapshot after the driver has received the whole snapshot. */
 export function onSnapshot(state: RaftState, message: MessageOf<'snapshot'>): void {
   const { log } = state;
   const { snapshot } = message;
   const head = envelope(state, message.from);
+  // If the log already holds the snapshot's last entry, only commit up to it. A snapshot at or below the commit index
+  // is obsolete. Otherwise it replaces the log.
   if (snapshot.index > log.committed && log.matches(snapshot.index, snapshot.term)) log.commitTo(snapshot.index);
   else if (snapshot.index > log.committed) {
     log.reset(snapshot);
@@ -123,6 +132,7 @@ export function onAppendReply(state: RaftState, message: MessageOf<'appendReply'
   const progress = state.progress.get(message.from);
   if (progress === undefined) return;
   progress.active = true;
+  // A duplicate acknowledgement matters only if it may have unpaused the follower.
   const wasPaused = progress.paused;
   if (progress.acknowledge(message.match)) advanceCommit(state);
   else if (!wasPaused) return;
@@ -134,13 +144,13 @@ export function onAppendReject(state: RaftState, message: MessageOf<'appendRejec
   const progress = state.progress.get(message.from);
   if (progress === undefined) return;
   progress.active = true;
-  // The follower's hint tells where its terms stop being too new; ours where we have nothing as old as that.
+  // Apply the follower's hint to our own log too, to skip whole terms instead of one entry per round trip.
   const agreeAt =
     message.hintTerm > 0 ? state.log.agreeAtMost(message.hintIndex, message.hintTerm).index : message.hintIndex;
   if (progress.reject(message.prevIndex, agreeAt)) sendAppends(state, message.from, progress, true);
 }
 
-/** Leader: once the chosen successor has everything, it is told to campaign at once. */
+/** Leader: sends TimeoutNow once the transfer target's log is complete. */
 export function maybeHandOver(state: RaftState): void {
   const { transferee } = state;
   if (transferee === NOBODY || state.progress.get(transferee)?.match !== state.log.lastIndex) return;
@@ -148,7 +158,7 @@ export function maybeHandOver(state: RaftState): void {
 }
 
 function sendSnapshot(state: RaftState, to: NodeId, progress: Progress): void {
-  // To a member that is away it would only be a file opened in vain.
+  // Do not open a snapshot for a follower that is not responding.
   if (!progress.active) return;
   const { snapshot } = state.log;
   progress.becomeSnapshot(snapshot.index);

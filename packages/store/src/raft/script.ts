@@ -2,22 +2,22 @@ import { configurationText, TestCluster } from './test-cluster.ts';
 import type { ConfigurationChange, MemberChange, NodeId } from './types.ts';
 
 /**
- * The language of `testdata/*.txt`: a command in a line of its own behind `> `, then what it caused, as in
- * etcd-io/raft's own tests. Commands of one line are separated by `;` and share one answer.
+ * Runs the transcripts in `raft/testdata/*.txt`, modelled on etcd-io/raft's: a line of commands after `> `, separated
+ * by `;`, then their output.
  */
 export class Script {
   #cluster = new TestCluster([]);
 
-  /** Runs one line. @returns what happened, a fact per line */
+  /** Runs one line of commands. @returns one line per event */
   run(line: string): string[] {
-    const said: string[] = [];
+    const output: string[] = [];
     for (const command of line.split(';')) {
       const [name = '', ...words] = command.trim().split(/\s+/);
-      said.push(...this.#command(name, words));
-      said.push(...this.#cluster.transcript());
-      for (const read of this.#cluster.reads.splice(0)) said.push(`read ${read}`);
+      output.push(...this.#command(name, words));
+      output.push(...this.#cluster.transcript());
+      for (const read of this.#cluster.reads.splice(0)) output.push(`read ${read}`);
     }
-    return said;
+    return output;
   }
 
   #command(name: string, words: readonly string[]): string[] {
@@ -108,7 +108,7 @@ export class Script {
     }
   }
 
-  /** Makes a member leader of a new term without a word about it. */
+  /** Makes a member the leader of a new term, without output. */
   #lead(id: number): string[] {
     const cluster = this.#cluster;
     cluster.tick(id, 20);
@@ -129,7 +129,10 @@ export class Script {
   }
 }
 
-/** `v4 l5 r1`, then `implicit` or `explicit` if it is to be joint whatever is changed. */
+/**
+ * Parses `v4 l5 r1` (add voter, add learner, remove), followed by `implicit` or `explicit` to force a joint
+ * configuration.
+ */
 function changeOf(words: readonly string[]): ConfigurationChange {
   const kinds = { v: 'addVoter', l: 'addLearner', r: 'remove' } as const;
   const changes: MemberChange[] = [];

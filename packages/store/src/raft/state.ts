@@ -15,7 +15,7 @@ import type {
 } from './types.ts';
 import { NOBODY } from './types.ts';
 
-/** What a turn has collected so far; `raft.ts` makes an Output of it. */
+/** Work collected since the last `take`, which turns it into an Output. */
 export interface Outbox {
   sendNow: Message[];
   sendAfterPersist: Message[];
@@ -25,16 +25,16 @@ export interface Outbox {
   install: SnapshotMeta | undefined;
 }
 
-/** A read the leader has not confirmed yet. */
+/** A ReadIndex request that the leader has not confirmed yet. */
 export interface PendingRead {
   readonly from: NodeId;
   readonly context: number;
   readonly index: LogIndex;
-  /** Heartbeat round that a quorum must answer. */
+  /** The heartbeat round that a quorum must acknowledge. */
   readonly round: number;
 }
 
-/** All of a member's consensus state. The functions of this folder are its only writers. */
+/** A member's Raft state. Only the functions of this folder modify it. */
 export interface RaftState {
   readonly config: RaftConfig;
   readonly log: RaftLog;
@@ -45,38 +45,38 @@ export interface RaftState {
   leader: NodeId;
   electionElapsed: number;
   heartbeatElapsed: number;
-  /** In electionTicks … 2 × electionTicks - 1; drawn anew on each change of role. */
+  /** Randomized in [electionTicks, 2 × electionTicks) on each change of role. */
   electionTimeout: number;
-  /** The leader, if our connection to it is gone and could not be made again: its silence is certain, not just long. */
+  /** The leader, if the connection to it broke and reconnecting failed. This allows an early campaign. */
   lostLeader: NodeId;
-  /** Peers to which a connection is up. A hint only: it decides who waits for whom, never what is safe. */
+  /** Peers with a live connection. It affects only the timing of elections, never safety. */
   readonly connected: Set<NodeId>;
-  /** True until anything is heard of a leader or a candidate: then nobody need wait for one to time out. */
+  /** True until the first message arrives after a start; see `hasQuorumAtColdStart`. */
   coldStart: boolean;
-  /** Request for a pre-vote that came while we still heard from the leader: answered should we lose it too. */
+  /** A PreVote that arrived while the leader seemed alive. It is answered if this member loses the leader too. */
   deferredPreVote: MessageOf<'preVote' | 'vote'> | undefined;
-  /** Ticks since it came; who still wants it has asked again since. */
+  /** Age of `deferredPreVote`. */
   deferredTicks: number;
-  /** Candidate only: a healthy leader told us to campaign. */
+  /** Candidate only: the campaign was started by TimeoutNow. */
   byTransfer: boolean;
   votes: Map<NodeId, boolean>;
-  /** Leader only: every other member. */
+  /** Leader only: replication progress of every other member. */
   progress: Map<NodeId, Progress>;
-  /** Leader only: whom leadership is being handed to. */
+  /** Leader only: the target of a leadership transfer in progress. */
   transferee: NodeId;
-  /** Leader only: followers are behind; appends leave when the turn ends, so that one message carries all of it. */
+  /** Leader only: AppendEntries must be sent. Deferred to `take`, so that one message carries many proposals. */
   broadcastDue: boolean;
   /** Leader only: index of the last configuration entry in the log that may not be applied yet. */
   pendingConfiguration: LogIndex;
-  /** Configuration entry that the driver has been given and not applied yet. */
+  /** Index of the configuration entry that the driver was given and has not applied yet. */
   configuring: LogIndex | undefined;
   uncommittedBytes: number;
   heartbeatRound: number;
-  /** Leader only: reads waiting for a round, in order of rounds. */
+  /** Leader only: reads that wait for a heartbeat round, ordered by round. */
   pendingReads: PendingRead[];
   /** Leader only: reads that came before the first commit of the term. */
   earlyReads: { readonly from: NodeId; readonly context: number }[];
-  /** Follower only: reads that the leader has been asked about and has not answered, and for how many ticks. */
+  /** Follower only: age in ticks of each unanswered ReadIndex, by context. */
   readonly askedReads: Map<number, number>;
   /** Highest term known to be durable here. */
   persistedTerm: Term;
@@ -94,14 +94,14 @@ export function isVoter(state: RaftState): boolean {
   return voters.includes(state.config.id) || outgoing.includes(state.config.id);
 }
 
-/** Envelope of a message of ours in the present term. */
+/** The common fields of a message from this member in the current term. */
 export function envelope(state: RaftState, to: NodeId): { from: NodeId; to: NodeId; term: Term } {
   return { from: state.config.id, to, term: state.term };
 }
 
 /**
- * Sends a message that promises nothing beyond our term: at once if the term is durable. Promises (votes, matches)
- * go to `sendAfterPersist` directly.
+ * Sends a message that depends only on the term: at once if the term is durable, otherwise after the next write. Votes
+ * and match indexes always go to `sendAfterPersist`.
  */
 export function sendEarly(state: RaftState, message: Message): void {
   const { sendNow, sendAfterPersist } = state.outbox;
@@ -115,7 +115,7 @@ export function resetTimers(state: RaftState): void {
   state.electionTimeout = electionTicks + Math.floor(random() * electionTicks);
 }
 
-/** Enters a term, or only a role in the same term; the vote is kept within a term. */
+/** Changes the role and possibly the term (etcd's reset). The vote is kept within a term. */
 export function enter(state: RaftState, role: Role, term: Term, leader: NodeId): void {
   if (term !== state.term) {
     state.term = term;

@@ -17,7 +17,7 @@ import {
   votersOnly,
 } from './types.ts';
 
-/** What a member's disk holds. */
+/** A member's durable state. */
 interface Disk {
   hardState: HardState;
   snapshot: SnapshotMeta;
@@ -25,8 +25,8 @@ interface Disk {
 }
 
 /**
- * Members wired to each other for tests: every turn is written down in one line per fact, messages wait in `wires`
- * until delivered, a write is durable at once unless `slowDisk` holds it back.
+ * Raft cores connected in memory. Every output is traced as text, messages wait in `wires` until delivered, and writes
+ * are durable at once unless the member is in `slowDisk`.
  */
 export class TestCluster {
   readonly members = new Map<NodeId, Raft>();
@@ -34,7 +34,7 @@ export class TestCluster {
   readonly applied = new Map<NodeId, Entry[]>();
   readonly trace: string[] = [];
   readonly cut = new Set<NodeId>();
-  /** Are heard, but hear nobody. */
+  /** Members that can send but receive nothing. */
   readonly deaf = new Set<NodeId>();
   readonly slowDisk = new Set<NodeId>();
   readonly reads: string[] = [];
@@ -51,7 +51,7 @@ export class TestCluster {
     }
   }
 
-  /** Makes an empty disk. @param voters whom the log begins with */
+  /** Creates an empty disk. @param voters the initial configuration */
   join(id: NodeId, voters: readonly NodeId[]): void {
     const snapshot = { index: 0 as LogIndex, term: 0 as Term, configuration: votersOnly(voters) };
     const hardState = { term: 0 as Term, vote: NOBODY, commit: 0 as LogIndex };
@@ -94,7 +94,7 @@ export class TestCluster {
     this.input(id, { kind: 'proposeConfiguration', change, data: Buffer.from(JSON.stringify(change)) });
   }
 
-  /** Takes a snapshot of what is applied. @param kept entries left in the log behind it */
+  /** Takes a snapshot at the applied index. @param kept entries to keep before it */
   snapshot(id: number, kept: number): void {
     const { log, configuration } = this.member(id).inspect;
     const index = log.applied;
@@ -106,12 +106,12 @@ export class TestCluster {
     this.input(id, { kind: 'snapshotTaken', snapshot, keepFrom });
   }
 
-  /** Delivers what is on the wires, and what that causes, until nothing moves. */
+  /** Delivers messages until none is left. */
   settle(): void {
     while (this.wires.length > 0) this.deliver();
   }
 
-  /** Delivers what is on the wires now. */
+  /** Delivers the messages that are in flight now. */
   deliver(): void {
     const messages = this.wires;
     this.wires = [];
@@ -121,7 +121,7 @@ export class TestCluster {
     }
   }
 
-  /** Lets a slow disk finish what it holds. */
+  /** Completes the pending writes of a slow disk. */
   flush(id: number): void {
     const held = this.#held.get(id as NodeId)?.splice(0) ?? [];
     for (const output of held) this.#persist(id as NodeId, output);
@@ -141,7 +141,7 @@ export class TestCluster {
     const raft = this.member(id);
     while (raft.ready) {
       const output = raft.take();
-      this.#say(id, output);
+      this.#traceOutput(id, output);
       this.wires.push(...output.sendNow);
       for (const { context, index } of output.reads) this.reads.push(`${id}: ${context} at ${index}`);
       this.applied.get(id)?.push(...output.apply.filter(({ data, kind }) => data.length > 0 && kind === undefined));
@@ -170,19 +170,19 @@ export class TestCluster {
     this.member(id).step({ kind: 'persisted', sequence: output.sequence });
   }
 
-  #say(id: NodeId, output: Output): void {
+  #traceOutput(id: NodeId, output: Output): void {
     const { hardState, install } = output;
-    const say = (text: string) => this.trace.push(`${id} ${text}`);
-    if (install !== undefined) say(`install ${install.index}`);
+    const trace = (text: string) => this.trace.push(`${id} ${text}`);
+    if (install !== undefined) trace(`install ${install.index}`);
     if (hardState !== undefined) {
-      say(`state term=${hardState.term} vote=${hardState.vote} commit=${hardState.commit}`);
+      trace(`state term=${hardState.term} vote=${hardState.vote} commit=${hardState.commit}`);
     }
-    if (output.entries.length > 0) say(`write ${output.entries.map(entryText).join(' ')}`);
-    for (const message of output.sendNow) say(`send ${messageText(message)}`);
-    for (const message of output.sendAfterPersist) say(`then send ${messageText(message)}`);
-    if (output.apply.length > 0) say(`apply ${output.apply.map(entryText).join(' ')}`);
-    for (const { reason } of output.refused) say(`refuse ${reason}`);
-    for (const { context, reason } of output.refusedReads) say(`refuse read ${context} ${reason}`);
+    if (output.entries.length > 0) trace(`write ${output.entries.map(entryText).join(' ')}`);
+    for (const message of output.sendNow) trace(`send ${messageText(message)}`);
+    for (const message of output.sendAfterPersist) trace(`then send ${messageText(message)}`);
+    if (output.apply.length > 0) trace(`apply ${output.apply.map(entryText).join(' ')}`);
+    for (const { reason } of output.refused) trace(`refuse ${reason}`);
+    for (const { context, reason } of output.refusedReads) trace(`refuse read ${context} ${reason}`);
   }
 }
 
@@ -190,7 +190,7 @@ function readChange({ data }: Entry): ConfigurationChange {
   return data.length === 0 ? { transition: 'auto', changes: [] } : JSON.parse(data.toString());
 }
 
-/** `(1 2 3)&&(1 2) learners=(4) next=(2) leaves`, what is empty left out. */
+/** Formats as `(1 2 3)&&(1 2) learners=(4) next=(2) leaves`, omitting empty parts. */
 export function configurationText(configuration: Configuration): string {
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
   const parts = [`(${voters.join(' ')})${outgoing.length > 0 ? `&&(${outgoing.join(' ')})` : ''}`];

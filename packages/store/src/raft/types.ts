@@ -1,6 +1,6 @@
 declare const brand: unique symbol;
 
-/** Number of a member, 1 … 2^53-1; 0 stands for "none". */
+/** Member ID, 1 … 2^53-1; 0 means none. */
 export type NodeId = number & { readonly [brand]: 'NodeId' };
 export type Term = number & { readonly [brand]: 'Term' };
 /** Position in the log; the first entry has index 1. */
@@ -11,36 +11,33 @@ export const NOBODY = 0 as NodeId;
 export interface Entry {
   readonly index: LogIndex;
   readonly term: Term;
-  /**
-   * What was proposed; empty for the entry by which a new leader opens its term, and for the change of configuration
-   * by which a joint one is left.
-   */
+  /** The proposed data. Empty for a new leader's first entry and for the change that leaves a joint configuration. */
   readonly data: Buffer;
-  /** Absent: a command. */
+  /** Absent for a normal entry. */
   readonly kind?: 'configuration';
 }
 
-/** Must be durable before anything that follows from it is said to others. */
+/** State that must be durable before any message that depends on it is sent. */
 export interface HardState {
   readonly term: Term;
-  /** Who got this member's vote in `term`, or NOBODY. */
+  /** The candidate this member voted for in `term`, or `NO_MEMBER`. */
   readonly vote: NodeId;
   readonly commit: LogIndex;
 }
 
 /**
- * Who decides, and who only listens. While `outgoing` is not empty the configuration is joint (Raft thesis §4.3):
- * decisions need a majority of `voters` and a majority of `outgoing`.
+ * The cluster's voters and learners. While `outgoing` is not empty the configuration is joint (thesis §4.3), and a
+ * quorum is a majority of `voters` plus a majority of `outgoing`.
  */
 export interface Configuration {
   readonly voters: readonly NodeId[];
   /** Voters of the configuration being left; empty unless joint. */
   readonly outgoing: readonly NodeId[];
-  /** Get the log, but neither vote nor count. */
+  /** Learners receive the log but do not vote or count toward the quorum. */
   readonly learners: readonly NodeId[];
   /** Still voters in `outgoing`; learners once the joint configuration is left. */
   readonly learnersNext: readonly NodeId[];
-  /** The leader leaves the joint configuration by itself as soon as it is applied. */
+  /** The leader leaves the joint configuration automatically once it is applied. */
   readonly autoLeave: boolean;
 }
 
@@ -49,7 +46,7 @@ export function votersOnly(voters: readonly NodeId[]): Configuration {
 }
 
 export interface MemberChange {
-  /** A learner becomes a voter and a voter a learner by adding it as such. */
+  /** Adding an existing member in the other role promotes or demotes it. */
   readonly kind: 'addVoter' | 'addLearner' | 'remove';
   readonly id: NodeId;
 }
@@ -57,14 +54,14 @@ export interface MemberChange {
 /** etcd-io/raft's ConfChangeV2. */
 export interface ConfigurationChange {
   /**
-   * `auto`: joint only if there are several changes, and then left without being asked; `jointImplicit`: joint, and
-   * left without being asked; `jointExplicit`: joint until an empty change leaves it.
+   * `auto`: joint only for several changes, and then left automatically. `jointImplicit`: always joint, left
+   * automatically. `jointExplicit`: joint until an empty change is proposed.
    */
   readonly transition: 'auto' | 'jointImplicit' | 'jointExplicit';
   readonly changes: readonly MemberChange[];
 }
 
-/** Names the state after `index`; the bytes themselves are the driver's business. */
+/** Describes the snapshot of the state after `index`. The driver holds the data. */
 export interface SnapshotMeta {
   readonly index: LogIndex;
   readonly term: Term;
@@ -77,6 +74,10 @@ interface Envelope {
   readonly term: Term;
 }
 
+/**
+ * The RPCs of the Raft paper and thesis as one-way messages. As in etcd, a heartbeat is a kind of its own rather than
+ * an empty AppendEntries. A new kind does not compile until `Raft` and the peer codec handle it.
+ */
 export type Message = Envelope &
   (
     | {
@@ -114,20 +115,22 @@ export type MessageOf<K extends Message['kind']> = Extract<Message, { readonly k
 
 export interface RaftConfig {
   readonly id: NodeId;
-  /** Ticks without news from a leader before a follower campaigns; the real timeout is 1 to 2 times this. @default 10 */
+  /** Ticks without a message from the leader before a follower campaigns, randomized to 1–2 times this. @default 10 */
   readonly electionTicks: number;
   /** Ticks between a leader's heartbeats. Must be well below `electionTicks`. @default 1 */
   readonly heartbeatTicks: number;
-  /** Ask before opening a term (thesis §9.6). Off, a member that was cut off deposes a healthy leader. @default true */
+  /** PreVote (thesis §9.6). Without it, a partitioned member that rejoins deposes a healthy leader. @default true */
   readonly preVote: boolean;
   /**
-   * A leader that no quorum answers steps down, and who hears a leader ignores candidates (thesis §6.2, §4.2.3).
-   * Off, a leader that is heard but hears nobody blocks all writes. @default true
+   * A leader steps down without a responsive quorum, and followers of a live leader ignore candidates (thesis §6.2,
+   * §4.2.3). Without it, a leader that can send but not receive blocks all writes. @default true
    */
   readonly checkQuorum: boolean;
-  /** Entry bytes per append message. A single larger entry still goes, alone. @default 1 MiB */
+  /** Entry bytes per AppendEntries. A single larger entry is sent alone. @default 1 MiB */
   readonly appendBytesMax: number;
-  /** Unanswered append messages per follower, in count and bytes; beyond it the leader waits. @default 256, 16 MiB */
+  /**
+   * Unacknowledged AppendEntries per follower, in count and bytes; beyond this the leader pauses. @default 256, 16 MiB
+   */
   readonly inflightMessagesMax: number;
   readonly inflightBytesMax: number;
   /** Bytes of proposals not committed yet; beyond it new ones are refused. @default 64 MiB */
@@ -153,54 +156,56 @@ export const raftDefaults = {
   readsMax: 10_000,
 } as const satisfies Partial<RaftConfig>;
 
-/** What a member remembers over a restart. */
+/** The state that survives a restart. */
 export interface Persisted {
   readonly hardState: HardState;
   readonly snapshot: SnapshotMeta;
-  /** Directly after the snapshot or overlapping it, without gaps. */
+  /** Contiguous; starts directly after the snapshot or overlaps it. */
   readonly entries: readonly Entry[];
 }
 
 export type Input =
   | { readonly kind: 'tick' }
   | { readonly kind: 'message'; readonly message: Message }
-  /** Wants these commands in the log; each is appended, forwarded or appears in `Output.refused`. */
+  /** Proposes commands. Each is appended, forwarded or listed in `Output.refused`. */
   | { readonly kind: 'propose'; readonly data: readonly Buffer[] }
-  /** Wants another configuration; `data` goes into the log with it. Only a leader takes it. */
+  /** Proposes a configuration change, with `data` as the entry's content. Only the leader accepts it. */
   | { readonly kind: 'proposeConfiguration'; readonly change: ConfigurationChange; readonly data: Buffer }
   /**
-   * The configuration entry that was handed out for applying is applied: until this is said nothing more is handed
-   * out. `change` is what it meant, undefined if the driver found that it must have no effect.
+   * Reports that a configuration entry was applied (etcd's ApplyConfChange); no further entries are handed out until
+   * then. `change` is undefined if the driver rejected the change.
    */
   | { readonly kind: 'configure'; readonly index: LogIndex; readonly change: ConfigurationChange | undefined }
-  /** Wants an index to read at: an answer with the same context follows, or none if leadership is lost. */
+  /** ReadIndex. The result appears in `Output.reads` with the same context, unless leadership changes first. */
   | { readonly kind: 'read'; readonly context: number }
   /** Everything up to and including the output with this `sequence` is durable. */
   | { readonly kind: 'persisted'; readonly sequence: number }
-  /** A connection to a peer came up, or broke and could not be made again at once. */
+  /** A connection to a peer came up, or broke and could not be re-established at once. */
   | { readonly kind: 'connection'; readonly peer: NodeId; readonly up: boolean }
   /** A snapshot stream to a peer ended. */
   | { readonly kind: 'snapshotSent'; readonly peer: NodeId; readonly delivered: boolean }
-  /** Hand leadership over; given up after an election timeout. */
+  /** Transfers leadership; abandoned after an election timeout. */
   | { readonly kind: 'transfer'; readonly to: NodeId }
-  /** The driver holds a durable snapshot; entries up to `keepFrom` may be forgotten. */
+  /** The driver has a durable snapshot, so entries before `keepFrom` may be dropped. */
   | { readonly kind: 'snapshotTaken'; readonly snapshot: SnapshotMeta; readonly keepFrom: LogIndex };
 
 export type RefusalReason = 'noLeader' | 'transferring' | 'tooManyUncommitted' | 'tooManyReads' | ChangeRefusal;
 
-/** `pendingChange`: the one before is not applied yet. `impossibleChange`: not from this configuration. */
+/** `pendingChange`: the previous change is not applied yet. `impossibleChange`: invalid for this configuration. */
 export type ChangeRefusal = 'pendingChange' | 'impossibleChange';
 
-/** What one turn of the core asks for. */
+/** The work that the core hands to its driver (etcd's Ready). */
 export interface Output {
-  /** Grows by one per output; comes back in `persisted`. */
+  /** Increases by one per output. The driver passes it back in the `persisted` input. */
   readonly sequence: number;
-  /** To make durable, in one go and in order with earlier outputs. Entries replace any of the same or higher index. */
+  /**
+   * Persist with `entries`, after earlier outputs. The entries replace any stored ones of the same or a higher index.
+   */
   readonly hardState: HardState | undefined;
   readonly entries: readonly Entry[];
-  /** Replace the whole state and log by the snapshot that came with the message. */
+  /** Replace the state and the log with the snapshot that arrived with InstallSnapshot. */
   readonly install: SnapshotMeta | undefined;
-  /** May leave at once, also before anything above is durable. */
+  /** May be sent at once, before this output is durable. */
   readonly sendNow: readonly Message[];
   /** Must wait until this output and all before it are durable. */
   readonly sendAfterPersist: readonly Message[];

@@ -6,7 +6,7 @@ import type { ClusterState } from './cluster-state.ts';
 import type { Command } from './command.ts';
 import type { State } from './snapshots.ts';
 
-/** Proposals waiting for their answer, and their bytes; beyond it new ones are refused. */
+/** Limits on pending proposals and their bytes; beyond them new proposals are refused. */
 const PROPOSALS_MAX = 20_000;
 const PROPOSED_BYTES_MAX = 256 << 20;
 
@@ -15,11 +15,11 @@ export interface AdmissionParts {
   readonly quotaBytes: number;
   readonly wal: Wal;
   readonly state: () => State;
-  /** Puts a command into the log, whatever is said here. */
+  /** Proposes the alarm command. */
   readonly propose: (command: Command, answered: () => void) => void;
 }
 
-/** Decides what may go into the log: not more than is answered, and nothing that grows where there is no room. */
+/** Decides which commands may be proposed: it limits pending proposals, and enforces the quota and alarms. */
 export class Admission {
   readonly #parts: AdmissionParts;
   #proposals = 0;
@@ -34,11 +34,11 @@ export class Admission {
     return !this.#isFull && !this.#parts.state().cluster.hasAlarm('NOSPACE');
   }
 
-  /** Why a command has to wait outside; undefined if it may go on. */
+  /** Why the command is refused; undefined if it may be proposed. */
   refusalOf(command: Command): StoreErrorKind | undefined {
     const { mvcc, cluster } = this.#parts.state();
     if (this.#proposals >= PROPOSALS_MAX || this.#bytes >= PROPOSED_BYTES_MAX) return 'tooManyRequests';
-    // Not when it is applied: members of different versions would disagree.
+    // Checked here rather than on apply, where members with different limits would diverge.
     if (command.kind === 'leaseGrant' && mvcc.leases.size >= LEASES_MAX) return 'tooManyRequests';
     if (this.#isFull && grows(command)) {
       this.raiseNoSpace();
@@ -57,7 +57,7 @@ export class Admission {
     };
   }
 
-  /** From now on nobody takes what grows, until an operator has made room and said so. */
+  /** Raises the NOSPACE alarm. All members then refuse writes that add data until an operator disarms it. */
   raiseNoSpace(): void {
     const { memberId, state, propose } = this.#parts;
     const alarm = { memberId, alarm: 'NOSPACE' } as const;
@@ -68,26 +68,26 @@ export class Admission {
     });
   }
 
-  /** The quota is used up, or the disk is. */
+  /** Whether the quota is reached or the disk is full. */
   get #isFull(): boolean {
     const { state, quotaBytes, wal } = this.#parts;
     return state().mvcc.sizeBytes >= quotaBytes || wal.full;
   }
 }
 
-/** What the cluster's alarms leave of its services (etcd's rules). */
+/** As in etcd, CORRUPT blocks all client commands and NOSPACE those that add data. */
 function refusedByAlarm(cluster: ClusterState, command: Command): StoreErrorKind | undefined {
-  const isOurs = command.kind === 'alarm' || command.kind === 'memberAttributes';
-  if (!isOurs && cluster.hasAlarm('CORRUPT')) return 'corrupt';
+  const isInternal = command.kind === 'alarm' || command.kind === 'memberAttributes';
+  if (!isInternal && cluster.hasAlarm('CORRUPT')) return 'corrupt';
   return cluster.hasAlarm('NOSPACE') && grows(command) ? 'noSpace' : undefined;
 }
 
 /** Whether a command may make the state larger. */
 function grows(command: Command): boolean {
-  return command.kind === 'put' || command.kind === 'leaseGrant' || (command.kind === 'txn' && adds(command));
+  return command.kind === 'put' || command.kind === 'leaseGrant' || (command.kind === 'txn' && hasPut(command));
 }
 
-function adds(command: Extract<Command, { kind: 'txn' }>): boolean {
+function hasPut(command: Extract<Command, { kind: 'txn' }>): boolean {
   const { success = [], failure = [] } = command.request;
-  return [...success, ...failure].some((op) => op.kind === 'put' || (op.kind === 'txn' && adds(op)));
+  return [...success, ...failure].some((op) => op.kind === 'put' || (op.kind === 'txn' && hasPut(op)));
 }

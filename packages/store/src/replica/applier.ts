@@ -15,19 +15,19 @@ import type { Waiters } from './waiters.ts';
 export interface ApplierParts {
   readonly options: ReplicaOptions;
   readonly raft: Raft;
-  /** Answered by applying; the context is the command, to save decoding it again. */
+  /** Local proposals, completed when applied. The context is the command, which saves decoding it. */
   readonly proposals: Waiters<CommandResponse, Command | undefined>;
   readonly leases: LeaseTimer;
   readonly peers: Peers;
   readonly logger: Logger;
-  /** We are no member any more, and have to go a little later: what is on its way to the others should still leave. */
+  /** Called when this member is removed. It should exit after a delay, so that outgoing messages are still sent. */
   readonly removed: (reason: string) => void;
 }
 
-/** Carries out what is committed, in order, and answers those who wait for it here. */
+/** Applies committed entries in order and completes the local proposals among them. */
 export class Applier {
   readonly #parts: ApplierParts;
-  /** Replaced as a whole when a snapshot arrives. */
+  /** Replaced when a snapshot is installed. */
   #state: State;
   #index: LogIndex;
   #term: Term;
@@ -43,7 +43,7 @@ export class Applier {
     return this.#state;
   }
 
-  /** Of the last entry that is in the state. */
+  /** Index of the last applied entry. */
   get index(): LogIndex {
     return this.#index;
   }
@@ -56,10 +56,10 @@ export class Applier {
     this.#index = entry.index;
     this.#term = entry.term;
     if (entry.kind === 'configuration') this.#reconfigure(entry);
-    else if (entry.data.length > 0) this.#carryOut(entry.data);
+    else if (entry.data.length > 0) this.#applyCommand(entry.data);
   }
 
-  /** Takes over a leader's state in place of ours. */
+  /** Replaces the state with a leader's snapshot. */
   install(meta: SnapshotMeta, { mvcc, cluster }: ReceivedState): void {
     this.#state.mvcc.watches.moveTo(mvcc.watches);
     this.#state = { mvcc, cluster: cluster ?? this.#state.cluster };
@@ -68,17 +68,17 @@ export class Applier {
     this.#parts.peers.know(this.#state.cluster);
   }
 
-  #carryOut(data: Buffer): void {
+  #applyCommand(data: Buffer): void {
     const { proposals, options } = this.#parts;
     const ticket = readTicket(data);
     const own = ticket.memberId === options.memberId;
     const command = (own ? proposals.context(ticket.sequence) : undefined) ?? decodeCommand(data);
     const outcome = applyCommand(this.#state, command);
-    if (!isRefusal(outcome)) this.#noteEffect(command);
+    if (!isRefusal(outcome)) this.#afterApply(command);
     if (own) proposals.answer(ticket.sequence, outcome);
   }
 
-  #noteEffect(command: Command): void {
+  #afterApply(command: Command): void {
     const { peers, leases, raft } = this.#parts;
     if (command.kind === 'memberAttributes') peers.know(this.#state.cluster);
     if (command.kind === 'leaseRevoke') leases.forget(command.request.id as LeaseId);

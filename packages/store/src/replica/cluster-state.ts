@@ -1,13 +1,13 @@
 import type { NodeId } from '../raft/types.ts';
 import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 
-/** A member and where it is reached. Its identity depends on neither name nor address. */
+/** A member and its URLs. Its ID does not change with its name or address. */
 export interface Member {
   readonly id: NodeId;
-  /** Empty for one that was added and has not started yet. */
+  /** Empty for a member that was added but has not started yet. */
   readonly name: string;
   readonly peerUrls: readonly string[];
-  /** Empty for one that has not started yet. */
+  /** Empty for a member that has not started yet. */
   readonly clientUrls: readonly string[];
 }
 
@@ -23,16 +23,16 @@ const FORMAT_VERSION = 1;
 const ITEMS_MAX = 100_000;
 
 /**
- * What the members have agreed on about themselves: who there is and was, and which alarms are on. Replicated like
- * the keys: the same commands give the same state everywhere. Who votes is the consensus core's configuration.
+ * Replicated cluster metadata: current and removed members, and active alarms. Which members vote is in the Raft
+ * configuration. Upstream's counterpart: etcd, server/etcdserver/api/membership/cluster.go.
  */
 export class ClusterState {
-  /** Tells clusters with members of the same names apart. */
+  /** --initial-cluster-token, which distinguishes clusters with the same member names. */
   readonly token: string;
-  /** The members that the log began with: whoever reads it from its first entry starts from them. */
+  /** The configuration at index 0, needed by any member that replays the log from its start. */
   readonly founders: readonly Member[];
   readonly #members: Map<NodeId, Member>;
-  /** An id is never used again: messages of its former owner may still be on their way. */
+  /** IDs are never reused, because messages from a removed member may still be in flight. */
   readonly #removed: Set<NodeId>;
   readonly #alarms: Map<string, RaisedAlarm>;
 
@@ -48,7 +48,7 @@ export class ClusterState {
     return this.#members.get(id);
   }
 
-  /** In order of their ids. */
+  /** Sorted by ID. */
   get members(): readonly Member[] {
     return [...this.#members.values()].sort((a, b) => a.id - b.id);
   }
@@ -66,10 +66,10 @@ export class ClusterState {
   }
 
   isRaised(alarm: RaisedAlarm): boolean {
-    return this.#alarms.has(keyOf(alarm));
+    return this.#alarms.has(alarmKey(alarm));
   }
 
-  /** Adds a member or replaces what is known of it. */
+  /** Adds or updates a member. */
   put(member: Member): void {
     this.#members.set(member.id, member);
   }
@@ -80,16 +80,16 @@ export class ClusterState {
     for (const { memberId, alarm } of this.alarms) if (memberId === id) this.lower({ memberId, alarm });
   }
 
-  /** Returns whether that was news. */
+  /** @returns false if the alarm was already raised */
   raise(alarm: RaisedAlarm): boolean {
-    const key = keyOf(alarm);
+    const key = alarmKey(alarm);
     if (this.#alarms.has(key)) return false;
     this.#alarms.set(key, alarm);
     return true;
   }
 
   lower(alarm: RaisedAlarm): boolean {
-    return this.#alarms.delete(keyOf(alarm));
+    return this.#alarms.delete(alarmKey(alarm));
   }
 
   encode(): Buffer {
@@ -142,17 +142,17 @@ export function readText(reader: ByteReader): string {
 export function writeMany<T>(
   writer: ByteWriter,
   items: readonly T[],
-  one: (writer: ByteWriter, item: T) => void,
+  writeItem: (writer: ByteWriter, item: T) => void,
 ): void {
   writer.varint(items.length);
-  for (const item of items) one(writer, item);
+  for (const item of items) writeItem(writer, item);
 }
 
 /** @throws MalformedBytes */
-export function readMany<T>(reader: ByteReader, one: (reader: ByteReader) => T): T[] {
+export function readMany<T>(reader: ByteReader, readItem: (reader: ByteReader) => T): T[] {
   const count = reader.varint();
   if (count < 0 || count > ITEMS_MAX) throw new MalformedBytes(`${count} items in a list`);
-  return Array.from({ length: count }, () => one(reader));
+  return Array.from({ length: count }, () => readItem(reader));
 }
 
 export function writeAlarm(writer: ByteWriter, { memberId, alarm }: RaisedAlarm): void {
@@ -168,6 +168,6 @@ export function readAlarm(reader: ByteReader): RaisedAlarm {
   return { memberId, alarm };
 }
 
-function keyOf({ memberId, alarm }: RaisedAlarm): string {
+function alarmKey({ memberId, alarm }: RaisedAlarm): string {
   return `${memberId} ${alarm}`;
 }

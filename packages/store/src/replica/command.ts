@@ -20,16 +20,16 @@ import { leaseGrantRequest, leaseIdRequest } from '../schema/other-codecs.ts';
 import { type Member, type RaisedAlarm, readAlarm, readMember, writeAlarm, writeMember } from './cluster-state.ts';
 import type { State } from './snapshots.ts';
 
-/** What goes through the log. */
+/** The content of a normal log entry. */
 export type Command =
   | { readonly kind: 'put'; readonly request: PutRequest }
   | { readonly kind: 'deleteRange'; readonly request: DeleteRangeRequest }
   | { readonly kind: 'txn'; readonly request: TxnRequest }
   | { readonly kind: 'compact'; readonly request: { readonly revision: number } }
-  /** The id was chosen before, so that all members agree on it. */
+  /** The proposer chooses the ID, so that all members apply the same one. */
   | { readonly kind: 'leaseGrant'; readonly request: { readonly id: number | bigint; readonly ttlSeconds: number } }
   | { readonly kind: 'leaseRevoke'; readonly request: { readonly id: number | bigint } }
-  /** A member tells its name and where it is reached. */
+  /** A member publishes its name and URLs. */
   | { readonly kind: 'memberAttributes'; readonly request: Member }
   | { readonly kind: 'alarm'; readonly request: AlarmRequest };
 
@@ -51,7 +51,7 @@ export interface AlarmResponse {
   readonly changed: boolean;
 }
 
-const numbers = {
+const commandTypes = {
   put: 1,
   deleteRange: 2,
   txn: 3,
@@ -62,17 +62,17 @@ const numbers = {
   alarm: 8,
 } as const;
 
-/** Who waits for the answer to a command: the member that proposed it, and its number there. */
+/** Identifies a proposal: the proposing member and its local sequence number. */
 export interface Ticket {
   readonly memberId: number;
   readonly sequence: number;
 }
 
-/** @param encoded the request's bytes if they came over a wire: then they are not encoded again */
+/** @param encoded the request as it was received, which saves encoding it again */
 export function encodeCommand(ticket: Ticket, command: Command, encoded?: Buffer): Buffer {
   const request = encoded ?? encodeRequest(command);
   const writer = new ByteWriter(20 + request.length);
-  writer.u8(numbers[command.kind]);
+  writer.u8(commandTypes[command.kind]);
   writer.varint(ticket.memberId);
   writer.varint(ticket.sequence);
   writer.bytes(request);
@@ -84,37 +84,37 @@ export function readTicket(data: Buffer): Ticket {
   return { memberId: reader.varint(), sequence: reader.varint() };
 }
 
-/** @throws MalformedBytes: what is in the log was checked before it got there, so this is corruption. */
+/** @throws MalformedBytes, which means corruption, because commands are validated before they are proposed */
 export function decodeCommand(data: Buffer): Command {
   const reader = new ByteReader(data);
   const number = reader.u8();
   reader.varint();
   reader.varint();
   switch (number) {
-    case numbers.put:
+    case commandTypes.put:
       return { kind: 'put', request: putRequest.read(reader) };
-    case numbers.deleteRange:
+    case commandTypes.deleteRange:
       return { kind: 'deleteRange', request: deleteRangeRequest.read(reader) };
-    case numbers.txn:
+    case commandTypes.txn:
       return { kind: 'txn', request: txnRequest.read(reader) };
-    case numbers.compact:
+    case commandTypes.compact:
       return { kind: 'compact', request: compactRequest.read(reader) };
-    case numbers.leaseGrant: {
+    case commandTypes.leaseGrant: {
       const { id = 0, ttlSeconds } = leaseGrantRequest.read(reader);
       return { kind: 'leaseGrant', request: { id, ttlSeconds } };
     }
-    case numbers.leaseRevoke:
+    case commandTypes.leaseRevoke:
       return { kind: 'leaseRevoke', request: leaseIdRequest.read(reader) };
-    case numbers.memberAttributes:
+    case commandTypes.memberAttributes:
       return { kind: 'memberAttributes', request: readMember(reader) };
-    case numbers.alarm:
+    case commandTypes.alarm:
       return { kind: 'alarm', request: { ...readAlarm(reader), on: reader.u8() === 1 } };
     default:
       throw new MalformedBytes(`unknown command ${number} in the log`);
   }
 }
 
-/** Carries a command out; the same on every member. */
+/** Applies a command. The result is the same on every member. */
 export function applyCommand(state: State, command: Command): CommandResponse | Refusal {
   const { mvcc } = state;
   switch (command.kind) {
@@ -163,16 +163,16 @@ function encodeRequest(command: Command): Buffer {
     case 'leaseRevoke':
       return encode(leaseIdRequest, command.request);
     case 'memberAttributes':
-      return written((writer) => writeMember(writer, command.request));
+      return toBytes((writer) => writeMember(writer, command.request));
     case 'alarm':
-      return written((writer) => {
+      return toBytes((writer) => {
         writeAlarm(writer, command.request);
         writer.u8(Number(command.request.on));
       });
   }
 }
 
-function written(write: (writer: ByteWriter) => void): Buffer {
+function toBytes(write: (writer: ByteWriter) => void): Buffer {
   const writer = new ByteWriter();
   write(writer);
   return writer.finish();

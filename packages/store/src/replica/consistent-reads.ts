@@ -4,45 +4,48 @@ import type { LogIndex, Output } from '../raft/types.ts';
 import type { StoreErrorKind } from '../schema/errors.ts';
 import { type Answer, Waiters } from './waiters.ts';
 
-/** Reads waiting for their turn; beyond it new ones are refused. */
+/** Pending reads; beyond this new ones are refused. */
 const READS_MAX = 100_000;
 
-/** Reads that wait until this member's state is as new as the cluster's was when they came. */
+/**
+ * Linearizable reads: each waits until this member has applied its ReadIndex. Upstream's counterpart: etcd,
+ * server/etcdserver/v3_server.go (linearizableReadLoop).
+ */
 export class ConsistentReads {
-  /** Each stands for all reads of one turn. */
-  readonly #asked: Waiters<undefined, undefined>;
-  /** Gathered in this turn of the event loop. */
-  #gathered: Answer<undefined>[] = [];
-  /** Confirmed, but what they must see is not applied yet. */
+  /** ReadIndex requests in flight. Each stands for a batch of reads. */
+  readonly #inFlight: Waiters<undefined, undefined>;
+  /** Reads for the next ReadIndex request. */
+  #queued: Answer<undefined>[] = [];
+  /** Confirmed requests whose index is not applied yet. */
   #confirmed: Output['reads'] = [];
   #waiting = 0;
 
-  /** @param first number of the first question to the core */
+  /** @param first the number after which request contexts start */
   constructor(clock: Clock, timeoutMs: number, first: number) {
-    this.#asked = new Waiters(clock, timeoutMs, first);
+    this.#inFlight = new Waiters(clock, timeoutMs, first);
   }
 
-  /** @returns false if there are too many already; then `answer` has been told */
+  /** @returns false if there are too many reads; `answer` has then been called with the refusal */
   add(answer: Answer<undefined>): boolean {
     if (this.#waiting >= READS_MAX) {
       answer({ refused: 'tooManyRequests' });
       return false;
     }
     this.#waiting++;
-    this.#gathered.push((outcome) => {
+    this.#queued.push((outcome) => {
       this.#waiting--;
       answer(outcome);
     });
     return true;
   }
 
-  /** The question to put to the core for all that have gathered, if any have. */
-  ask(): number | undefined {
-    if (this.#gathered.length === 0) return undefined;
-    const gathered = this.#gathered;
-    this.#gathered = [];
-    return this.#asked.add((outcome) => {
-      for (const answer of gathered) answer(outcome);
+  /** Turns the queued reads into one ReadIndex request. @returns its context, or undefined if none is queued */
+  startBatch(): number | undefined {
+    if (this.#queued.length === 0) return undefined;
+    const batch = this.#queued;
+    this.#queued = [];
+    return this.#inFlight.add((outcome) => {
+      for (const answer of batch) answer(outcome);
     }, undefined);
   }
 
@@ -50,24 +53,24 @@ export class ConsistentReads {
     if (reads.length > 0) this.#confirmed = [...this.#confirmed, ...reads];
   }
 
-  /** Answers those that need no more than what is applied. */
+  /** Completes the reads whose index is applied. */
   applied(upTo: LogIndex): void {
     if (this.#confirmed.length === 0) return;
     const due = this.#confirmed;
     this.#confirmed = due.filter(({ index }) => index > upTo);
-    for (const { context, index } of due) if (index <= upTo) this.#asked.answer(context, undefined);
+    for (const { context, index } of due) if (index <= upTo) this.#inFlight.answer(context, undefined);
   }
 
   refuse(context: number, refusal: Refusal): void {
-    this.#asked.answer(context, refusal);
+    this.#inFlight.answer(context, refusal);
   }
 
   refuseAll(kind: StoreErrorKind): void {
-    this.#asked.refuseAll(kind);
-    for (const answer of this.#gathered.splice(0)) answer({ refused: kind });
+    this.#inFlight.refuseAll(kind);
+    for (const answer of this.#queued.splice(0)) answer({ refused: kind });
   }
 
   refuseOverdue(): void {
-    this.#asked.refuseOverdue();
+    this.#inFlight.refuseOverdue();
   }
 }

@@ -3,10 +3,10 @@ import type { NodeId } from '../raft/types.ts';
 
 interface Waiter {
   readonly not: number;
-  readonly tell: () => void;
+  readonly callback: () => void;
 }
 
-/** Those who want to know as soon as somebody else leads. */
+/** Callbacks that wait for a new leader. */
 export class LeaderWaiters {
   readonly #clock: Clock;
   readonly #waiters = new Set<Waiter>();
@@ -15,20 +15,20 @@ export class LeaderWaiters {
     this.#clock = clock;
   }
 
-  /** Calls back once when there is a leader that is not `not`, or when the time is over. */
-  add(not: number, waitMs: number, tell: () => void): void {
+  /** Calls back once: when a member other than `not` is the leader, or after `waitMs`. */
+  add(not: number, waitMs: number, callback: () => void): void {
     const waiter = {
       not,
-      tell: () => {
+      callback: () => {
         timer.cancel();
-        if (this.#waiters.delete(waiter)) tell();
+        if (this.#waiters.delete(waiter)) callback();
       },
     };
-    const timer = this.#clock.setTimer(waitMs, () => waiter.tell());
+    const timer = this.#clock.setTimer(waitMs, () => waiter.callback());
     this.#waiters.add(waiter);
   }
 
-  leads(leader: NodeId): void {
-    for (const waiter of [...this.#waiters]) if (waiter.not !== leader) waiter.tell();
+  notify(leader: NodeId): void {
+    for (const waiter of [...this.#waiters]) if (waiter.not !== leader) waiter.callback();
   }
 }

@@ -2,20 +2,20 @@ import type { Clock } from '@wherry/daemon';
 import type { Raft } from '../raft/raft.ts';
 import { NOBODY } from '../raft/types.ts';
 
-/** A member that was removed stays so long, for the sake of what it still has to say. */
-const LEAVE_MS = 1_000;
-/** So often it stays on if it does not know who leads now. */
-const LEAVE_DELAYS_MAX = 60;
+/** A removed member waits this long before it exits, so that its last messages are sent. */
+const EXIT_DELAY_MS = 1_000;
+/** How many times the exit is postponed while no leader is known. */
+const EXIT_DELAYS_MAX = 60;
 
 /**
- * Ends a member that was removed. One that led may have told nobody that this is decided: of two members the other one
- * then cannot lead without its vote. So it stays until it hears of a successor, or of being a member no more.
+ * Exits a removed member. If it was the leader, the others may not know that the removal is committed, and in a
+ * two-member cluster the survivor then needs its vote. So it stays until a new leader is known or a peer rejects it.
  */
-export function leaveInTime(clock: Clock, raft: Raft, leave: () => void): void {
+export function leaveInTime(clock: Clock, raft: Raft, exit: () => void): void {
   let delays = 0;
-  const end = () => {
-    if (raft.leader === NOBODY && delays++ < LEAVE_DELAYS_MAX) clock.setTimer(LEAVE_MS, end);
-    else leave();
+  const tryExit = () => {
+    if (raft.leader === NOBODY && delays++ < EXIT_DELAYS_MAX) clock.setTimer(EXIT_DELAY_MS, tryExit);
+    else exit();
   };
-  clock.setTimer(LEAVE_MS, end);
+  clock.setTimer(EXIT_DELAY_MS, tryExit);
 }

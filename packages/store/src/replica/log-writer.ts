@@ -5,13 +5,13 @@ export interface LogWriterEvents {
   /** Everything up to the output with this sequence is durable. */
   durable(sequence: number): void;
   send(message: Message): void;
-  /** The disk failed: nobody knows what is on it, so the member must stop. */
+  /** The disk failed and its content is unknown, so the member must stop. */
   failed(error: unknown): void;
 }
 
 /**
- * Group commit: while one batch is being made durable, outputs gather for the next. Messages that promise something
- * leave when what they promise is on disk, and never before what was handed over earlier.
+ * Group commit: while one batch is being written, outputs queue for the next. `sendAfterPersist` messages are sent, in
+ * order, once their output is durable.
  */
 export class LogWriter {
   readonly #wal: Wal;
@@ -37,7 +37,7 @@ export class LogWriter {
     this.#running ??= this.#run();
   }
 
-  /** Finishes the write at hand; what waits behind it is dropped: nobody was told about it. */
+  /** Finishes the current write and drops the queued outputs, none of which was acknowledged. */
   async stop(): Promise<void> {
     this.#stopped = true;
     this.#waiting = [];
@@ -61,7 +61,7 @@ export class LogWriter {
     }
   }
 
-  /** Up to the next snapshot install, which must come first in its batch. */
+  /** Takes outputs up to the next snapshot install, which must be the first of its batch. */
   #takeBatch(): Output[] {
     const install = this.#waiting.findIndex((output, i) => i > 0 && output.install !== undefined);
     return this.#waiting.splice(0, install === -1 ? this.#waiting.length : install);

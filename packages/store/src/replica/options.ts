@@ -6,15 +6,15 @@ import type { Peers } from './peers.ts';
 export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuorum'> {
   readonly clusterId: number;
   readonly memberId: NodeId;
-  /** One tick. @default 100 */
+  /** Duration of one Raft tick. @default 100 */
   readonly heartbeatMs: number;
   /** @default 1000 */
   readonly electionMs: number;
-  /** Bytes of state; beyond it only reads and deletes are taken. @default 2 GiB */
+  /** Size limit of the state; beyond it writes that add data are refused. @default 2 GiB */
   readonly quotaBytes: number;
   /** @default 10000 */
   readonly snapshotCount: number;
-  /** Entries kept behind a snapshot, so that a follower that is a little behind needs none (as etcd). @default 5000 */
+  /** Entries kept before a snapshot, so that a slightly slow follower does not need it (as in etcd). @default 5000 */
   readonly keptEntries: number;
 }
 
@@ -34,6 +34,6 @@ export interface ReplicaParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** A broken invariant or a failed disk: the process must end, durable state and a restart are safer. */
+  /** Called on a broken invariant or disk failure. The process must exit and restart from durable state. */
   readonly onFatal: (error: unknown) => void;
 }

@@ -2,33 +2,33 @@ import type { Message, MessageOf, NodeId } from '../raft/types.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 /**
- * How a member reaches the others. Two implementations: connections (`server/peer-hub.ts`) and the simulated network.
- * Messages may be lost, doubled or late; what matters is sent again by raft.
+ * The transport between members, implemented by `peer/peer-hub.ts` and by the simulated network. Messages may be lost,
+ * duplicated or delayed; Raft retries as needed.
  */
 export interface Peers {
-  /** False: certainly not sent, for there is no connection. */
+  /** @returns false if the message was certainly not sent */
   send(message: Message): boolean;
-  /** Sends a snapshot and the message that announces it; true once the receiver has it durable. */
+  /** Streams InstallSnapshot and its data. Resolves to true once the receiver has stored it durably. */
   sendSnapshot(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean>;
   /** Called once, before anything is sent. */
   start(events: PeerEvents): void;
-  /** Who there is and where. Called before `start`, and whenever that may have changed. */
+  /** Sets the members and their URLs. Called before `start` and after each possible change. */
   know(cluster: ClusterState): void;
 }
 
 export interface PeerEvents {
   message(message: Message): void;
-  /** A connection to a peer is there, or broke and could not be made again at once. */
+  /** A connection to a peer came up, or broke and could not be re-established at once. */
   connection(peer: NodeId, up: boolean): void;
-  /** A snapshot arrives; resolves once it is durable and taken over, rejects if it could not be. */
+  /** A snapshot is arriving. Resolves once it is durable and installed. */
   snapshot(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<void>;
   /** Whether this member's log is empty, as a new member's is. */
   isEmpty(): boolean;
-  /** The others will never talk to this member again, and say why. */
+  /** A peer has rejected this member permanently. */
   shunned(reason: string): void;
 }
 
-/** A member alone. */
+/** The transport of a single-member cluster. */
 export const noPeers: Peers = {
   send: () => false,
   sendSnapshot: async () => false,

@@ -4,14 +4,14 @@ import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { type ClusterState, type Member, readMany, readMember, writeMany, writeMember } from './cluster-state.ts';
 import type { Ticket } from './command.ts';
 
-/** A change of members as it stands in the log: who votes, and who the new ones are. */
+/** The content of a configuration entry: the Raft change, and the details of new members. */
 export interface Reconfiguration {
   readonly change: ConfigurationChange;
-  /** New members; one that is promoted or demoted is known already. */
+  /** New members only; a promoted or demoted member is already known. */
   readonly added: readonly Member[];
 }
 
-/** Where the numbers of commands (`command.ts`) stand; the ticket follows, as with them. */
+/** Takes the place of a command's type byte (`command.ts`), so that the proposal ID is at the same offset. */
 const MARK = 0;
 const transitions: readonly ConfigurationChange['transition'][] = ['auto', 'jointImplicit', 'jointExplicit'];
 const kinds: readonly MemberChange['kind'][] = ['addVoter', 'addLearner', 'remove'];
@@ -33,7 +33,7 @@ export function encodeReconfiguration(ticket: Ticket, { change, added }: Reconfi
 
 /** @throws MalformedBytes */
 export function decodeReconfiguration(data: Buffer): Reconfiguration {
-  // The leader itself leaves a joint configuration, in few words.
+  // The leader proposes an empty entry to leave a joint configuration.
   if (data.length === 0) return leave;
   const reader = new ByteReader(data, 1);
   reader.varint();
@@ -44,7 +44,7 @@ export function decodeReconfiguration(data: Buffer): Reconfiguration {
   return { change: { transition, changes }, added: readMany(reader, readMember) };
 }
 
-/** Why the members cannot be changed like that; undefined if they can. */
+/** Why the change is invalid; undefined if it can be applied. */
 export function refusalOf(cluster: ClusterState, { change, added }: Reconfiguration): Refusal | undefined {
   const urls = new Set(cluster.members.flatMap(({ peerUrls }) => peerUrls));
   for (const { id, peerUrls } of added) {
@@ -55,7 +55,7 @@ export function refusalOf(cluster: ClusterState, { change, added }: Reconfigurat
   return change.changes.every(({ id }) => known(id)) ? undefined : { refused: 'memberNotFound' };
 }
 
-/** Carries out what `refusalOf` found possible; the same on every member. */
+/** Applies a change that `checkReconfiguration` accepted. */
 export function applyReconfiguration(cluster: ClusterState, { change, added }: Reconfiguration): void {
   for (const member of added) cluster.put(member);
   for (const { kind, id } of change.changes) if (kind === 'remove') cluster.remove(id);

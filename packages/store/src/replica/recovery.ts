@@ -17,31 +17,31 @@ export interface RecoveredMember {
   readonly persisted: Persisted;
 }
 
-/** How a log begins. */
+/** The identity and cluster state with which a new log starts. */
 export interface Founding {
   readonly identity: WalIdentity;
   readonly cluster: ClusterState;
 }
 
 /**
- * Reads a member's directory: newest snapshot, then the log behind it.
- * @param found asked for an empty directory, and for one of an earlier version that does not know its cluster: then
- * it is given whose directory that is
+ * Loads a member's directory: the newest snapshot, then the WAL after it.
+ * @param bootstrap called for an empty directory, or with the owner of a directory from an earlier version that stores
+ * no cluster state
  * @throws CorruptFile @throws ForeignData
  */
 export async function recoverMember(
   disk: Disk,
-  found: (known: WalIdentity | undefined) => Founding | Promise<Founding>,
+  bootstrap: (known: WalIdentity | undefined) => Founding | Promise<Founding>,
   logger: Logger,
 ): Promise<RecoveredMember> {
   await removeTemporaryFiles(disk);
   const recovered = await recover(disk);
   if (recovered.torn !== undefined) logger.warn(recovered.torn, 'cut off the torn end of the last write');
-  const read = await readSnapshot(disk, recovered.identity);
-  if (read !== undefined && recovered.identity === undefined) {
+  const stored = await readSnapshot(disk, recovered.identity);
+  if (stored !== undefined && recovered.identity === undefined) {
     throw new CorruptFile(disk.path, 0, 'the log is missing, with what this member has voted');
   }
-  if (read === undefined && (recovered.segments[0]?.sequence ?? 1) > 1) {
+  if (stored === undefined && (recovered.segments[0]?.sequence ?? 1) > 1) {
     throw new CorruptFile(
       disk.path,
       0,
@@ -49,22 +49,21 @@ export async function recoverMember(
     );
   }
   const genesis =
-    read?.cluster ?? (recovered.genesis === undefined ? undefined : ClusterState.decode(recovered.genesis));
+    stored?.cluster ?? (recovered.genesis === undefined ? undefined : ClusterState.decode(recovered.genesis));
   const known = genesis !== undefined && recovered.identity !== undefined;
-  const founding = known ? { identity: recovered.identity, cluster: genesis } : await found(recovered.identity);
-  const { identity, cluster } = founding;
+  const initial = known ? { identity: recovered.identity, cluster: genesis } : await bootstrap(recovered.identity);
+  const { identity, cluster } = initial;
   const configuration = votersOnly(cluster.founders.map(({ id }) => id));
-  const snapshot = read?.meta ?? { index: 0 as LogIndex, term: 0 as Term, configuration };
+  const snapshot = stored?.meta ?? { index: 0 as LogIndex, term: 0 as Term, configuration };
   if (recovered.installed !== undefined && recovered.installed.index > snapshot.index) {
     throw new CorruptFile(disk.path, 0, `the snapshot of index ${recovered.installed.index} is missing`);
   }
-  const wal = await Wal.open(disk, identity, recovered, read?.cluster === undefined ? cluster.encode() : undefined);
+  const wal = await Wal.open(disk, identity, recovered, stored?.cluster === undefined ? cluster.encode() : undefined);
   const entries = entriesAfter(disk, snapshot, recovered);
-  // What is written next follows the snapshot, not what stands in the log: that has to be said there, or the next start
-  // takes one for the continuation of the other.
+  // The next entries follow the snapshot, not the old log. Record that, or the next recovery would join the two.
   if (entries === undefined) await wal.append({ install: snapshot, entries: [], hardState: undefined });
   const persisted = { hardState: recovered.hardState, snapshot, entries: entries ?? [] };
-  return { identity, wal, cluster, mvcc: read?.mvcc ?? new Mvcc(), persisted };
+  return { identity, wal, cluster, mvcc: stored?.mvcc ?? new Mvcc(), persisted };
 }
 
 async function readSnapshot(disk: Disk, identity: WalIdentity | undefined) {
@@ -81,9 +80,9 @@ async function readSnapshot(disk: Disk, identity: WalIdentity | undefined) {
 }
 
 /**
- * The log, if the snapshot is a part of its history. A leader's snapshot may have become durable when the crash came before
- * the log learnt of it: then the log ends before it, or tells a history that lost.
- * @returns undefined then
+ * Returns the log's entries, or undefined if the snapshot does not belong to their history. That happens after a crash
+ * between storing a leader's snapshot and recording it in the WAL: the log then ends before the snapshot or conflicts
+ * with it.
  */
 function entriesAfter(disk: Disk, snapshot: SnapshotMeta, recovered: Recovered): readonly Entry[] | undefined {
   const { entries, hardState } = recovered;

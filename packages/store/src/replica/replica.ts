@@ -32,7 +32,7 @@ import { Turns } from './turns.ts';
 import { Upkeep } from './upkeep.ts';
 import { type Answer, Waiters } from './waiters.ts';
 
-/** Most of the log that is kept in memory behind a snapshot, whatever the number of entries. */
+/** Size limit of the entries kept in memory before a snapshot. */
 const KEPT_BYTES_MAX = 64 << 20;
 const refusals: Readonly<Record<RefusalReason, Refusal>> = {
   noLeader: { refused: 'noLeader' },
@@ -42,19 +42,22 @@ const refusals: Readonly<Record<RefusalReason, Refusal>> = {
   pendingChange: { refused: 'unhealthy', detail: 'another change of members is under way' },
   impossibleChange: { refused: 'notEnoughStarted' },
 };
-/** What is applied in one turn: more of it, after a start or a pause, would keep everybody else waiting. */
+/** Limits per event loop iteration, so that a long backlog after a start or pause does not block other work. */
 const APPLIED_ENTRIES_PER_TURN = 500;
 const APPLIED_BYTES_PER_TURN = 2 << 20;
-/** Handed out by the core at once. */
+/** Entry bytes that the Raft core hands out for applying per output. */
 const APPLY_BYTES_MAX = 32 << 10;
 
-/** One member: joins the consensus core, the log on disk, the state and the other members. */
+/**
+ * One member: drives the Raft core and connects it to the WAL, the state and the peers. It exceeds 400 lines because
+ * the order of these steps is its subject. Upstream's counterpart: etcd, server/etcdserver/raft.go and server.go.
+ */
 export class Replica {
   readonly options: ReplicaOptions;
   readonly leases: LeaseTimer;
-  /** For what need not be done at once. */
+  /** Queue for work that may be deferred. */
   readonly turns: Turns;
-  /** For the metrics. */
+  /** Counters for metrics. */
   readonly counts = { leaderChanges: 0, failedProposals: 0, lateTicks: 0 };
   readonly #parts: ReplicaParts;
   readonly #raft: Raft;
@@ -62,14 +65,14 @@ export class Replica {
   readonly #snapshots: Snapshots;
   readonly #recovered: RecoveredMember;
   readonly #stop = new AbortController();
-  /** Answered by applying; the context is the command, to save decoding it again. */
+  /** Local proposals, completed when applied. The context is the command, which saves decoding it. */
   readonly #proposals: Waiters<CommandResponse, Command | undefined>;
   readonly #reads: ConsistentReads;
   readonly #applier: Applier;
-  readonly #traffic: SnapshotTraffic;
+  readonly #snapshotTransfers: SnapshotTraffic;
   readonly #admission: Admission;
-  readonly #upkeep: Upkeep;
-  /** Gathered in this turn of the event loop. */
+  readonly #maintenance: Upkeep;
+  /** Proposals of the current event loop iteration. */
   #toPropose: Buffer[] = [];
   #flushDue = false;
   #pumping = false;
@@ -78,14 +81,14 @@ export class Replica {
   readonly #leaderWaiters: LeaderWaiters;
   #pumpLater = false;
 
-  /** Takes part with what was recovered from disk. */
+  /** Starts a member from its recovered state. */
   static resume(options: ReplicaOptions, parts: ReplicaParts, recovered: RecoveredMember): Replica {
     const replica = new Replica(options, parts, recovered);
     parts.peers.know(recovered.cluster);
     parts.peers.start({
       message: (message) => replica.#guard(() => replica.#receive(message)),
       connection: (peer, up) => replica.#guard(() => replica.#step({ kind: 'connection', peer, up })),
-      snapshot: (message, chunks) => replica.#traffic.receive(message, chunks),
+      snapshot: (message, chunks) => replica.#snapshotTransfers.receive(message, chunks),
       isEmpty: () => replica.#raft.lastIndex === 0,
       shunned: (reason) => replica.#fatal(new Error(reason)),
     });
@@ -108,9 +111,9 @@ export class Replica {
       if (late) this.counts.lateTicks++;
       this.#guard(() => this.#tick());
     });
-    // etcd's request timeout: long enough for two elections, so that it does not end sooner than the uncertainty.
+    // etcd's request timeout, which allows for two elections.
     const timeoutMs = 5000 + 2 * electionMs;
-    // Numbers start anywhere, so that an answer meant for this member's former life is not taken for one of now.
+    // Sequence numbers start at random, so that an entry proposed before a restart does not complete a new request.
     this.#proposals = new Waiters(clock, timeoutMs, random.integer(2 ** 48));
     this.#reads = new ConsistentReads(clock, timeoutMs, random.integer(2 ** 48));
     const electionTicks = Math.max(2, Math.round(electionMs / heartbeatMs));
@@ -144,7 +147,7 @@ export class Replica {
     });
     const identity = { clusterId, memberId };
     this.#snapshots = new Snapshots({ disk, wal: recovered.wal, identity, clock, logger }, options, snapshot.index);
-    this.#traffic = new SnapshotTraffic({
+    this.#snapshotTransfers = new SnapshotTraffic({
       snapshots: this.#snapshots,
       peers: parts.peers,
       logger,
@@ -161,7 +164,7 @@ export class Replica {
       state: () => this.#applier.state,
       propose: (command, answered) => this.propose(command, undefined, answered),
     });
-    this.#upkeep = new Upkeep({
+    this.#maintenance = new Upkeep({
       wal,
       snapshots: this.#snapshots,
       turns: this.turns,
@@ -173,12 +176,12 @@ export class Replica {
     });
   }
 
-  /** The state; replaced as a whole when a snapshot arrives, so do not keep it. */
+  /** The key-value state. Do not keep the reference: installing a snapshot replaces it. */
   get mvcc(): Mvcc {
     return this.#applier.state.mvcc;
   }
 
-  /** What the members know of themselves; replaced as a whole too. */
+  /** The cluster metadata. Installing a snapshot replaces it too. */
   get cluster(): ClusterState {
     return this.#applier.state.cluster;
   }
@@ -215,17 +218,16 @@ export class Replica {
     }
   }
 
-  /** Calls back once a leader is known that is not `not`, or when the time is over. */
-  leaderOtherThan(not: number, waitMs: number, tell: () => void): void {
+  /** Calls back once a member other than `not` is the leader, or after `waitMs`. */
+  leaderOtherThan(not: number, waitMs: number, callback: () => void): void {
     const { leader } = this.#raft;
-    if (leader !== NOBODY && leader !== not) tell();
-    else this.#leaderWaiters.add(not, waitMs, tell);
+    if (leader !== NOBODY && leader !== not) callback();
+    else this.#leaderWaiters.add(not, waitMs, callback);
   }
 
   /**
-   * Puts a command into the log; `answer` is called once it is applied here, or with the reason why that will not be
-   * seen. The request's shape has been checked.
-   * @param encoded the request's bytes if they came over a wire
+   * Proposes a validated command. `answer` is called once it is applied here, or with a refusal.
+   * @param encoded the request as it was received, if available
    */
   propose(command: Command, encoded: Buffer | undefined, answer: Answer<CommandResponse>): void {
     const refused = this.#stop.signal.aborted ? 'stopped' : this.#admission.refusalOf(command);
@@ -233,19 +235,19 @@ export class Replica {
       answer({ refused });
       return;
     }
-    let leave = () => {};
+    let release = () => {};
     const answered: Answer<CommandResponse> = (outcome) => {
-      leave();
+      release();
       answer(outcome);
     };
     const sequence = this.#proposals.add(answered, command);
     const data = encodeCommand({ memberId: this.options.memberId, sequence }, command, encoded);
-    leave = this.#admission.enter(data.length);
+    release = this.#admission.enter(data.length);
     this.#toPropose.push(data);
     this.#scheduleFlush();
   }
 
-  /** Leader: puts a change of members into the log; `answer` as for commands. What is possible has been checked. */
+  /** Leader: proposes a validated membership change. `answer` is called as for `propose`. */
   reconfigure(reconfiguration: Reconfiguration, answer: Answer<CommandResponse>): void {
     const refused = this.#stop.signal.aborted ? 'stopped' : this.isLeader ? undefined : 'notLeader';
     if (refused !== undefined) {
@@ -257,13 +259,13 @@ export class Replica {
     this.#guard(() => this.#step({ kind: 'proposeConfiguration', change: reconfiguration.change, data }));
   }
 
-  /** Calls `answer` once this member's state is at least as new as the cluster's was when called. */
+  /** Linearizable read: calls `answer` once this member has applied everything committed before the call. */
   read(answer: Answer<undefined>): void {
     if (this.#stop.signal.aborted) answer({ refused: 'stopped' });
     else if (this.#reads.add(answer)) this.#scheduleFlush();
   }
 
-  /** Hands leadership to another member. */
+  /** Transfers leadership to another member. */
   transfer(to: NodeId): void {
     this.#guard(() => this.#step({ kind: 'transfer', to }));
   }
@@ -274,14 +276,14 @@ export class Replica {
     this.#ticker.stop();
     this.#refuseAll('stopped');
     await this.#writer.stop();
-    await this.#traffic.close();
+    await this.#snapshotTransfers.close();
     await this.#recovered.wal.close();
   }
 
   #scheduleFlush(): void {
     if (this.#flushDue) return;
     this.#flushDue = true;
-    // All requests of one socket read come in one turn; they share a log write and a round of confirmation.
+    // Batch the requests of one socket read, so that they share one WAL write and one ReadIndex round.
     queueMicrotask(() => this.#guard(() => this.#flush()));
   }
 
@@ -290,7 +292,7 @@ export class Replica {
     const data = this.#toPropose;
     this.#toPropose = [];
     if (data.length > 0) this.#raft.step({ kind: 'propose', data });
-    const context = this.#reads.ask();
+    const context = this.#reads.startBatch();
     if (context !== undefined) this.#raft.step({ kind: 'read', context });
     this.#pump();
   }
@@ -304,7 +306,7 @@ export class Replica {
     this.#step({ kind: 'message', message });
   }
 
-  /** Does all the core asks for; what is too much for one turn of the event loop goes on in the next. */
+  /** Processes the core's outputs. Work beyond the per-iteration limits continues in the next event loop iteration. */
   #pump(): void {
     if (this.#pumping || this.#stop.signal.aborted) return;
     this.#pumping = true;
@@ -313,19 +315,19 @@ export class Replica {
       let bytes = 0;
       while (this.#raft.ready && entries < APPLIED_ENTRIES_PER_TURN && bytes < APPLIED_BYTES_PER_TURN) {
         const output = this.#raft.take();
-        this.#act(output);
+        this.#handleOutput(output);
         entries += output.apply.length;
         for (const { data } of output.apply) bytes += data.length;
       }
-      if (this.#raft.ready) this.#goOnLater();
-      this.#noticeLeader();
+      if (this.#raft.ready) this.#schedulePump();
+      this.#checkLeaderChange();
       this.#reads.applied(this.applied);
     } finally {
       this.#pumping = false;
     }
   }
 
-  #goOnLater(): void {
+  #schedulePump(): void {
     if (this.#pumpLater) return;
     this.#pumpLater = true;
     this.#parts.clock.setTimer(0, () => {
@@ -334,7 +336,7 @@ export class Replica {
     });
   }
 
-  #act(output: Output): void {
+  #handleOutput(output: Output): void {
     for (const message of output.sendNow) this.#send(message);
     if (output.install !== undefined) this.#install(output.install);
     this.#writer.add(output);
@@ -349,8 +351,8 @@ export class Replica {
     }
   }
 
-  /** In-flight requests of a former leadership have an unknown outcome: said at once, not left to a timeout. */
-  #noticeLeader(): void {
+  /** After a leader change, pending requests have an unknown outcome. They fail at once instead of timing out. */
+  #checkLeaderChange(): void {
     const { leader, term } = this.#raft;
     const leading = this.isLeader;
     const known = this.#known;
@@ -365,7 +367,7 @@ export class Replica {
     }
     this.leases.restart(leading ? this.mvcc.leases.all() : []);
     if (leader === NOBODY) return;
-    this.#leaderWaiters.leads(leader);
+    this.#leaderWaiters.notify(leader);
   }
 
   #refuseAll(kind: StoreErrorKind): void {
@@ -381,19 +383,20 @@ export class Replica {
       for (const id of this.leases.takeExpired(this.options.electionMs)) {
         this.propose({ kind: 'leaseRevoke', request: { id } }, undefined, () => undefined);
       }
-      // While we lead: later they would be passed on to whoever does, and end what was renewed there.
+      // Flush while still the leader. Later, the revocations would be forwarded to a new leader that may have renewed
+      // the leases.
       this.#flush();
     }
-    this.#upkeep.tick();
+    this.#maintenance.tick();
   }
 
   #takeSnapshot(): void {
     const { configuration } = this.#raft.inspect;
     const meta = { index: this.applied, term: this.#applier.term, configuration };
-    this.#traffic.take(this.#applier.state, meta, this.#keepFrom());
+    this.#snapshotTransfers.take(this.#applier.state, meta, this.#keepFrom());
   }
 
-  /** First entry that is worth keeping in memory for followers that are a little behind. */
+  /** The first entry to keep in memory for slightly slow followers. */
   #keepFrom(): LogIndex {
     const { log } = this.#raft.inspect;
     const first = Math.max(log.firstIndex, this.applied - this.options.keptEntries + 1) as LogIndex;
@@ -408,15 +411,15 @@ export class Replica {
   }
 
   #send(message: Message): void {
-    if (message.kind === 'snapshot') void this.#traffic.send(message);
+    if (message.kind === 'snapshot') void this.#snapshotTransfers.send(message);
     else if (!this.#parts.peers.send(message) && message.kind === 'propose') {
-      // Nobody has it and nobody will: whoever waits may try again at once.
+      // The proposal was certainly not sent, so the client may retry at once.
       for (const data of message.data) this.#proposals.answer(readTicket(data).sequence, refusals.noLeader);
     }
   }
 
   #install(meta: SnapshotMeta): void {
-    this.#applier.install(meta, this.#traffic.claim(meta));
+    this.#applier.install(meta, this.#snapshotTransfers.claim(meta));
     const { mvcc } = this;
     this.#parts.logger.info({ index: meta.index, revision: mvcc.revision }, 'snapshot installed');
   }

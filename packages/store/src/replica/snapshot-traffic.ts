@@ -9,25 +9,25 @@ export interface SnapshotTrafficParts {
   readonly peers: Peers;
   readonly logger: Logger;
   readonly stop: AbortSignal;
-  /** Tells the core; does nothing once the member has stopped. */
+  /** Steps the Raft core; does nothing once the member has stopped. */
   readonly step: (input: Input) => void;
   readonly fatal: (error: unknown) => void;
-  /** There was no room for one. */
+  /** Called when the disk has no space for a snapshot. */
   readonly full: () => void;
 }
 
-/** The comings and goings of snapshots: taken of our state, sent to others, received and taken over. */
+/** Connects the Raft core to snapshot files: taking, sending, receiving and installing them. */
 export class SnapshotTraffic {
   readonly #parts: SnapshotTrafficParts;
   #taking: Promise<void> = Promise.resolve();
-  /** Arrived and durable, waiting for the core's word. */
+  /** A durable received snapshot that the core has yet to accept. */
   #received: { readonly meta: SnapshotMeta; readonly state: ReceivedState } | undefined;
 
   constructor(parts: SnapshotTrafficParts) {
     this.#parts = parts;
   }
 
-  /** Starts taking one; the log before `keepFrom` may be forgotten afterwards. */
+  /** Starts taking a snapshot. Entries before `keepFrom` are dropped afterwards. */
   take(state: State, meta: SnapshotMeta, keepFrom: LogIndex): void {
     const { snapshots, stop, step, fatal, full } = this.#parts;
     const work = async () => {
@@ -63,7 +63,7 @@ export class SnapshotTraffic {
   async receive(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<void> {
     const { snapshots, step, fatal } = this.#parts;
     const state = await snapshots.receive(message.snapshot, chunks).catch((error: unknown) => {
-      // A sender that goes away is one thing, a disk that does another.
+      // A lost sender only fails this transfer, but a failed disk stops the member.
       if (isDiskBroken(error)) fatal(error);
       throw error;
     });
@@ -72,7 +72,7 @@ export class SnapshotTraffic {
     this.#received = undefined;
   }
 
-  /** The core takes over what is being received. */
+  /** Returns the received state once the core has decided to install it. */
   claim(meta: SnapshotMeta): ReceivedState {
     const received = this.#received;
     if (received?.meta.index !== meta.index) throw new Error(`Snapshot ${meta.index} is to be installed but not here`);
@@ -80,7 +80,7 @@ export class SnapshotTraffic {
     return received.state;
   }
 
-  /** Resolves when nothing is being taken any more. */
+  /** Waits for a snapshot that is being taken. */
   async close(): Promise<void> {
     await this.#taking;
   }

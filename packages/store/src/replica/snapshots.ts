@@ -10,24 +10,24 @@ import type { Wal, WalIdentity } from '../wal/wal.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { clusterChunk, StateSink } from './state-chunks.ts';
 
-/** Payload written between two turns of the event loop: less than a millisecond's work. */
+/** Bytes serialized per event loop iteration: less than a millisecond of work. */
 const CHUNK_BYTES = 256 << 10;
-/** Log bytes that make a snapshot due regardless of the number of entries: a restart would have to read them. */
+/** WAL size that triggers a snapshot regardless of the entry count. It bounds the replay at a restart. */
 const LOG_BYTES_MAX = 128 << 20;
-/** A snapshot costs as much as the state; with many small entries it waits until they amount to a part of that. */
+/** A snapshot's cost grows with the state, so it waits until the WAL reaches 1/STATE_FRACTION of the state's size. */
 const STATE_FRACTION = 4;
-/** On a full disk a snapshot is tried again when the state is this much smaller, or after a while. */
-const SMALLER = 0.9;
+/** On a full disk, a snapshot is retried when the state has shrunk to this fraction, or after a delay. */
+const RETRY_SIZE_FRACTION = 0.9;
 const RETRY_MS_MIN = 10_000;
-/** That while is at least this many times what the last one took, so that trying is not all that the disk does. */
-const RETRY_TIMES = 10;
+/** The delay is at least this multiple of the last attempt's duration, so that retries do not saturate the disk. */
+const RETRY_DURATION_FACTOR = 10;
 
 export interface SnapshotPolicy {
   /** Entries applied between snapshots (etcd's --snapshot-count). */
   readonly snapshotCount: number;
 }
 
-/** All that commands have made. */
+/** The replicated state. */
 export interface State {
   readonly mvcc: Mvcc;
   readonly cluster: ClusterState;
@@ -35,11 +35,11 @@ export interface State {
 
 export interface ReceivedState {
   readonly mvcc: Mvcc;
-  /** Undefined from a member of an earlier version. */
+  /** Undefined if the sender runs an earlier version. */
   readonly cluster: ClusterState | undefined;
 }
 
-/** Takes, sends and receives snapshots. One at a time of each. */
+/** Writes, opens and receives snapshot files, at most one of each at a time. */
 export class Snapshots {
   readonly #disk: Disk;
   readonly #wal: Wal;
@@ -50,8 +50,8 @@ export class Snapshots {
   #last: LogIndex;
   #taking = false;
   #receiving = false;
-  /** The last one that was taken on a full disk, or found it to be: how large the state was, and when to try again. */
-  #tight: { readonly stateBytes: number; readonly againAtMs: number } | undefined;
+  /** When to retry, if the disk was full at the last attempt. */
+  #diskFullRetry: { readonly stateBytes: number; readonly retryAtMs: number } | undefined;
 
   constructor(
     parts: { disk: Disk; wal: Wal; identity: WalIdentity; clock: Clock; logger: Logger },
@@ -74,11 +74,11 @@ export class Snapshots {
 
   isDue(applied: LogIndex, stateBytes: number): boolean {
     if (this.#taking || this.#receiving || applied <= this.#last) return false;
-    if (this.#tight !== undefined) {
-      const { stateBytes: before, againAtMs } = this.#tight;
-      return stateBytes < before * SMALLER || this.#clock.monotonicMs() >= againAtMs;
+    if (this.#diskFullRetry !== undefined) {
+      const { stateBytes: before, retryAtMs } = this.#diskFullRetry;
+      return stateBytes < before * RETRY_SIZE_FRACTION || this.#clock.monotonicMs() >= retryAtMs;
     }
-    // It makes room: the log before it may go.
+    // A snapshot frees space, because the WAL segments before it can be deleted.
     if (this.#wal.full) return true;
     const logBytes = this.#wal.bytesSinceSnapshot;
     if (logBytes >= LOG_BYTES_MAX) return true;
@@ -86,22 +86,22 @@ export class Snapshots {
   }
 
   /**
-   * Writes the state as of now, while it goes on changing. Resolves once log segments it covers are gone; to false if
-   * there was no room for it: then all is as it was.
+   * Writes the current state while writes continue, then deletes the WAL segments it covers.
+   * @returns false, with nothing changed, if the disk is full
    */
   async take(state: State, meta: SnapshotMeta, signal: AbortSignal): Promise<boolean> {
     this.#taking = true;
     const startedMs = this.#clock.monotonicMs();
     const source = new SnapshotSource(state.mvcc);
-    // Encoded now, for it goes on changing too.
+    // Encode the cluster state now, before it can change.
     const cluster = clusterChunk(state.cluster);
     const writer = new SnapshotWriter(this.#disk, this.#identity, meta);
     let sizeBytes = 0;
     try {
       await writer.write(cluster);
-      // New memory for each would have the garbage collector look for old all the time.
-      const memory = new ByteWriter();
-      const next = () => source.next(CHUNK_BYTES, memory);
+      // Reuse one buffer; allocating one per chunk would trigger constant garbage collection.
+      const buffer = new ByteWriter();
+      const next = () => source.next(CHUNK_BYTES, buffer);
       for (let chunk = next(); chunk !== undefined; chunk = next()) {
         if (signal.aborted) {
           await writer.abandon();
@@ -115,13 +115,13 @@ export class Snapshots {
     } catch (error) {
       if (!isDiskFull(error)) throw error;
       await writer.abandon();
-      this.#tight = this.#tryAgain(state, startedMs);
+      this.#diskFullRetry = this.#planRetry(state, startedMs);
       this.#logger.warn({ err: error, index: meta.index, sizeBytes }, 'no room for a snapshot');
       return false;
     } finally {
       this.#taking = false;
     }
-    this.#tight = this.#wal.full ? this.#tryAgain(state, startedMs) : undefined;
+    this.#diskFullRetry = this.#wal.full ? this.#planRetry(state, startedMs) : undefined;
     await this.#wal.snapshotTaken(meta.index);
     await removeOldSnapshots(this.#disk);
     const tookMs = Math.round(this.#clock.monotonicMs() - startedMs);
@@ -129,18 +129,18 @@ export class Snapshots {
     return true;
   }
 
-  #tryAgain({ mvcc }: State, startedMs: number) {
+  #planRetry({ mvcc }: State, startedMs: number) {
     const nowMs = this.#clock.monotonicMs();
-    const waitMs = Math.max(RETRY_MS_MIN, RETRY_TIMES * (nowMs - startedMs));
-    return { stateBytes: mvcc.sizeBytes, againAtMs: nowMs + waitMs };
+    const waitMs = Math.max(RETRY_MS_MIN, RETRY_DURATION_FACTOR * (nowMs - startedMs));
+    return { stateBytes: mvcc.sizeBytes, retryAtMs: nowMs + waitMs };
   }
 
-  /** The newest snapshot on disk, for a follower; to be closed. */
+  /** Opens the newest snapshot to send it to a follower. The caller must close it. */
   open(): Promise<SnapshotReader | undefined> {
     return SnapshotReader.openNewest(this.#disk, this.#identity);
   }
 
-  /** Stores what a leader sends; the state is returned once it is durable. */
+  /** Stores a leader's snapshot and returns its state once the file is durable. */
   async receive(meta: SnapshotMeta, chunks: AsyncIterable<Buffer>): Promise<ReceivedState> {
     if (this.#receiving) throw new Error(`Cannot receive snapshot ${meta.index}: another one is arriving`);
     this.#receiving = true;
@@ -162,7 +162,7 @@ export class Snapshots {
     }
   }
 
-  /** A received snapshot took the place of the state. */
+  /** Deletes the files that an installed snapshot makes obsolete. */
   async installed(meta: SnapshotMeta): Promise<void> {
     this.#last = meta.index;
     await this.#wal.snapshotTaken(meta.index);

@@ -2,7 +2,7 @@ import type { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSink } from '../mvcc/snapshot.ts';
 import { ClusterState } from './cluster-state.ts';
 
-/** First byte of the chunk that carries the cluster state; the numbers below are those of `mvcc/snapshot.ts`. */
+/** Type byte of the cluster state's chunk. Types 1 and 2 belong to `mvcc/snapshot.ts`. */
 const CLUSTER = 3;
 
 /** The first chunk of a snapshot. */
@@ -10,7 +10,7 @@ export function clusterChunk(cluster: ClusterState): Buffer {
   return Buffer.concat([Buffer.from([CLUSTER]), cluster.encode()]);
 }
 
-/** Takes a snapshot's chunks: keys and cluster state. */
+/** Builds the key-value and cluster state from a snapshot's chunks. */
 export class StateSink {
   readonly #keys = new SnapshotSink();
   #cluster: ClusterState | undefined;
@@ -26,12 +26,12 @@ export class StateSink {
     return this.#cluster;
   }
 
-  /** Does a slice of what is left to do once all chunks are here, and tells whether that was all. @throws MalformedBytes */
+  /** See `SnapshotSink.settle`. @throws MalformedBytes */
   settle(): boolean {
     return this.#keys.settle();
   }
 
-  /** Whole once `settle` said so. */
+  /** Complete once `settle` has returned true. */
   get mvcc(): Mvcc {
     return this.#keys.mvcc;
   }

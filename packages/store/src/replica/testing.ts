@@ -6,8 +6,8 @@ import { recoverMember } from './recovery.ts';
 import { Replica } from './replica.ts';
 
 /**
- * Starts a member whose identity is given, as tests and the simulation need it; a server's follows from its flags.
- * @param options with the voters of a new cluster
+ * Starts a member with a given identity. A real server derives its identity from flags.
+ * @param options includes the voters of a new cluster
  * @throws CorruptFile, ForeignData, or the disk's error
  */
 export async function startReplica(
@@ -16,8 +16,8 @@ export async function startReplica(
 ): Promise<Replica> {
   const { clusterId, memberId, voters } = options;
   const named = voters.map((id) => ({ id, name: `member-${id}`, peerUrls: [], clientUrls: [] }));
-  const founding = { identity: { clusterId, memberId }, cluster: new ClusterState('', named) };
-  const recovered = await recoverMember(parts.disk, () => founding, parts.logger);
+  const bootstrap = { identity: { clusterId, memberId }, cluster: new ClusterState('', named) };
+  const recovered = await recoverMember(parts.disk, () => bootstrap, parts.logger);
   const { identity } = recovered;
   if (identity.clusterId !== clusterId || identity.memberId !== memberId) {
     throw new ForeignData(`Cannot use ${parts.disk.path}: it belongs to member ${identity.memberId}`);

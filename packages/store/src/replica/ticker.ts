@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '@wherry/daemon';
 
-/** Calls back at an interval. After a late wake-up it waits once more for the event loop, and counts one tick only. */
+/** Calls back at an interval. A late wake-up counts as one tick only. */
 export class Ticker {
   readonly #clock: Clock;
   readonly #everyMs: number;
@@ -17,7 +17,7 @@ export class Ticker {
   start(): void {
     const dueMs = this.#clock.monotonicMs() + this.#everyMs;
     this.#timer = this.#clock.setTimer(this.#everyMs, () => {
-      // We were held up: what others sent meanwhile must be heard before time is counted.
+      // After a stall, first let the event loop read what peers sent meanwhile, to avoid a false election timeout.
       if (this.#clock.monotonicMs() - dueMs < this.#everyMs) this.#tick(false);
       else this.#timer = this.#clock.setTimer(0, () => this.#tick(true));
     });

@@ -1,8 +1,8 @@
 import type { Clock } from '@wherry/daemon';
 
 /**
- * Work that takes a millisecond or so and can wait: one piece in each turn of the event loop, in order, so that however
- * much of it there is, what cannot wait gets its turn in between.
+ * A FIFO queue of deferrable tasks of about a millisecond each. One runs per event loop iteration, so I/O is handled in
+ * between.
  */
 export class Turns {
   readonly #clock: Clock;

@@ -3,7 +3,7 @@ import type { Wal } from '../wal/wal.ts';
 import type { Snapshots, State } from './snapshots.ts';
 import type { Turns } from './turns.ts';
 
-/** Compaction and clean-up done in one turn of the event loop, about a millisecond. */
+/** Compaction and defragmentation per event loop iteration: about a millisecond. */
 const PRUNE_STEPS = 1_000;
 const DEFRAGMENT_VERSIONS = 500;
 
@@ -19,7 +19,7 @@ export interface UpkeepParts {
   readonly guard: (work: () => void) => void;
 }
 
-/** What has to be done now and then, whoever leads: snapshots, compaction, and looking for room on a full disk. */
+/** Periodic work on every member: snapshots, compaction, defragmentation and recovery from a full disk. */
 export class Upkeep {
   readonly #parts: UpkeepParts;
   #pruning = false;
@@ -31,7 +31,7 @@ export class Upkeep {
   tick(): void {
     const { wal, snapshots, state, applied, takeSnapshot, raiseNoSpace } = this.#parts;
     if (wal.full) {
-      // Whoever leads may go on sending what grows until it knows.
+      // Without the alarm, the leader would keep replicating writes that add data.
       raiseNoSpace();
       wal.lookForRoom();
     }
@@ -41,7 +41,7 @@ export class Upkeep {
     this.#prune();
   }
 
-  /** A piece of compaction in each turn, until there is nothing left of it. */
+  /** Runs one compaction step per event loop iteration until none is left. */
   #prune(): void {
     const { snapshots, turns, state, guard } = this.#parts;
     if (this.#pruning || snapshots.taking || state().mvcc.prune(PRUNE_STEPS)) return;

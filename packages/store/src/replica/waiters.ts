@@ -2,7 +2,7 @@ import type { Clock } from '@wherry/daemon';
 import type { Refusal } from '../mvcc/refusal.ts';
 import type { StoreErrorKind } from '../schema/errors.ts';
 
-/** Called exactly once with the answer. */
+/** A callback that is called exactly once, with the result or a refusal. */
 export type Answer<T> = (outcome: T | Refusal) => void;
 
 interface Waiter<T, C> {
@@ -11,14 +11,14 @@ interface Waiter<T, C> {
   readonly deadlineMs: number;
 }
 
-/** Those who wait for something numbered to happen, in order of their numbers. */
+/** Pending requests by sequence number, with a common timeout. Upstream's counterpart: etcd, pkg/wait/wait.go. */
 export class Waiters<T, C> {
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #byNumber = new Map<number, Waiter<T, C>>();
   #last: number;
 
-  /** @param first numbers follow this one */
+  /** @param first the number after which sequence numbers start */
   constructor(clock: Clock, timeoutMs: number, first: number) {
     this.#last = first;
     this.#clock = clock;
@@ -39,7 +39,7 @@ export class Waiters<T, C> {
     return this.#byNumber.get(number)?.context;
   }
 
-  /** Does nothing if nobody waits (any more). */
+  /** Does nothing if the request is no longer pending. */
   answer(number: number, outcome: T | Refusal): void {
     const waiter = this.#byNumber.get(number);
     if (waiter === undefined) return;
@@ -53,7 +53,7 @@ export class Waiters<T, C> {
     for (const { answer } of waiters) answer({ refused: kind });
   }
 
-  /** They wait equally long, so the first one that is not due ends the search. */
+  /** Deadlines are in insertion order, so the scan stops at the first one in the future. */
   refuseOverdue(): void {
     const now = this.#clock.monotonicMs();
     for (const [number, { deadlineMs }] of this.#byNumber) {

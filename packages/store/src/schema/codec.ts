@@ -2,19 +2,19 @@ import { type ByteReader, ByteWriter, MalformedBytes } from './bytes.ts';
 import { toBuffer } from './keys.ts';
 import type { Bytes, MemberId } from './messages.ts';
 
-/** How a value stands in a protobuf field. `skip`: the default, which proto3 leaves out. */
+/** Encodes one protobuf field. `skip` is true for the default value, which proto3 omits. */
 export interface FieldType<V> {
   readonly wire: 0 | 2;
   skip(value: V): boolean;
   write(writer: ByteWriter, value: V, facts: HeaderFacts): void;
   read(reader: ByteReader): V;
-  /** Repeated fields: joins what one occurrence on the wire gave to what was there. */
+  /** Repeated fields only: appends the values of one occurrence to those already decoded. */
   readonly join?: (before: V | undefined, value: V) => V;
-  /** Repeated numbers: reads the form in which other encoders write them, all in one sized part. */
+  /** Repeated numbers only: reads the packed encoding, which other encoders use. */
   readonly readPacked?: (reader: ByteReader) => V;
 }
 
-/** What every response header carries besides the revision. */
+/** The fields of etcd's ResponseHeader other than the revision. */
 export interface HeaderFacts {
   readonly clusterId: number;
   readonly memberId: number;
@@ -39,7 +39,7 @@ interface CompiledField {
 }
 
 /**
- * A codec from a table: field number and type of each property. Unknown fields are skipped, as protobuf wants.
+ * Builds a codec from a table of field numbers and types. Unknown fields are skipped, as protobuf requires.
  * @param defaults properties that a decoded value always has
  */
 export function message<T extends object>(fields: Fields<T>, defaults: Partial<T>): Codec<T> {
@@ -102,12 +102,12 @@ export function int<V extends number = number>(): FieldType<V> {
 }
 
 /**
- * A revision or count that clients may set to anything up to int64's ends, meaning "no bound": beyond ±2^53 it is read
- * as ±2^53, which no revision ever reaches, so that comparisons come out the same.
+ * A revision or limit that clients may set to the extremes of int64 to mean "unbounded". Values beyond ±2^53 are
+ * clamped; no revision reaches that, so comparisons are unaffected.
  */
 export const bound: FieldType<number> = { ...int(), read: (reader) => reader.varint(true) };
 
-/** A lease's id: any integer of 64 bits. */
+/** A lease ID: any 64-bit integer. */
 export function leaseId<V extends number | bigint = number | bigint>(): FieldType<V> {
   return {
     wire: 0,
@@ -126,7 +126,7 @@ export const bool: FieldType<boolean> = {
   read: (reader) => reader.varint() !== 0,
 };
 
-/** Bytes or text to write; a Buffer (a view into what was received) when read. */
+/** Writes bytes or text. Reads a Buffer that is a view into the received data. */
 export function bytes<V extends Bytes = Bytes>(): FieldType<V> {
   return {
     wire: 2,
@@ -144,8 +144,9 @@ export const text: FieldType<string> = {
 };
 
 /**
- * @param names by number; names[0] is proto3's default, undefined where it means the same as no field
- * @param unknown what any other number is read as; if not given it is refused
+ * An enum field.
+ * @param names indexed by enum value; names[0] is proto3's default, or undefined if that equals an absent field
+ * @param unknown the name for any other value; without it such a value is malformed
  */
 export function choice<V extends string>(names: readonly (V | undefined)[], unknown?: V): FieldType<V> {
   return {
@@ -161,7 +162,7 @@ export function choice<V extends string>(names: readonly (V | undefined)[], unkn
   };
 }
 
-/** @param codec a function where messages contain themselves */
+/** @param codec a function for recursive messages */
 export function nested<V>(codec: Codec<V> | (() => Codec<V>)): FieldType<V> {
   const resolve = typeof codec === 'function' ? codec : () => codec;
   return {
@@ -176,7 +177,7 @@ export function nested<V>(codec: Codec<V> | (() => Codec<V>)): FieldType<V> {
   };
 }
 
-/** @param number the field's number again: each item is written with a tag of its own */
+/** A repeated field. @param number the field number, needed here because each item has its own tag */
 export function list<V>(number: number, item: FieldType<V>): FieldType<readonly V[]> {
   const tag = (number << 3) | item.wire;
   const packed: Pick<FieldType<readonly V[]>, 'readPacked'> = item.wire === 2
@@ -208,7 +209,7 @@ export function list<V>(number: number, item: FieldType<V>): FieldType<readonly 
   };
 }
 
-/** etcd's ResponseHeader, of which our messages keep the revision. */
+/** etcd's ResponseHeader. Decoded messages keep only its revision. */
 export function header<V extends number>(): FieldType<V> {
   return {
     wire: 2,

@@ -1,11 +1,8 @@
-/**
- * Every way a request to the store can fail, with etcd's words (api/v3rpc/rpctypes) and the gRPC code etcd answers
- * with. `outcome` says whether a write may still have happened.
- */
-export interface StoreErrorFact {
+/** One way a store request can fail, with etcd's message and gRPC code. Upstream: etcd, api/v3rpc/rpctypes/error.go. */
+export interface StoreErrorSpec {
   readonly message: string;
   readonly grpcCode: number;
-  /** `none`: certainly not applied. `unknown`: it may have been, or may yet be. */
+  /** `none`: the write was certainly not applied. `unknown`: it may have been applied, or may still be. */
   readonly outcome: 'none' | 'unknown';
 }
 
@@ -22,58 +19,58 @@ const UNAVAILABLE = 14;
 const DATA_LOSS = 15;
 
 export const storeErrors = {
-  compacted: fact('mvcc: required revision has been compacted', OUT_OF_RANGE),
-  futureRevision: fact('mvcc: required revision is a future revision', OUT_OF_RANGE),
-  noSpace: fact('mvcc: database space exceeded', RESOURCE_EXHAUSTED),
-  emptyKey: fact('key is not provided', INVALID_ARGUMENT),
-  keyNotFound: fact('key not found', INVALID_ARGUMENT),
-  valueProvided: fact('value is provided', INVALID_ARGUMENT),
-  leaseProvided: fact('lease is provided', INVALID_ARGUMENT),
-  tooManyOps: fact('too many operations in txn request', INVALID_ARGUMENT),
-  invalidSortOption: fact('invalid sort option', INVALID_ARGUMENT),
-  duplicateKey: fact('duplicate key given in txn request', INVALID_ARGUMENT),
-  invalidArgument: fact('invalid argument', INVALID_ARGUMENT),
-  leaseNotFound: fact('requested lease not found', NOT_FOUND),
-  leaseExists: fact('lease already exists', FAILED_PRECONDITION),
-  leaseTtlTooLarge: fact('too large lease TTL', OUT_OF_RANGE),
-  requestTooLarge: fact('request is too large', INVALID_ARGUMENT),
-  tooManyRequests: fact('too many requests', RESOURCE_EXHAUSTED),
-  noLeader: fact('no leader', UNAVAILABLE),
-  notLeader: fact('not leader', FAILED_PRECONDITION),
-  leaderChanged: fact('leader changed', UNAVAILABLE, 'unknown'),
-  stopped: fact('server stopped', UNAVAILABLE, 'unknown'),
-  timeout: fact('request timed out', UNAVAILABLE, 'unknown'),
+  compacted: spec('mvcc: required revision has been compacted', OUT_OF_RANGE),
+  futureRevision: spec('mvcc: required revision is a future revision', OUT_OF_RANGE),
+  noSpace: spec('mvcc: database space exceeded', RESOURCE_EXHAUSTED),
+  emptyKey: spec('key is not provided', INVALID_ARGUMENT),
+  keyNotFound: spec('key not found', INVALID_ARGUMENT),
+  valueProvided: spec('value is provided', INVALID_ARGUMENT),
+  leaseProvided: spec('lease is provided', INVALID_ARGUMENT),
+  tooManyOps: spec('too many operations in txn request', INVALID_ARGUMENT),
+  invalidSortOption: spec('invalid sort option', INVALID_ARGUMENT),
+  duplicateKey: spec('duplicate key given in txn request', INVALID_ARGUMENT),
+  invalidArgument: spec('invalid argument', INVALID_ARGUMENT),
+  leaseNotFound: spec('requested lease not found', NOT_FOUND),
+  leaseExists: spec('lease already exists', FAILED_PRECONDITION),
+  leaseTtlTooLarge: spec('too large lease TTL', OUT_OF_RANGE),
+  requestTooLarge: spec('request is too large', INVALID_ARGUMENT),
+  tooManyRequests: spec('too many requests', RESOURCE_EXHAUSTED),
+  noLeader: spec('no leader', UNAVAILABLE),
+  notLeader: spec('not leader', FAILED_PRECONDITION),
+  leaderChanged: spec('leader changed', UNAVAILABLE, 'unknown'),
+  stopped: spec('server stopped', UNAVAILABLE, 'unknown'),
+  timeout: spec('request timed out', UNAVAILABLE, 'unknown'),
   /** The connection broke while a request was in flight. */
-  connectionLost: fact('connection lost', UNAVAILABLE, 'unknown'),
+  connectionLost: spec('connection lost', UNAVAILABLE, 'unknown'),
   /** No endpoint could be reached: the request was never sent. */
-  unavailable: fact('no endpoint is reachable', UNAVAILABLE),
-  deadline: fact('context deadline exceeded', DEADLINE_EXCEEDED, 'unknown'),
-  permissionDenied: fact('permission denied', PERMISSION_DENIED),
-  /** An etcd said something that we do not know. */
-  unexpected: fact('unexpected answer', INTERNAL, 'unknown'),
-  corrupt: fact('corrupt cluster', DATA_LOSS),
-  unhealthy: fact('unhealthy cluster', UNAVAILABLE),
-  memberExists: fact('member ID already exist', FAILED_PRECONDITION),
-  peerUrlExists: fact('Peer URLs already exists', FAILED_PRECONDITION),
-  memberNotFound: fact('member not found', NOT_FOUND),
-  memberBadUrls: fact('given member URLs are invalid', INVALID_ARGUMENT),
-  memberNotLearner: fact('can only promote a learner member', FAILED_PRECONDITION),
-  learnerNotReady: fact('can only promote a learner member which is in sync with leader', FAILED_PRECONDITION),
-  tooManyLearners: fact('too many learner members in cluster', FAILED_PRECONDITION),
-  notEnoughStarted: fact('re-configuration failed due to not enough started members', FAILED_PRECONDITION),
-  badLeaderTransferee: fact('bad leader transferee', FAILED_PRECONDITION),
-  authNotEnabled: fact('authentication is not enabled', FAILED_PRECONDITION),
-  noRootUser: fact('root user does not exist', FAILED_PRECONDITION),
-  emptyUser: fact('user name is empty', INVALID_ARGUMENT),
-  userNotFound: fact('user name not found', FAILED_PRECONDITION),
-  emptyRole: fact('role name is empty', INVALID_ARGUMENT),
-  roleNotFound: fact('role name not found', FAILED_PRECONDITION),
-  badDowngradeVersion: fact('wrong downgrade target version format', INVALID_ARGUMENT),
-  noDowngradeTo: fact('invalid downgrade target version', INVALID_ARGUMENT),
-  noDowngrade: fact('no inflight downgrade job', FAILED_PRECONDITION),
-  /** A method of etcd's that this store does not have. */
-  unimplemented: fact('unknown method', UNIMPLEMENTED),
-} as const satisfies Record<string, StoreErrorFact>;
+  unavailable: spec('no endpoint is reachable', UNAVAILABLE),
+  deadline: spec('context deadline exceeded', DEADLINE_EXCEEDED, 'unknown'),
+  permissionDenied: spec('permission denied', PERMISSION_DENIED),
+  /** etcd returned an error that is not in this table. */
+  unexpected: spec('unexpected answer', INTERNAL, 'unknown'),
+  corrupt: spec('corrupt cluster', DATA_LOSS),
+  unhealthy: spec('unhealthy cluster', UNAVAILABLE),
+  memberExists: spec('member ID already exist', FAILED_PRECONDITION),
+  peerUrlExists: spec('Peer URLs already exists', FAILED_PRECONDITION),
+  memberNotFound: spec('member not found', NOT_FOUND),
+  memberBadUrls: spec('given member URLs are invalid', INVALID_ARGUMENT),
+  memberNotLearner: spec('can only promote a learner member', FAILED_PRECONDITION),
+  learnerNotReady: spec('can only promote a learner member which is in sync with leader', FAILED_PRECONDITION),
+  tooManyLearners: spec('too many learner members in cluster', FAILED_PRECONDITION),
+  notEnoughStarted: spec('re-configuration failed due to not enough started members', FAILED_PRECONDITION),
+  badLeaderTransferee: spec('bad leader transferee', FAILED_PRECONDITION),
+  authNotEnabled: spec('authentication is not enabled', FAILED_PRECONDITION),
+  noRootUser: spec('root user does not exist', FAILED_PRECONDITION),
+  emptyUser: spec('user name is empty', INVALID_ARGUMENT),
+  userNotFound: spec('user name not found', FAILED_PRECONDITION),
+  emptyRole: spec('role name is empty', INVALID_ARGUMENT),
+  roleNotFound: spec('role name not found', FAILED_PRECONDITION),
+  badDowngradeVersion: spec('wrong downgrade target version format', INVALID_ARGUMENT),
+  noDowngradeTo: spec('invalid downgrade target version', INVALID_ARGUMENT),
+  noDowngrade: spec('no inflight downgrade job', FAILED_PRECONDITION),
+  /** An etcd method that this store does not implement. */
+  unimplemented: spec('unknown method', UNIMPLEMENTED),
+} as const satisfies Record<string, StoreErrorSpec>;
 
 export type StoreErrorKind = keyof typeof storeErrors;
 
@@ -81,7 +78,7 @@ export interface StoreErrorDetails {
   readonly cause?: unknown;
   /** Appended to the message. */
   readonly detail?: string;
-  /** In place of etcd's text for the kind. */
+  /** Replaces etcd's message for the kind. */
   readonly message?: string;
   /** `compacted` only: the oldest revision that can still be read. */
   readonly compactRevision?: number;
@@ -107,11 +104,11 @@ export function isStoreErrorKind(text: string): text is StoreErrorKind {
   return Object.hasOwn(storeErrors, text);
 }
 
-/** True for a StoreError of one of the kinds. */
+/** Whether `error` is a StoreError of one of `kinds`, or of any kind if none is given. */
 export function isStoreError(error: unknown, ...kinds: readonly StoreErrorKind[]): error is StoreError {
   return error instanceof StoreError && (kinds.length === 0 || kinds.includes(error.kind));
 }
 
-function fact(message: string, grpcCode: number, outcome: 'none' | 'unknown' = 'none'): StoreErrorFact {
+function spec(message: string, grpcCode: number, outcome: 'none' | 'unknown' = 'none'): StoreErrorSpec {
   return { message: `etcdserver: ${message}`, grpcCode, outcome };
 }

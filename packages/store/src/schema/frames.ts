@@ -1,13 +1,13 @@
 import { type ByteWriter, MalformedBytes } from './bytes.ts';
 
 /**
- * A frame is u32 length of what follows, u8 kind, u32 id, payload. The id is chosen by the client: one per request or
- * watch; answers carry it back, in any order.
+ * The framed protocol. A frame is: u32 length of the rest, u8 kind, u32 id, payload. The client chooses one id per
+ * request or watch; responses repeat it and may arrive in any order.
  */
 const LENGTH_BYTES = 4;
 const HEAD_BYTES = 5;
 
-/** Client to store. */
+/** Frame kinds from client to store. */
 export const requests = {
   range: 1,
   put: 2,
@@ -20,20 +20,20 @@ export const requests = {
   leaseTimeToLive: 9,
   status: 10,
   watch: 11,
-  /** The frame's id is the watch's; no answer. */
+  /** The frame's id is that of the watch. There is no response. */
   watchCancel: 12,
   watchProgress: 13,
-  /** The reader has taken a batch: one more may be sent. */
+  /** Flow control: the client has consumed a batch, so the store may send one more. */
   watchTaken: 14,
-  /** Status, once a leader is known other than the one given; at the latest after `LEADER_WAIT_MS`. */
+  /** Long poll: returns the status once a leader other than the given one is known, or after `LEADER_WAIT_MS`. */
   leader: 15,
 } as const;
 
-/** Store to client. */
+/** Frame kinds from store to client. */
 export const answers = {
   ok: 129,
   error: 130,
-  /** A watch exists; its payload is a batch without events. */
+  /** The watch was created. The payload is a batch without events. */
   watchCreated: 131,
   watchBatch: 132,
 } as const;
@@ -52,7 +52,7 @@ export function endFrame(writer: ByteWriter, start: number): void {
 
 export type OnFrame = (kind: number, id: number, payload: Buffer) => void;
 
-/** Cuts a byte stream into frames. Payloads are views into what was received. */
+/** Splits a byte stream into frames. Payloads are views into the received data. */
 export class FrameReader {
   readonly #bytesMax: number;
   readonly #onFrame: OnFrame;
@@ -60,13 +60,13 @@ export class FrameReader {
   #length = 0;
   #needed = LENGTH_BYTES;
 
-  /** @param bytesMax a longer frame is refused before it is collected */
+  /** @param bytesMax a longer frame is rejected before it is buffered */
   constructor(bytesMax: number, onFrame: OnFrame) {
     this.#bytesMax = bytesMax;
     this.#onFrame = onFrame;
   }
 
-  /** @throws MalformedBytes if a frame is too long or too short: the stream is then of no use any more */
+  /** @throws MalformedBytes if a frame is too long or too short; the stream is unusable afterwards */
   push(chunk: Buffer): void {
     this.#parts.push(chunk);
     this.#length += chunk.length;

@@ -3,7 +3,7 @@ import type { Bytes } from './messages.ts';
 /** `rangeEnd` that means "every key from `key` on". */
 export const TO_THE_END: Buffer = Buffer.from([0]);
 
-/** The first key after all keys that start with `prefix` (etcd's getPrefix). An empty or all-0xff prefix: to the end. */
+/** The first key after all keys that start with `prefix` (clientv3's getPrefix); `TO_THE_END` if there is none. */
 export function prefixEnd(prefix: Bytes): Buffer {
   const end = Buffer.from(typeof prefix === 'string' ? Buffer.from(prefix, 'utf8') : prefix);
   for (let i = end.length - 1; i >= 0; i--) {
@@ -17,8 +17,8 @@ export function prefixEnd(prefix: Bytes): Buffer {
 }
 
 /**
- * Keys inside the store are strings of one character per byte (latin1): V8 keeps them in one byte per character,
- * compares them with memcmp in byte order and hashes them natively, which no Buffer does.
+ * Inside the store a key is a latin1 string. Unlike a Buffer, V8 stores it in one byte per character, compares it in
+ * byte order with memcmp and hashes it natively.
  */
 export type ByteString = string;
 

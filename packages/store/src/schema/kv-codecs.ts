@@ -1,3 +1,4 @@
+// Codecs of etcd's KV service. Upstream: etcd, api/etcdserverpb/rpc.proto and api/mvccpb/kv.proto.
 import type { ByteWriter } from './bytes.ts';
 import {
   bool,
@@ -38,7 +39,6 @@ import type {
   TxnResponse,
 } from './messages.ts';
 
-/** Field numbers are etcd's (api/etcdserverpb/rpc.proto, api/mvccpb/kv.proto). */
 const EMPTY = Buffer.alloc(0);
 const NO_REVISION = 0 as Revision;
 
@@ -111,7 +111,7 @@ export const compactResponse = message<CompactResponse>(
   { revision: NO_REVISION },
 );
 
-/** Compare as it is on the wire: one field per thing compared with. */
+/** Compare in its wire form, with one field per target. */
 interface RawCompare {
   readonly result?: CompareResult;
   readonly target?: Compare['target'];
@@ -161,20 +161,20 @@ const compare: Codec<Compare> = {
   },
 };
 
-/** An operation that is none: told apart by its identity, and refused. */
+/** Sentinel for a RequestOp with no case set. Validation recognizes it by identity and rejects it. */
 export const NO_OPERATION: RequestOp = { kind: 'range', request: { key: EMPTY } };
 
 const requestOp: Codec<RequestOp> = {
   write(writer, op, facts) {
     switch (op.kind) {
       case 'range':
-        return one(writer, 1, rangeRequest, op.request, facts);
+        return writeCase(writer, 1, rangeRequest, op.request, facts);
       case 'put':
-        return one(writer, 2, putRequest, op.request, facts);
+        return writeCase(writer, 2, putRequest, op.request, facts);
       case 'deleteRange':
-        return one(writer, 3, deleteRangeRequest, op.request, facts);
+        return writeCase(writer, 3, deleteRangeRequest, op.request, facts);
       case 'txn':
-        return one(writer, 4, txnRequest, op.request, facts);
+        return writeCase(writer, 4, txnRequest, op.request, facts);
     }
   },
   read(reader) {
@@ -192,24 +192,24 @@ const requestOp: Codec<RequestOp> = {
   },
 };
 
-const NO_ANSWER: ResponseOp = { kind: 'range', response: { revision: NO_REVISION, kvs: [], more: false, count: 0 } };
+const NO_RESPONSE: ResponseOp = { kind: 'range', response: { revision: NO_REVISION, kvs: [], more: false, count: 0 } };
 
-/** As etcd's: within a transaction headers say nothing but the revision, and those of transactions not even that. */
+/** As in etcd, headers inside a transaction carry only the revision, and those of nested transactions are empty. */
 const responseOp: Codec<ResponseOp> = {
   write(writer, op) {
     switch (op.kind) {
       case 'range':
-        return one(writer, 1, rangeResponse, op.response, NO_FACTS);
+        return writeCase(writer, 1, rangeResponse, op.response, NO_FACTS);
       case 'put':
-        return one(writer, 2, putResponse, op.response, NO_FACTS);
+        return writeCase(writer, 2, putResponse, op.response, NO_FACTS);
       case 'deleteRange':
-        return one(writer, 3, deleteRangeResponse, op.response, NO_FACTS);
+        return writeCase(writer, 3, deleteRangeResponse, op.response, NO_FACTS);
       case 'txn':
-        return one(writer, 4, txnResponse, { ...op.response, revision: NO_REVISION }, NO_FACTS);
+        return writeCase(writer, 4, txnResponse, { ...op.response, revision: NO_REVISION }, NO_FACTS);
     }
   },
   read(reader) {
-    let op: ResponseOp = NO_ANSWER;
+    let op: ResponseOp = NO_RESPONSE;
     readFields(reader, (number, wire) => {
       if (wire !== 2 || number < 1 || number > 4) return false;
       const part = reader.part();
@@ -237,7 +237,7 @@ export const txnResponse: Codec<TxnResponse> = message<TxnResponse>(
   { revision: NO_REVISION, succeeded: false, responses: [] },
 );
 
-function one<T>(writer: ByteWriter, number: number, codec: Codec<T>, value: T, facts: HeaderFacts): void {
+function writeCase<T>(writer: ByteWriter, number: number, codec: Codec<T>, value: T, facts: HeaderFacts): void {
   writer.varint((number << 3) | 2);
   const start = writer.beginSized();
   codec.write(writer, value, facts);

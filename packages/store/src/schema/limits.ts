@@ -1,40 +1,40 @@
 /** Largest request, etcd's --max-request-bytes. */
 export const REQUEST_BYTES_MAX = 1.5 * 1024 * 1024;
-/** What a request frame may take beside its payload. */
+/** Largest request frame: the request plus room for overhead. */
 export const REQUEST_FRAME_BYTES_MAX = REQUEST_BYTES_MAX + 512 * 1024;
-/** Largest response; beyond it a range is refused and has to be read with a limit. */
+/** Largest response. A larger range is rejected and must be read with a limit. */
 export const RESPONSE_BYTES_MAX = 128 << 20;
-/** Requests of one connection that wait for their answer. */
+/** Requests in flight on one connection. */
 export const CONNECTION_REQUESTS_MAX = 8192;
 /** Watches on one connection. */
 export const CONNECTION_WATCHES_MAX = 10_000;
-/** Watches of all connections of a member together. */
+/** Watches on one member, over all connections. */
 export const WATCHES_MAX = 100_000;
-/** Leases of a cluster: a new leader sets the clock of each. */
+/** Leases in a cluster. Limited because a new leader restarts the timer of each. */
 export const LEASES_MAX = 100_000;
-/** Batches sent to a watch that its reader has not taken: beyond it the watch waits and catches up from history. */
+/** Unacknowledged batches per watch. Beyond this the watch pauses and later catches up from history. */
 export const WATCH_WINDOW_BATCHES = 64;
-/** Bytes waiting in a connection's socket above which watches wait and no more requests are read. */
+/** Unsent bytes on a connection above which its watches pause and no more requests are read. */
 export const CONNECTION_OUT_BYTES_MAX = 8 << 20;
-/** How long a member keeps a client waiting that asks for a new leader. */
+/** Longest time a member holds a client's long poll for a new leader. */
 export const LEADER_WAIT_MS = 250;
-/** How often a watch that asked for it hears that nothing happened. */
+/** Interval of progress notifications on an idle watch that asked for them. */
 export const PROGRESS_INTERVAL_MS = 5_000;
-/** A watch from a revision yet to come looks so often whether there is progress to tell. */
+/** Retry interval of a progress request on a watch that starts at a future revision. */
 export const PROGRESS_RETRY_MS = 250;
-/** Name of our door in the TLS handshake (ALPN); leaves `h2` for etcd's gRPC API on the same port. */
+/** ALPN name of the framed client protocol. `h2` on the same port selects etcd's gRPC API. */
 export const CLIENT_PROTOCOL = 'wherry-store/1';
 export const PEER_PROTOCOL = 'wherry-peer/2';
-/** The same in etcd's gRPC API. */
+/** ALPN name of etcd's gRPC API. */
 export const GRPC_PROTOCOL = 'h2';
-/** Calls open at once on one gRPC connection. */
+/** Concurrent calls on one gRPC connection. */
 export const GRPC_CALLS_MAX = 8192;
-/** Bytes waiting in one gRPC call above which its watches wait. */
+/** Unsent bytes on one gRPC call above which its watches pause. */
 export const GRPC_CALL_OUT_BYTES_MAX = 2 << 20;
 /** A gRPC client may not ping more often than this (etcd's --grpc-keepalive-min-time). */
 export const GRPC_PING_INTERVAL_MS_MIN = 5_000;
 /**
- * The version of etcd whose API we answer as: clients decide by it what they may ask for (an API server, whether
- * progress of watches can be requested). Ours stands behind it.
+ * The etcd version that this store reports, followed by its own. Clients enable features by it: kube-apiserver, for
+ * example, decides whether to request watch progress.
  */
 export const ETCD_VERSION = '3.5.21';

@@ -1,6 +1,6 @@
 /**
- * The store's messages as plain values: etcd v3's requests and responses (rpc.proto, kv.proto) under the same names,
- * in camel case. The wire form is in `codec.ts`; this file is the vocabulary of every part of the store.
+ * etcd v3's requests and responses as plain values, under etcd's names in camel case. The codecs are in `kv-codecs.ts`
+ * and `lease-watch-codecs.ts`. Upstream: etcd, api/etcdserverpb/rpc.proto and api/mvccpb/kv.proto.
  */
 
 declare const brand: unique symbol;
@@ -8,12 +8,12 @@ declare const brand: unique symbol;
 /** Counter of atomic change sets, one for the whole store. Starts at 1 when empty; the first write makes 2. < 2^53. */
 export type Revision = number & { readonly [brand]: 'Revision' };
 /**
- * Lease number: any 64-bit integer, for clients may choose it; 0 means "no lease". A bigint beyond ±(2^53-1) and a
- * number within, never the other way round, so that equal ids are the same value.
+ * Any 64-bit integer, because clients may choose it; 0 means no lease. Always a number within ±(2^53-1) and a bigint
+ * beyond, so that equal IDs compare equal.
  */
 export type LeaseId = (number | bigint) & { readonly [brand]: 'LeaseId' };
 
-/** Who a member or a cluster is. Ours are numbers; an etcd's are any 64 bits, of which the large ones are bigints. */
+/** ID of a member or cluster. This store's IDs are numbers; etcd's use all 64 bits, so large ones are bigints. */
 export type MemberId = number | bigint;
 
 /** @throws {RangeError} if the number is not an integer in 0 … 2^53-1. */
@@ -54,16 +54,16 @@ export interface KeySelection {
   readonly rangeEnd?: Bytes;
 }
 
-/** `unknown`: a client asked for what there is not, and is refused. */
+/** `unknown` is an enum value that does not exist; validation rejects it. */
 export type SortOrder = 'ascend' | 'descend' | 'unknown';
 export type SortTarget = 'key' | 'version' | 'create' | 'mod' | 'value' | 'unknown';
 
 export interface RangeRequest extends KeySelection {
   /** Read as of this revision; 0 or absent: the newest. */
   readonly revision?: number;
-  /** At most so many keys, 0 or absent: all. `count` in the answer is always the full number. */
+  /** Maximum number of keys; 0 or absent means all. `count` in the response ignores it. */
   readonly limit?: number;
-  /** Answer from the member's own state without asking the leader (may be stale). Default false. */
+  /** Read the member's local state without ReadIndex, so the result may be stale. Default false. */
   readonly serializable?: boolean;
   readonly keysOnly?: boolean;
   readonly countOnly?: boolean;
@@ -77,7 +77,7 @@ export interface RangeRequest extends KeySelection {
 }
 
 export interface RangeResponse {
-  /** The store's revision when it answered (not the revision asked for). */
+  /** The store's current revision, not the requested one. */
   readonly revision: Revision;
   readonly kvs: readonly KeyValue[];
   /** More keys exist beyond `limit`. */
@@ -150,13 +150,13 @@ export interface TxnResponse {
   /** Revision of the writes, or the current one if there were none. */
   readonly revision: Revision;
   readonly succeeded: boolean;
-  /** One answer per operation of the branch that ran, same order and kinds. */
+  /** One response per operation of the branch that ran, in the same order. */
   readonly responses: readonly ResponseOp[];
 }
 
 export interface CompactRequest {
   readonly revision: number;
-  /** Answer once what was compacted is gone, not when that is decided. */
+  /** Respond only once the compacted history has been removed. */
   readonly physical?: boolean;
 }
 
@@ -176,7 +176,7 @@ export interface WatchRequest extends KeySelection {
   /** First revision to deliver; absent or 0: only what is written after the watch was created. */
   readonly startRevision?: number;
   readonly prevKv?: boolean;
-  /** Send a batch without events now and then while nothing happens. Default false. */
+  /** Send periodic batches without events while the watch is idle. Default false. */
   readonly progressNotify?: boolean;
   /** Leave these kinds of events out. */
   readonly filters?: readonly ('noPut' | 'noDelete')[];
@@ -203,7 +203,7 @@ export interface LeaseGrantRequest {
 export interface LeaseGrantResponse {
   readonly revision: Revision;
   readonly id: LeaseId;
-  /** What was granted: may be more than asked (never below the election timeout). */
+  /** The granted TTL. It may exceed the requested one, because it is never below the election timeout. */
   readonly ttlSeconds: number;
 }
 
@@ -237,7 +237,7 @@ export interface StatusResponse {
   readonly raftIndex: number;
   readonly raftTerm: number;
   readonly raftAppliedIndex: number;
-  /** Bytes held: what the quota is measured against. */
+  /** Size of the state, which the quota limits. */
   readonly dbSizeBytes: number;
   readonly isLearner: boolean;
   /** Alarms, such as `NOSPACE`. */

@@ -1,3 +1,5 @@
+// Codecs of watches, leases and status. Field numbers are etcd's (api/etcdserverpb/rpc.proto, api/mvccpb/kv.proto)
+// unless a comment says otherwise.
 import {
   bool,
   bound,
@@ -29,12 +31,11 @@ import type {
   WatchRequest,
 } from './messages.ts';
 
-/** Field numbers are etcd's (api/etcdserverpb/rpc.proto, api/mvccpb/kv.proto) but where a comment says otherwise. */
 const EMPTY = Buffer.alloc(0);
 const NO_REVISION = 0 as Revision;
 const NO_LEASE = 0 as LeaseId;
 
-/** A message of which we say nothing, or do not want to know anything. */
+/** A message without fields, or one whose fields are ignored. */
 export const nothing = message<object>({}, {});
 
 /** etcd's WatchCreateRequest. */
@@ -59,7 +60,7 @@ export const watchEvent: Codec<WatchEvent> = message<WatchEvent>(
   { kind: 'put' },
 );
 
-/** etcd's WatchResponse as far as it carries events; `progress` is our own field 100. */
+/** The event-carrying part of etcd's WatchResponse. `progress` (field 100) exists only in the framed protocol. */
 export const watchBatch = message<WatchBatch>(
   { revision: [1, header<Revision>()], events: [11, list(11, nested(watchEvent))], progress: [100, bool] },
   { revision: NO_REVISION, events: [], progress: false },
@@ -75,7 +76,7 @@ export const leaseGrantResponse = message<LeaseGrantResponse>(
   { revision: NO_REVISION, id: NO_LEASE, ttlSeconds: 0 },
 );
 
-/** Of revoke and keep-alive. */
+/** Request of LeaseRevoke and LeaseKeepAlive. */
 export const leaseIdRequest = message<{ readonly id: number | bigint }>({ id: [1, leaseId()] }, { id: 0 });
 
 export const leaseRevokeResponse = message<LeaseRevokeResponse>(
@@ -125,39 +126,39 @@ const noStatus = {
   isLearner: false,
 };
 
-/** As our framed door answers: cluster and member id, which etcd has in the header, are fields of their own. */
+/** Status in the framed protocol: cluster and member ID, which etcd puts in the header, are fields 101 and 102. */
 export const statusResponse = message<StatusResponse>(
   { ...statusFields, revision: [1, header<Revision>()], clusterId: [101, memberId], memberId: [102, memberId] },
   { ...noStatus, revision: NO_REVISION, clusterId: 0, memberId: 0 },
 );
 
-interface WholeHeader {
+interface ResponseHeader {
   readonly clusterId: MemberId;
   readonly memberId: MemberId;
   readonly revision: Revision;
 }
 
-const wholeHeader = message<WholeHeader>(
+const responseHeader = message<ResponseHeader>(
   { clusterId: [1, memberId], memberId: [2, memberId], revision: [3, int<Revision>()] },
   { clusterId: 0, memberId: 0, revision: NO_REVISION },
 );
-const etcdStatus = message<Omit<StatusResponse, keyof WholeHeader> & { readonly header?: WholeHeader }>(
-  { ...statusFields, header: [1, nested(wholeHeader)] },
+const etcdStatus = message<Omit<StatusResponse, keyof ResponseHeader> & { readonly header?: ResponseHeader }>(
+  { ...statusFields, header: [1, nested(responseHeader)] },
   noStatus,
 );
 
-/** As etcd answers. */
+/** Status as etcd's gRPC API returns it. */
 export const etcdStatusResponse: Pick<Codec<StatusResponse>, 'read'> = {
   read(reader) {
-    const { header: who = { clusterId: 0, memberId: 0, revision: NO_REVISION }, ...status } = etcdStatus.read(reader);
-    return { ...status, ...who };
+    const { header: ids = { clusterId: 0, memberId: 0, revision: NO_REVISION }, ...status } = etcdStatus.read(reader);
+    return { ...status, ...ids };
   },
 };
 
-/** Our own: `not` is a member that certainly does not lead any more. */
+/** Framed protocol only. `not` is a member that the client knows is no longer the leader. */
 export const leaderRequest = message<{ readonly not: number }>({ not: [1, int()] }, { not: 0 });
 
-/** How a refusal travels: ours alone (over gRPC it will be a status code and a text). */
+/** An error in the framed protocol. gRPC uses a status code and message instead. */
 export interface WireError {
   readonly kind: string;
   readonly detail?: string;

@@ -3,10 +3,10 @@ import { Version } from '../mvcc/version.ts';
 import { RESPONSE_BYTES_MAX } from '../schema/limits.ts';
 import type { KeyValue, RangeResponse, ResponseOp, TxnResponse } from '../schema/messages.ts';
 
-/** What a key-value pair takes beside its value, roughly. */
+/** Approximate size of a KeyValue without its value. */
 const PAIR_BYTES = 100;
 
-/** An answer that is too large to be sent says so instead. */
+/** Replaces a range response that is too large to send with a refusal. */
 export function limitedRange(outcome: RangeResponse | Refusal): RangeResponse | Refusal {
   if (isRefusal(outcome)) return outcome;
   const sizeBytes = sizeOfPairs(outcome.kvs);
@@ -14,7 +14,7 @@ export function limitedRange(outcome: RangeResponse | Refusal): RangeResponse | 
   return { refused: 'invalidArgument', detail: `the answer has ${sizeBytes} bytes, read it with a limit` };
 }
 
-/** The same for transactions. One that has changed something must not be taken for one that has not. */
+/** Limits a transaction's response. If the transaction wrote, the error must be one whose outcome is `unknown`. */
 export function limitedTxn(outcome: TxnResponse | Refusal, isReadOnly: boolean): TxnResponse | Refusal {
   if (isRefusal(outcome)) return outcome;
   const sizeBytes = sizeOfAll(outcome.responses);
@@ -36,7 +36,7 @@ function sizeOfAll(responses: readonly ResponseOp[]): number {
 
 function sizeOfPairs(pairs: readonly KeyValue[]): number {
   let sizeBytes = PAIR_BYTES * pairs.length;
-  // A version knows its length without making a view of its bytes.
+  // `Version.length` avoids creating a view of the value.
   for (const pair of pairs) sizeBytes += pair instanceof Version ? pair.length : pair.value.length;
   return sizeBytes;
 }

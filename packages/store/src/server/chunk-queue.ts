@@ -1,7 +1,7 @@
-/** Chunks held before the sender is asked to wait. */
+/** Buffered chunks at which the socket is paused. */
 const CHUNKS_MAX = 8;
 
-/** Chunks from a socket as an async iterable, holding the socket back while its reader is busy. */
+/** Turns a socket's chunks into an async iterable with backpressure. */
 export class ChunkQueue implements AsyncIterable<Buffer> {
   readonly #chunks: Buffer[] = [];
   readonly #onFull: () => void;

@@ -54,13 +54,13 @@ export interface DoorParts {
   readonly requests: Requests;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** For the metrics: a request came in. */
+  /** Called for each request, for metrics. */
   readonly onRequest: (kind: number) => void;
 }
 
 /**
- * One client connection. Requests are answered as they finish, in any order; watches share the connection and give
- * way when it is full.
+ * Serves the framed protocol on one client connection. Responses are sent as they complete, in any order. Watches share
+ * the connection and pause while its buffer is full.
  */
 export class ClientDoor {
   readonly #parts: DoorParts;
@@ -76,7 +76,7 @@ export class ClientDoor {
     this.#out = new OutBuffer(stream);
     const onFrame: OnFrame = (kind, id, payload) => this.#frame(kind, id, payload);
     feedFrames(stream, REQUEST_FRAME_BYTES_MAX, parts.logger, onFrame, () => {
-      // A client that sends but does not read has to wait.
+      // Backpressure for a client that sends but does not read.
       if (this.#out.waitingBytes > CONNECTION_OUT_BYTES_MAX) stream.pause();
     });
     stream.on('drain', () => this.#drained());
@@ -84,7 +84,7 @@ export class ClientDoor {
     stream.on('close', () => this.#close());
   }
 
-  /** Ends all watches; their reader is told why and opens them elsewhere. */
+  /** Ends all watches with an error, so that the client reopens them on another member. */
   endWatches(refused: StoreErrorKind): void {
     for (const [id, watch] of this.#watches) {
       watch.close();
@@ -120,10 +120,10 @@ export class ClientDoor {
 
   #request(kind: number, id: number, payload: Buffer): void {
     const reader = new ByteReader(payload);
-    const all = this.#parts.requests;
+    const service = this.#parts.requests;
     switch (kind) {
       case requests.range:
-        all.range(rangeRequest.read(reader), this.#answerWith(id, rangeResponse));
+        service.range(rangeRequest.read(reader), this.#answerWith(id, rangeResponse));
         return;
       case requests.put:
         this.#command(id, { kind: 'put', request: putRequest.read(reader) }, payload, putResponse);
@@ -143,7 +143,7 @@ export class ClientDoor {
         this.#command(id, { kind: 'compact', request: compactRequest.read(reader) }, payload, compactResponse);
         return;
       case requests.leaseGrant:
-        all.leaseGrant(
+        service.leaseGrant(
           leaseGrantRequest.read(reader),
           this.#answerWith(id, leaseGrantResponse) as Answer<CommandResponse>,
         );
@@ -152,25 +152,25 @@ export class ClientDoor {
         this.#command(id, { kind: 'leaseRevoke', request: leaseIdRequest.read(reader) }, payload, leaseRevokeResponse);
         return;
       case requests.leaseKeepAlive:
-        all.leaseKeepAlive(leaseIdRequest.read(reader).id, this.#answerWith(id, leaseKeepAliveResponse));
+        service.leaseKeepAlive(leaseIdRequest.read(reader).id, this.#answerWith(id, leaseKeepAliveResponse));
         return;
       case requests.leaseTimeToLive: {
         const request = leaseTimeToLiveRequest.read(reader);
-        all.leaseTimeToLive(request.id, request.keys === true, this.#answerWith(id, leaseTimeToLiveResponse));
+        service.leaseTimeToLive(request.id, request.keys === true, this.#answerWith(id, leaseTimeToLiveResponse));
         return;
       }
       case requests.leader:
-        all.leaderOtherThan(leaderRequest.read(reader).not, this.#answerWith(id, statusResponse));
+        service.leaderOtherThan(leaderRequest.read(reader).not, this.#answerWith(id, statusResponse));
         return;
       case requests.status:
-        this.#answerWith(id, statusResponse)(all.status());
+        this.#answerWith(id, statusResponse)(service.status());
         return;
       default:
         this.#refuse(id, { refused: 'invalidArgument', detail: `unknown request ${kind}` });
     }
   }
 
-  /** The command's kind and its response's codec belong together; the compiler cannot see through the log. */
+  /** The caller must pass the response codec that matches the command's kind; the types cannot check this. */
   #command(
     id: number,
     command: Command,
@@ -186,7 +186,7 @@ export class ClientDoor {
       this.#inFlight--;
       if (this.#closed) return;
       if (isRefusal(outcome)) this.#refuse(id, outcome);
-      else this.#out.frame(answers.ok, id, (writer) => codec.write(writer, outcome, this.#facts()));
+      else this.#out.frame(answers.ok, id, (writer) => codec.write(writer, outcome, this.#headerFields()));
     };
   }
 
@@ -197,7 +197,7 @@ export class ClientDoor {
       ...(detail === undefined ? {} : { detail }),
       ...(compactRevision === undefined ? {} : { compactRevision }),
     };
-    this.#out.frame(answers.error, id, (writer) => wireError.write(writer, error, this.#facts()));
+    this.#out.frame(answers.error, id, (writer) => wireError.write(writer, error, this.#headerFields()));
   }
 
   #watchFrame(kind: number, id: number, payload: Buffer): void {
@@ -226,12 +226,12 @@ export class ClientDoor {
     const refusal = checkKey(request);
     if (refusal !== undefined) this.#refuse(id, refusal);
     else if (this.#watches.has(id)) this.#refuse(id, { refused: 'invalidArgument', detail: `watch ${id} exists` });
-    else if (this.#isWatchedEnough()) this.#refuse(id, { refused: 'tooManyRequests' });
+    else if (this.#hasTooManyWatches()) this.#refuse(id, { refused: 'tooManyRequests' });
     else {
       const { replica, clock } = this.#parts;
       const watch = new WatchStream(replica, clock, request, {
         batch: (batch) =>
-          this.#out.frame(answers.watchBatch, id, (writer) => watchBatch.write(writer, batch, this.#facts())),
+          this.#out.frame(answers.watchBatch, id, (writer) => watchBatch.write(writer, batch, this.#headerFields())),
         refused: (reason) => {
           this.#watches.delete(id);
           this.#refuse(id, reason);
@@ -240,15 +240,15 @@ export class ClientDoor {
       });
       this.#watches.set(id, watch);
       const created = { revision: watch.created, events: [], progress: false };
-      this.#out.frame(answers.watchCreated, id, (writer) => watchBatch.write(writer, created, this.#facts()));
+      this.#out.frame(answers.watchCreated, id, (writer) => watchBatch.write(writer, created, this.#headerFields()));
     }
   }
 
-  #isWatchedEnough(): boolean {
+  #hasTooManyWatches(): boolean {
     return this.#watches.size >= CONNECTION_WATCHES_MAX || this.#parts.replica.mvcc.watches.size >= WATCHES_MAX;
   }
 
-  #facts(): HeaderFacts {
+  #headerFields(): HeaderFacts {
     const { options, raft } = this.#parts.replica;
     return { clusterId: options.clusterId, memberId: options.memberId, term: raft.term };
   }

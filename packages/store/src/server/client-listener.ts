@@ -10,16 +10,16 @@ import type { Page, Pages } from './pages.ts';
 const CONNECTIONS_MAX = 4096;
 const HANDSHAKE_MS_MAX = 10_000;
 
-const PAGES_PROTOCOL = 'http/1.1';
-const NOT_HERE: Page = {
+const HTTP1_PROTOCOL = 'http/1.1';
+const NEEDS_HTTP2: Page = {
   status: 405,
   type: 'text/plain; charset=utf-8',
   body: "This port speaks etcd's gRPC API, which needs HTTP/2\n",
 };
 
-/** PEM texts of one side of a mutual TLS connection. */
+/** PEM texts for one side of a mutual TLS connection. */
 export interface TlsFiles {
-  /** Whoever connects, or is connected to, must show a certificate signed by this. */
+  /** The CA that must have signed the other side's certificate. */
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
@@ -32,13 +32,13 @@ export interface Listener {
 }
 
 /**
- * Opens the client port; the protocol a client names in the handshake decides which door it comes to. There is none
- * without TLS and a client certificate of the store's own CA.
+ * Opens the client port. ALPN selects the framed protocol, gRPC or HTTP/1.1. All of them require TLS and a client
+ * certificate from the store's CA.
  */
 export function listenForClients(
   address: { readonly host: string; readonly port: number },
   tls: TlsFiles,
-  parts: DoorParts & { readonly doors: Set<ClientDoor>; readonly grpc: GrpcDoorParts },
+  parts: DoorParts & { readonly sessions: Set<ClientDoor>; readonly grpc: GrpcDoorParts },
 ): Promise<Listener> {
   const sockets = new Set<TLSSocket>();
   const pages = pagesServer(parts.grpc.pages);
@@ -48,7 +48,7 @@ export function listenForClients(
       requestCert: true,
       rejectUnauthorized: true,
       minVersion: 'TLSv1.3',
-      ALPNProtocols: [CLIENT_PROTOCOL, GRPC_PROTOCOL, PAGES_PROTOCOL],
+      ALPNProtocols: [CLIENT_PROTOCOL, GRPC_PROTOCOL, HTTP1_PROTOCOL],
       handshakeTimeout: HANDSHAKE_MS_MAX,
     },
     (socket) => {
@@ -64,9 +64,9 @@ export function listenForClients(
         pages.emit('connection', socket);
         return;
       }
-      const door = new ClientDoor(socket, parts);
-      parts.doors.add(door);
-      socket.on('close', () => parts.doors.delete(door));
+      const session = new ClientDoor(socket, parts);
+      parts.sessions.add(session);
+      socket.on('close', () => parts.sessions.delete(session));
     },
   );
   server.maxConnections = CONNECTIONS_MAX;
@@ -76,14 +76,14 @@ export function listenForClients(
   return listen(server, address, sockets);
 }
 
-/** For clients that name no protocol, or HTTP/1: it never listens itself. */
+/** Serves clients that negotiate HTTP/1.1 or nothing. It does not listen; sockets are handed to it. */
 function pagesServer(pages: Pages): HttpServer {
   return createHttpServer((request, response) => {
     const isGet = request.method === 'GET';
-    const page = isGet ? pages(request.url ?? '/') : Promise.resolve(NOT_HERE);
+    const page = isGet ? pages(request.url ?? '/') : Promise.resolve(NEEDS_HTTP2);
     page.then(
       ({ status, type, body }) => {
-        // A body that was not asked for is not waited for either.
+        // Close the connection instead of reading an unwanted request body.
         response.writeHead(status, { 'content-type': type, ...(isGet ? {} : { connection: 'close' }) });
         response.end(body);
       },
@@ -92,7 +92,7 @@ function pagesServer(pages: Pages): HttpServer {
   });
 }
 
-/** Listens, or rejects with the reason; `close` ends the open connections too. */
+/** Starts listening. `close` also destroys the open connections. */
 export function listen(
   server: Server,
   address: { readonly host: string; readonly port: number },

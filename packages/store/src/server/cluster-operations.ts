@@ -1,7 +1,7 @@
 import type { Refusal } from '../mvcc/refusal.ts';
 import type { StatusResponse } from '../schema/messages.ts';
 
-/** A member as the cluster knows it (etcd's Member). */
+/** etcd's Member. */
 export interface MemberInfo {
   readonly id: number;
   /** Empty until the member has started for the first time. */
@@ -21,18 +21,18 @@ export interface Alarm {
 
 export type AlarmAction =
   | { readonly action: 'get' }
-  /** `memberId` 0: of every member. */
+  /** A `memberId` of 0 means every member. */
   | { readonly action: 'activate' | 'deactivate'; readonly memberId: number; readonly alarm: AlarmKind };
 
 /**
- * What etcd's Cluster and Maintenance services do, whatever door asks for it. A refusal is an expected no, with
- * etcd's text in `storeErrors`. All but `moveLeader` may be asked of any member that has a leader.
+ * The operations of etcd's Cluster and Maintenance services, independent of the protocol. All but `moveLeader` work on
+ * any member that has a leader.
  */
 export interface ClusterOperations {
   status(): StatusResponse;
   /** @param linearizable false: what this member knows, without asking the leader */
   memberList(linearizable: boolean): Promise<readonly MemberInfo[] | Refusal>;
-  /** Gives the new member and all members; it is to be started with the same peer URLs and state "existing". */
+  /** Adds a member, which must then be started with the same peer URLs and --initial-cluster-state=existing. */
   memberAdd(
     peerUrls: readonly string[],
     isLearner: boolean,
@@ -41,8 +41,8 @@ export interface ClusterOperations {
   memberUpdate(id: number, peerUrls: readonly string[]): Promise<readonly MemberInfo[] | Refusal>;
   /** Makes a learner a voter. */
   memberPromote(id: number): Promise<readonly MemberInfo[] | Refusal>;
-  /** Resolves once `id` leads. Refused by a member that does not lead. */
+  /** Resolves once `id` is the leader. Only the leader accepts this. */
   moveLeader(id: number): Promise<Refusal | undefined>;
-  /** Gives the alarms that are on afterwards for `get`, else those that changed. */
+  /** Returns the active alarms for `get`, otherwise those that changed. */
   alarm(request: AlarmAction): Promise<readonly Alarm[] | Refusal>;
 }

@@ -3,7 +3,7 @@ import type { Logger } from '@wherry/daemon';
 import { MalformedBytes } from '../schema/bytes.ts';
 import { FrameReader, type OnFrame } from '../schema/frames.ts';
 
-/** Cuts what a stream receives into frames; one that sends anything else is closed. @param after each chunk */
+/** Splits a stream into frames and destroys it on malformed input. @param after called after each chunk */
 export function feedFrames(
   stream: Duplex,
   bytesMax: number,

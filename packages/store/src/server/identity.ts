@@ -13,12 +13,12 @@ export interface InitialMember {
   readonly peerUrl: string;
 }
 
-/** What the flags say of the cluster. */
+/** The flags that describe the cluster. */
 export interface ClusterFlags {
   readonly name: string;
   readonly dataDir: string;
   readonly initialCluster: readonly InitialMember[];
-  /** Undefined if not given: then any will do for a member that has data. */
+  /** Undefined if not given; a member with data then accepts any token. */
   readonly initialClusterToken: string | undefined;
 }
 
@@ -37,25 +37,25 @@ export function parseInitialCluster(text: string): InitialMember[] {
 }
 
 /**
- * Who a member without a usable log is: for a new cluster what all members are told alike, so that they agree. Not
- * their addresses, which may change; for a directory of an earlier version those it was made with.
- * @param known whose directory it is, if it is not empty
+ * Derives the identity of a member whose directory has no cluster state. IDs are hashes of name and token, so all
+ * members compute the same ones and addresses may change. Directories of an earlier version also hashed the peer URL.
+ * @param known the directory's owner, if it is not empty
  * @throws Error, ForeignData
  */
 export function foundCluster(flags: ClusterFlags, known: WalIdentity | undefined): Founding {
   const { name, initialCluster, initialClusterToken: token = INITIAL_CLUSTER_TOKEN } = flags;
   const self = initialCluster.find((member) => member.name === name);
   if (self === undefined) throw new Error(`--initial-cluster has no member "${name}", which --name says we are`);
-  const found = (idOf: (member: InitialMember) => number): Founding => {
-    const founders = initialCluster.map((member) => memberOf(idOf(member) as NodeId, member));
-    const identity = { memberId: idOf(self), clusterId: clusterIdOf(founders.map(({ id }) => id)) };
+  const withIds = (idOf: (member: InitialMember) => number): Founding => {
+    const founders = initialCluster.map((member) => toMember(idOf(member) as NodeId, member));
+    const identity = { memberId: idOf(self), clusterId: deriveClusterId(founders.map(({ id }) => id)) };
     return { identity, cluster: new ClusterState(token, founders) };
   };
-  if (known === undefined) return found((member) => hash(`${member.name} ${token}`));
+  if (known === undefined) return withIds((member) => hash(`${member.name} ${token}`));
   for (const former of [token, INITIAL_CLUSTER_TOKEN]) {
-    const founding = found((member) => hash(`${member.name} ${member.peerUrl} ${former}`));
-    const { memberId, clusterId } = founding.identity;
-    if (known.memberId === memberId && known.clusterId === clusterId) return founding;
+    const bootstrap = withIds((member) => hash(`${member.name} ${member.peerUrl} ${former}`));
+    const { memberId, clusterId } = bootstrap.identity;
+    if (known.memberId === memberId && known.clusterId === clusterId) return bootstrap;
   }
   throw new ForeignData(
     `Cannot use ${flags.dataDir}: it belongs to member ${known.memberId.toString(16)} of cluster ` +
@@ -64,7 +64,7 @@ export function foundCluster(flags: ClusterFlags, known: WalIdentity | undefined
   );
 }
 
-/** @throws ForeignData if the directory is not that of the member the flags mean */
+/** @throws ForeignData if the directory belongs to a member other than the one that the flags name */
 export function checkDirectory(flags: ClusterFlags, { identity, cluster }: RecoveredMember): void {
   const { name, dataDir, initialClusterToken: token } = flags;
   const own = cluster.member(identity.memberId as NodeId);
@@ -85,20 +85,20 @@ export function removedText(id: NodeId): string {
   return `Member ${id.toString(16)} has been permanently removed from the cluster: to take it back, add it as a new member with an empty data directory`;
 }
 
-/** Of a cluster that one member founds anew with what it holds: never one that there was. */
+/** A new cluster ID for a cluster recovered from one member. */
 export function recoveredClusterId(former: number, revision: number): number {
   return hash(`${former} ${revision}`);
 }
 
-function memberOf(id: NodeId, { name, peerUrl }: InitialMember): Member {
+function toMember(id: NodeId, { name, peerUrl }: InitialMember): Member {
   return { id, name, peerUrls: [peerUrl], clientUrls: [] };
 }
 
-function clusterIdOf(ids: readonly NodeId[]): number {
+function deriveClusterId(ids: readonly NodeId[]): number {
   return hash([...ids].sort((a, b) => a - b).join(' '));
 }
 
-/** 52 bits, never 0: fits a double, and everything of ours that has ids. */
+/** A non-zero 52-bit hash, which fits a JavaScript number. */
 function hash(text: string): number {
   const digest = createHash('sha256').update(text).digest();
   return digest.readUIntBE(0, 6) * 16 + (digest.readUInt8(6) >> 4) + 1;

@@ -7,11 +7,11 @@ import { feedFrames } from './feed.ts';
 import { type Address, addressOf, type ClusterFlags } from './identity.ts';
 import { PEER_FRAME_BYTES_MAX, peerFrame, peerFrames } from './peer-frames.ts';
 
-const ANSWER_MS_MAX = 2_000;
+const RESPONSE_MS_MAX = 2_000;
 const RETRY_MS = 500;
 const ATTEMPTS_MAX = 120;
 
-/** What a member tells one that wants to join. */
+/** Encodes the cluster's description for a joining member. */
 export function writeClusterOf(writer: ByteWriter, clusterId: number, cluster: ClusterState): void {
   writer.varint(clusterId);
   writer.sizedBytes(cluster.encode());
@@ -25,25 +25,25 @@ export interface JoiningParts {
 }
 
 /**
- * A new member of a cluster that runs: others have added it, under its peer URLs, and know its id. The log it will be
- * sent begins with the cluster's founders.
- * @throws Error when nobody answers for a minute, or nobody has added us
+ * Bootstraps a member that joins a running cluster, by asking its peers for the ID that `member add` gave its peer
+ * URLs. It starts from the initial members, because the log replays all later changes.
+ * @throws Error if no peer answers for a minute, or this member was not added
  */
 export async function foundByAsking(flags: ClusterFlags, parts: JoiningParts): Promise<Founding> {
   const { ownPeerUrls, clock, logger } = parts;
   const others = flags.initialCluster.filter(({ name }) => name !== flags.name);
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     for (const { name, peerUrl } of others) {
-      const answer = await ask(addressOf(peerUrl), parts);
-      if (answer === undefined) continue;
-      const own = answer.cluster.members.find(({ peerUrls }) => peerUrls.some((url) => ownPeerUrls.includes(url)));
+      const response = await fetchCluster(addressOf(peerUrl), parts);
+      if (response === undefined) continue;
+      const own = response.cluster.members.find(({ peerUrls }) => peerUrls.some((url) => ownPeerUrls.includes(url)));
       if (own === undefined) {
         throw new Error(
           `Cannot join: member "${name}" knows no member at ${ownPeerUrls.join(', ')}; add it first ("member add")`,
         );
       }
-      const { token, founders } = answer.cluster;
-      const identity = { clusterId: answer.clusterId, memberId: own.id };
+      const { token, founders } = response.cluster;
+      const identity = { clusterId: response.clusterId, memberId: own.id };
       return { identity, cluster: new ClusterState(token, founders) };
     }
     logger.info({ members: others.map(({ peerUrl }) => peerUrl) }, 'waiting for a member of the cluster to answer');
@@ -54,15 +54,15 @@ export async function foundByAsking(flags: ClusterFlags, parts: JoiningParts): P
   );
 }
 
-interface ClusterAnswer {
+interface ClusterResponse {
   readonly clusterId: number;
   readonly cluster: ClusterState;
 }
 
-function ask(address: Address, parts: JoiningParts): Promise<ClusterAnswer | undefined> {
+function fetchCluster(address: Address, parts: JoiningParts): Promise<ClusterResponse | undefined> {
   return new Promise((resolve) => {
     const socket = parts.connect(address);
-    const timer = parts.clock.setTimer(ANSWER_MS_MAX, () => socket.destroy());
+    const timer = parts.clock.setTimer(RESPONSE_MS_MAX, () => socket.destroy());
     socket.on('secureConnect', () => {
       socket.write(peerFrame(peerFrames.who));
     });

@@ -15,34 +15,34 @@ import {
 } from '../schema/other-codecs.ts';
 import type { Requests } from './requests.ts';
 
-/** Asks another member; undefined if it does not answer. */
-export type AskMember = (member: NodeId, question: Buffer) => Promise<Buffer | undefined>;
+/** Sends a request to another member. Resolves to undefined if there is no response. */
+export type AskMember = (member: NodeId, payload: Buffer) => Promise<Buffer | undefined>;
 
-/** Only the leader counts lease time: what a follower is asked about it, it asks the leader. */
+/** Forwards lease requests from a follower to the leader, the only member that tracks expiry. */
 export class LeaseForwarding {
   readonly #replica: Replica;
-  readonly #ask: AskMember;
+  readonly #callPeer: AskMember;
 
-  constructor(replica: Replica, ask: AskMember) {
+  constructor(replica: Replica, callPeer: AskMember) {
     this.#replica = replica;
-    this.#ask = ask;
+    this.#callPeer = callPeer;
   }
 
-  /** Passes a request on, in the form the framed door has it. @param kind of `frames.ts` */
+  /** Forwards a request in its framed-protocol encoding. @param kind a request kind of `frames.ts` */
   forward<T extends object>(kind: number, request: Buffer, response: Codec<T>, answer: Answer<T>): void {
     const { leader } = this.#replica.raft;
     if (leader === NOBODY || this.#replica.isLeader)
       answer({ refused: leader === NOBODY ? 'noLeader' : 'leaderChanged' });
-    else void this.#passOn(leader, Buffer.concat([Buffer.from([kind]), request]), response, answer);
+    else void this.#send(leader, Buffer.concat([Buffer.from([kind]), request]), response, answer);
   }
 
-  async #passOn<T extends object>(leader: NodeId, question: Buffer, codec: Codec<T>, answer: Answer<T>): Promise<void> {
-    const bytes = await this.#ask(leader, question);
-    answer(bytes === undefined ? { refused: 'timeout' } : readAnswer(bytes, codec));
+  async #send<T extends object>(leader: NodeId, payload: Buffer, codec: Codec<T>, answer: Answer<T>): Promise<void> {
+    const bytes = await this.#callPeer(leader, payload);
+    answer(bytes === undefined ? { refused: 'timeout' } : readResponse(bytes, codec));
   }
 }
 
-function readAnswer<T extends object>(bytes: Buffer, codec: Codec<T>): T | Refusal {
+function readResponse<T extends object>(bytes: Buffer, codec: Codec<T>): T | Refusal {
   const reader = new ByteReader(bytes);
   if (reader.u8() === answers.ok) return codec.read(reader);
   const { kind, detail } = wireError.read(reader);
@@ -50,24 +50,24 @@ function readAnswer<T extends object>(bytes: Buffer, codec: Codec<T>): T | Refus
   return { refused, ...(detail === undefined ? {} : { detail }) };
 }
 
-/** The leader's side: answers what another member passes on. A member that does not lead says so. */
-export function answerMember(all: Requests, question: Buffer): Promise<Buffer> {
+/** Handles a forwarded lease request. A member that is not the leader refuses it. */
+export function answerMember(service: Requests, payload: Buffer): Promise<Buffer> {
   return new Promise((resolve) => {
     const respond = <T extends object>(codec: Codec<T>): Answer<T> => {
-      return (outcome) => resolve(writeAnswer(codec, outcome));
+      return (outcome) => resolve(writeResponse(codec, outcome));
     };
-    const reader = new ByteReader(question);
+    const reader = new ByteReader(payload);
     const kind = reader.u8();
     if (kind === requests.leaseKeepAlive) {
-      all.renewAsLeader(leaseIdRequest.read(reader).id, respond(leaseKeepAliveResponse));
+      service.renewAsLeader(leaseIdRequest.read(reader).id, respond(leaseKeepAliveResponse));
     } else if (kind === requests.leaseTimeToLive) {
       const { id, keys } = leaseTimeToLiveRequest.read(reader);
-      all.timeToLiveAsLeader(id, keys === true, respond(leaseTimeToLiveResponse));
-    } else throw new MalformedBytes(`unknown question ${kind}`);
+      service.timeToLiveAsLeader(id, keys === true, respond(leaseTimeToLiveResponse));
+    } else throw new MalformedBytes(`unknown peer request ${kind}`);
   });
 }
 
-function writeAnswer<T extends object>(codec: Codec<T>, outcome: T | Refusal): Buffer {
+function writeResponse<T extends object>(codec: Codec<T>, outcome: T | Refusal): Buffer {
   const writer = new ByteWriter(64);
   writer.u8(isRefusal(outcome) ? answers.error : answers.ok);
   if (isRefusal(outcome)) writer.bytes(encode(wireError, { kind: outcome.refused }));

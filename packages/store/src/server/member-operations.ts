@@ -13,7 +13,7 @@ import type { AskMember } from './lease-forwarding.ts';
 import { mayAddVoter, mayRemove, refusalToPromote } from './member-rules.ts';
 import type { Requests } from './requests.ts';
 
-/** First byte of a question among members (`lease-forwarding.ts` has the others): an operation for the leader. */
+/** First byte of a peer request that carries a `LeaderOperation`. `lease-forwarding.ts` uses the other values. */
 const OPERATION = 200;
 const POLL_MS = 10;
 /** etcd's --max-learners. */
@@ -24,8 +24,8 @@ type LeaderOperation =
   | { readonly kind: 'remove' | 'promote'; readonly id: number }
   | { readonly kind: 'update'; readonly id: number; readonly peerUrls: readonly string[] };
 
-/** As the leader knows it: the member asked may hear of it later, or be the one that was removed. */
-interface Changed {
+/** The result as the leader sees it. The forwarding member may apply the change later, or be the one removed. */
+interface ChangeResult {
   readonly id: number;
   readonly members: readonly MemberInfo[];
 }
@@ -33,14 +33,14 @@ interface Changed {
 export interface MemberOperationsParts {
   readonly replica: Replica;
   readonly requests: Requests;
-  readonly ask: AskMember;
+  readonly callPeer: AskMember;
   readonly clock: Clock;
   readonly random: Random;
 }
 
 /**
- * Who is a member, and who leads. Changes are decided by the leader, which knows best what they would cost: another
- * member passes them on.
+ * Membership changes, leadership transfer and alarms. Followers forward changes to the leader, which knows which
+ * members are connected and up to date.
  */
 export class MemberOperations implements Omit<ClusterOperations, 'snapshot' | 'hashKv' | 'defragment'> {
   readonly #parts: MemberOperationsParts;
@@ -54,27 +54,27 @@ export class MemberOperations implements Omit<ClusterOperations, 'snapshot' | 'h
   }
 
   async memberList(linearizable: boolean): Promise<readonly MemberInfo[] | Refusal> {
-    const refusal = linearizable ? await this.#readable() : undefined;
+    const refusal = linearizable ? await this.#readIndex() : undefined;
     return refusal ?? this.#members();
   }
 
   async memberAdd(peerUrls: readonly string[], isLearner: boolean) {
-    const outcome = await this.#lead({ kind: 'add', peerUrls, isLearner });
+    const outcome = await this.#runOnLeader({ kind: 'add', peerUrls, isLearner });
     if (isRefusal(outcome)) return outcome;
     const member = outcome.members.find(({ id }) => id === outcome.id);
     return member === undefined ? ({ refused: 'memberNotFound' } as const) : { member, members: outcome.members };
   }
 
   memberRemove(id: number): Promise<readonly MemberInfo[] | Refusal> {
-    return this.#changed({ kind: 'remove', id });
+    return this.#changeMembers({ kind: 'remove', id });
   }
 
   memberUpdate(id: number, peerUrls: readonly string[]): Promise<readonly MemberInfo[] | Refusal> {
-    return this.#changed({ kind: 'update', id, peerUrls });
+    return this.#changeMembers({ kind: 'update', id, peerUrls });
   }
 
   memberPromote(id: number): Promise<readonly MemberInfo[] | Refusal> {
-    return this.#changed({ kind: 'promote', id });
+    return this.#changeMembers({ kind: 'promote', id });
   }
 
   async moveLeader(id: number): Promise<Refusal | undefined> {
@@ -96,41 +96,41 @@ export class MemberOperations implements Omit<ClusterOperations, 'snapshot' | 'h
     if (request.action === 'get') return cluster.alarms;
     const on = request.action === 'activate';
     const { alarm } = request;
-    const one = { memberId: request.memberId as NodeId, alarm };
-    const meant = request.memberId !== 0 ? [one] : cluster.alarms.filter((raised) => raised.alarm === alarm);
+    const single = { memberId: request.memberId as NodeId, alarm };
+    const targets = request.memberId !== 0 ? [single] : cluster.alarms.filter((raised) => raised.alarm === alarm);
     const changed: Alarm[] = [];
-    for (const each of meant) {
-      const outcome = await this.#propose({ ...each, on });
+    for (const each of targets) {
+      const outcome = await this.#proposeAlarm({ ...each, on });
       if (isRefusal(outcome)) return outcome;
       if ('changed' in outcome && outcome.changed) changed.push(each);
     }
     return changed;
   }
 
-  /** The leader's side: undefined if the question is none of ours. */
-  answer(question: Buffer): Promise<Buffer> | undefined {
-    if (question[0] !== OPERATION) return undefined;
-    const operation: LeaderOperation = JSON.parse(question.subarray(1).toString());
-    return this.#decide(operation).then((outcome) => Buffer.from(JSON.stringify(outcome)));
+  /** Handles a forwarded operation; undefined if the request is of another kind. */
+  answer(payload: Buffer): Promise<Buffer> | undefined {
+    if (payload[0] !== OPERATION) return undefined;
+    const operation: LeaderOperation = JSON.parse(payload.subarray(1).toString());
+    return this.#execute(operation).then((outcome) => Buffer.from(JSON.stringify(outcome)));
   }
 
-  async #changed(operation: LeaderOperation): Promise<readonly MemberInfo[] | Refusal> {
-    const outcome = await this.#lead(operation);
+  async #changeMembers(operation: LeaderOperation): Promise<readonly MemberInfo[] | Refusal> {
+    const outcome = await this.#runOnLeader(operation);
     return isRefusal(outcome) ? outcome : outcome.members;
   }
 
-  /** Here if we lead, else by the leader. */
-  async #lead(operation: LeaderOperation): Promise<Changed | Refusal> {
-    const { replica, ask } = this.#parts;
+  /** Runs the operation here on the leader, or forwards it there. */
+  async #runOnLeader(operation: LeaderOperation): Promise<ChangeResult | Refusal> {
+    const { replica, callPeer } = this.#parts;
     const { leader } = replica.raft;
-    if (replica.isLeader) return this.#decide(operation);
+    if (replica.isLeader) return this.#execute(operation);
     if (leader === NOBODY) return { refused: 'noLeader' };
-    const question = Buffer.concat([Buffer.from([OPERATION]), Buffer.from(JSON.stringify(operation))]);
-    const answer = await ask(leader, question);
+    const payload = Buffer.concat([Buffer.from([OPERATION]), Buffer.from(JSON.stringify(operation))]);
+    const answer = await callPeer(leader, payload);
     return answer === undefined ? { refused: 'timeout' } : JSON.parse(answer.toString());
   }
 
-  async #decide(operation: LeaderOperation): Promise<Changed | Refusal> {
+  async #execute(operation: LeaderOperation): Promise<ChangeResult | Refusal> {
     const { replica } = this.#parts;
     if (!replica.isLeader) return { refused: 'leaderChanged' };
     switch (operation.kind) {
@@ -143,67 +143,67 @@ export class MemberOperations implements Omit<ClusterOperations, 'snapshot' | 'h
       case 'promote': {
         const id = operation.id as NodeId;
         const refusal = refusalToPromote(replica, id);
-        return refusal ?? this.#reconfigure({ change: one('addVoter', id), added: [] }, id);
+        return refusal ?? this.#reconfigure({ change: singleChange('addVoter', id), added: [] }, id);
       }
     }
   }
 
-  async #add(peerUrls: readonly string[], isLearner: boolean): Promise<Changed | Refusal> {
+  async #add(peerUrls: readonly string[], isLearner: boolean): Promise<ChangeResult | Refusal> {
     const { replica, random } = this.#parts;
     const { learners } = replica.raft.inspect.configuration;
-    if (!areUsable(peerUrls)) return { refused: 'memberBadUrls' };
+    if (!areValidPeerUrls(peerUrls)) return { refused: 'memberBadUrls' };
     if (isLearner && learners.length >= LEARNERS_MAX) return { refused: 'tooManyLearners' };
-    if (this.#others(undefined, peerUrls)) return { refused: 'peerUrlExists' };
+    if (this.#urlsInUse(undefined, peerUrls)) return { refused: 'peerUrlExists' };
     const refusal = isLearner ? undefined : mayAddVoter(replica);
     if (refusal !== undefined) return refusal;
     const id = (1 + random.integer(2 ** 52)) as NodeId;
     const member: Member = { id, name: '', peerUrls, clientUrls: [] };
-    return this.#reconfigure({ change: one(isLearner ? 'addLearner' : 'addVoter', id), added: [member] }, id);
+    return this.#reconfigure({ change: singleChange(isLearner ? 'addLearner' : 'addVoter', id), added: [member] }, id);
   }
 
-  async #update(id: NodeId, peerUrls: readonly string[]): Promise<Changed | Refusal> {
+  async #update(id: NodeId, peerUrls: readonly string[]): Promise<ChangeResult | Refusal> {
     const known = this.#parts.replica.cluster.member(id);
     if (known === undefined) return { refused: 'memberNotFound' };
-    if (!areUsable(peerUrls)) return { refused: 'memberBadUrls' };
-    if (this.#others(id, peerUrls)) return { refused: 'peerUrlExists' };
+    if (!areValidPeerUrls(peerUrls)) return { refused: 'memberBadUrls' };
+    if (this.#urlsInUse(id, peerUrls)) return { refused: 'peerUrlExists' };
     const outcome = await this.#command({ kind: 'memberAttributes', request: { ...known, peerUrls } });
     return isRefusal(outcome) ? outcome : { id, members: this.#members() };
   }
 
-  async #remove(id: NodeId): Promise<Changed | Refusal> {
+  async #remove(id: NodeId): Promise<ChangeResult | Refusal> {
     const { replica } = this.#parts;
-    // Who has just been elected has to carry out first what was decided before.
-    const refusal = (await this.#readable()) ?? mayRemove(replica, id);
+    // A new leader must first apply the changes committed before its election.
+    const refusal = (await this.#readIndex()) ?? mayRemove(replica, id);
     if (refusal !== undefined) return refusal;
-    if (id !== replica.options.memberId) return this.#reconfigure({ change: one('remove', id), added: [] }, id);
-    // A leader must not decide its own end: until another one leads, writes would wait, and of two voters the other might
-    // never hear of it, and go on asking for a vote that nobody gives.
-    return (await this.#handOver()) ?? this.#lead({ kind: 'remove', id });
+    if (id !== replica.options.memberId) return this.#reconfigure({ change: singleChange('remove', id), added: [] }, id);
+    // A leader does not remove itself; it transfers leadership first. Otherwise writes would wait for an election, and
+    // with two voters the survivor might never learn of the commit and be unable to win a vote.
+    return (await this.#transferLeadership()) ?? this.#runOnLeader({ kind: 'remove', id });
   }
 
-  /** Leader: moves leadership to the voter that has most of the log. */
-  async #handOver(): Promise<Refusal | undefined> {
+  /** Transfers leadership to the connected voter with the highest match index. */
+  async #transferLeadership(): Promise<Refusal | undefined> {
     const { inspect } = this.#parts.replica.raft;
     const matchOf = (id: NodeId) => inspect.progress.get(id)?.match ?? 0;
-    const [heir] = votersOf(inspect.configuration)
+    const [successor] = votersOf(inspect.configuration)
       .filter((id) => inspect.connected.has(id))
       .sort((a, b) => matchOf(b) - matchOf(a));
-    return heir === undefined ? { refused: 'unhealthy' } : this.moveLeader(heir);
+    return successor === undefined ? { refused: 'unhealthy' } : this.moveLeader(successor);
   }
 
-  #others(id: NodeId | undefined, urls: readonly string[]): boolean {
+  #urlsInUse(id: NodeId | undefined, urls: readonly string[]): boolean {
     const others = this.#parts.replica.cluster.members.filter((member) => member.id !== id);
     return others.some(({ peerUrls }) => peerUrls.some((url) => urls.includes(url)));
   }
 
-  async #reconfigure(change: Reconfiguration, id: NodeId): Promise<Changed | Refusal> {
+  async #reconfigure(change: Reconfiguration, id: NodeId): Promise<ChangeResult | Refusal> {
     const outcome = await new Promise<CommandResponse | Refusal>((resolve) =>
       this.#parts.replica.reconfigure(change, resolve),
     );
     return isRefusal(outcome) ? outcome : { id, members: this.#members() };
   }
 
-  #propose(request: Alarm & { readonly on: boolean }): Promise<CommandResponse | Refusal> {
+  #proposeAlarm(request: Alarm & { readonly on: boolean }): Promise<CommandResponse | Refusal> {
     return this.#command({ kind: 'alarm', request: { ...request, memberId: request.memberId as NodeId } });
   }
 
@@ -211,23 +211,23 @@ export class MemberOperations implements Omit<ClusterOperations, 'snapshot' | 'h
     return new Promise((resolve) => this.#parts.replica.propose(command, undefined, resolve));
   }
 
-  #readable(): Promise<Refusal | undefined> {
+  #readIndex(): Promise<Refusal | undefined> {
     return new Promise((resolve) => this.#parts.replica.read(resolve));
   }
 
   #members(): MemberInfo[] {
     const { cluster, raft } = this.#parts.replica;
     const { learners, learnersNext } = raft.inspect.configuration;
-    const learning = new Set([...learners, ...learnersNext]);
-    return cluster.members.map((member) => ({ ...member, isLearner: learning.has(member.id) }));
+    const learnerIds = new Set([...learners, ...learnersNext]);
+    return cluster.members.map((member) => ({ ...member, isLearner: learnerIds.has(member.id) }));
   }
 }
 
-function one(kind: 'addVoter' | 'addLearner' | 'remove', id: NodeId): Reconfiguration['change'] {
+function singleChange(kind: 'addVoter' | 'addLearner' | 'remove', id: NodeId): Reconfiguration['change'] {
   return { transition: 'auto', changes: [{ kind, id }] };
 }
 
-function areUsable(urls: readonly string[]): boolean {
+function areValidPeerUrls(urls: readonly string[]): boolean {
   try {
     for (const url of urls) addressOf(url);
     return urls.length > 0;

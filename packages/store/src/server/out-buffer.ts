@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream';
 import { ByteWriter } from '../schema/bytes.ts';
 import { beginFrame, endFrame } from '../schema/frames.ts';
 
-/** Gathers the frames of one turn of the event loop into one write: one TLS record serves many answers. */
+/** Coalesces the frames of one event loop iteration into one write, so that they share a TLS record. */
 export class OutBuffer {
   readonly #stream: Duplex;
   #writer: ByteWriter | undefined;
@@ -11,7 +11,7 @@ export class OutBuffer {
     this.#stream = stream;
   }
 
-  /** Bytes that the other side has not taken yet. */
+  /** Bytes not yet sent. */
   get waitingBytes(): number {
     return this.#stream.writableLength + (this.#writer?.length ?? 0);
   }

@@ -9,16 +9,16 @@ export interface Page {
   readonly body: string;
 }
 
-/** Answers a GET. */
+/** Handles a GET request. */
 export type Pages = (path: string) => Promise<Page>;
 
-/** etcd's own health page: probes and load balancers know it. */
+/** etcd's /health response, which probes and load balancers expect. */
 export function healthPage({ raft, hasSpace }: Replica): Page {
   const reason = raft.leader === NOBODY ? 'RAFT NO LEADER' : hasSpace ? '' : 'ALARM NOSPACE';
   return json(reason === '' ? 200 : 503, { health: String(reason === ''), reason });
 }
 
-/** What etcd's client port tells those who do not speak gRPC: curl, probes, `etcdctl check datascale`. */
+/** The plain HTTP endpoints of etcd's client port, used by curl, probes and `etcdctl check datascale`. */
 export function clientPages(replica: Replica, health: Health, metrics: Metrics): Pages {
   return async (path) => {
     if (path === '/health') return healthPage(replica);

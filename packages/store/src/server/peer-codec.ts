@@ -2,7 +2,7 @@ import type { Entry, LogIndex, Message, NodeId, SnapshotMeta, Term } from '../ra
 import { type ByteReader, type ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { readConfiguration, writeConfiguration } from '../wal/configuration-codec.ts';
 
-/** Numbers of the kinds on the wire. */
+/** The wire number of each message kind. These numbers must never change. */
 const kinds: readonly Message['kind'][] = [
   'preVote',
   'vote',
@@ -21,7 +21,7 @@ const kinds: readonly Message['kind'][] = [
 ];
 const FIELDS_MAX = 1_000_000;
 
-/** Consensus messages between members: our own format, for nobody else reads it. */
+/** Encodes a Raft message. The format is private to this store. */
 export function writeMessage(writer: ByteWriter, message: Message): void {
   writer.u8(kinds.indexOf(message.kind));
   writer.varint(message.from);
@@ -77,7 +77,7 @@ export function writeMessage(writer: ByteWriter, message: Message): void {
   }
 }
 
-/** Entry data are copied out: they stay in the log long after the socket's chunk is done with. @throws MalformedBytes */
+/** Copies entry data, which outlives the socket's chunk. @throws MalformedBytes */
 export function readMessage(reader: ByteReader): Message {
   const kind = kinds[reader.u8()];
   const head = { from: reader.varint() as NodeId, to: reader.varint() as NodeId, term: reader.varint() as Term };
@@ -117,7 +117,7 @@ export function readMessage(reader: ByteReader): Message {
   }
 }
 
-/** Indexes follow from the first one, so only terms and data travel. */
+/** Indexes are consecutive after `prevIndex`, so they are not sent. */
 function writeEntries(writer: ByteWriter, entries: readonly Entry[]): void {
   writer.varint(entries.length);
   for (const { term, data, kind } of entries) {
@@ -149,10 +149,10 @@ function readSnapshotMeta(reader: ByteReader): SnapshotMeta {
   return { ...at, configuration: readConfiguration(reader) };
 }
 
-function readMany<T>(reader: ByteReader, one: () => T): T[] {
+function readMany<T>(reader: ByteReader, readItem: () => T): T[] {
   const count = reader.varint();
   if (count < 0 || count > FIELDS_MAX) throw new MalformedBytes(`${count} items in a peer message`);
   const items: T[] = [];
-  for (let i = 0; i < count; i++) items.push(one());
+  for (let i = 0; i < count; i++) items.push(readItem());
   return items;
 }

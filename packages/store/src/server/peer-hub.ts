@@ -11,23 +11,25 @@ import type { Hello, Shunned } from './peer-frames.ts';
 import { PeerInbox } from './peer-inbox.ts';
 import { PeerLink } from './peer-link.ts';
 
-/** A process that was connected as a member has so long to say that it lives, before another may be that member. */
-const TWIN_MS_MAX = 500;
-/** A member that was removed is listened to so much longer: it may have passed on the very request, and wait for its answer. */
+/** Time that a member's existing connection has to answer a ping before another process may claim its ID. */
+const DUPLICATE_CHECK_MS = 500;
+/**
+ * Connections to a removed member stay open this long, because it may be waiting for the response to its own removal.
+ */
 const REMOVED_MS = 500;
 
 export interface PeerHubOptions {
   readonly clusterId: number;
   readonly self: NodeId;
-  /** Drawn at each start of the process. */
+  /** Random per process start. */
   readonly life: number;
-  /** Where the others are told to find us. */
+  /** The peer URLs that this member advertises. */
   readonly ownPeerUrls: readonly string[];
-  /** Where the flags say that members listen, by name: newer than what the cluster has agreed on, or older. */
+  /** Peer URLs from --initial-cluster, by member name. They may be newer or older than the replicated ones. */
   readonly flagUrls: ReadonlyMap<string, string>;
   readonly listen: Address;
   readonly tls: TlsFiles;
-  /** Common name that members' certificates must carry: keeps out others whom the same CA has signed. */
+  /** Common name required in peer certificates. It excludes other certificates from the same CA. */
   readonly allowedCommonName: string | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -35,25 +37,25 @@ export interface PeerHubOptions {
 }
 
 /**
- * Connections among members: one outgoing link to each, which only sends, and whatever the others open to us. Where a
- * member is, is known from three sides: what it said when it connected to us, our flags, and what the cluster has
- * agreed on; they are tried in turn, and whoever answers must be the member that was meant.
+ * The peer transport: one outgoing link per member for sending, plus the connections that peers open. A peer's URLs are
+ * tried in this order: those it advertised when it connected, those in the flags, the replicated ones. The handshake
+ * verifies the member ID. Upstream's counterpart: etcd, server/etcdserver/api/rafthttp/transport.go.
  */
 export class PeerHub implements Peers {
   readonly #options: PeerHubOptions;
-  /** Made once: a failover waits for an attempt to connect again. */
+  /** Created once, because reconnecting is on the critical path of a failover. */
   readonly #secureContext: SecureContext;
   readonly #links = new Map<NodeId, PeerLink>();
   readonly #sockets = new Set<TLSSocket>();
   readonly #inboxes = new Set<PeerInbox>();
-  /** From members' own mouths, since we started. */
-  readonly #learned = new Map<NodeId, readonly string[]>();
+  /** URLs that peers have advertised since this process started. */
+  readonly #advertised = new Map<NodeId, readonly string[]>();
   #cluster: ClusterState | undefined;
   #listener: Listener | undefined;
   #events: PeerEvents | undefined;
-  #answer: ((question: Buffer) => Promise<Buffer>) | undefined;
+  #handler: ((payload: Buffer) => Promise<Buffer>) | undefined;
 
-  /** Listens; nothing is heard or sent before `start`. */
+  /** Starts listening. No message is delivered or sent before `start`. */
   static async open(options: PeerHubOptions): Promise<PeerHub> {
     const hub = new PeerHub(options);
     await hub.#listen();
@@ -83,14 +85,14 @@ export class PeerHub implements Peers {
     return (await this.#links.get(message.to)?.sendSnapshot(message, chunks)) ?? false;
   }
 
-  /** Asks a member something; undefined if it cannot be reached or does not answer. */
-  ask(member: NodeId, question: Buffer): Promise<Buffer | undefined> {
-    return this.#links.get(member)?.ask(question) ?? Promise.resolve(undefined);
+  /** Sends a request to a member. Resolves to undefined if it is unreachable or does not respond. */
+  request(member: NodeId, payload: Buffer): Promise<Buffer | undefined> {
+    return this.#links.get(member)?.request(payload) ?? Promise.resolve(undefined);
   }
 
-  /** How questions of other members are answered; until this is called they wait for nothing. */
-  answerWith(answer: (question: Buffer) => Promise<Buffer>): void {
-    this.#answer = answer;
+  /** Sets the handler of peers' requests. Requests that arrive earlier get no response. */
+  onRequest(handler: (payload: Buffer) => Promise<Buffer>): void {
+    this.#handler = handler;
   }
 
   async close(): Promise<void> {
@@ -98,22 +100,22 @@ export class PeerHub implements Peers {
     await this.#listener?.close();
   }
 
-  /** One link to each member, and to each that has connected to us: it may be one that we have yet to hear of. */
+  /** Opens a link to each member, and to each connected peer whose addition may not be applied here yet. */
   #relink(): void {
     const cluster = this.#cluster;
     if (cluster === undefined || this.#events === undefined) return;
-    const wanted = new Set([...cluster.members.map(({ id }) => id), ...this.#learned.keys()]);
+    const wanted = new Set([...cluster.members.map(({ id }) => id), ...this.#advertised.keys()]);
     wanted.delete(this.#options.self);
     for (const id of wanted) {
       if (!cluster.isRemoved(id) && !this.#links.has(id)) this.#link(id, this.#events);
     }
     if ([...this.#links.keys()].some((id) => cluster.isRemoved(id))) {
-      this.#options.clock.setTimer(REMOVED_MS, () => this.#cutRemoved());
+      this.#options.clock.setTimer(REMOVED_MS, () => this.#disconnectRemoved());
     }
   }
 
-  /** Coming back they are told that they are members no more. */
-  #cutRemoved(): void {
+  /** Closes connections to removed members. When they reconnect, the handshake tells them of their removal. */
+  #disconnectRemoved(): void {
     const isRemoved = (id: NodeId | undefined) => id !== undefined && this.#cluster?.isRemoved(id) === true;
     for (const [id, link] of this.#links) {
       if (!isRemoved(id)) continue;
@@ -133,7 +135,7 @@ export class PeerHub implements Peers {
       clock,
       logger: logger.child({ peer: id.toString(16) }),
       onChange: (up) => events.connection(id, up),
-      onShunned: ({ why, reason }) => {
+      onRejected: ({ why, reason }) => {
         if (why !== 'elsewhere') events.shunned(reason);
       },
     });
@@ -150,16 +152,19 @@ export class PeerHub implements Peers {
     const member = this.#cluster?.member(id);
     const flag = this.#options.flagUrls.get(member?.name ?? '');
     const flags = flag === undefined ? [] : [flag];
-    const urls = [...(this.#learned.get(id) ?? []), ...flags, ...(member?.peerUrls ?? [])];
+    const urls = [...(this.#advertised.get(id) ?? []), ...flags, ...(member?.peerUrls ?? [])];
     return [...new Set(urls)].map(addressOf);
   }
 
-  /** A member that has run before and comes without its log has forgotten its votes: it must not go on as the same. */
+  /**
+   * A member that has run before and returns with an empty log has forgotten its votes, so it must not rejoin under its
+   * ID.
+   */
   #lostData(id: NodeId): Shunned | undefined {
     const member = this.#cluster?.member(id);
     if (member === undefined || member.clientUrls.length === 0) return undefined;
-    const who = `Member ${id.toString(16)} ("${member.name}")`;
-    const reason = `${who} has already been bootstrapped, but its data directory is empty: give it its data back, or remove it from the cluster and add it again`;
+    const subject = `Member ${id.toString(16)} ("${member.name}")`;
+    const reason = `${subject} has already been bootstrapped, but its data directory is empty: give it its data back, or remove it from the cluster and add it again`;
     return { why: 'lostData', reason };
   }
 
@@ -193,7 +198,7 @@ export class PeerHub implements Peers {
         if (this.#cluster !== undefined) writeClusterOf(writer, this.#options.clusterId, this.#cluster);
       },
       events: () => this.#events,
-      answer: (question) => this.#answer?.(question) ?? new Promise(() => undefined),
+      handleRequest: (payload) => this.#handler?.(payload) ?? new Promise(() => undefined),
       remote: `${socket.remoteAddress}:${socket.remotePort}`,
       clock: this.#options.clock,
       logger: this.#options.logger,
@@ -206,32 +211,32 @@ export class PeerHub implements Peers {
     inbox.start();
   }
 
-  /** Why the connection is not welcome; undefined if it is. */
+  /** Why the connection is rejected; undefined if it is accepted. */
   async #check(hello: Hello, inbox: PeerInbox): Promise<Shunned | undefined> {
     const { clusterId, self } = this.#options;
-    const elsewhere = (reason: string): Shunned => ({ why: 'elsewhere', reason });
+    const wrongPeer = (reason: string): Shunned => ({ why: 'elsewhere', reason });
     const hex = (id: number) => id.toString(16);
     if (hello.clusterId !== clusterId) {
-      return elsewhere(`cluster ID mismatch: ${hex(hello.clusterId)} is not ${hex(clusterId)}`);
+      return wrongPeer(`cluster ID mismatch: ${hex(hello.clusterId)} is not ${hex(clusterId)}`);
     }
-    if (hello.to !== self) return elsewhere(`member ${hex(hello.to)} was looked for, this is ${hex(self)}`);
+    if (hello.to !== self) return wrongPeer(`member ${hex(hello.to)} was looked for, this is ${hex(self)}`);
     if (this.#cluster?.isRemoved(hello.from) === true) return { why: 'removed', reason: removedText(hello.from) };
-    if (hello.from === self && hello.life !== this.#options.life) return twinOf(hello.from, 'this process');
+    if (hello.from === self && hello.life !== this.#options.life) return duplicateMember(hello.from, 'this process');
     const lost = hello.isEmpty ? this.#lostData(hello.from) : undefined;
     if (lost !== undefined) return lost;
     for (const other of this.#inboxes) {
       if (other === inbox || other.hello?.from !== hello.from || other.hello.life === hello.life) continue;
-      if (await other.answers(TWIN_MS_MAX)) return twinOf(hello.from, `the process connected from ${other.remote}`);
+      if (await other.isAlive(DUPLICATE_CHECK_MS)) return duplicateMember(hello.from, `the process connected from ${other.remote}`);
       other.close();
     }
-    this.#learn(hello.from, hello.peerUrls);
+    this.#recordUrls(hello.from, hello.peerUrls);
     return undefined;
   }
 
-  #learn(id: NodeId, urls: readonly string[]): void {
+  #recordUrls(id: NodeId, urls: readonly string[]): void {
     const usable = urls.filter(isAddress);
-    if (usable.length === 0 || this.#learned.get(id)?.join() === usable.join()) return;
-    this.#learned.set(id, usable);
+    if (usable.length === 0 || this.#advertised.get(id)?.join() === usable.join()) return;
+    this.#advertised.set(id, usable);
     this.#relink();
     this.#links.get(id)?.addressesChanged();
   }
@@ -249,8 +254,8 @@ export class PeerHub implements Peers {
   }
 }
 
-function twinOf(id: NodeId, who: string): Shunned {
-  const reason = `Member ${id.toString(16)} is ${who} already: two processes cannot be one member, and a copied data directory makes no second one`;
+function duplicateMember(id: NodeId, subject: string): Shunned {
+  const reason = `Member ${id.toString(16)} is ${subject} already: two processes cannot be one member, and a copied data directory makes no second one`;
   return { why: 'twin', reason };
 }
 

@@ -17,29 +17,29 @@ import {
 } from './peer-frames.ts';
 
 export interface PeerInboxParts {
-  /** Why the sender is not welcome; undefined if it is. */
+  /** Why the sender is rejected; undefined if it is accepted. */
   readonly check: (hello: Hello) => Promise<Shunned | undefined>;
-  /** Told to whoever connects: whether our own log is empty. */
+  /** Whether this member's log is empty; sent in the welcome frame. */
   readonly isEmpty: () => boolean;
-  /** Tells a new member what the cluster is. */
+  /** Writes the cluster's description for a joining member. */
   readonly describe: (writer: ByteWriter) => void;
-  /** For messages: where the connection comes from. */
+  /** The remote address, for messages. */
   readonly remote: string;
   readonly clock: Clock;
   /** Undefined until the member has recovered. */
   readonly events: () => PeerEvents | undefined;
-  /** Answers a question of the member. @throws MalformedBytes */
-  readonly answer: (question: Buffer) => Promise<Buffer>;
+  /** Handles a forwarded request. @throws MalformedBytes */
+  readonly handleRequest: (payload: Buffer) => Promise<Buffer>;
   readonly logger: Logger;
 }
 
-/** A connection another member opened to us. It must first say who it is and mean us. */
+/** A connection that a peer opened. Its first frame must identify both ends. */
 export class PeerInbox {
   readonly #stream: Duplex;
   readonly #parts: PeerInboxParts;
   #hello: Hello | undefined;
-  #welcome = false;
-  /** Those who wait for a sign of life. */
+  #accepted = false;
+  /** Callbacks that wait for a pong. */
   #pongs: (() => void)[] = [];
   #snapshot: ChunkQueue | undefined;
 
@@ -56,7 +56,7 @@ export class PeerInbox {
     this.#stream.on('close', () => this.#snapshot?.end(new Error('Connection lost in the middle of a snapshot')));
   }
 
-  /** Who is at the other end, once it has said so. */
+  /** The peer's hello frame, once received. */
   get hello(): Hello | undefined {
     return this.#hello;
   }
@@ -65,8 +65,8 @@ export class PeerInbox {
     return this.#parts.remote;
   }
 
-  /** Whether the process at the other end lives: a dead host's connection looks like any other. */
-  answers(withinMs: number): Promise<boolean> {
+  /** Pings the peer, because a connection to a dead host looks healthy. */
+  isAlive(withinMs: number): Promise<boolean> {
     if (this.#stream.destroyed) return Promise.resolve(false);
     this.#stream.write(peerFrame(peerFrames.ping));
     return new Promise((resolve) => {
@@ -88,55 +88,55 @@ export class PeerInbox {
 
   #frame(kind: number, id: number, payload: Buffer): void {
     const events = this.#parts.events();
-    if (this.#hello === undefined && kind === peerFrames.who) {
+    if (this.#hello === undefined && kind === peerFrames.describeCluster) {
       this.#stream.write(peerFrame(peerFrames.cluster, (writer) => this.#parts.describe(writer)));
-    } else if (this.#hello === undefined || kind === peerFrames.hello) this.#greeted(kind, payload);
-    else if (kind === peerFrames.pong) for (const heard of this.#pongs.splice(0)) heard();
-    else if (events === undefined || !this.#welcome) return;
+    } else if (this.#hello === undefined || kind === peerFrames.hello) this.#onHello(kind, payload);
+    else if (kind === peerFrames.pong) for (const onPong of this.#pongs.splice(0)) onPong();
+    else if (events === undefined || !this.#accepted) return;
     else if (kind === peerFrames.message) {
       const message = readMessage(new ByteReader(payload));
       if (message.from === this.#hello.from) events.message(message);
-    } else if (kind === peerFrames.ask) void this.#answer(id, payload);
+    } else if (kind === peerFrames.request) void this.#respond(id, payload);
     else this.#snapshotFrame(kind, payload, events);
   }
 
-  async #answer(id: number, question: Buffer): Promise<void> {
+  async #respond(id: number, payload: Buffer): Promise<void> {
     try {
-      const answer = await this.#parts.answer(question);
-      if (this.#stream.writable) this.#stream.write(peerFrame(peerFrames.answer, (writer) => writer.bytes(answer), id));
+      const response = await this.#parts.handleRequest(payload);
+      if (this.#stream.writable) this.#stream.write(peerFrame(peerFrames.response, (writer) => writer.bytes(response), id));
     } catch (error) {
       if (!(error instanceof MalformedBytes)) throw error;
       this.#parts.logger.warn(
         { err: error, remote: this.remote },
-        'connection closed: it asked what nobody understands',
+        'connection closed: malformed peer request',
       );
       this.#stream.destroy();
     }
   }
 
-  #greeted(kind: number, payload: Buffer): void {
+  #onHello(kind: number, payload: Buffer): void {
     if (kind !== peerFrames.hello || this.#hello !== undefined) {
-      this.#refuse({ why: 'elsewhere', reason: 'the first frame must say who connects, and only that' });
+      this.#refuse({ why: 'elsewhere', reason: 'the first frame, and no other, must be a hello' });
       return;
     }
     const hello = readHello(new ByteReader(payload));
     this.#hello = hello;
-    // Nothing is read while we find out who it is, so that nothing is lost that follows the hello.
+    // Pause while the hello is checked, so that the frames after it are not dropped.
     this.#stream.pause();
-    void this.#parts.check(hello).then((shunned) => {
+    void this.#parts.check(hello).then((rejection) => {
       this.#stream.resume();
-      if (shunned !== undefined) {
-        this.#refuse(shunned);
+      if (rejection !== undefined) {
+        this.#refuse(rejection);
         return;
       }
-      this.#welcome = true;
+      this.#accepted = true;
       this.#stream.write(peerFrame(peerFrames.welcome, (writer) => writer.u8(Number(this.#parts.isEmpty()))));
     });
   }
 
-  #refuse(shunned: Shunned): void {
-    this.#parts.logger.warn({ reason: shunned.reason, remote: this.remote }, 'peer refused');
-    this.#stream.end(peerFrame(peerFrames.refused, (writer) => writeShunned(writer, shunned)));
+  #refuse(rejection: Shunned): void {
+    this.#parts.logger.warn({ reason: rejection.reason, remote: this.remote }, 'peer refused');
+    this.#stream.end(peerFrame(peerFrames.refused, (writer) => writeShunned(writer, rejection)));
   }
 
   #snapshotFrame(kind: number, payload: Buffer, events: PeerEvents): void {

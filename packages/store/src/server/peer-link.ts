@@ -19,38 +19,41 @@ import {
 } from './peer-frames.ts';
 import { PeerQuestions } from './peer-questions.ts';
 
-/** Bytes waiting in the socket above which messages are dropped: raft sends again what matters. */
+/** Unsent bytes above which messages are dropped. Raft retries as needed. */
 const OUT_BYTES_MAX = 64 << 20;
 const RECONNECT_MS_MIN = 50;
 const RECONNECT_MS_MAX = 1_000;
-/** Until the address answers at all. */
+/** Timeout of the TCP connect. */
 const CONNECT_MS_MAX = 2_000;
-/** From then on: members that start together on a busy machine take long over their handshakes, and longer if all begin anew. */
+/**
+ * Timeout of the TLS and hello handshakes. Generous, because members that start together on a busy machine are slow,
+ * and retries add load.
+ */
 const WELCOME_MS_MAX = 10_000;
 
 export interface PeerLinkParts {
   readonly hello: () => Hello;
-  /** Where the peer may be, likeliest first. */
+  /** The peer's candidate addresses, most likely first. */
   readonly addresses: () => readonly Address[];
   readonly open: (address: Address) => TLSSocket;
-  /** Whether to turn away from a peer that welcomes us, given whether its log is empty. */
+  /** Whether to reject a peer that has accepted the connection, given whether its log is empty. */
   readonly refuse: (isEmpty: boolean) => Shunned | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Up after the peer's welcome; down when the connection broke and one attempt to make it again failed. */
+  /** Up after the peer's welcome frame; down when the connection broke and one reconnect failed. */
   readonly onChange: (up: boolean) => void;
-  /** The peer will not have us. */
-  readonly onShunned: (shunned: Shunned) => void;
+  /** The peer rejected this member. */
+  readonly onRejected: (rejection: Shunned) => void;
 }
 
-/** Our connection to one other member; made again for as long as it takes. */
+/** The outgoing connection to one peer. It reconnects until closed. */
 export class PeerLink {
   readonly #parts: PeerLinkParts;
-  readonly #questions: PeerQuestions;
+  readonly #requests: PeerQuestions;
   #socket: TLSSocket | undefined;
-  #welcome = false;
+  #accepted = false;
   #failures = 0;
-  /** Which address is tried, or was tried last. */
+  /** Index of the current or last address tried. */
   #address = 0;
   #writer: ByteWriter | undefined;
   #timer: Timer | undefined;
@@ -58,17 +61,17 @@ export class PeerLink {
 
   constructor(parts: PeerLinkParts) {
     this.#parts = parts;
-    this.#questions = new PeerQuestions(parts.clock);
+    this.#requests = new PeerQuestions(parts.clock);
   }
 
   start(): void {
     this.#connect();
   }
 
-  /** False: there is no connection to send it on, or too much waits there already. */
+  /** @returns false if there is no connection or its buffer is full */
   send(message: Message): boolean {
     const socket = this.#socket;
-    if (!this.#welcome || socket === undefined || socket.writableLength > OUT_BYTES_MAX) return false;
+    if (!this.#accepted || socket === undefined || socket.writableLength > OUT_BYTES_MAX) return false;
     if (this.#writer === undefined) {
       this.#writer = new ByteWriter(1024);
       queueMicrotask(() => this.#flush());
@@ -79,23 +82,23 @@ export class PeerLink {
     return true;
   }
 
-  /** Asks the member something; undefined if it cannot be reached or does not answer. */
-  ask(question: Buffer): Promise<Buffer | undefined> {
+  /** Sends a request. Resolves to undefined if the peer is unreachable or does not respond. */
+  request(payload: Buffer): Promise<Buffer | undefined> {
     const socket = this.#socket;
-    if (!this.#welcome || socket === undefined || socket.writableLength > OUT_BYTES_MAX)
+    if (!this.#accepted || socket === undefined || socket.writableLength > OUT_BYTES_MAX)
       return Promise.resolve(undefined);
-    return this.#questions.ask((id) => {
-      socket.write(peerFrame(peerFrames.ask, (writer) => writer.bytes(question), id));
+    return this.#requests.send((id) => {
+      socket.write(peerFrame(peerFrames.request, (writer) => writer.bytes(payload), id));
     });
   }
 
-  /** On a connection of its own, so that heartbeats need not queue behind it. */
+  /** Uses a separate connection, so that heartbeats do not queue behind the snapshot. */
   async sendSnapshot(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
     const socket = this.#open();
     if (socket === undefined) return false;
     try {
       await once(socket, 'secureConnect');
-      const { welcome, done } = this.#hear(socket);
+      const { welcome, done } = this.#readSnapshotReplies(socket);
       const write = async (frame: Buffer) => {
         if (!socket.write(frame)) await Promise.race([once(socket, 'drain'), done]);
       };
@@ -112,12 +115,12 @@ export class PeerLink {
     }
   }
 
-  /** A better address may be known: not worth leaving one that works. */
+  /** Restarts from the first address, unless the link is up. */
   addressesChanged(): void {
-    if (this.#welcome || this.#closed) return;
+    if (this.#accepted || this.#closed) return;
     this.#failures = 0;
     this.#timer?.cancel();
-    // The end of an attempt at hand moves on to the next address, and starts the next attempt.
+    // Destroying the socket runs `#onClose`, which advances to address 0 and reconnects.
     this.#address = this.#socket === undefined ? 0 : -1;
     if (this.#socket !== undefined) this.#socket.destroy();
     else this.#connect();
@@ -144,59 +147,59 @@ export class PeerLink {
       return;
     }
     this.#socket = socket;
-    const expect = (timeoutMs: number) => {
+    const setDeadline = (timeoutMs: number) => {
       this.#timer = clock.setTimer(timeoutMs, () => socket.destroy(new Error('no answer to a connection')));
     };
-    expect(CONNECT_MS_MAX);
+    setDeadline(CONNECT_MS_MAX);
     socket.once('connect', () => {
       this.#timer?.cancel();
-      expect(WELCOME_MS_MAX);
+      setDeadline(WELCOME_MS_MAX);
     });
     feedFrames(socket, PEER_FRAME_BYTES_MAX, logger, (kind, id, payload) => {
-      if (kind === peerFrames.answer) this.#questions.answered(id, payload);
-      else if (kind === peerFrames.welcome) this.#welcomed(payload[0] === 1);
-      else if (kind === peerFrames.refused) this.#shunned(readShunned(payload));
+      if (kind === peerFrames.response) this.#requests.resolve(id, payload);
+      else if (kind === peerFrames.welcome) this.#onWelcome(payload[0] === 1);
+      else if (kind === peerFrames.refused) this.#onRejected(readShunned(payload));
       else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
     });
     socket.on('error', (error) => logger.debug({ err: error }, 'peer connection failed'));
     socket.on('secureConnect', () => {
       socket.write(peerFrame(peerFrames.hello, (writer) => writeHello(writer, hello())));
     });
-    socket.on('close', () => this.#lost());
+    socket.on('close', () => this.#onClose());
   }
 
-  /** Undefined if no address is known (yet). */
+  /** Undefined if no address is known yet. */
   #open(): TLSSocket | undefined {
     const addresses = this.#parts.addresses();
     const address = addresses[this.#address % Math.max(1, addresses.length)];
     return address === undefined ? undefined : this.#parts.open(address);
   }
 
-  #shunned(shunned: Shunned): void {
-    this.#parts.logger.error({ reason: shunned.reason }, 'peer refused us');
-    this.#parts.onShunned(shunned);
+  #onRejected(rejection: Shunned): void {
+    this.#parts.logger.error({ reason: rejection.reason }, 'peer refused us');
+    this.#parts.onRejected(rejection);
   }
 
-  #welcomed(isEmpty: boolean): void {
+  #onWelcome(isEmpty: boolean): void {
     const refused = this.#parts.refuse(isEmpty);
     if (refused !== undefined) {
-      this.#parts.logger.error({ reason: refused.reason }, 'peer turned away from');
+      this.#parts.logger.error({ reason: refused.reason }, 'disconnected from a peer that lost its data');
       this.#socket?.destroy();
       return;
     }
     this.#timer?.cancel();
-    this.#welcome = true;
+    this.#accepted = true;
     this.#failures = 0;
     this.#parts.onChange(true);
   }
 
-  /** The first attempt to connect again is made at once: its failure is news, a mere hiccup is not. */
-  #lost(): void {
+  /** Reconnects at once, and reports the peer as down only if that fails, so that a brief break starts no election. */
+  #onClose(): void {
     this.#timer?.cancel();
-    this.#questions.lost();
+    this.#requests.failAll();
     if (this.#closed) return;
-    const wasUp = this.#welcome;
-    this.#welcome = false;
+    const wasUp = this.#accepted;
+    this.#accepted = false;
     this.#socket = undefined;
     if (wasUp) {
       this.#connect();
@@ -209,8 +212,8 @@ export class PeerLink {
     this.#timer = this.#parts.clock.setTimer(waitMs, () => this.#connect());
   }
 
-  /** What the receiver of a snapshot says, both false once it cannot say anything any more. */
-  #hear(socket: TLSSocket): { readonly welcome: Promise<boolean>; readonly done: Promise<boolean> } {
+  /** Reads the snapshot receiver's replies. Both promises resolve to false if the connection ends first. */
+  #readSnapshotReplies(socket: TLSSocket): { readonly welcome: Promise<boolean>; readonly done: Promise<boolean> } {
     const welcome = Promise.withResolvers<boolean>();
     const done = Promise.withResolvers<boolean>();
     feedFrames(socket, PEER_FRAME_BYTES_MAX, this.#parts.logger, (kind) => {
@@ -218,12 +221,12 @@ export class PeerLink {
       else if (kind === peerFrames.snapshotDone) done.resolve(true);
       else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
     });
-    const over = () => {
+    const fail = () => {
       welcome.resolve(false);
       done.resolve(false);
     };
-    socket.on('error', over);
-    socket.on('close', over);
+    socket.on('error', fail);
+    socket.on('close', fail);
     return { welcome: welcome.promise, done: done.promise };
   }
 }

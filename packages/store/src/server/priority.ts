@@ -1,12 +1,12 @@
 import { readdir } from 'node:fs/promises';
 import { setPriority } from 'node:os';
 
-/** Whoever waits for the CPU looks dead to the others, and a dead process's sockets close only when it gets some. */
+/** A member starved of CPU looks dead to its peers, and a killed one needs CPU before its sockets close. */
 const PRIORITY = -10;
-/** Linux has priorities per thread, and the main one waits for those that help it to collect garbage. */
+/** Linux priorities are per thread, and the main thread waits for V8's garbage collection threads. */
 const THREADS = '/proc/self/task';
 
-/** Puts this process before others. @throws where that is not allowed */
+/** Raises this process's scheduling priority. @throws if that is not permitted */
 export async function raisePriority(): Promise<void> {
   setPriority(PRIORITY);
   if (process.platform !== 'linux') return;

@@ -8,14 +8,14 @@ import { Ticker } from '../replica/ticker.ts';
 export interface OwnAttributes {
   readonly name: string;
   readonly advertiseClientUrls: readonly string[];
-  /** Empty: as the cluster knows them. */
+  /** If empty, the replicated peer URLs are kept. */
   readonly advertisePeerUrls: readonly string[];
 }
 
 /**
- * Makes the cluster agree on this member's name and addresses of now, which may have changed since it ran last; tried
- * until it is done. Not before something of the log is on our disk: whoever has attributes and no log has lost its data.
- * @returns gives up
+ * Replicates this member's current name and URLs, retrying until that succeeds (etcd's publish). It waits for a first
+ * applied entry, because peers treat a member with attributes and an empty log as having lost its data.
+ * @returns a function that stops the retries
  */
 export function publishAttributes(replica: Replica, clock: Clock, own: OwnAttributes): () => Promise<void> {
   const id = replica.options.memberId;
@@ -39,10 +39,10 @@ export function publishAttributes(replica: Replica, clock: Clock, own: OwnAttrib
   return async () => ticker.stop();
 }
 
-function isSame(one: Member, other: Member): boolean {
+function isSame(left: Member, right: Member): boolean {
   return (
-    one.name === other.name &&
-    one.peerUrls.join() === other.peerUrls.join() &&
-    one.clientUrls.join() === other.clientUrls.join()
+    left.name === right.name &&
+    left.peerUrls.join() === right.peerUrls.join() &&
+    left.clientUrls.join() === right.clientUrls.join()
   );
 }

@@ -35,8 +35,8 @@ import type { LeaseForwarding } from './lease-forwarding.ts';
 export const STORE_VERSION = '0.1.0';
 
 /**
- * The store's requests, whatever door they come through (our frames now, etcd's gRPC in issue 4): what is checked
- * before the log, what goes through it, and what is answered from the state.
+ * Handles KV, lease and status requests for both protocols: validates them, proposes writes and serves reads.
+ * Upstream's counterpart: etcd, server/etcdserver/v3_server.go.
  */
 export class Requests {
   readonly #replica: Replica;
@@ -48,7 +48,7 @@ export class Requests {
     this.#random = random;
   }
 
-  /** A command whose request may have come over a wire as `encoded`. */
+  /** Validates and proposes a command. @param encoded the request as it was received, if available */
   command(command: Command, encoded: Buffer | undefined, answer: Answer<CommandResponse>): void {
     const refusal = checkCommand(command);
     if (refusal !== undefined) answer(refusal);
@@ -58,7 +58,7 @@ export class Requests {
     } else this.#replica.propose(command, encoded, answer);
   }
 
-  /** Nothing to put into the log. */
+  /** A read-only transaction needs only ReadIndex, not a log entry. */
   #readTxn(request: TxnRequest, answer: Answer<CommandResponse>): void {
     this.#replica.read((refusal) => answer(refusal ?? limitedTxn(txn(this.#replica.mvcc, request), true)));
   }
@@ -73,9 +73,9 @@ export class Requests {
       answer({ refused: 'corrupt' });
       return;
     }
-    const now = (outcome: Refusal | undefined) => answer(outcome ?? limitedRange(range(this.#replica.mvcc, request)));
-    if (request.serializable === true) now(undefined);
-    else this.#replica.read(now);
+    const serve = (outcome: Refusal | undefined) => answer(outcome ?? limitedRange(range(this.#replica.mvcc, request)));
+    if (request.serializable === true) serve(undefined);
+    else this.#replica.read(serve);
   }
 
   leaseGrant(request: LeaseGrantRequest, answer: Answer<CommandResponse>): void {
@@ -85,14 +85,14 @@ export class Requests {
       return;
     }
     const { electionMs } = this.#replica.options;
-    // A lease shorter than an election would end whenever the leader does (etcd's minimum).
+    // etcd's minimum TTL. A shorter lease could not be renewed during an election.
     const minimum = Math.ceil((electionMs * 1.5) / 1000);
     const id = request.id !== undefined && request.id !== 0 ? request.id : 1 + this.#random.integer(2 ** 52);
     const granted = { id, ttlSeconds: Math.max(minimum, ttlSeconds) };
     this.#replica.propose({ kind: 'leaseGrant', request: granted }, undefined, answer);
   }
 
-  /** Lets followers pass on what only the leader can answer. */
+  /** Lets a follower forward lease requests to the leader. */
   forwardWith(forwarding: LeaseForwarding): void {
     this.#forwarding = forwarding;
   }
@@ -113,7 +113,7 @@ export class Requests {
     }
   }
 
-  /** Only the leader counts lease time, and it must be sure that it still leads. */
+  /** Only the leader tracks expiry, and it first confirms its leadership with ReadIndex. */
   renewAsLeader(id: number | bigint, answer: Answer<LeaseKeepAliveResponse>): void {
     this.#asLeader(answer, () => {
       const { mvcc, leases } = this.#replica;
@@ -160,7 +160,7 @@ export class Requests {
     };
   }
 
-  /** Answers as soon as a leader is known that is not `not`, at the latest after a while. */
+  /** Returns the status once a member other than `not` is the leader, or after `LEADER_WAIT_MS`. */
   leaderOtherThan(not: number, answer: Answer<StatusResponse>): void {
     this.#replica.leaderOtherThan(not, LEADER_WAIT_MS, () => answer(this.status()));
   }

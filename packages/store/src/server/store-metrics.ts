@@ -7,18 +7,18 @@ import { STORE_VERSION } from './requests.ts';
 /** etcd's buckets for a disk write. */
 const FSYNC_BUCKETS_SECONDS = Array.from({ length: 14 }, (_, i) => 0.001 * 2 ** i);
 
-/** Metrics under etcd's names, so that its dashboards and alerts work. Gauges are read when they are scraped. */
+/** Registers metrics under etcd's names, so that its dashboards and alerts work. Values are read at scrape time. */
 export function addStoreMetrics(metrics: Metrics, replica: Replica): void {
   const gauge = (name: string, help: string, read: () => number) => {
-    const made = metrics.gauge(name, help);
-    Object.assign(made, { collect: () => made.set(read()) });
+    const metric = metrics.gauge(name, help);
+    Object.assign(metric, { collect: () => metric.set(read()) });
   };
   const counter = (name: string, help: string, read: () => number) => {
-    const made = metrics.counter(name, help);
-    Object.assign(made, {
+    const metric = metrics.counter(name, help);
+    Object.assign(metric, {
       collect() {
-        made.reset();
-        made.inc(read());
+        metric.reset();
+        metric.inc(read());
       },
     });
   };
@@ -55,7 +55,7 @@ export function addStoreMetrics(metrics: Metrics, replica: Replica): void {
     .set({ server_version: STORE_VERSION }, 1);
 }
 
-/** Times every durable write of a disk. */
+/** Wraps a disk to record the duration of each durable write. */
 export function measuredDisk(disk: Disk, metrics: Metrics, nowMs: () => number): Disk {
   const fsync = metrics.histogram(
     'etcd_disk_wal_fsync_duration_seconds',

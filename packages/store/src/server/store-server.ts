@@ -24,7 +24,7 @@ import { publishAttributes } from './publish.ts';
 import { Requests } from './requests.ts';
 import { addStoreMetrics, measuredDisk } from './store-metrics.ts';
 
-/** Election timeouts without a leader before watches are ended (etcd's number). */
+/** Election timeouts without a leader before watches are ended, as in etcd. */
 const ELECTIONS_WITHOUT_LEADER_MAX = 3;
 
 export interface StoreServerOptions
@@ -36,9 +36,9 @@ export interface StoreServerOptions
   readonly listenClientUrls: readonly string[];
   readonly advertiseClientUrls: readonly string[];
   readonly listenPeerUrl: string;
-  /** With an empty directory: as a member that others have added, not as one of a new cluster. */
+  /** --initial-cluster-state=existing: with an empty directory, join a running cluster instead of bootstrapping one. */
   readonly joinsExisting?: boolean;
-  /** Where the others are told to find this member; empty: as they knew it before. */
+  /** If empty, the replicated peer URLs are kept. */
   readonly advertisePeerUrls: readonly string[];
   readonly clientTls: TlsFiles;
   readonly peerTls: TlsFiles;
@@ -58,13 +58,13 @@ export interface StoreServerParts {
 
 export interface StoreServer {
   readonly replica: Replica;
-  /** Where clients are listened to, as bound. */
+  /** The client listeners, with their bound addresses. */
   readonly clients: readonly Listener[];
   close(): Promise<void>;
 }
 
-/** A new member of a cluster that runs asks the others who it is; a new cluster's members know it from their flags. */
-function found(
+/** A joining member gets its identity from its peers; the members of a new cluster derive it from their flags. */
+function bootstrap(
   options: StoreServerOptions,
   known: WalIdentity | undefined,
   { clock, logger }: StoreServerParts,
@@ -79,7 +79,7 @@ function found(
   });
 }
 
-/** A whole member: recovered, talking to its peers, serving clients. What was opened is closed if a later step fails. */
+/** Recovers a member, connects it to its peers and serves clients. If a step fails, everything opened is closed. */
 export async function startStoreServer(options: StoreServerOptions, parts: StoreServerParts): Promise<StoreServer> {
   const { clock, random, logger, metrics, health, faults, onFatal } = parts;
   const opened: (() => Promise<void>)[] = [];
@@ -89,9 +89,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
   try {
     opened.push(await lockDirectory(options.dataDir, parts.pid));
     const real = await openRealDisk(join(options.dataDir, 'member'));
-    const breakable = faults === undefined ? real : faultyDisk(real, faults.registry, clock);
-    const disk = measuredDisk(breakable, metrics, () => clock.monotonicMs());
-    const recovered = await recoverMember(disk, (known) => found(options, known, parts), logger);
+    const faulty = faults === undefined ? real : faultyDisk(real, faults.registry, clock);
+    const disk = measuredDisk(faulty, metrics, () => clock.monotonicMs());
+    const recovered = await recoverMember(disk, (known) => bootstrap(options, known, parts), logger);
     opened.push(() => recovered.wal.close());
     checkDirectory(options, recovered);
     const { identity } = recovered;
@@ -119,20 +119,20 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     addStoreMetrics(metrics, replica);
     health.addReady('leader', () => (replica.raft.leader === NOBODY ? 'no leader' : undefined));
     health.addReady('space', () => (replica.hasSpace ? undefined : 'NOSPACE alarm'));
-    const doors = new Set<ClientDoor>();
+    const sessions = new Set<ClientDoor>();
     const requests = new Requests(replica, random);
-    const ask: AskMember = (member, question) => peers.ask(member, question);
-    requests.forwardWith(new LeaseForwarding(replica, ask));
-    const cluster = new MemberOperations({ replica, requests, ask, clock, random });
-    peers.answerWith((question) => cluster.answer(question) ?? answerMember(requests, question));
+    const callPeer: AskMember = (member, payload) => peers.request(member, payload);
+    requests.forwardWith(new LeaseForwarding(replica, callPeer));
+    const cluster = new MemberOperations({ replica, requests, callPeer, clock, random });
+    peers.onRequest((payload) => cluster.answer(payload) ?? answerMember(requests, payload));
     const onRequest = countRequests(metrics);
     const pages = clientPages(replica, health, metrics);
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, pages });
-    const door = { replica, requests, clock, logger, doors, grpc, onRequest };
+    const listenerParts = { replica, requests, clock, logger, sessions, grpc, onRequest };
     const clients: Listener[] = [];
-    opened.push(endWatchesWithoutLeader(replica, doors, grpc, clock));
+    opened.push(endWatchesWithoutLeader(replica, sessions, grpc, clock));
     for (const url of options.listenClientUrls) {
-      const listener = await listenForClients(addressOf(url), options.clientTls, door);
+      const listener = await listenForClients(addressOf(url), options.clientTls, listenerParts);
       opened.push(() => listener.close());
       clients.push(listener);
     }
@@ -168,12 +168,12 @@ function openPeers(
 }
 
 /**
- * A member that has no leader for long is cut off from the others, and its watches would go on in silence: they are
- * ended, so that their readers look for a member that is not (etcd's require-leader).
+ * A member that stays without a leader is probably partitioned, and its watches would stall silently. Ending them makes
+ * clients try another member (etcd's require-leader).
  */
 function endWatchesWithoutLeader(
   replica: Replica,
-  doors: ReadonlySet<ClientDoor>,
+  sessions: ReadonlySet<ClientDoor>,
   grpc: EtcdApi,
   clock: Clock,
 ): () => Promise<void> {
@@ -182,7 +182,7 @@ function endWatchesWithoutLeader(
   const ticker = new Ticker(clock, everyMs, () => {
     leaderless = replica.raft.leader === NOBODY ? leaderless + 1 : 0;
     if (leaderless !== ELECTIONS_WITHOUT_LEADER_MAX) return;
-    for (const door of doors) door.endWatches('noLeader');
+    for (const session of sessions) session.endWatches('noLeader');
     grpc.leaderLost();
   });
   ticker.start();

@@ -7,15 +7,15 @@ import type { Revision, WatchBatch, WatchRequest } from '../schema/messages.ts';
 
 export interface WatchStreamEvents {
   batch(batch: WatchBatch): void;
-  /** The watch is over. */
+  /** The watch has ended with an error. */
   refused(refusal: Refusal): void;
-  /** False while the connection has more to send than it should: the watch then waits for `pump`. */
+  /** False while the connection's buffer is full. The watch then waits for the next `pump`. */
   mayBatch(): boolean;
-  /** The reader has been sent everything up to the store's revision. */
+  /** All events up to the current revision have been sent. */
   current?(): void;
 }
 
-/** One watch of a connection: takes from history what its reader and its connection can take, and no more. */
+/** Sends the events of one watch to a connection, within the flow control limits of both. */
 export class WatchStream {
   readonly #replica: Replica;
   readonly #clock: Clock;
@@ -30,7 +30,7 @@ export class WatchStream {
   #pumpDue = false;
   #closed = false;
 
-  /** @param windowBatches batches on their way that the reader has not said it took */
+  /** @param windowBatches how many batches may be unacknowledged */
   constructor(
     replica: Replica,
     clock: Clock,
@@ -49,13 +49,13 @@ export class WatchStream {
     this.#schedule();
   }
 
-  /** Everything up to the store's revision has been sent. Not so before a start in the future: nothing is known of it. */
+  /** Whether all events up to the current revision are sent. False while the start revision is in the future. */
   get current(): boolean {
     const { state, pending, nextRevision } = this.#watcher;
     return state === 'synced' && pending.length === 0 && nextRevision <= this.#replica.mvcc.revision + 1;
   }
 
-  /** The reader has taken a batch. */
+  /** The client has acknowledged a batch. */
   taken(): void {
     this.#window++;
     this.pump();
@@ -66,7 +66,7 @@ export class WatchStream {
     this.pump();
   }
 
-  /** Sends what there is, as far as it may. */
+  /** Sends the available events, as far as flow control allows. */
   pump(): void {
     this.#pumpDue = false;
     while (!this.#closed && this.#window > 0 && this.#events.mayBatch()) {
@@ -83,7 +83,7 @@ export class WatchStream {
       }
       if (taken.events.length > 0) this.#send(taken);
       if (this.#watcher.state === 'behind') {
-        // A long way to catch up: others get their turn in between.
+        // Still catching up: yield to the event loop.
         this.#schedule();
         return;
       }
@@ -113,7 +113,7 @@ export class WatchStream {
 
   #progress(): void {
     if (!this.current) {
-      // It begins at a revision that is yet to come.
+      // The watch starts at a future revision.
       this.#retryTimer ??= this.#clock.setTimer(PROGRESS_RETRY_MS, () => {
         this.#retryTimer = undefined;
         this.pump();

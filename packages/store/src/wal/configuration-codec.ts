@@ -1,10 +1,10 @@
 import type { Configuration, NodeId } from '../raft/types.ts';
 import { type ByteReader, type ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 
-/** Far more members than any cluster has; a larger number is garbage. */
+/** Far more members than any cluster has; a larger count means corrupt data. */
 const IDS_MAX = 10_000;
 
-/** A configuration on disk and between members. */
+/** Encodes a Raft configuration for snapshots and peer messages. */
 export function writeConfiguration(writer: ByteWriter, configuration: Configuration): void {
   for (const ids of [
     configuration.voters,

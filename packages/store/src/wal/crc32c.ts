@@ -2,13 +2,10 @@
 const POLYNOMIAL = 0x82f63b78;
 const STRIDE = 8;
 
-/** Eight tables of 256, one behind the other: what a byte does to the result that many bytes later. */
+/** Eight consecutive lookup tables of 256 entries, for the slicing-by-8 algorithm. */
 const table = makeTable();
 
-/**
- * CRC32C of a byte range, eight bytes a step; pass an earlier result to go on from it. Reads words as a little-endian
- * machine has them, as all that Node 24 is made for are.
- */
+/** CRC32C of a byte range; pass an earlier result as `previous` to continue it. Assumes a little-endian machine. */
 export function crc32c(bytes: Buffer, start = 0, end = bytes.length, previous = 0): number {
   const aligned = Math.min(end, start + (-(bytes.byteOffset + start) & 3));
   const pairs = Math.floor((end - aligned) / STRIDE);
@@ -42,12 +39,12 @@ function at(words: Int32Array, index: number): number {
 }
 
 function makeTable(): Int32Array {
-  const made = new Int32Array(STRIDE * 256);
+  const tables = new Int32Array(STRIDE * 256);
   for (let byte = 0; byte < 256; byte++) {
     let crc = byte;
     for (let bit = 0; bit < 8; bit++) crc = (crc & 1) === 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1;
-    made[byte] = crc;
+    tables[byte] = crc;
   }
-  for (let i = 256; i < made.length; i++) made[i] = (at(made, i - 256) >>> 8) ^ at(made, at(made, i - 256) & 255);
-  return made;
+  for (let i = 256; i < tables.length; i++) tables[i] = (at(tables, i - 256) >>> 8) ^ at(tables, at(tables, i - 256) & 255);
+  return tables;
 }

@@ -4,16 +4,16 @@ import { join } from 'node:path';
 const ATTEMPTS_MAX = 5;
 
 /**
- * Keeps two processes from one data directory. Node has no flock, so the lock names its holder by pid and start time;
- * one whose holder is dead is taken over. It is a symbolic link to nowhere: that appears whole or not at all, and needs
- * no room on a full disk.
- * @returns releases the lock
+ * Locks a data directory against other processes. Node has no flock, so the lock names its holder by pid and start
+ * time, and a dead holder's lock is taken over. The lock is a dangling symlink, which is created atomically and needs
+ * no data block on a full disk.
+ * @returns a function that releases the lock
  * @throws Error naming the holder
  */
 export async function lockDirectory(path: string, pid: number): Promise<() => Promise<void>> {
   await mkdir(path, { recursive: true, mode: 0o700 });
   const lock = join(path, 'LOCK');
-  const own = `${pid} ${(await startTimeOf(pid)) ?? ''}`;
+  const own = `${pid} ${(await readStartTime(pid)) ?? ''}`;
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     const taken = await symlink(own, lock).then(
       () => true,
@@ -23,49 +23,49 @@ export async function lockDirectory(path: string, pid: number): Promise<() => Pr
       },
     );
     if (taken) return async () => unlink(lock);
-    const holder = await holderOf(lock);
+    const holder = await readHolder(lock);
     if (holder === undefined) continue;
     const [holderPid = '', startTime = ''] = holder.split(' ');
-    if (holder !== own && (await startTimeOf(Number(holderPid))) === startTime) {
+    if (holder !== own && (await readStartTime(Number(holderPid))) === startTime) {
       throw new Error(`Cannot use ${path}: process ${holderPid} is using it`);
     }
-    await takeAway(lock, holder, join(path, `LOCK.${pid}.stale`));
+    await removeStaleLock(lock, holder, join(path, `LOCK.${pid}.stale`));
   }
   throw new Error(`Cannot lock ${path}: others are trying too`);
 }
 
-/** Removes a dead holder's lock, unless somebody else has taken it over meanwhile: then it is put back. */
-async function takeAway(lock: string, expected: string, aside: string): Promise<void> {
+/** Removes a dead holder's lock. If another process took the lock meanwhile, it is put back. */
+async function removeStaleLock(lock: string, expected: string, aside: string): Promise<void> {
   try {
     await rename(lock, aside);
   } catch (error) {
-    // Another one was faster.
+    // Another process removed it first.
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
     throw error;
   }
-  if ((await holderOf(aside)) !== expected) await link(aside, lock);
+  if ((await readHolder(aside)) !== expected) await link(aside, lock);
   await unlink(aside);
 }
 
-/** Undefined if nobody holds it. Earlier versions wrote the same into a file. */
-async function holderOf(lock: string): Promise<string | undefined> {
+/** Undefined if the lock is free. Earlier versions wrote the holder into a regular file. */
+async function readHolder(lock: string): Promise<string | undefined> {
   try {
     return await readlink(lock);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return undefined;
-    if (code === 'EINVAL') return readIfThere(lock);
+    if (code === 'EINVAL') return readIfExists(lock);
     throw error;
   }
 }
 
-/** When a process started, in the kernel's ticks; undefined if there is no such process, or nothing but its exit code. */
-async function startTimeOf(pid: number): Promise<string | undefined> {
-  const stat = await readIfThere(`/proc/${pid}/stat`);
+/** A process's start time in clock ticks; undefined if it does not exist or is a zombie. */
+async function readStartTime(pid: number): Promise<string | undefined> {
+  const stat = await readIfExists(`/proc/${pid}/stat`);
   if (stat !== undefined) {
-    // The name in parentheses may hold anything, spaces too; the start time is the 20th field behind it.
+    // The command name in parentheses may contain spaces. The start time is the 20th field after it.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    // A zombie has let go of everything; process 1 of a container may take seconds to notice, or never does.
+    // A zombie holds no files, and a container's PID 1 may reap it late or never.
     return fields[0] === 'Z' || fields[0] === 'X' ? undefined : fields[19];
   }
   return isAlive(pid) ? '' : undefined;
@@ -80,7 +80,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-async function readIfThere(path: string): Promise<string | undefined> {
+async function readIfExists(path: string): Promise<string | undefined> {
   try {
     return await readFile(path, 'utf8');
   } catch (error) {

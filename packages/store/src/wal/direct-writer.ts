@@ -1,13 +1,13 @@
 import { constants, fstatSync, readSync, write } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 
-/** What disks and file systems take without copying it first: whole blocks, from memory that begins at one. */
+/** O_DIRECT needs whole blocks, written from block-aligned memory. */
 const BLOCK_BYTES = 4 << 10;
-/** For more than this a copy costs little beside the disk, and the memory would be held for rare writes. */
+/** Larger writes use the page cache: the copy is cheap next to the disk, and a larger buffer would rarely be used. */
 const WRITE_BYTES_MAX = 256 << 10;
 const MEMORY_PAGE_BYTES = 64 << 10;
 
-/** The only memory that JavaScript can ask for and that begins at a page. Types of Node.js do not know it. */
+/** WebAssembly memory is the only page-aligned memory available to JavaScript. Node's types do not declare it. */
 const { WebAssembly } = globalThis as unknown as {
   readonly WebAssembly: {
     readonly Memory: new (pages: {
@@ -18,32 +18,32 @@ const { WebAssembly } = globalThis as unknown as {
 };
 
 /**
- * Durable writes past the page cache, for a log that is written front to back into room made before. One system call in
- * another thread does all; a write and an fdatasync take about a third longer.
+ * Durable appends to a preallocated file with O_DIRECT and O_DSYNC. One system call on the thread pool does the work; a
+ * write plus fdatasync takes about a third longer.
  */
 export class DirectWriter {
-  /** The same file through the page cache. */
+  /** A descriptor of the same file that uses the page cache. */
   readonly #cached: number;
   readonly #direct: FileHandle;
-  /** Begins with the block that the last write ended in, which the next one has to write again. */
+  /** Starts with the partial last block of the previous write, which the next write must repeat. */
   readonly #blocks: Buffer;
-  /** Where the last write ended; undefined if others may have changed the file since. */
+  /** End of the previous write; undefined if the file may have been changed otherwise since. */
   #end: number | undefined;
   #sizeBytes = 0;
 
   /**
-   * @param cached descriptor of the same file, open for as long
-   * @returns undefined where the file system or the operating system has no such writes
+   * @param cached a normal descriptor of the same file, which must stay open
+   * @returns undefined if the file system or operating system lacks direct I/O
    */
   static async open(path: string, cached: number): Promise<DirectWriter | undefined> {
-    // Not everywhere, whatever the types say.
+    // Despite the types, these constants are missing on some platforms.
     const { O_DIRECT, O_DSYNC }: { readonly O_DIRECT?: number; readonly O_DSYNC?: number } = constants;
     if (O_DIRECT === undefined || O_DSYNC === undefined) return undefined;
     let file: FileHandle | undefined;
     try {
       file = await open(path, constants.O_RDWR | O_DSYNC | O_DIRECT);
       const writer = new DirectWriter(cached, file);
-      // Some say only here that they want larger blocks.
+      // Some file systems reject the block size only on the first I/O.
       await file.read(writer.#blocks, 0, BLOCK_BYTES, 0);
       return writer;
     } catch (error) {
@@ -61,13 +61,13 @@ export class DirectWriter {
   }
 
   /**
-   * Writes, one call at a time; the rest of the last block becomes zeros.
-   * @returns undefined, with nothing done, for what it does not take: long writes, and those that make the file longer
+   * Writes durably, padding the last block with zeros. Calls must not overlap.
+   * @returns undefined, having done nothing, if the write is too large or would extend the file
    */
   write(bytes: Buffer, position: number): Promise<void> | undefined {
     const start = position - (position % BLOCK_BYTES);
     const end = position + bytes.length;
-    if (position !== this.#end) this.#look(start, position);
+    if (position !== this.#end) this.#loadBlockPrefix(start, position);
     const length = Math.ceil(end / BLOCK_BYTES) * BLOCK_BYTES - start;
     if (bytes.length > WRITE_BYTES_MAX || start + length > this.#sizeBytes) {
       this.forget();
@@ -82,7 +82,7 @@ export class DirectWriter {
     });
   }
 
-  /** The file is being changed in another way. */
+  /** Call this when the file is changed through another descriptor. */
   forget(): void {
     this.#end = undefined;
   }
@@ -91,8 +91,8 @@ export class DirectWriter {
     return this.#direct.close();
   }
 
-  /** Reads what precedes a write in its first block. */
-  #look(start: number, position: number): void {
+  /** Loads the bytes that precede `position` in its block. */
+  #loadBlockPrefix(start: number, position: number): void {
     this.#sizeBytes = fstatSync(this.#cached).size;
     readSync(this.#cached, this.#blocks, 0, position - start, start);
   }

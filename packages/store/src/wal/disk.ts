@@ -1,29 +1,29 @@
 /**
- * One directory of files, as much of it as the log and the snapshots need. Implementations: `real-disk.ts`, and
- * `simulated-disk.ts`, which forgets or tears what was not made durable.
+ * The directory operations that the WAL and snapshots need. Implemented by `real-disk.ts` and, for tests, by
+ * `testing/simulated-disk.ts`, which loses or tears unsynced writes.
  */
 export interface Disk {
-  /** For messages: where this is. */
+  /** The directory's path, for messages. */
   readonly path: string;
   list(): Promise<readonly string[]>;
   /** @throws when the file does not exist */
   read(name: string): Promise<Buffer>;
-  /** Makes the file if it does not exist. */
+  /** Creates the file if it does not exist. */
   open(name: string): Promise<DiskFile>;
-  /** Atomically takes the place of `to`, durable after `syncDirectory`. */
+  /** Atomically replaces `to`. Durable after `syncDirectory`. */
   rename(from: string, to: string): Promise<void>;
   remove(name: string): Promise<void>;
   /** Makes creations, renames and removals durable. */
   syncDirectory(): Promise<void>;
-  /** What the file system has left for us; others may take it at any time. */
+  /** Free space on the file system. Other processes may use it up at any time. */
   freeBytes(): Promise<number>;
 }
 
 export interface DiskFile {
-  /** Reads at a position; less than was asked for only at the end of the file. */
+  /** Returns fewer than `sizeBytes` only at the end of the file. */
   read(position: number, sizeBytes: number): Promise<Buffer>;
   size(): Promise<number>;
-  /** Writes at a position; durable when it resolves. A failure must be taken as fatal: nobody knows what is on disk. */
+  /** The data is durable when this resolves. A failure is fatal, because the state on disk is then unknown. */
   writeDurably(bytes: Buffer, position: number): Promise<void>;
   /** Writes at a position; durable only after `sync`. */
   write(bytes: Buffer, position: number): Promise<void>;
@@ -32,19 +32,19 @@ export interface DiskFile {
   close(): Promise<void>;
 }
 
-/** Whether a write failed for want of room: what was on disk before is still there, what was being written is not. */
+/** Whether a write failed for lack of space. Earlier data is intact. */
 export function isDiskFull(error: unknown): boolean {
   const { code } = error as NodeJS.ErrnoException;
   return code === 'ENOSPC' || code === 'EDQUOT';
 }
 
-/** Whether the disk itself has failed: nobody knows what is on it, so whoever asked must not try again. */
+/** Whether the disk itself failed. Its content is then unknown, so the caller must not retry. */
 export function isDiskBroken(error: unknown): boolean {
   const { code } = error as NodeJS.ErrnoException;
   return code === 'EIO' || code === 'EROFS';
 }
 
-/** What is on disk is not what was written, and not just the torn end of the last write. */
+/** Data on disk is damaged, other than by a torn last write. */
 export class CorruptFile extends Error {
   override readonly name = 'CorruptFile';
 

@@ -7,49 +7,49 @@ interface Written {
   readonly bytes: Buffer;
 }
 
-/** A real disk that the failure lab can break while it is in use. */
+/** Wraps a disk so that injected disk faults apply to it. */
 export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): Disk {
   const effect = () => registry.of('disk')?.effect;
   let last: Written | undefined;
   registry.onChange(() => {
     if (effect() === 'corrupt' && last !== undefined) void corrupt(last);
   });
-  /** Before anything is written that must last. */
-  const before = async () => {
+  /** Runs before each durable write or sync. */
+  const beforeSync = async () => {
     const fault = registry.of('disk');
     if (fault?.effect === 'slow') await clock.sleep(fault.delayMs);
     if (fault?.effect === 'fsync') throw failure('EIO', 'i/o error, fdatasync');
   };
-  const opened = (file: DiskFile): DiskFile => ({
+  const wrapFile = (file: DiskFile): DiskFile => ({
     ...file,
     async writeDurably(bytes, position) {
       if (effect() === 'torn') {
         await file.writeDurably(bytes.subarray(0, bytes.length >> 1), position);
         throw failure('EIO', 'the power went off in the middle of a write');
       }
-      await before();
+      await beforeSync();
       await file.writeDurably(bytes, position);
       last = { file, position, bytes };
     },
     async sync() {
-      await before();
+      await beforeSync();
       await file.sync();
     },
   });
   return {
     ...disk,
     open: async (name) => {
-      // What has room already keeps it.
+      // Existing files keep their preallocated space.
       if (effect() === 'full' && !(await disk.list()).includes(name)) {
         throw failure('ENOSPC', `no space left on device, open ${name}`);
       }
-      return opened(await disk.open(name));
+      return wrapFile(await disk.open(name));
     },
     freeBytes: async () => (effect() === 'full' ? 0 : disk.freeBytes()),
   };
 }
 
-/** A bit that flipped on its own, in the middle of what was written last. */
+/** Flips one bit in the middle of the last write. */
 async function corrupt({ file, position, bytes }: Written): Promise<void> {
   const at = bytes.length >> 1;
   await file.write(Buffer.from([(bytes[at] ?? 0) ^ 1]), position + at);

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { DirectWriter } from './direct-writer.ts';
 import type { Disk, DiskFile } from './disk.ts';
 
-/** Up to here copying to the page cache takes less than a thread switch or two. */
+/** Up to this size, a synchronous copy to the page cache is cheaper than using the thread pool. */
 const COPY_BYTES_MAX = 256 << 10;
 
-/** A directory of the file system; made if it does not exist, readable by its owner only. */
+/** Opens a directory, creating it with mode 0700 if needed. */
 export async function openRealDisk(path: string): Promise<Disk> {
   await mkdir(path, { recursive: true, mode: 0o700 });
   return {
@@ -39,8 +39,8 @@ async function openFile(path: string): Promise<DiskFile> {
   };
   return {
     async read(position, sizeBytes) {
-      // Shared memory is none that the garbage collector counts: for each 64 MiB of other it would look through all
-      // that has been read before, and a GiB of values takes four times as long to read.
+      // V8 does not count shared memory as external. Ordinary Buffers would trigger a full collection every 64 MiB,
+      // which makes loading a GiB four times slower.
       const bytes = Buffer.from(new SharedArrayBuffer(sizeBytes));
       let done = 0;
       while (done < sizeBytes) {
@@ -58,7 +58,7 @@ async function openFile(path: string): Promise<DiskFile> {
         await written;
         return;
       }
-      // Into the page cache at once, without a trip to another thread: only the disk is worth waiting for.
+      // Copy to the page cache synchronously; only the fdatasync is worth a trip to the thread pool.
       if (bytes.length <= COPY_BYTES_MAX) copyToCache(handle.fd, bytes, position);
       else await writeAll(bytes, position);
       await dataSync(handle.fd);
@@ -83,7 +83,7 @@ function copyToCache(fd: number, bytes: Buffer, position: number): void {
   for (let done = 0; done < bytes.length; ) done += writeSync(fd, bytes, done, bytes.length - done, position + done);
 }
 
-/** The callback form costs half of what a FileHandle's promise does, and every write waits for it. */
+/** The callback API costs half as much as FileHandle's, and this runs for every write. */
 function dataSync(fd: number): Promise<void> {
   return new Promise((resolve, reject) => {
     fdatasync(fd, (error) => (error === null ? resolve() : reject(error)));

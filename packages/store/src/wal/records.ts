@@ -5,27 +5,27 @@ import { crc32c } from './crc32c.ts';
 /** Length, checksum, batch number, type. */
 export const HEADER_BYTES = 13;
 const VARINT_BYTES_MAX = 10;
-/** Larger than any entry can be; a length beyond it is garbage. */
+/** Larger than any entry; a greater length means corrupt data. */
 export const RECORD_BYTES_MAX = 64 << 20;
 
-/** What a disk writes as a whole or not at all. */
+/** The unit that a disk writes atomically. */
 const SECTOR_BYTES = 512;
 const EMPTY_SECTOR = Buffer.alloc(SECTOR_BYTES);
 
-/** One line of the log. Written as: u32 length, u32 CRC32C of all after it, u32 batch, u8 type, payload. */
+/** One WAL record. Layout: u32 payload length, u32 CRC32C of the rest, u32 batch number, u8 type, payload. */
 export type WalRecord =
   | { readonly kind: 'segment'; readonly version: number; readonly clusterId: number; readonly memberId: number }
   | { readonly kind: 'entry'; readonly entry: Entry }
   | { readonly kind: 'hardState'; readonly hardState: HardState }
-  /** A snapshot from the leader took the place of everything before. */
+  /** A snapshot from the leader replaced all earlier entries. */
   | { readonly kind: 'install'; readonly index: LogIndex; readonly term: Term }
-  /** The cluster as this member found it when its log began; the replica's own encoding. */
+  /** The cluster state when this log began, encoded by the replica. */
   | { readonly kind: 'genesis'; readonly data: Buffer };
 
-/** Set in the type of a batch's last record: tells in which batch a broken record behind it is. */
+/** Type flag on a batch's last record. It identifies the batch of a damaged record that follows. */
 const LAST_OF_BATCH = 0x80;
 
-/** Number of the write a record belongs to, and whether the record ends it. */
+/** The number of the write that a record belongs to, and whether the record is its last. */
 export interface BatchMark {
   readonly number: number;
   readonly last: boolean;
@@ -47,12 +47,12 @@ export function encodeRecord(writer: ByteWriter, record: WalRecord, batch: Batch
   writer.u32At(start + 4, crc32c(bytes, start + 8, bytes.length));
 }
 
-/** A configuration entry has a type of its own, so that logs of earlier versions read as they are. */
+/** Configuration entries have their own type, so that logs of earlier versions stay readable. */
 function typeOf(record: WalRecord): number {
   return record.kind === 'entry' ? types[record.entry.kind ?? 'entry'] : types[record.kind];
 }
 
-/** More than a record takes on disk. */
+/** An upper bound of the record's size on disk. */
 export function recordBytesMax(record: WalRecord): number {
   const dataBytes =
     record.kind === 'entry' ? record.entry.data.length : record.kind === 'genesis' ? record.data.length : 0;
@@ -87,7 +87,7 @@ function encodePayload(writer: ByteWriter, record: WalRecord): void {
 
 export type Scanned =
   | { readonly kind: 'record'; readonly record: WalRecord; readonly batch: BatchMark; readonly next: number }
-  /** Zeros: nothing was ever written here. */
+  /** Zeros: the end of the written data. */
   | { readonly kind: 'end' }
   | { readonly kind: 'bad'; readonly problem: string };
 
@@ -114,11 +114,11 @@ export function scanRecord(bytes: Buffer, offset: number): Scanned {
 }
 
 /**
- * Whether all of a broken record was written, and it broke later: a write that was cut short leaves zeros where the rest
- * belongs, at the end or in whole sectors before. Where that cannot be told the answer is no.
+ * Whether a damaged record was written completely, so the damage is corruption. A torn write leaves zeros at the
+ * record's end or in whole sectors. Returns false when in doubt.
  */
 export function isWhole(bytes: Buffer, offset: number): boolean {
-  // A length that lies in two sectors may itself be there in part.
+  // A length that spans two sectors may itself be torn.
   if (offset + HEADER_BYTES > bytes.length || (offset % SECTOR_BYTES) + 4 > SECTOR_BYTES) return false;
   const size = bytes.readUInt32BE(offset);
   const end = offset + HEADER_BYTES + size;
@@ -130,16 +130,16 @@ export function isWhole(bytes: Buffer, offset: number): boolean {
 }
 
 /**
- * Whether a record of a later batch than the one broken at `offset` stands anywhere behind it. A batch is written
- * only after the one before is durable, so if there is one, what is broken had been durable: not a torn end.
- * @param before mark of the last good record before `offset`
+ * Whether a record of a later batch follows the damage at `offset`. A batch is written only after the previous one is
+ * durable, so the damage is then corruption rather than a torn write.
+ * @param before mark of the last valid record before `offset`
  */
 export function laterBatchExists(bytes: Buffer, offset: number, before: BatchMark): boolean {
   const torn = before.number + Number(before.last);
-  // Each takes a header at least, so a number further ahead is garbage that only looks like one.
+  // Each batch takes at least one header, which bounds how far ahead a real batch number can be.
   const aheadMax = bytes.length / HEADER_BYTES;
   for (let at = offset + 1; at + HEADER_BYTES <= bytes.length; at++) {
-    // Cheap tests first: a known type, a sane length, a batch number somewhat above ours.
+    // Cheap checks before the checksum: a known type, a plausible length and a plausible batch number.
     const type = (bytes[at + 12] ?? 0) & ~LAST_OF_BATCH;
     if (type === 0 || type > TYPE_MAX || bytes.readUInt32BE(at) > RECORD_BYTES_MAX) continue;
     const ahead = (bytes.readUInt32BE(at + 8) - torn) >>> 0;

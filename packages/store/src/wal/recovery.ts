@@ -11,29 +11,29 @@ const ZEROS = Buffer.alloc(64 << 10);
 export interface SegmentInfo {
   readonly name: string;
   readonly sequence: number;
-  /** Highest entry index in it; it may go once a snapshot covers that. */
+  /** Highest entry index in the segment. The segment can be deleted once a snapshot covers it. */
   highestIndex: number;
 }
 
-/** What the log says after a restart. */
+/** The content of the WAL after a restart. */
 export interface Recovered {
   readonly segments: readonly SegmentInfo[];
   /** Where the next record goes in the last segment. */
   readonly position: number;
   readonly capacity: number;
-  /** Written in all segments. */
+  /** Bytes written, over all segments. */
   readonly logBytes: number;
   readonly batch: number;
   readonly hardState: HardState;
-  /** In order, without gaps, later ones having replaced earlier ones of the same index. */
+  /** Contiguous and in order. A later record has replaced an earlier one of the same index. */
   readonly entries: readonly Entry[];
-  /** Whose directory it is; undefined for an empty one. */
+  /** The member that owns the directory; undefined if it is empty. */
   readonly identity: WalIdentity | undefined;
-  /** What the log began with; undefined in an empty directory and in one of an earlier version. */
+  /** The initial cluster state; undefined in an empty directory or one from an earlier version. */
   readonly genesis: Buffer | undefined;
-  /** Last snapshot taken over from a leader; `entries` follow it. */
+  /** The last snapshot installed from a leader. `entries` follow it. */
   readonly installed: { readonly index: LogIndex; readonly term: Term } | undefined;
-  /** A torn last write was cut off here: for the log. */
+  /** Where a torn last write was discarded, for logging. */
   readonly torn: { readonly file: string; readonly offset: number; readonly problem: string } | undefined;
 }
 
@@ -47,9 +47,8 @@ export class ForeignData extends Error {
 }
 
 /**
- * Reads the whole log. The torn end of the last write is cut off; anything else that is not as it was written stops
- * the member.
- * @param expected whose log it must be; absent: anybody's
+ * Reads the whole WAL. A torn last write is discarded; any other damage stops the member.
+ * @param expected the required owner, if any
  * @throws CorruptFile @throws ForeignData
  */
 export async function recover(disk: Disk, expected?: WalIdentity): Promise<Recovered> {
@@ -65,27 +64,26 @@ export async function recover(disk: Disk, expected?: WalIdentity): Promise<Recov
     replay.segment({ name, sequence, highestIndex: 0 }, bytes, i === names.length - 1);
   }
   const last = names.at(-1);
-  if (last !== undefined) await settle(disk, last, replay);
+  if (last !== undefined) await syncTail(disk, last, replay);
   return replay.result();
 }
 
 /**
- * What was read may come from memory: a process that died in the middle of a write leaves it to the system, which may
- * lose it yet, and after a sync that failed counts it as written. So the end is written once more, and durable before
- * anybody counts on it.
+ * Rewrites and syncs the last batch. It may have been read from the page cache only: a crashed process leaves unsynced
+ * data there, and Linux marks pages clean after a failed fsync.
  */
-async function settle(disk: Disk, name: string, replay: Replay): Promise<void> {
+async function syncTail(disk: Disk, name: string, replay: Replay): Promise<void> {
   await disk.syncDirectory();
-  if (replay.torn !== undefined) await cutOff(disk, name, replay);
+  if (replay.torn !== undefined) await zeroTornWrite(disk, name, replay);
   const file = await disk.open(name);
   await file.writeDurably(replay.lastBatch, replay.position - replay.lastBatch.length);
   await file.close();
 }
 
-/** Puts zeros where the torn write was, so that it cannot be mistaken for something else the next time. */
-async function cutOff(disk: Disk, name: string, replay: Replay): Promise<void> {
+/** Zeroes the torn write, so that a later recovery cannot misread it. */
+async function zeroTornWrite(disk: Disk, name: string, replay: Replay): Promise<void> {
   const file = await disk.open(name);
-  // Over what is there: a full disk would not give back what was let go.
+  // Overwrite rather than truncate: on a full disk the freed space might not be available again.
   await file.write(Buffer.alloc(Math.max(0, replay.capacity - replay.position)), replay.position);
   await file.sync();
   await file.close();
@@ -96,7 +94,7 @@ class Replay {
   position = 0;
   capacity = 0;
   #logBytes = 0;
-  /** Its bytes, as they stand before `position`. */
+  /** The bytes of the last batch, which end at `position`. */
   lastBatch: Buffer = Buffer.alloc(0);
   torn: { readonly file: string; readonly offset: number; readonly problem: string } | undefined;
   readonly #path: string;
@@ -136,7 +134,8 @@ class Replay {
         if (offset === 0) throw new CorruptFile(file, 0, 'the segment header is missing');
         return;
       }
-      // A segment is left only when all of it is durable, and its header is durable before it has a name.
+      // Only the last segment can be torn, and never its header: a segment is synced before the next begins, and a
+      // header before its file is renamed.
       if (!isLast || offset === 0 || isWhole(bytes, offset) || laterBatchExists(bytes, offset, this.#batch)) {
         throw new CorruptFile(file, offset, problem);
       }
@@ -153,7 +152,8 @@ class Replay {
       capacity,
       logBytes: this.#logBytes,
       torn,
-      // A torn batch of which some is left goes on with the next write: a later number would make its tear corruption.
+      // The next write reuses the number of a partly written batch. With a higher number, the tear would look like
+      // corruption.
       batch: this.#batch.number - Number(!this.#batch.last),
       hardState: this.#hardState,
       entries: this.#entries,
@@ -206,7 +206,7 @@ class Replay {
     }
     const found = { clusterId: record.clusterId, memberId: record.memberId };
     this.#identity = found;
-    // Segments of one log agree among themselves, whoever is expected.
+    // Without an expected owner, all segments must still have the same one.
     this.#expected ??= found;
     const { clusterId, memberId } = this.#expected;
     if (found.clusterId !== clusterId || found.memberId !== memberId) {

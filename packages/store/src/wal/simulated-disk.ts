@@ -4,11 +4,11 @@ import { SimulatedFile } from './simulated-file.ts';
 type DirectoryChange = (files: Map<string, SimulatedFile>) => void;
 
 export interface SimulatedDiskOptions {
-  /** Uniform in [0, 1): how much of a write survives a crash. */
+  /** Uniform in [0, 1); decides how much of a write survives a crash. */
   readonly random: () => number;
   /** Called for each durable write; resolves when the disk is done. @default at once */
   readonly delay?: () => Promise<void>;
-  /** Called before each operation that changes something: a place to crash at. */
+  /** Called before each modifying operation, so that a test can crash there. */
   readonly onOperation?: () => void;
 }
 
@@ -17,23 +17,23 @@ class DiskIsFull extends Error {
 }
 
 /**
- * A directory in memory that behaves as badly as a disk may: after `crash`, writes that nobody waited for are there,
- * gone, or torn, and so are changes of the directory that were not synced. It can be full, fail to sync, and rot.
+ * An in-memory directory with the worst behaviour that a disk may have. After `crash`, unsynced writes and directory
+ * changes are kept, lost or torn. It can also fill up, fail an fsync and flip bits.
  */
 export class SimulatedDisk implements Disk {
   readonly path = 'simulated';
-  /** Syncs that are going to fail. As on Linux, what they should have written counts as clean afterwards, and is not. */
+  /** Number of upcoming syncs that fail. As on Linux, their pages then count as clean although they are not durable. */
   failingSyncs = 0;
-  /** As processes see it. */
+  /** The directory as processes see it. */
   #files = new Map<string, SimulatedFile>();
-  /** As a crash may leave it: the directory of before, and what has been done to it since, oldest first. */
+  /** The directory at its last sync; `#changes` holds the later changes, oldest first. */
   #durable = new Map<string, SimulatedFile>();
   #changes: DirectoryChange[] = [];
   readonly #options: SimulatedDiskOptions;
-  /** Room for all files together; a write that needs more is done as far as there is room, and fails. */
+  /** Total capacity. A write that exceeds it is done partly and fails. */
   capacityBytes = Number.POSITIVE_INFINITY;
-  /** Grows when the process dies: its handles do nothing any more. */
-  #life = 0;
+  /** Incremented when the process dies, which invalidates its file handles. */
+  #incarnation = 0;
 
   constructor(options: SimulatedDiskOptions) {
     this.#options = options;
@@ -53,9 +53,9 @@ export class SimulatedDisk implements Disk {
       this.#change((files) => files.set(name, made));
     }
     const file = this.#file(name);
-    const life = this.#life;
+    const incarnation = this.#incarnation;
     const write = (bytes: Buffer, position: number): void => {
-      if (!this.#begins(life)) return;
+      if (!this.#begins(incarnation)) return;
       const growth = position + bytes.length - file.sizeBytes;
       const missing = growth > 0 ? Math.max(0, growth - this.#freeBytes) : 0;
       file.write(missing > 0 ? bytes.subarray(0, Math.max(0, bytes.length - missing)) : bytes, position);
@@ -63,7 +63,7 @@ export class SimulatedDisk implements Disk {
     };
     const sync = async (): Promise<void> => {
       const covered = file.unsynced;
-      await this.#flush(life, `sync "${name}"`, () => file.forget(covered));
+      await this.#flush(incarnation, `sync "${name}"`, () => file.forget(covered));
       file.synced(covered);
     };
     return {
@@ -76,7 +76,7 @@ export class SimulatedDisk implements Disk {
       write: async (bytes, position) => write(bytes, position),
       sync,
       truncate: async (sizeBytes) => {
-        if (this.#begins(life)) file.truncate(sizeBytes);
+        if (this.#begins(incarnation)) file.truncate(sizeBytes);
       },
       close: async () => undefined,
     };
@@ -100,18 +100,18 @@ export class SimulatedDisk implements Disk {
 
   async syncDirectory(): Promise<void> {
     const count = this.#changes.length;
-    await this.#flush(this.#life, 'sync the directory', () => undefined);
+    await this.#flush(this.#incarnation, 'sync the directory', () => undefined);
     for (const change of this.#changes.splice(0, count)) change(this.#durable);
   }
 
-  /** The directory as one process sees it: once that is dead, whatever it still does never comes to an end. */
+  /** The directory as seen by one process. After that process dies, its operations never complete. */
   mount(): Disk {
-    const life = this.#life;
+    const incarnation = this.#incarnation;
     const never = () => new Promise<never>(() => undefined);
     const guard = async <T>(work: () => Promise<T>): Promise<T> => {
-      if (life !== this.#life) return never();
+      if (incarnation !== this.#incarnation) return never();
       const result = await work();
-      return life === this.#life ? result : never();
+      return incarnation === this.#incarnation ? result : never();
     };
     return {
       path: this.path,
@@ -125,40 +125,40 @@ export class SimulatedDisk implements Disk {
     };
   }
 
-  /** The process dies, the machine does not: all that was written is there. */
+  /** Kills the process but not the machine, so all written data survives. */
   kill(): void {
-    this.#life++;
+    this.#incarnation++;
   }
 
   /** The power fails: unsynced writes are kept, lost or torn. */
   crash(): void {
-    this.#life++;
-    // A journal keeps changes of the directory in order, so a crash leaves some of the first ones.
+    this.#incarnation++;
+    // A journal orders directory changes, so a crash keeps a prefix of them.
     const kept = Math.floor(this.#options.random() * (this.#changes.length + 1));
     for (const change of this.#changes.splice(0).slice(0, kept)) change(this.#durable);
     this.#files = new Map(this.#durable);
     for (const file of new Set(this.#files.values())) file.crash(this.#options.random);
   }
 
-  /** Flips a bit, as a dying disk does. */
+  /** Flips one bit. */
   corrupt(name: string, offset: number): void {
     this.#file(name).flip(offset);
   }
 
-  /** Start of a file's last durable data: what stands before must never change again. */
+  /** Offset of the file's last durable write. Data before it must never change again. */
   settledBytes(name: string): number {
     return this.#file(name).settledBytes;
   }
 
-  /** False for a process that is dead, or dies now. */
-  #begins(life: number): boolean {
-    if (life === this.#life) this.#options.onOperation?.();
-    return life === this.#life;
+  /** False if the process is dead, or dies in `onOperation`. */
+  #begins(incarnation: number): boolean {
+    if (incarnation === this.#incarnation) this.#options.onOperation?.();
+    return incarnation === this.#incarnation;
   }
 
-  async #flush(life: number, what: string, onFailure: () => void): Promise<void> {
-    if (this.#begins(life)) await this.#options.delay?.();
-    if (life !== this.#life) await new Promise(() => undefined);
+  async #flush(incarnation: number, what: string, onFailure: () => void): Promise<void> {
+    if (this.#begins(incarnation)) await this.#options.delay?.();
+    if (incarnation !== this.#incarnation) await new Promise(() => undefined);
     if (this.failingSyncs === 0) return;
     this.failingSyncs--;
     onFailure();
@@ -176,7 +176,7 @@ export class SimulatedDisk implements Disk {
   }
 
   #change(change: DirectoryChange): void {
-    if (!this.#begins(this.#life)) return;
+    if (!this.#begins(this.#incarnation)) return;
     change(this.#files);
     this.#changes.push(change);
   }

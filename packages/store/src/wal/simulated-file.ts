@@ -1,24 +1,24 @@
-/** What a disk writes as a whole or not at all. */
+/** The unit that a disk writes atomically. */
 const SECTOR_BYTES = 512;
 const PAGE_BITS = 12;
 const ZEROS = Buffer.alloc(64 << 10);
 
-/** Something a crash may undo, in whole or in part. */
+/** An unsynced write, which a crash may undo wholly or partly. */
 interface Change {
   readonly position: number;
-  /** What stood there; empty where the file only grew. */
+  /** The overwritten bytes; empty if the file only grew. */
   readonly before: Buffer;
   readonly sizeBefore: number;
-  /** More than zeros. */
+  /** Whether the write contained non-zero bytes. */
   readonly isData: boolean;
-  /** A sync failed: no later one will write it. */
+  /** A sync failed, so later syncs do not write this change. */
   lost: boolean;
 }
 
-/** A file of the simulated disk. Its end may be zeros that take no memory. */
+/** A file of the simulated disk. Trailing zeros take no memory. */
 export class SimulatedFile {
   sizeBytes = 0;
-  /** Start of the last data that became durable: what stands before must never change again. */
+  /** Offset of the last durable write. Data before it must never change again. */
   settledBytes = 0;
   #bytes = Buffer.alloc(0);
   #changes: Change[] = [];
@@ -34,7 +34,7 @@ export class SimulatedFile {
     const sizeBefore = this.sizeBytes;
     this.sizeBytes = Math.max(sizeBefore, end);
     const isData = !isZero(bytes);
-    // Zeros need no memory where nothing stands.
+    // Zeros beyond the stored bytes need no memory.
     if (isData) this.#reach(end);
     const before = Buffer.from(this.#bytes.subarray(position, end));
     bytes.copy(this.#bytes, position);
@@ -49,28 +49,28 @@ export class SimulatedFile {
     this.sizeBytes = sizeBytes;
   }
 
-  /** Changes that a sync begun now would cover: what is written while the disk is busy is not. */
+  /** The changes that a sync started now would cover. */
   get unsynced(): readonly Change[] {
     return [...this.#changes];
   }
 
   synced(covered: readonly Change[]): void {
     for (const { position, isData } of covered) if (isData) this.settledBytes = position;
-    const written = (change: Change) => covered.some((other) => !other.lost && onePage(other, change));
+    const written = (change: Change) => covered.some((other) => !other.lost && sharesPage(other, change));
     this.#changes = this.#changes.filter((change) => (change.lost ? !written(change) : !covered.includes(change)));
   }
 
-  /** A sync failed. */
+  /** Marks changes as lost after a failed sync. */
   forget(covered: readonly Change[]): void {
     for (const change of covered) change.lost = true;
   }
 
-  /** Undoes sectors of what was not synced: all behind some point, or any of them. */
+  /** Undoes unsynced sectors: either all after some point, or a random subset. */
   crash(random: () => number): void {
     const inOrder = random() < 0.5;
     const share = random();
     for (const { position, before, sizeBefore } of this.#changes.splice(0).reverse()) {
-      // The first one may be shared with what stands before.
+      // The write may start in the middle of a sector.
       const ahead = position % SECTOR_BYTES;
       const sectors = before.length === 0 ? 0 : Math.ceil((ahead + before.length) / SECTOR_BYTES);
       let undone = 0;
@@ -101,8 +101,8 @@ export class SimulatedFile {
   }
 }
 
-/** Whoever writes to a page writes all of it, also what an earlier sync has failed to. */
-function onePage(one: Change, other: Change): boolean {
+/** Whether two changes share a page. Syncing a page also writes what an earlier failed sync lost in it. */
+function sharesPage(one: Change, other: Change): boolean {
   const pages = ({ position, before }: Change) => [position, position + before.length].map((at) => at >> PAGE_BITS);
   const [from = 0, to = 0] = pages(one);
   const [first = 0, last = 0] = pages(other);

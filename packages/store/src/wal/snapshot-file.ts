@@ -8,14 +8,14 @@ import { ForeignData } from './recovery.ts';
 import type { WalIdentity } from './wal.ts';
 
 /**
- * 2: whole configurations. 3: zlib's CRC32 over all but the first chunk, for it is native: a state of a GiB takes a
- * second less each way, and no turn of the event loop suffers. What 1 and 2 wrote is still read.
+ * Version 2 added full Raft configurations. Version 3 checksums all chunks but the first with zlib's native CRC32,
+ * which saves about a second per GiB. Versions 1 and 2 are still read.
  */
 const FORMAT_VERSION = 3;
 /** Length and checksum. */
 export const CHUNK_HEADER_BYTES = 8;
 export const CHUNK_BYTES_MAX = 64 << 20;
-/** Written before the disk is waited for: what gathers in the page cache would hold up the log's own syncs. */
+/** Bytes written between syncs. A larger backlog in the page cache would delay the WAL's syncs. */
 const UNSYNCED_BYTES_MAX = 32 << 20;
 
 export function snapshotName(index: LogIndex): string {
@@ -23,15 +23,15 @@ export function snapshotName(index: LogIndex): string {
 }
 
 /**
- * Writes a snapshot beside and renames it when it is durable. Chunks are u32 length, u32 checksum, bytes; the first
- * says what it is, an empty one is the end.
+ * Writes a snapshot to a temporary file and renames it once it is durable. A chunk is u32 length, u32 checksum, bytes.
+ * The first chunk holds the metadata, and an empty chunk ends the file.
  */
 export class SnapshotWriter {
   readonly #disk: Disk;
   readonly #meta: SnapshotMeta;
   readonly #identity: WalIdentity;
   readonly #temporary: string;
-  /** One chunk is written after the other, all from the same memory. */
+  /** Reused for every chunk, so writes must not overlap. */
   readonly #framed = new ByteWriter();
   #file: DiskFile | undefined;
   #position = 0;
@@ -52,7 +52,7 @@ export class SnapshotWriter {
     this.#synced = this.#position;
   }
 
-  /** Makes the snapshot the newest one; the caller removes older ones when it no longer needs them. */
+  /** Publishes the snapshot. The caller removes older ones when it no longer needs them. */
   async finish(): Promise<void> {
     const file = this.#file ?? (await this.#begin());
     await this.#append(file, Buffer.alloc(0), 0);
@@ -73,7 +73,7 @@ export class SnapshotWriter {
     this.#file = file;
     await file.truncate(0);
     const meta = encodeMeta(this.#identity, this.#meta);
-    // Which checksum the others have is what it tells, so its own never changes.
+    // The first chunk holds the format version, so its checksum is CRC32C in every version.
     await this.#append(file, meta, crc32c(meta));
     return file;
   }
@@ -89,13 +89,13 @@ export class SnapshotWriter {
   }
 }
 
-/** The newest stays: it was made durable before the one before goes. */
+/** Removes all snapshots but the newest. */
 export async function removeOldSnapshots(disk: Disk): Promise<void> {
   const names = await snapshotNames(disk);
   for (const name of names.slice(0, -1)) await disk.remove(name);
 }
 
-/** Leftovers of writes that were cut short. */
+/** Removes the leftovers of interrupted writes. */
 export async function removeTemporaryFiles(disk: Disk): Promise<void> {
   for (const name of await disk.list()) if (name.endsWith('.tmp')) await disk.remove(name);
 }

@@ -7,15 +7,14 @@ import type { WalIdentity } from './wal.ts';
 
 type Checksum = (bytes: Buffer) => number;
 
-/** A snapshot on disk, read a chunk at a time: whoever reads holds as much memory as one takes. */
+/** Reads a snapshot file one chunk at a time, in bounded memory. */
 export class SnapshotReader implements AsyncIterable<Buffer> {
   readonly meta: SnapshotMeta;
   readonly #chunks: ChunkReader;
   readonly #checksum: Checksum;
 
   /**
-   * Newest snapshot of the directory, undefined if there is none. Close it: until then it can be read to its end, also
-   * when a newer one takes its place.
+   * Opens the directory's newest snapshot, if any. Until closed it stays readable, even if a newer one replaces it.
    * @throws CorruptFile @throws ForeignData
    */
   static async openNewest(
@@ -44,7 +43,7 @@ export class SnapshotReader implements AsyncIterable<Buffer> {
     this.#checksum = checksum;
   }
 
-  /** What the snapshot holds, once. @throws CorruptFile where it is not as it was written, or ends too early */
+  /** Yields the chunks; iterate once. @throws CorruptFile if the file is damaged or truncated */
   async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
     for (;;) {
       const chunk = await this.#chunks.next(this.#checksum);
@@ -62,7 +61,7 @@ interface ReadChunk {
   readonly offset: number;
   readonly checksum: number;
   readonly chunk: Buffer;
-  /** Of the next chunk: it comes along, which saves every other trip to the disk. */
+  /** The next chunk's header, read together with this chunk to halve the number of reads. */
   readonly nextHeader: Buffer;
 }
 
@@ -70,7 +69,7 @@ class ChunkReader {
   readonly file: DiskFile;
   readonly #sizeBytes: number;
   readonly #path: string;
-  /** Read while the one before is used: a start would else be as long as both together. */
+  /** Read-ahead, so that disk reads overlap with decoding. */
   #ahead: Promise<ReadChunk> | undefined;
 
   constructor(file: DiskFile, sizeBytes: number, path: string) {
@@ -79,7 +78,7 @@ class ChunkReader {
     this.#path = path;
   }
 
-  /** Undefined at the end, which has to be the file's. @throws CorruptFile */
+  /** Undefined at the end marker, which must be the end of the file. @throws CorruptFile */
   async next(checksum: Checksum): Promise<Buffer | undefined> {
     const reading = this.#ahead ?? this.#read(0, await this.file.read(0, CHUNK_HEADER_BYTES));
     const { offset, checksum: expected, chunk, nextHeader } = await reading;
@@ -90,7 +89,7 @@ class ChunkReader {
       return undefined;
     }
     this.#ahead = this.#read(end, nextHeader);
-    // Thrown by the next call, if there is one.
+    // The next call reports a failure; until then it must not count as an unhandled rejection.
     this.#ahead.catch(() => undefined);
     return chunk;
   }

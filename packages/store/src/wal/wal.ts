@@ -4,19 +4,21 @@ import { type Disk, type DiskFile, isDiskFull } from './disk.ts';
 import { encodeRecord, recordBytesMax, type WalRecord } from './records.ts';
 import { FORMAT_VERSION, type Recovered, type SegmentInfo, segmentName } from './recovery.ts';
 
-/** Written in advance, so that nothing written later needs room; a record larger than that makes its segment grow. */
+/** Segments are preallocated, so appends need no new space. A single larger record extends its segment. */
 const SEGMENT_BYTES = 16 << 20;
-/** The first segment of a log is small, so that a new member need not write much before it serves. */
+/** The first segment is small, so that a new member starts quickly. */
 const FIRST_SEGMENT_BYTES = 1 << 20;
-/** The next segment is prepared once this much of the present one is used: the rest of it is the reserve. */
+/**
+ * The next segment is preallocated once this much is used. The rest of the current one is the reserve for a full disk.
+ */
 const PREPARE_AT_BYTES = 512 << 10;
-/** More than a segment begins with. */
+/** Upper bound of the records at the start of a segment. */
 const HEAD_BYTES_MAX = 4 << 10;
 const SPARE = 'spare.tmp';
-/** Segments are made of these: making 16 MiB of them at once would hold everybody up. */
+/** Preallocation writes this buffer repeatedly; allocating 16 MiB at once would block the event loop. */
 const ZEROS = Buffer.alloc(1 << 20);
 
-/** What must become durable together. */
+/** Data that is made durable together. */
 export interface WalBatch {
   readonly hardState: HardState | undefined;
   readonly entries: readonly Entry[];
@@ -29,11 +31,10 @@ export interface WalIdentity {
 }
 
 /**
- * The write-ahead log. `append` is called with one batch at a time, the next after it resolved; whoever waits
- * meanwhile goes into the next batch, which is what makes one disk write serve many.
+ * The write-ahead log. Calls to `append` must not overlap; `LogWriter` merges what arrives meanwhile (group commit).
  *
- * On a full disk it goes on in the segment at hand, which has its room already. Its owner sees that in `full` and from
- * then on takes only what makes room; should even that segment be used up, `append` fails and the member must end.
+ * On a full disk the log continues in its preallocated segment and sets `full`. The replica then accepts only writes
+ * that free space. If that segment fills too, `append` fails and the member must exit.
  */
 export class Wal {
   readonly #disk: Disk;
@@ -44,9 +45,9 @@ export class Wal {
   #position: number;
   #capacity: number;
   #batch: number;
-  /** As it is on disk. */
+  /** The last HardState written. */
   #hardState: HardState;
-  /** The next segment, being prepared while the present one fills; undefined inside if there is no room for it. */
+  /** The next segment, preallocated in the background. Resolves to undefined if the disk is full. */
   #spare: Promise<DiskFile | undefined> | undefined;
   #full = false;
   #bytesSinceSnapshot: number;
@@ -65,8 +66,8 @@ export class Wal {
   }
 
   /**
-   * Goes on after `recover`; makes the first segment of a new log.
-   * @param genesis to be remembered until a snapshot takes its place; unless the log has one
+   * Opens the log after `recover`, creating the first segment of a new one.
+   * @param genesis the initial cluster state, stored unless the log already has one
    */
   static async open(disk: Disk, identity: WalIdentity, recovered: Recovered, genesis?: Buffer): Promise<Wal> {
     const last = recovered.segments.at(-1);
@@ -78,7 +79,7 @@ export class Wal {
       return wal;
     }
     const file = await preallocate(disk, 'new.tmp', FIRST_SEGMENT_BYTES);
-    if (file === undefined) throw noRoom(disk);
+    if (file === undefined) throw diskFullError(disk);
     const wal = new Wal(disk, identity, recovered, file);
     await wal.#begin('new.tmp', FIRST_SEGMENT_BYTES, records);
     return wal;
@@ -89,12 +90,12 @@ export class Wal {
     return this.#bytesSinceSnapshot;
   }
 
-  /** There is no room for the next segment: what is left of the present one is for what makes room. */
+  /** Whether there is no space for the next segment. */
   get full(): boolean {
     return this.#full;
   }
 
-  /** Looks whether there is room again; to be called now and then while there is none. */
+  /** Retries preallocation. Call it periodically while `full` is true. */
   lookForRoom(): void {
     if (this.#full && !this.#closed) this.#spare ??= this.#prepareSpare();
   }
@@ -111,7 +112,7 @@ export class Wal {
     if (this.#position >= PREPARE_AT_BYTES && !this.#full) this.#spare ??= this.#prepareSpare();
   }
 
-  /** A snapshot is durable: segments that hold nothing after it go. */
+  /** Deletes the segments that a durable snapshot at `index` covers. */
   async snapshotTaken(index: LogIndex): Promise<void> {
     this.#bytesSinceSnapshot = 0;
     let removed = false;
@@ -130,7 +131,7 @@ export class Wal {
     await this.#file.close();
   }
 
-  /** In as many writes as segments are needed; like after a crash, a part of a batch is as good as the whole. */
+  /** A batch may be split across segments. That is safe, because a crash may also leave just a prefix of a batch. */
   async #append(records: readonly WalRecord[]): Promise<void> {
     for (let done = 0; done < records.length; ) {
       const { count, sizeBytes } = this.#fitting(records, done);
@@ -144,15 +145,15 @@ export class Wal {
     }
   }
 
-  /** How many of the records from `from` on have room in the segment. */
+  /** How many records, starting at `from`, fit in the current segment. */
   #fitting(records: readonly WalRecord[], from: number): { readonly count: number; readonly sizeBytes: number } {
-    const room = this.#capacity - this.#position;
+    const freeBytes = this.#capacity - this.#position;
     let sizeBytes = 0;
     let count = 0;
     for (let i = from; i < records.length; i++) {
       const recordBytes = recordBytesMax(records[i] as WalRecord);
-      // What no segment has room for makes the one at hand grow.
-      if (sizeBytes + recordBytes > room && (count > 0 || recordBytes < SEGMENT_BYTES - HEAD_BYTES_MAX)) break;
+      // A record too large for any segment extends the current one.
+      if (sizeBytes + recordBytes > freeBytes && (count > 0 || recordBytes < SEGMENT_BYTES - HEAD_BYTES_MAX)) break;
       sizeBytes += recordBytes;
       count++;
     }
@@ -169,39 +170,39 @@ export class Wal {
   }
 
   async #roll(): Promise<void> {
-    // There may be room by now, though there was none when this segment began.
+    // Retry if preallocation failed earlier: there may be space by now.
     let spare = await this.#spare;
     if (spare === undefined) {
       this.#spare ??= this.#prepareSpare();
       spare = await this.#spare;
     }
     this.#spare = undefined;
-    if (spare === undefined) throw noRoom(this.#disk);
+    if (spare === undefined) throw diskFullError(this.#disk);
     await this.#file.close();
     this.#file = spare;
     await this.#begin(SPARE, SEGMENT_BYTES);
   }
 
-  /** Resolves to undefined, and sees to it that the file takes no room, if there is not enough. */
+  /** Resolves to undefined, leaving no file behind, if the disk is full. */
   #prepareSpare(): Promise<DiskFile | undefined> {
     const prepare = async () => {
-      const hasRoom = (await this.#disk.freeBytes()) >= SEGMENT_BYTES;
-      const spare = hasRoom ? await preallocate(this.#disk, SPARE, SEGMENT_BYTES) : undefined;
+      const hasSpace = (await this.#disk.freeBytes()) >= SEGMENT_BYTES;
+      const spare = hasSpace ? await preallocate(this.#disk, SPARE, SEGMENT_BYTES) : undefined;
       this.#full = spare === undefined;
       if (this.#full) this.#spare = undefined;
       return spare;
     };
     const spare = prepare();
-    // Whoever takes the spare sees its failure; until then it must not count as unhandled.
+    // `#roll` reports a failure; until then it must not count as an unhandled rejection.
     spare.catch(() => undefined);
     return spare;
   }
 
-  /** Gives the prepared file its place: header first, then the name, so that a named segment always has one. */
+  /** Writes the header before renaming the file, so that every named segment has one. */
   async #begin(from: string, capacity: number, more: readonly WalRecord[] = []): Promise<void> {
     const sequence = (this.#segments.at(-1)?.sequence ?? 0) + 1;
     const header = { kind: 'segment', version: FORMAT_VERSION, ...this.#identity } as const;
-    // Older segments may go one day, and the vote with them.
+    // Repeat the HardState, because older segments will be deleted.
     const bytes = this.#encode([header, { kind: 'hardState', hardState: this.#hardState }, ...more], 128);
     await this.#file.writeDurably(bytes, 0);
     const name = segmentName(sequence);
@@ -222,7 +223,7 @@ export class Wal {
   }
 }
 
-function noRoom({ path }: Disk): Error {
+function diskFullError({ path }: Disk): Error {
   const problem =
     `Cannot write to the log: the disk of ${path} is full, and what the log had in reserve is used up. ` +
     'No acknowledged write is lost: make room there, and start this member again';
@@ -234,8 +235,8 @@ function indexOf(record: WalRecord): number {
 }
 
 /**
- * A file of zeros on its own blocks: later writes change data only, which makes each sync cheaper, and need no room.
- * Undefined if there is no room for it.
+ * Creates a file filled with zeros. Later writes then change no metadata, which makes syncs cheaper, and need no new
+ * space. Undefined if the disk is full.
  */
 async function preallocate(disk: Disk, name: string, sizeBytes: number): Promise<DiskFile | undefined> {
   let file: DiskFile | undefined;

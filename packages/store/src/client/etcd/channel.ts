@@ -6,18 +6,18 @@ import { type Codec, NO_FACTS } from '../../schema/codec.ts';
 import { RESPONSE_BYTES_MAX } from '../../schema/limits.ts';
 import { checkSendable } from '../request-size.ts';
 
-/** Bytes that a member may send ahead, on one call and on all: lists of many MiB should not wait for our nods. */
+/** Receive windows of a call and of the connection. Large lists should not stall on WINDOW_UPDATE. */
 const CALL_WINDOW_BYTES = 4 << 20;
 const CHANNEL_WINDOW_BYTES = 16 << 20;
-/** What Node may hold for one connection; its own 10 MB refuse calls while one large list arrives. */
+/** Node's default session memory of 10 MB would refuse calls while one large list arrives. */
 const SESSION_MEGABYTES_MAX = 1024;
 
-/** A call that did not end well. */
+/** A gRPC call that failed. */
 export class CallFailed extends Error {
   override readonly name = 'CallFailed';
-  /** gRPC's status code; 0: the connection broke before there was one. */
+  /** The gRPC status code; 0 if the connection broke before a status arrived. */
   readonly code: number;
-  /** False: the member has certainly not begun with it. */
+  /** False if the server certainly did not start the call. */
   readonly sent: boolean;
 
   constructor(code: number, message: string, { cause, sent = true }: { cause?: unknown; sent?: boolean } = {}) {
@@ -29,28 +29,28 @@ export class CallFailed extends Error {
 
 export interface CallEvents {
   message(bytes: Buffer): void;
-  /** Once, after the last message. */
+  /** Called once, after the last message. */
   ended(failure: CallFailed | undefined): void;
 }
 
 export interface OpenCall {
-  /** @throws StoreError requestTooLarge, and then nothing was sent */
-  send<Q>(codec: Codec<Q>, made: Q): void;
-  /** We have nothing more to say. */
+  /** @throws StoreError requestTooLarge, before anything is sent */
+  send<Q>(codec: Codec<Q>, value: Q): void;
+  /** Half-closes the call. */
   finish(): void;
-  /** The member need not go on; `ended` is not called any more. */
+  /** Cancels the call. `ended` is not called afterwards. */
   cancel(): void;
-  /** While paused, the member can send a window's bytes and no more. */
+  /** While paused, the server can send at most one more window of data. */
   pause(): void;
   resume(): void;
 }
 
-/** Metadata with which a stream ends once its member has had no leader for long (clientv3's WithRequireLeader). */
+/** Metadata of clientv3.WithRequireLeader: the stream ends if the member stays without a leader. */
 const requireLeader = { hasleader: 'true' };
 
 /**
- * gRPC over one HTTP/2 connection. Deadlines are the caller's: giving a call up resets its stream, which ends the
- * member's work on it as a `grpc-timeout` would.
+ * A gRPC client on one HTTP/2 connection. It sends no `grpc-timeout`: the caller aborts a call, which resets its stream
+ * and stops the server's work.
  */
 export class GrpcChannel {
   readonly url: string;
@@ -58,11 +58,11 @@ export class GrpcChannel {
   #failure: Error | undefined;
   #received = 0;
 
-  /** @param stream what to speak over; without, a connection is made */
-  constructor(url: string, how: { readonly stream: Duplex } | { readonly tls: object }, onClose?: () => void) {
+  /** @param transport an existing stream, or TLS options for a new connection */
+  constructor(url: string, transport: { readonly stream: Duplex } | { readonly tls: object }, onClose?: () => void) {
     this.url = url;
     this.#session = connect(url, {
-      ...('stream' in how ? { createConnection: () => how.stream } : how.tls),
+      ...('stream' in transport ? { createConnection: () => transport.stream } : transport.tls),
       settings: { enablePush: false, initialWindowSize: CALL_WINDOW_BYTES },
       maxSessionMemory: SESSION_MEGABYTES_MAX,
     });
@@ -73,51 +73,51 @@ export class GrpcChannel {
     if (onClose !== undefined) this.#session.on('close', onClose);
   }
 
-  /** No call can be begun: the connection is gone, or the member has said that it is going. */
+  /** Whether no call can start, because the connection is closed or the server sent GOAWAY. */
   get closed(): boolean {
     return this.#session.closed || this.#session.destroyed;
   }
 
-  /** Grows whenever the member says something. */
+  /** Increases whenever data arrives. */
   get received(): number {
     return this.#received;
   }
 
-  /** Asks for a sign of life. Nothing is called when none comes: how long to wait is the caller's to decide. */
+  /** Sends an HTTP/2 PING. `onAnswer` is not called on failure, so the caller needs its own timeout. */
   ping(onAnswer: () => void): void {
     if (!this.closed) this.#session.ping((error) => error === null && onAnswer());
   }
 
-  /** Begins a call. @param path service and method, `KV/Range` */
+  /** Starts a call. @param path service and method, such as `KV/Range` */
   open(path: string, events: CallEvents, options: { readonly requiresLeader?: boolean } = {}): OpenCall {
     const stream = this.#request(path, options.requiresLeader === true);
     if (stream === undefined) {
-      queueMicrotask(() => events.ended(this.#broken(undefined, false)));
+      queueMicrotask(() => events.ended(this.#connectionError(undefined, false)));
       return noCall;
     }
     const reader = new MessageReader(RESPONSE_BYTES_MAX);
     let status: { readonly code: number; readonly message: string } | undefined;
     let cause: Error | undefined;
-    let over = false;
-    const note = (headers: Readonly<Record<string, unknown>>) => {
+    let isEnded = false;
+    const onHeaders = (headers: Readonly<Record<string, unknown>>) => {
       this.#received += 1;
-      if (headers['grpc-status'] !== undefined) status = statusOf(headers);
+      if (headers['grpc-status'] !== undefined) status = readStatus(headers);
       else if (headers[':status'] !== undefined && headers[':status'] !== 200) {
         cause = new Error(`HTTP status ${headers[':status']}`);
       }
     };
     const end = () => {
-      if (over) return;
-      over = true;
+      if (isEnded) return;
+      isEnded = true;
       if (status?.code === 0) events.ended(undefined);
       else if (status !== undefined) events.ended(new CallFailed(status.code, status.message));
-      else events.ended(this.#broken(cause, stream.rstCode !== constants.NGHTTP2_REFUSED_STREAM));
+      else events.ended(this.#connectionError(cause, stream.rstCode !== constants.NGHTTP2_REFUSED_STREAM));
     };
-    stream.on('response', note);
-    stream.on('trailers', note);
+    stream.on('response', onHeaders);
+    stream.on('trailers', onHeaders);
     stream.on('data', (chunk: Buffer) => {
       this.#received += 1;
-      if (over) return;
+      if (isEnded) return;
       try {
         reader.push(chunk, (message) => events.message(message));
       } catch (error) {
@@ -132,10 +132,10 @@ export class GrpcChannel {
     });
     stream.on('close', end);
     return {
-      send: (codec, made) => void stream.write(encodeRequest(codec, made)),
+      send: (codec, value) => void stream.write(encodeRequest(codec, value)),
       finish: () => void stream.end(),
       cancel: () => {
-        over = true;
+        isEnded = true;
         stream.close(constants.NGHTTP2_CANCEL);
       },
       pause: () => void stream.pause(),
@@ -143,11 +143,11 @@ export class GrpcChannel {
     };
   }
 
-  /** One request, one answer. @throws CallFailed, or the signal's reason */
+  /** A unary call. @throws CallFailed, or the signal's reason */
   unary<Q, R>(
     path: string,
     request: Codec<Q>,
-    made: Q,
+    value: Q,
     response: Pick<Codec<R>, 'read'>,
     signal?: AbortSignal,
   ): Promise<R> {
@@ -170,7 +170,7 @@ export class GrpcChannel {
         },
       });
       try {
-        call.send(request, made);
+        call.send(request, value);
       } catch (error) {
         call.cancel();
         throw error;
@@ -180,11 +180,11 @@ export class GrpcChannel {
     });
   }
 
-  /** Calls `onMessage` for each message of the answer, one after the other. */
+  /** A server-streaming call. Awaits `onMessage` for each message in order. */
   async stream<Q>(
     path: string,
     request: Codec<Q>,
-    made: Q,
+    value: Q,
     onMessage: (message: Buffer) => void | Promise<void>,
   ): Promise<void> {
     let work = Promise.resolve();
@@ -206,12 +206,12 @@ export class GrpcChannel {
         },
         ended: (failure) => (failure === undefined ? resolve(work) : reject(failure)),
       });
-      call.send(request, made);
+      call.send(request, value);
       call.finish();
     });
   }
 
-  /** Takes no more calls, and closes after the last. */
+  /** Accepts no new calls and closes after the last one. */
   retire(): void {
     this.#session.close();
   }
@@ -231,7 +231,7 @@ export class GrpcChannel {
     });
   }
 
-  #broken(cause: Error | undefined, sent: boolean): CallFailed {
+  #connectionError(cause: Error | undefined, sent: boolean): CallFailed {
     const failure = this.#failure ?? cause;
     return new CallFailed(0, `Cannot reach ${this.url}: ${failure?.message ?? 'connection closed'}`, {
       cause: failure,
@@ -248,11 +248,11 @@ const noCall: OpenCall = {
   resume: () => undefined,
 };
 
-function statusOf(headers: Readonly<Record<string, unknown>>): { readonly code: number; readonly message: string } {
+function readStatus(headers: Readonly<Record<string, unknown>>): { readonly code: number; readonly message: string } {
   return { code: Number(headers['grpc-status']), message: decodedMessage(String(headers['grpc-message'] ?? '')) };
 }
 
-/** A text that is wrongly encoded is better than none. */
+/** Falls back to the raw text if the percent-encoding is invalid. */
 function decodedMessage(text: string): string {
   try {
     return decodeURIComponent(text);
@@ -261,11 +261,11 @@ function decodedMessage(text: string): string {
   }
 }
 
-function encodeRequest<Q>(codec: Codec<Q>, made: Q): Buffer {
+function encodeRequest<Q>(codec: Codec<Q>, value: Q): Buffer {
   const writer = new ByteWriter(64);
   writer.u8(0);
   writer.u32(0);
-  codec.write(writer, made, NO_FACTS);
+  codec.write(writer, value, NO_FACTS);
   checkSendable(writer.length - PREFIX_BYTES);
   writer.u32At(1, writer.length - PREFIX_BYTES);
   return writer.finish();

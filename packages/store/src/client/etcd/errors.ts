@@ -6,14 +6,14 @@ const DEADLINE_EXCEEDED = 4;
 const RESOURCE_EXHAUSTED = 8;
 const UNAVAILABLE = 14;
 
-/** By etcd's words: two kinds that share a text would be one and the same to every client. */
+/** Error kinds by etcd's message, which is how etcd's own clients identify them. */
 const kinds = new Map<string, StoreErrorKind>(
   Object.entries(storeErrors).flatMap(([kind, { message }]) => (isStoreErrorKind(kind) ? [[message, kind]] : [])),
 );
-/** Said when a member without a leader is asked to write: nothing was proposed. */
+/** etcd returns this for a write on a member without a leader. Nothing was proposed. */
 kinds.set('raft proposal dropped', 'noLeader');
 
-/** What an etcd answers, as the error that our own store would have given. */
+/** Converts a failed gRPC call to the equivalent StoreError. */
 export function storeErrorOf(failure: CallFailed): StoreError {
   const { code, message, sent } = failure;
   if (code === 0) return new StoreError(sent ? 'connectionLost' : 'unavailable', { cause: failure, detail: message });
@@ -22,11 +22,11 @@ export function storeErrorOf(failure: CallFailed): StoreError {
   return new StoreError(kind, isKnown ? { cause: failure } : { cause: failure, detail: message });
 }
 
-/** @param code 0 where there is none: the reason of a watch's end is a text alone */
+/** @param code 0 if there is none, as for a watch's cancel reason */
 export function kindOf(code: number, message: string): StoreErrorKind {
   const known = kinds.get(message);
   if (known !== undefined) return known;
-  // It goes on: ", possibly due to previous leader failure", and others.
+  // etcd adds suffixes such as ", possibly due to previous leader failure".
   if (message.startsWith(storeErrors.timeout.message)) return 'timeout';
   switch (code) {
     case CANCELLED:

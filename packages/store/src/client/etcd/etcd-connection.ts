@@ -10,18 +10,21 @@ import { storeErrorOf } from './errors.ts';
 import { EtcdWatch } from './etcd-watch.ts';
 import { reportsProgressInOrder } from './ordered-progress.ts';
 
-/** Upstream's keep-alive: pings while there are calls (etcd hangs up on who pings for nothing), and their deadline. */
+/**
+ * kube-apiserver's keepalive interval and timeout. Pings are sent only during calls, because etcd disconnects clients
+ * that ping while idle.
+ */
 const PING_EVERY_MS = 30_000;
 const PONG_MS_MAX = 10_000;
-/** How often a member is asked again who leads: etcd has no question that waits. */
+/** Interval for polling the leader, since etcd has no long poll for it. */
 const LEADER_POLL_MS = 50;
 
-/** A member of an etcd, or of our store as others see it, over etcd's v3 gRPC API. */
+/** A connection to an etcd member, or to this store, over etcd's v3 gRPC API. */
 export class EtcdConnection implements StoreConnection {
   readonly endpoint: string;
   /**
-   * Elections take an etcd one to two seconds. A write that a follower passes on to a leader that is gone is lost, and
-   * answered after seven; so we rather wait for the new one.
+   * An etcd election takes one to two seconds, but a write that a follower forwards to a dead leader fails only after
+   * seven. So waiting for the new leader is faster.
    */
   readonly followerFromAttempt = 8;
   readonly #channel: GrpcChannel;
@@ -29,7 +32,7 @@ export class EtcdConnection implements StoreConnection {
   readonly #watches = new Map<number, EtcdWatch>();
   readonly #watchEvents = new Map<number, WatchEvents>();
   readonly #onClose: () => void;
-  /** Told by the member's version, which is known before a connection is used. */
+  /** Derived from the member's version, which `leader` reads before the connection is used. */
   #reportsInOrder = false;
   #touching = false;
   #touchAgain = false;
@@ -55,9 +58,9 @@ export class EtcdConnection implements StoreConnection {
     return this.#channel.received;
   }
 
-  /** Not HTTP/2's own: an etcd allows one in five seconds. */
+  /** Uses Status rather than an HTTP/2 PING, which etcd allows only every five seconds. */
   ping(): void {
-    // The answer counts, whatever it is; a connection that fails tells its callers itself.
+    // Any response counts as a sign of life. A failed connection is reported through its other calls.
     this.#channel
       .unary(methods.status.path, methods.status.request, {}, methods.status.etcdResponse)
       .catch(() => undefined);
@@ -84,8 +87,8 @@ export class EtcdConnection implements StoreConnection {
     for (;;) {
       const status = await this.call(methods.status, {}, signal);
       this.#reportsInOrder = reportsProgressInOrder(status.version);
-      const isNews = status.leader !== 0 && status.leader !== not;
-      if (isNews || this.#clock.monotonicMs() >= untilMs) return status;
+      const hasNewLeader = status.leader !== 0 && status.leader !== not;
+      if (hasNewLeader || this.#clock.monotonicMs() >= untilMs) return status;
       await this.#clock.sleep(LEADER_POLL_MS, signal);
     }
   }
@@ -127,7 +130,7 @@ export class EtcdConnection implements StoreConnection {
     this.#channel.retire();
   }
 
-  /** One write at a time; whoever asks meanwhile wants one that is decided later. */
+  /** Writes the progress key. Requests during a write trigger one more, because they need a later revision. */
   async #touch(key: string): Promise<void> {
     this.#touchAgain = this.#touching;
     if (this.#touching) return;
@@ -138,7 +141,7 @@ export class EtcdConnection implements StoreConnection {
         await this.#channel.unary(methods.put.path, methods.put.request, { key, value: '' }, methods.put.response);
       } while (this.#touchAgain);
     } catch (error) {
-      // Whoever waits for progress asks again.
+      // A failed write is harmless: the caller repeats its progress request.
       if (!(error instanceof CallFailed)) throw error;
     } finally {
       this.#touching = false;
@@ -150,7 +153,7 @@ export class EtcdConnection implements StoreConnection {
     this.#watchEvents.delete(id);
   }
 
-  /** A connection whose other end is gone without a word would else be believed in for many minutes. */
+  /** Keepalive. Without it, a connection to a vanished host would look healthy for many minutes. */
   #ping(): void {
     if (this.#gone) return;
     if (this.#calls + this.#watches.size === 0) {

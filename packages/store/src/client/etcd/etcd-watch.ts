@@ -9,17 +9,17 @@ import type { CallFailed, GrpcChannel, OpenCall } from './channel.ts';
 import { kindOf, storeErrorOf } from './errors.ts';
 
 /**
- * One watch on a stream of its own. Its batches hold whole revisions and say how far they reach: an etcd cuts large
- * answers into fragments, and the revision in an answer's header is the member's, not the watch's.
+ * One watch on its own gRPC stream. It reassembles etcd's fragments into whole revisions, and takes a batch's revision
+ * from its last event, because the header has the member's revision rather than the watch's.
  */
 export class EtcdWatch {
   readonly #events: WatchEvents;
   readonly #call: OpenCall;
   readonly #onEnd: () => void;
-  /** Of a revision that may go on in the next fragment. */
+  /** Events of a revision that may continue in the next fragment. */
   #held: WatchEvent[] = [];
-  #notTaken = 0;
-  #over = false;
+  #unacknowledged = 0;
+  #isEnded = false;
 
   constructor(channel: GrpcChannel, request: WatchRequest, events: WatchEvents, onEnd: () => void) {
     this.#events = events;
@@ -35,21 +35,21 @@ export class EtcdWatch {
 
   /** The reader has taken a batch. */
   taken(): void {
-    this.#notTaken -= 1;
-    if (this.#notTaken === WATCH_WINDOW_BATCHES - 1) this.#call.resume();
+    this.#unacknowledged -= 1;
+    if (this.#unacknowledged === WATCH_WINDOW_BATCHES - 1) this.#call.resume();
   }
 
   askProgress(): void {
-    if (!this.#over) this.#call.send(watchCall, { progress: {} });
+    if (!this.#isEnded) this.#call.send(watchCall, { progress: {} });
   }
 
   cancel(): void {
-    this.#over = true;
+    this.#isEnded = true;
     this.#call.cancel();
   }
 
   #message(bytes: Buffer): void {
-    if (this.#over) return;
+    if (this.#isEnded) return;
     const { created, canceled, compactRevision, cancelReason, revision, events, fragment } = watchAnswer.read(
       new ByteReader(bytes),
     );
@@ -64,28 +64,28 @@ export class EtcdWatch {
   #take(events: readonly WatchEvent[], fragment: boolean): void {
     const all = this.#held.length === 0 ? events : [...this.#held, ...events];
     const last = all.at(-1)?.kv.modRevision;
-    const whole = fragment ? all.filter(({ kv }) => kv.modRevision !== last) : all;
+    const complete = fragment ? all.filter(({ kv }) => kv.modRevision !== last) : all;
     this.#held = fragment ? all.filter(({ kv }) => kv.modRevision === last) : [];
-    const reached = whole.at(-1)?.kv.modRevision;
-    if (reached !== undefined) this.#deliver(reached, whole);
+    const reached = complete.at(-1)?.kv.modRevision;
+    if (reached !== undefined) this.#deliver(reached, complete);
   }
 
   #deliver(revision: WatchEvent['kv']['modRevision'], events: readonly WatchEvent[]): void {
-    this.#notTaken += 1;
-    if (this.#notTaken === WATCH_WINDOW_BATCHES) this.#call.pause();
+    this.#unacknowledged += 1;
+    if (this.#unacknowledged === WATCH_WINDOW_BATCHES) this.#call.pause();
     this.#events.batch({ revision, events, progress: events.length === 0 });
   }
 
   #ended(failure: CallFailed | undefined): void {
-    if (this.#over) return;
+    if (this.#isEnded) return;
     const error = failure === undefined ? new StoreError('connectionLost') : storeErrorOf(failure);
-    // Whatever is wrong with the member, another one or a later attempt may go on.
-    const isPassing = error.kind !== 'noLeader' && storeErrors[error.kind].grpcCode === storeErrors.noLeader.grpcCode;
-    this.#end(isPassing ? new StoreError('connectionLost', { cause: error, detail: error.message }) : error);
+    // For any other Unavailable error, another member or a later attempt may succeed.
+    const isTransient = error.kind !== 'noLeader' && storeErrors[error.kind].grpcCode === storeErrors.noLeader.grpcCode;
+    this.#end(isTransient ? new StoreError('connectionLost', { cause: error, detail: error.message }) : error);
   }
 
   #end(error: StoreError): void {
-    this.#over = true;
+    this.#isEnded = true;
     this.#onEnd();
     this.#events.ended(error);
   }

@@ -1,9 +1,9 @@
-/** By minor version, the first patch with which progress reports keep their place among the events. */
+/** The first patch release of each minor version that orders progress notifications correctly. */
 const firstPatches: Readonly<Record<string, number>> = { '3.4': 31, '3.5': 13 };
 
 /**
- * Whether this etcd can be asked how far a watch has come. Earlier ones may send the report ahead of events that it
- * covers; upstream's API server does not ask those either (`feature_support_checker.go`).
+ * Whether this etcd supports watch progress requests. Earlier versions may send the notification before events that it
+ * covers. Upstream: staging/src/k8s.io/apiserver/pkg/storage/feature/feature_support_checker.go.
  */
 export function reportsProgressInOrder(version: string): boolean {
   const [major = 0, minor = 0, patch = 0] = version.split(/[.+-]/).map(Number);

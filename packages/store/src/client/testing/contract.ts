@@ -5,9 +5,9 @@ import type { StoreClient } from '../types.ts';
 
 export interface StoreUnderTest {
   readonly name: string;
-  /** A store that is empty and has never been written to; whoever makes it also removes it. */
+  /** Creates a fresh, empty store and arranges its clean-up. */
   readonly make: () => Promise<StoreClient>;
-  /** Of a range that was refused etcd says that it is compacted, not up to where. */
+  /** False for etcd, whose error for a compacted range lacks the compact revision. */
   readonly tellsCompactRevision: boolean;
 }
 
@@ -26,7 +26,7 @@ export async function take(watch: AsyncIterable<WatchBatch>, count: number): Pro
   return lines;
 }
 
-/** What every store does, whatever is behind it. */
+/** The tests that every `StoreClient` must pass. */
 export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTest): void {
   describe(`a store ${name}`, () => {
     it('puts, ranges and deletes', async () => {
@@ -124,7 +124,8 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
 
     it('reports progress on request, after everything before', async () => {
       const store = await make();
-      // A store that is asked sends a report, one that is written to the write's event: both come behind all the rest.
+      // Progress arrives as a notification or, from an old etcd, as the progress key's event. Either follows all
+      // earlier events.
       const watch = store.watch({ ...all, startRevision: 1 }, { progressKey: '/progress' });
       await store.put({ key: '/a', value: '1' });
       const { revision } = await store.put({ key: 'other', value: '1' });

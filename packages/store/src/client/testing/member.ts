@@ -14,7 +14,7 @@ import { Requests } from '../../server/requests.ts';
 import { SimulatedDisk } from '../../wal/simulated-disk.ts';
 import type { Dialed } from '../connector.ts';
 
-/** A member whose door is a pair of streams instead of a socket. */
+/** A single member that serves in-memory stream pairs instead of sockets. */
 export class Member {
   readonly disk = new SimulatedDisk({ random: () => 0 });
   replica: Replica | undefined;
@@ -34,7 +34,7 @@ export class Member {
     const { replica } = this;
     if (replica === undefined) throw new Error('connection refused');
     const [here, there] = duplexPair();
-    // A pair does not pass a sudden end on by itself, as a socket would.
+    // Unlike a socket, a duplex pair does not propagate `destroy`.
     here.on('close', () => there.destroy());
     there.on('close', () => here.destroy());
     this.streams.add(here);

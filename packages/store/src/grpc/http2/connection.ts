@@ -17,17 +17,17 @@ import {
 import { HEADER_LIST_BYTES_MAX, HeaderReader } from './hpack.ts';
 import { Stream } from './stream.ts';
 
-/** What a client may send before it is read, on a stream and in all. */
+/** Receive windows of a stream and of the connection. */
 const STREAM_WINDOW_BYTES = 1 << 20;
 const CONNECTION_WINDOW_BYTES = 8 << 20;
-/** Bytes of all incomplete messages of a connection. */
+/** Limit on the buffered bytes of a connection's incomplete messages. */
 const HELD_BYTES_MAX = 128 << 20;
-/** Streams opened and broken off by the client: so many at once, and so many a second ("rapid reset"). */
+/** Burst and rate limit of RST_STREAM frames, against the rapid reset attack. */
 const RESETS_MAX = 1000;
 const RESETS_PER_SECOND_MAX = 100;
 
 export interface ConnectionParts {
-  /** A request; its handler is to be set before this returns. */
+  /** A new request. The callback must set the stream's `events` before it returns. */
   readonly onStream: (stream: Stream) => void;
   /** @returns false if the client pings too often */
   readonly onPing: (busy: boolean) => boolean;
@@ -35,10 +35,7 @@ export interface ConnectionParts {
   readonly nowMs: () => number;
 }
 
-/**
- * The server's side of HTTP/2, as much of it as gRPC needs. Node's own costs a crossing into native code and back for
- * each of a call's many small steps: three to five times as much (measured) as these few hundred lines.
- */
+/** The server side of HTTP/2 (RFC 9113), as far as gRPC needs it. DESIGN.md says why node:http2 is not used. */
 export class Connection {
   readonly #socket: Duplex;
   readonly #parts: ConnectionParts;
@@ -46,9 +43,9 @@ export class Connection {
   readonly #headers = new HeaderReader();
   readonly #streams = new Map<number, Stream>();
   #rest: Buffer = Buffer.alloc(0);
-  #greeted = false;
+  #prefaceReceived = false;
   #lastStream = 0;
-  /** A header block that goes on in the next frame. */
+  /** A header block that awaits CONTINUATION frames. */
   #block: { readonly stream: number; readonly end: boolean; bytes: Buffer } | undefined;
   sendWindow = WINDOW_BYTES_INITIAL;
   #receiveWindow = CONNECTION_WINDOW_BYTES;
@@ -67,7 +64,7 @@ export class Connection {
     socket.on('drain', () => this.#drained());
     socket.on('error', (error) => parts.onError(error));
     socket.on('close', () => this.#close());
-    this.#greet();
+    this.#sendSettings();
   }
 
   get out(): FrameWriter {
@@ -80,7 +77,7 @@ export class Connection {
     stream.heldBytes = 0;
   }
 
-  #greet(): void {
+  #sendSettings(): void {
     const settings = new ByteWriter(32);
     for (const [id, value] of [
       [settingIds.maxConcurrentStreams, GRPC_CALLS_MAX],
@@ -110,16 +107,16 @@ export class Connection {
     if (this.#closed) return;
     let bytes = this.#rest.length === 0 ? chunk : Buffer.concat([this.#rest, chunk]);
     try {
-      if (!this.#greeted) {
+      if (!this.#prefaceReceived) {
         if (!bytes.subarray(0, PREFACE.length).equals(PREFACE.subarray(0, bytes.length))) {
-          throw new ConnectionError(errorCodes.protocol, 'it does not speak HTTP/2');
+          throw new ConnectionError(errorCodes.protocol, 'invalid HTTP/2 connection preface');
         }
         if (bytes.length >= PREFACE.length) {
-          this.#greeted = true;
+          this.#prefaceReceived = true;
           bytes = bytes.subarray(PREFACE.length);
         }
       }
-      if (this.#greeted) bytes = this.#frames(bytes);
+      if (this.#prefaceReceived) bytes = this.#frames(bytes);
       this.#rest = bytes;
     } catch (error) {
       if (error instanceof ConnectionError) this.#fail(error);
@@ -128,7 +125,7 @@ export class Connection {
     }
   }
 
-  /** @returns the beginning of a frame that has not come wholly */
+  /** Handles the complete frames. @returns the remaining partial frame */
   #frames(bytes: Buffer): Buffer {
     let at = 0;
     while (bytes.length - at >= FRAME_HEADER_BYTES && !this.#closed) {
@@ -139,47 +136,47 @@ export class Connection {
       if (end > bytes.length) break;
       const stream = bytes.readUInt32BE(at + 5) & 0x7fff_ffff;
       const payload = bytes.subarray(at + FRAME_HEADER_BYTES, end);
-      this.#take(head & 255, bytes[at + 4] as number, stream, payload);
+      this.#onFrame(head & 255, bytes[at + 4] as number, stream, payload);
       at = end;
     }
-    return at === bytes.length ? NOTHING : bytes.subarray(at);
+    return at === bytes.length ? EMPTY : bytes.subarray(at);
   }
 
-  #take(type: number, flags: number, stream: number, payload: Buffer): void {
+  #onFrame(type: number, flags: number, stream: number, payload: Buffer): void {
     if (this.#block !== undefined && (type !== frameTypes.continuation || stream !== this.#block.stream)) {
-      throw new ConnectionError(errorCodes.protocol, 'a header block was broken off');
+      throw new ConnectionError(errorCodes.protocol, 'expected a CONTINUATION frame');
     }
     switch (type) {
       case frameTypes.data:
-        this.#takeData(flags, stream, payload);
+        this.#onData(flags, stream, payload);
         return;
       case frameTypes.headers:
-        this.#takeHeaders(flags, stream, payload);
+        this.#onHeaders(flags, stream, payload);
         return;
       case frameTypes.continuation:
-        this.#takeContinuation(flags, payload);
+        this.#onContinuation(flags, payload);
         return;
       case frameTypes.reset:
-        this.#takeReset(stream, payload);
+        this.#onReset(stream, payload);
         return;
       case frameTypes.settings:
-        this.#takeSettings(flags, payload);
+        this.#onSettings(flags, payload);
         return;
       case frameTypes.ping:
-        this.#takePing(flags, payload);
+        this.#onPing(flags, payload);
         return;
       case frameTypes.windowUpdate:
-        this.#takeWindow(stream, payload);
+        this.#onWindowUpdate(stream, payload);
         return;
       case frameTypes.pushPromise:
         throw new ConnectionError(errorCodes.protocol, 'a client cannot push');
       default:
-        // Priorities, which we do not follow, a farewell, which is followed by a close, and what is not known.
+        // Ignore PRIORITY, GOAWAY (the client closes the socket afterwards) and unknown frame types.
         return;
     }
   }
 
-  #takeData(flags: number, id: number, payload: Buffer): void {
+  #onData(flags: number, id: number, payload: Buffer): void {
     this.#receiveWindow -= payload.length;
     if (this.#receiveWindow < 0) throw new ConnectionError(errorCodes.flowControl, 'more data than the window allows');
     this.#unacknowledged += payload.length;
@@ -188,7 +185,7 @@ export class Connection {
       this.#receiveWindow += this.#unacknowledged;
       this.#unacknowledged = 0;
     }
-    const stream = this.#known(id);
+    const stream = this.#findStream(id);
     if (stream === undefined) return;
     if (stream.remoteEnded) {
       stream.reset(errorCodes.streamClosed);
@@ -224,10 +221,10 @@ export class Connection {
     if (!stream.closed) stream.events?.ended();
   }
 
-  #takeHeaders(flags: number, id: number, payload: Buffer): void {
+  #onHeaders(flags: number, id: number, payload: Buffer): void {
     let block = unpadded(flags, payload);
     if ((flags & frameFlags.priority) !== 0) {
-      if (block.length < 5) throw new ConnectionError(errorCodes.frameSize, 'a priority that is cut off');
+      if (block.length < 5) throw new ConnectionError(errorCodes.frameSize, 'truncated priority fields');
       block = block.subarray(5);
     }
     const end = (flags & frameFlags.endStream) !== 0;
@@ -235,23 +232,23 @@ export class Connection {
     else this.#block = { stream: id, end, bytes: Buffer.from(block) };
   }
 
-  #takeContinuation(flags: number, payload: Buffer): void {
+  #onContinuation(flags: number, payload: Buffer): void {
     const block = this.#block;
-    if (block === undefined) throw new ConnectionError(errorCodes.protocol, 'a continuation of nothing');
+    if (block === undefined) throw new ConnectionError(errorCodes.protocol, 'unexpected CONTINUATION frame');
     block.bytes = Buffer.concat([block.bytes, payload]);
     if (block.bytes.length > HEADER_LIST_BYTES_MAX) {
-      throw new ConnectionError(errorCodes.enhanceYourCalm, 'a header block that does not end');
+      throw new ConnectionError(errorCodes.enhanceYourCalm, 'header block too large');
     }
     if ((flags & frameFlags.endHeaders) === 0) return;
     this.#block = undefined;
     this.#request(block.stream, block.end, block.bytes);
   }
 
-  /** Every block must be read, also one that nobody wants: the next ones refer to it. */
+  /** Every header block must be decoded, even a rejected one, because it updates the HPACK table. */
   #request(id: number, end: boolean, block: Buffer): void {
     const headers = this.#headers.read(block);
     if (id <= this.#lastStream) {
-      const stream = this.#known(id);
+      const stream = this.#findStream(id);
       if (stream !== undefined && end && !stream.remoteEnded) this.#endRemote(stream);
       else stream?.reset(errorCodes.protocol);
       return;
@@ -269,18 +266,18 @@ export class Connection {
     if (end && !stream.closed) stream.events?.ended();
   }
 
-  #takeReset(id: number, payload: Buffer): void {
+  #onReset(id: number, payload: Buffer): void {
     if (payload.length !== 4) throw new ConnectionError(errorCodes.frameSize, `a reset of ${payload.length} bytes`);
     const nowMs = this.#parts.nowMs();
-    const forgiven = ((nowMs - this.#resets.sinceMs) / 1000) * RESETS_PER_SECOND_MAX;
-    this.#resets = { count: Math.max(0, this.#resets.count - forgiven) + 1, sinceMs: nowMs };
+    const refilled = ((nowMs - this.#resets.sinceMs) / 1000) * RESETS_PER_SECOND_MAX;
+    this.#resets = { count: Math.max(0, this.#resets.count - refilled) + 1, sinceMs: nowMs };
     if (this.#resets.count > RESETS_MAX) {
-      throw new ConnectionError(errorCodes.enhanceYourCalm, 'it opens streams only to break them off');
+      throw new ConnectionError(errorCodes.enhanceYourCalm, 'too many RST_STREAM frames');
     }
-    this.#known(id)?.close();
+    this.#findStream(id)?.close();
   }
 
-  #takeSettings(flags: number, payload: Buffer): void {
+  #onSettings(flags: number, payload: Buffer): void {
     if ((flags & frameFlags.ack) !== 0) return;
     if (payload.length % 6 !== 0)
       throw new ConnectionError(errorCodes.frameSize, `settings of ${payload.length} bytes`);
@@ -291,29 +288,29 @@ export class Connection {
       for (const stream of this.#streams.values()) stream.sendWindow += size - this.#initialSendWindow;
       this.#initialSendWindow = size;
     }
-    this.#out.frame(frameTypes.settings, frameFlags.ack, 0, NOTHING);
-    this.#windowsGrew();
+    this.#out.frame(frameTypes.settings, frameFlags.ack, 0, EMPTY);
+    this.#flushStreams();
   }
 
-  #takePing(flags: number, payload: Buffer): void {
+  #onPing(flags: number, payload: Buffer): void {
     if (payload.length !== 8) throw new ConnectionError(errorCodes.frameSize, `a ping of ${payload.length} bytes`);
     if ((flags & frameFlags.ack) !== 0) return;
     if (this.#parts.onPing(this.#streams.size > 0)) this.#out.frame(frameTypes.ping, frameFlags.ack, 0, payload);
     else throw new ConnectionError(errorCodes.enhanceYourCalm, 'too_many_pings');
   }
 
-  #takeWindow(id: number, payload: Buffer): void {
+  #onWindowUpdate(id: number, payload: Buffer): void {
     if (payload.length !== 4) throw new ConnectionError(errorCodes.frameSize, `a window of ${payload.length} bytes`);
     const bytes = payload.readUInt32BE(0) & 0x7fff_ffff;
     if (id === 0) {
       this.sendWindow += bytes;
       if (bytes === 0 || this.sendWindow > WINDOW_BYTES_MAX) {
-        throw new ConnectionError(bytes === 0 ? errorCodes.protocol : errorCodes.flowControl, 'a window of no use');
+        throw new ConnectionError(bytes === 0 ? errorCodes.protocol : errorCodes.flowControl, 'invalid WINDOW_UPDATE');
       }
-      this.#windowsGrew();
+      this.#flushStreams();
       return;
     }
-    const stream = this.#known(id);
+    const stream = this.#findStream(id);
     if (stream === undefined) return;
     stream.sendWindow += bytes;
     if (bytes === 0 || stream.sendWindow > WINDOW_BYTES_MAX) {
@@ -321,33 +318,33 @@ export class Connection {
     } else if (stream.flush()) stream.events?.drained();
   }
 
-  #windowsGrew(): void {
+  #flushStreams(): void {
     for (const stream of [...this.#streams.values()]) {
       if (this.sendWindow <= 0) return;
       if (stream.flush()) stream.events?.drained();
     }
   }
 
-  /** Undefined for one that is over. */
-  #known(id: number): Stream | undefined {
+  /** Undefined if the stream is closed. */
+  #findStream(id: number): Stream | undefined {
     if (id === 0 || id > this.#lastStream) throw new ConnectionError(errorCodes.protocol, `there is no stream ${id}`);
     return this.#streams.get(id);
   }
 
   #fail(error: ConnectionError): void {
     this.#parts.onError(error);
-    const farewell = new ByteWriter(64);
-    farewell.u32(this.#lastStream);
-    farewell.u32(error.code);
-    farewell.bytes(Buffer.from(error.message, 'latin1'));
-    this.#out.frame(frameTypes.goAway, 0, 0, farewell.finish());
+    const goAway = new ByteWriter(64);
+    goAway.u32(this.#lastStream);
+    goAway.u32(error.code);
+    goAway.bytes(Buffer.from(error.message, 'latin1'));
+    this.#out.frame(frameTypes.goAway, 0, 0, goAway.finish());
     this.#out.flush();
     this.#close();
     this.#socket.end();
   }
 }
 
-const NOTHING: Buffer = Buffer.alloc(0);
+const EMPTY: Buffer = Buffer.alloc(0);
 
 function unpadded(flags: number, payload: Buffer): Buffer {
   if ((flags & frameFlags.padded) === 0) return payload;

@@ -3,7 +3,7 @@ import { ByteWriter } from '../../schema/bytes.ts';
 import { CONNECTION_OUT_BYTES_MAX } from '../../schema/limits.ts';
 import { FRAME_BYTES_MAX, frameFlags, frameTypes } from './frames.ts';
 
-/** Sends frames. All of one turn of the event loop leave together: one TLS record serves many calls. */
+/** Coalesces the frames of one event loop iteration into one write, so that they share a TLS record. */
 export class FrameWriter {
   readonly #socket: Duplex;
   #writer: ByteWriter | undefined;
@@ -12,7 +12,7 @@ export class FrameWriter {
     this.#socket = socket;
   }
 
-  /** Bytes the other side's socket has not taken. */
+  /** Bytes not yet sent. */
   get waitingBytes(): number {
     return this.#socket.writableLength + (this.#writer?.length ?? 0);
   }
@@ -40,7 +40,7 @@ export class FrameWriter {
       queueMicrotask(() => this.flush());
     }
     const writer = this.#writer;
-    // Length and type are one word.
+    // The 24-bit length and the type share one 32-bit word.
     writer.u32(((payload.length << 8) | type) >>> 0);
     writer.u8(flags);
     writer.u32(stream);
@@ -52,7 +52,7 @@ export class FrameWriter {
     this.#writer = undefined;
     if (writer === undefined || !this.#socket.writable) return;
     this.#socket.write(writer.finish());
-    // A client that sends but does not read has to wait.
+    // Backpressure for a client that sends but does not read.
     if (this.#socket.writableLength > CONNECTION_OUT_BYTES_MAX) this.#socket.pause();
   }
 }

@@ -1,6 +1,6 @@
 /** HTTP/2's frames (RFC 9113): u24 length, u8 type, u8 flags, u31 stream, payload. */
 export const FRAME_HEADER_BYTES = 9;
-/** Largest payload anybody may send without asking; we never ask for more, and never send more. */
+/** The default SETTINGS_MAX_FRAME_SIZE. This server neither raises nor exceeds it. */
 export const FRAME_BYTES_MAX = 16_384;
 
 export const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n', 'latin1');
@@ -44,7 +44,7 @@ export const errorCodes = {
 export const WINDOW_BYTES_INITIAL = 65_535;
 export const WINDOW_BYTES_MAX = 2 ** 31 - 1;
 
-/** The other side broke the protocol: the connection ends with this code. */
+/** A protocol violation by the peer. The connection ends with a GOAWAY that carries `code`. */
 export class ConnectionError extends Error {
   override readonly name = 'ConnectionError';
   readonly code: number;

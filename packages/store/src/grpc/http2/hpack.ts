@@ -3,10 +3,10 @@ import { decodeHuffman } from './huffman.ts';
 
 export type Field = readonly [name: string, value: string];
 
-/** Header fields of one block by name; of a name that came twice, the last value. */
+/** The fields of one header block. For a repeated name the last value wins. */
 export type Headers = ReadonlyMap<string, string>;
 
-/** RFC 7541, appendix A: one name per line, with the values that are tabled too. */
+/** The static table (RFC 7541, appendix A): one name per line, with its values. */
 const STATIC_TABLE: readonly Field[] = `:authority
 :method GET,POST
 :path /,/index.html
@@ -65,13 +65,13 @@ www-authenticate`
     return values.split(',').map((value): Field => [name, value.replace(';', ',')]);
   });
 
-/** What a field costs in the table beside its text. */
+/** Per-entry overhead in the dynamic table (RFC 7541 §4.1). */
 const FIELD_OVERHEAD_BYTES = 32;
 export const TABLE_BYTES_MAX = 4096;
-/** All fields of a request, as the other side is told. */
+/** The advertised SETTINGS_MAX_HEADER_LIST_SIZE. */
 export const HEADER_LIST_BYTES_MAX = 64 << 10;
 
-/** Reads header blocks, and keeps the table that they refer to. One per connection: blocks must be read in order. */
+/** HPACK decoder with its dynamic table. Use one per connection, and decode blocks in order. */
 export class HeaderReader {
   /** Newest last. */
   #table: Field[] = [];
@@ -80,7 +80,7 @@ export class HeaderReader {
   #block: Buffer = Buffer.alloc(0);
   #offset = 0;
 
-  /** @throws MalformedBytes: the table is then of no use any more */
+  /** @throws MalformedBytes; the dynamic table is unusable afterwards */
   read(block: Buffer): Headers {
     this.#block = block;
     this.#offset = 0;
@@ -122,7 +122,7 @@ export class HeaderReader {
 
   #add(field: Field): void {
     this.#table.push(field);
-    this.#tableBytes += bytesOf(field);
+    this.#tableBytes += entrySize(field);
     this.#evict();
   }
 
@@ -133,9 +133,9 @@ export class HeaderReader {
   }
 
   #evict(): void {
-    let gone = 0;
-    while (this.#tableBytes > this.#tableBytesMax) this.#tableBytes -= bytesOf(this.#table[gone++] as Field);
-    if (gone > 0) this.#table = this.#table.slice(gone);
+    let evicted = 0;
+    while (this.#tableBytes > this.#tableBytesMax) this.#tableBytes -= entrySize(this.#table[evicted++] as Field);
+    if (evicted > 0) this.#table = this.#table.slice(evicted);
   }
 
   #text(): string {
@@ -167,11 +167,11 @@ export class HeaderReader {
   }
 }
 
-function bytesOf([name, value]: Field): number {
+function entrySize([name, value]: Field): number {
   return name.length + value.length + FIELD_OVERHEAD_BYTES;
 }
 
-/** A header block that needs no table: such blocks can be made once and sent to anybody. */
+/** Encodes literals without indexing, so that the block can be reused on any connection. */
 export function encodeHeaders(fields: readonly Field[]): Buffer {
   const parts = fields.map(([name, value]) => Buffer.concat([Buffer.from([0]), text(name), text(value)]));
   return Buffer.concat(parts);

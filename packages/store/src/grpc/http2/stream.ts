@@ -2,33 +2,33 @@ import type { Connection } from './connection.ts';
 import { errorCodes, FRAME_BYTES_MAX, frameTypes } from './frames.ts';
 import type { Headers } from './hpack.ts';
 
-/** What is told to whoever serves a stream. */
+/** Callbacks of the code that serves a stream. */
 export interface StreamEvents {
-  /** @returns bytes kept because what they belong to is not complete */
+  /** @returns the bytes now buffered for an incomplete message */
   data(chunk: Buffer): number;
-  /** The other side has sent all it will. */
+  /** The client sent END_STREAM. */
   ended(): void;
-  /** What had to wait could be sent. */
+  /** Buffered data has been sent. */
   drained(): void;
-  /** The stream is over, whoever ended it. */
+  /** The stream is closed, from either side. */
   closed(): void;
 }
 
-/** One HTTP/2 stream: a request, and what we send in answer. Sending obeys the windows of stream and connection. */
+/** One HTTP/2 stream. Sending obeys the flow control windows of both stream and connection. */
 export class Stream {
   readonly id: number;
   readonly headers: Headers;
   events: StreamEvents | undefined;
-  /** What we may still send, and the other side. */
+  /** The flow control windows, in bytes. */
   sendWindow: number;
   receiveWindow: number;
   remoteEnded: boolean;
-  /** Bytes received and not yet given back to the other side's window. */
+  /** Bytes received and not yet returned with WINDOW_UPDATE. */
   unacknowledged = 0;
   /** Bytes of an incomplete message. */
   heldBytes = 0;
   readonly #connection: Connection;
-  /** Waits for room in a window. */
+  /** Data that waits for a send window. */
   #waiting: Buffer[] = [];
   #waitingBytes = 0;
   #trailers: Buffer | undefined;
@@ -53,12 +53,12 @@ export class Stream {
     return this.#closed;
   }
 
-  /** Bytes that wait for the other side: its windows, or its socket. */
+  /** Bytes held back by flow control or by the socket. */
   get waitingBytes(): number {
     return this.#waitingBytes + this.#connection.out.waitingBytes;
   }
 
-  /** @param block of `encodeHeaders` @param end nothing follows */
+  /** @param block from `encodeHeaders` @param end sets END_STREAM */
   sendHeaders(block: Buffer, end: boolean): void {
     if (this.#closed) return;
     this.#connection.out.headers(this.id, block, end);
@@ -72,21 +72,21 @@ export class Stream {
     this.flush();
   }
 
-  /** Ends the stream once all data is out. */
+  /** Sends the trailers and ends the stream once all data is sent. */
   sendTrailers(block: Buffer): void {
     if (this.#closed) return;
     this.#trailers = block;
     this.flush();
   }
 
-  /** Sends what the windows allow. @returns true if nothing waits any more */
+  /** Sends what the windows allow. @returns true if no data is left */
   flush(): boolean {
     for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
-      const room = Math.min(this.sendWindow, this.#connection.sendWindow, FRAME_BYTES_MAX);
-      if (room <= 0) return false;
-      const part = next.length <= room ? next : next.subarray(0, room);
+      const sendable = Math.min(this.sendWindow, this.#connection.sendWindow, FRAME_BYTES_MAX);
+      if (sendable <= 0) return false;
+      const part = next.length <= sendable ? next : next.subarray(0, sendable);
       if (part === next) this.#waiting.shift();
-      else this.#waiting[0] = next.subarray(room);
+      else this.#waiting[0] = next.subarray(sendable);
       this.#waitingBytes -= part.length;
       this.sendWindow -= part.length;
       this.#connection.sendWindow -= part.length;
@@ -101,20 +101,20 @@ export class Stream {
     return true;
   }
 
-  /** Our side is done. A client that still sends is told to stop, without calling it an error. */
+  /** Ends the response. A client that is still sending gets RST_STREAM with NO_ERROR (RFC 9113 §8.1). */
   #finish(): void {
     if (!this.remoteEnded) this.#connection.out.reset(this.id, errorCodes.none);
     this.close();
   }
 
-  /** Ends it at once, and says so. */
+  /** Sends RST_STREAM and closes the stream. */
   reset(code: number): void {
     if (this.#closed) return;
     this.#connection.out.reset(this.id, code);
     this.close();
   }
 
-  /** It is over; nothing is sent. */
+  /** Closes the stream without sending anything. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;

@@ -2,7 +2,7 @@ import type { Refusal } from '../../mvcc/refusal.ts';
 import type { Requests } from '../../server/requests.ts';
 import type { ServiceParts } from '../services.ts';
 
-/** A cluster of one, for tests of the door: whatever needs others is refused. */
+/** The cluster operations of a single member; those that need other members are refused. */
 export function testCluster(requests: Requests): ServiceParts['cluster'] {
   const refused = async (): Promise<Refusal> => ({ refused: 'memberNotFound' });
   return {
