@@ -11,7 +11,7 @@ import { replicaDefaults } from '../../packages/store/src/replica/options.ts';
 import { noPeers, type PeerEvents } from '../../packages/store/src/replica/peers.ts';
 import { recoverMember } from '../../packages/store/src/replica/recovery.ts';
 import { Replica } from '../../packages/store/src/replica/replica.ts';
-import { foundCluster } from '../../packages/store/src/server/identity.ts';
+import { bootstrapFromFlags } from '../../packages/store/src/server/identity.ts';
 import { raisePriority } from '../../packages/store/src/server/priority.ts';
 import { openRealDisk } from '../../packages/store/src/wal/real-disk.ts';
 import { SnapshotReader } from '../../packages/store/src/wal/snapshot-reader.ts';
@@ -37,7 +37,7 @@ async function make(): Promise<void> {
   const peerUrl = 'https://127.0.0.1:2380';
   const initialCluster = [{ name: 'bench', peerUrl }];
   const flags = { name: 'bench', dataDir, initialCluster, initialClusterToken: 'bench' };
-  await restoreMember(mvcc, dataDir, foundCluster(flags, undefined));
+  await restoreMember(mvcc, dataDir, bootstrapFromFlags(flags, undefined));
 }
 
 async function measure(): Promise<void> {
@@ -96,7 +96,7 @@ async function measure(): Promise<void> {
     if (newest === undefined || events === undefined) throw new Error('there is no snapshot');
     const snapshot = { ...newest.meta, index: (replica.raft.lastIndex + 1000) as LogIndex };
     const head = { from: 2 as NodeId, to: memberId as NodeId, term: (replica.raft.term + 1) as Term };
-    await events.snapshot({ ...head, kind: 'snapshot', snapshot }, newest);
+    await events.snapshot({ ...head, kind: 'installSnapshot', snapshot }, newest);
     await newest.close();
   });
 }

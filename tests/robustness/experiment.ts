@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { StoreClient } from '@wherry/store/client';
 import { GrpcChannel } from '../../packages/store/src/client/etcd/channel.ts';
-import { hashAnswer, hashRequest } from '../../packages/store/src/grpc/codecs.ts';
+import { hashResponse, hashRequest } from '../../packages/store/src/grpc/codecs.ts';
 import { eventually } from '../harness/eventually.ts';
 import { checkSerializable, checkTraffic, checkWatch, stateAt } from './checks.ts';
 import type { Cluster } from './cluster.ts';
@@ -76,7 +76,7 @@ export async function differingMembers({ store }: Cluster, revision: number): Pr
       eventually(`${name} has revision ${revision}`, async () => {
         const channel = new GrpcChannel(url, { tls });
         try {
-          return await channel.unary('Maintenance/HashKV', hashRequest, { revision }, hashAnswer);
+          return await channel.unary('Maintenance/HashKV', hashRequest, { revision }, hashResponse);
         } finally {
           channel.close();
         }

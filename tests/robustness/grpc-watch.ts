@@ -1,7 +1,7 @@
 import { GrpcChannel, type OpenCall } from '../../packages/store/src/client/etcd/channel.ts';
-import { watchAnswer, watchCall, watchRequest } from '../../packages/store/src/grpc/codecs.ts';
+import { watchResponse, watchCall, watchRequest } from '../../packages/store/src/grpc/codecs.ts';
 import { ByteReader, ByteWriter } from '../../packages/store/src/schema/bytes.ts';
-import { NO_FACTS } from '../../packages/store/src/schema/codec.ts';
+import { NO_HEADER_FIELDS } from '../../packages/store/src/schema/codec.ts';
 import type { StoreProcesses } from '../harness/store-processes.ts';
 import { type Batch, noted } from './watching.ts';
 
@@ -25,7 +25,7 @@ export class GrpcWatch {
     this.#channel = channel;
     this.#call = channel.open('Watch/Watch', { message: (bytes) => this.#hear(bytes), ended: () => undefined });
     const writer = new ByteWriter(64);
-    watchRequest.write(writer, { key: '\0', rangeEnd: '\0', startRevision: from }, NO_FACTS);
+    watchRequest.write(writer, { key: '\0', rangeEnd: '\0', startRevision: from }, NO_HEADER_FIELDS);
     this.#call.send(watchCall, { create: writer.finish() });
   }
 
@@ -51,7 +51,7 @@ export class GrpcWatch {
   }
 
   #hear(message: Buffer): void {
-    const answer = watchAnswer.read(new ByteReader(message));
+    const answer = watchResponse.read(new ByteReader(message));
     if (answer.created || answer.canceled) return;
     // The header of events tells where the store is; only one without events says that nothing is missing before it.
     const last = answer.events.at(-1)?.kv.modRevision;

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { type FlagSpec, type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
 import { replicaDefaults } from './replica/options.ts';
-import type { TlsFiles } from './server/client-listener.ts';
+import type { TlsFiles } from './server/listen.ts';
 import { INITIAL_CLUSTER_TOKEN, parseInitialCluster } from './server/identity.ts';
 import { healthPage } from './server/pages.ts';
 import { raisePriority } from './server/priority.ts';

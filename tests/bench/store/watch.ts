@@ -15,7 +15,7 @@ const REPEATS = 5;
 const PUTS = 300;
 const KEY = Buffer.from('/watched/1');
 /** Without the header, in which etcd has numbers that ours never are. */
-const watchAnswer = message<{ readonly events: readonly WatchEvent[] }>(
+const watchResponse = message<{ readonly events: readonly WatchEvent[] }>(
   { events: [11, list(11, nested(watchEvent))] },
   { events: [] },
 );
@@ -99,7 +99,7 @@ async function grpcPair(members: Members): Promise<Pair> {
     watch(onEvent) {
       const request = { create: encode(watchRequest, { key: KEY, startRevision }) };
       const over = reader.stream('Watch/Watch', watchCall, request, (message) => {
-        for (const _ of watchAnswer.read(new ByteReader(message)).events) onEvent();
+        for (const _ of watchResponse.read(new ByteReader(message)).events) onEvent();
       });
       // It ends with the connection, by `close`; should it end before, events are waited for in vain, and that shows.
       over.catch(() => undefined);

@@ -4,10 +4,10 @@ import { RaftLog } from '../../../packages/store/src/raft/log.ts';
 import { Progress } from '../../../packages/store/src/raft/progress.ts';
 import { quorumIndex } from '../../../packages/store/src/raft/quorum.ts';
 import { Raft } from '../../../packages/store/src/raft/raft.ts';
-import { type LogIndex, type Message, NOBODY, type NodeId } from '../../../packages/store/src/raft/types.ts';
+import { type LogIndex, type Message, NO_MEMBER, type NodeId } from '../../../packages/store/src/raft/types.ts';
 import { LeaseTimer } from '../../../packages/store/src/replica/lease-timer.ts';
 import { Replica } from '../../../packages/store/src/replica/replica.ts';
-import { SnapshotTraffic } from '../../../packages/store/src/replica/snapshot-traffic.ts';
+import { SnapshotTransfers } from '../../../packages/store/src/replica/snapshot-traffic.ts';
 import { Waiters } from '../../../packages/store/src/replica/waiters.ts';
 import { Requests } from '../../../packages/store/src/server/requests.ts';
 import { SimulatedDisk } from '../../../packages/store/src/wal/simulated-disk.ts';
@@ -62,7 +62,7 @@ export const bugs: readonly Bug[] = [
           const { hardState } = batch;
           return right.call(
             this,
-            hardState === undefined ? batch : { ...batch, hardState: { ...hardState, vote: NOBODY } },
+            hardState === undefined ? batch : { ...batch, hardState: { ...hardState, vote: NO_MEMBER } },
           );
         },
     ),
@@ -159,10 +159,10 @@ export const bugs: readonly Bug[] = [
   {
     name: 'a snapshot claims one entry more than it holds',
     plant: wrong(
-      SnapshotTraffic.prototype,
+      SnapshotTransfers.prototype,
       'take',
       (right) =>
-        function (this: SnapshotTraffic, state, meta, keepFrom) {
+        function (this: SnapshotTransfers, state, meta, keepFrom) {
           right.call(this, state, { ...meta, index: (meta.index - 1) as LogIndex }, keepFrom);
         },
     ),

@@ -66,7 +66,7 @@ export const countsOldEntries: Scenario = async (seed) => {
   stage.network.isolate(leader.id, ids);
   stage.write(leader, 1);
   // The next leader's first entry reaches nobody.
-  stage.filter = ({ kind }) => kind !== 'append';
+  stage.filter = ({ kind }) => kind !== 'appendEntries';
   const second = await stage.leaderAmong(followers);
   await stage.advance(10);
   second.kill();
@@ -90,11 +90,11 @@ export const countsOldEntries: Scenario = async (seed) => {
 };
 
 function isOld(message: Message): boolean {
-  return message.kind !== 'append' || message.entries.length !== 1 || message.entries[0]?.term !== message.term;
+  return message.kind !== 'appendEntries' || message.entries.length !== 1 || message.entries[0]?.term !== message.term;
 }
 
 function prevIndexOf(message: Message): number {
-  return message.kind === 'append' ? message.prevIndex : 0;
+  return message.kind === 'appendEntries' ? message.prevIndex : 0;
 }
 
 /** Two ask for the same term; who has voted for one of them dies, comes back, and is asked by the other. */
@@ -106,7 +106,7 @@ export const asksTwice: Scenario = async (seed) => {
   const term = voter.replica.raft.term + 1;
   let mayAsk = false;
   stage.filter = ({ kind, from, to }) => {
-    if (from === first.id) return to === leader.id && kind === 'vote';
+    if (from === first.id) return to === leader.id && kind === 'requestVote';
     return from !== second.id || (mayAsk && to === leader.id);
   };
   voter.replica.transfer(first.id);

@@ -153,8 +153,8 @@ export class StoreSimulation {
     this.raft.sent(message);
     const { kind, from, to, term } = message;
     this.trace.note([7, from, to, term, kind.length], () => `      ${from} → ${to}  ${kind} of term ${term}`);
-    if (kind === 'append' || kind === 'heartbeat') this.#leases.leads(from, term);
-    if (kind === 'append') for (const entry of message.entries) if (entry.term === term) this.#made(from, entry);
+    if (kind === 'appendEntries' || kind === 'heartbeat') this.#leases.leads(from, term);
+    if (kind === 'appendEntries') for (const entry of message.entries) if (entry.term === term) this.#made(from, entry);
     return this.filter(message);
   }
 

@@ -17,7 +17,7 @@ export function relay(
   target: Target,
   createQueues: () => { readonly in: DelayQueue; readonly out: DelayQueue },
 ): void {
-  // One that a killed process left behind.
+  // Remove a socket left by a killed process.
   rmSync(path, { force: true });
   const server = createServer({ allowHalfOpen: true }, (client) => {
     const upstream = connect({ ...target, allowHalfOpen: true });
@@ -30,7 +30,7 @@ export function relay(
   server.unref();
 }
 
-/** What happens to the one end is news to the other, and comes by the lane as well: a cut cable tells of no death. */
+/** Forwards one direction. End and close are queued too, so a partition also hides a peer's death. */
 function forward(from: Socket, to: Socket, queue: DelayQueue): void {
   const resumeIfDrained = () => void (queue.sizeBytes < WAITING_BYTES_MAX && !to.writableNeedDrain && from.resume());
   from.on('data', (chunk: Buffer) => {
@@ -42,7 +42,7 @@ function forward(from: Socket, to: Socket, queue: DelayQueue): void {
   });
   to.on('drain', resumeIfDrained);
   from.on('end', () => queue.pass(0, () => to.end()));
-  // Its close follows.
+  // The 'close' event follows.
   from.on('error', () => undefined);
   from.on('close', () => queue.pass(0, () => to.destroy()));
   to.on('close', () => queue.close());

@@ -28,11 +28,11 @@ export interface Host {
   readonly metrics: Metrics;
   /** Undefined without `--enable-fault-injection`, so the hooks then cost nothing. */
   readonly faults?: FaultInjector | undefined;
-  /** Shuts down gracefully and exits with `code`. */
+  /** Closes on the first signal. A failure of work started directly in it ends the process. */
   readonly scope: Scope;
-  /** Re-executes the process at once, keeping its pid. For a leader that has lost its lease. */
+  /** Shuts down gracefully and exits with `code`. */
   exit(code: number, reason: string): void;
-  /** Drops all work at once and begins anew, with the same process id: for a leader that may no longer act as one. */
+  /** Re-executes the process at once, keeping its pid. For a leader that has lost its lease. */
   restart(reason: string): void;
 }
 
@@ -40,7 +40,7 @@ export interface Daemon<S extends FlagSpec> {
   /** Upstream's component name, for example `kube-scheduler`. */
   readonly name: string;
   readonly flags: S;
-  /** What the failure lab can break in it, beside its clock and its connections. */
+  /** The fault kinds that it supports in addition to `link` and `clock`. */
   readonly faultKinds?: readonly FaultKind[];
   start(flags: FlagValues<S>, host: Host): Promise<void>;
 }
@@ -59,8 +59,8 @@ const commonFlags = {
 } as const satisfies FlagSpec;
 
 /**
- * Runs a daemon as this process: flags from argv and environment, logs on standard output, first SIGTERM or SIGINT
- * closes its scope with a deadline, the second exits at once. A crash is logged and exits with 1.
+ * Runs a daemon as this process, with flags from argv and the environment. The first SIGTERM or SIGINT
+ * closes its scope with a deadline; the second exits at once. A crash is logged and exits with 1.
  */
 export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
   const argv = process.argv.slice(2);
@@ -112,7 +112,7 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
   const host: Host = { clock, random: systemRandom, logger, metrics, faults, scope, exit, restart };
   runningHost = host;
   collectWhenIdle();
-  // For the whole process, as the thread pool is: every socket without a `lookup` of its own calls this one.
+  // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
   daemon.start(flags, host).catch((error: unknown) => {
     if (!ending) crash(error, 'start failed');

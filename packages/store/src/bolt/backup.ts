@@ -25,7 +25,7 @@ export const CHECKSUM_BYTES = 32;
 /** Keys or changes collected per event loop iteration: about a millisecond. */
 const COLLECT_PER_SLICE = 2000;
 
-export interface BackupFacts {
+export interface BackupMeta {
   readonly raftIndex: number;
   readonly raftTerm: number;
   readonly members: readonly StoredMember[];
@@ -43,7 +43,7 @@ export class Backup implements Disposable {
    * Collects and measures the state. Later writes are not included.
    * @param yieldToLoop called between steps; a rejection aborts the backup
    */
-  static async take(mvcc: Mvcc, meta: BackupFacts, yieldToLoop: () => Promise<void>): Promise<Backup> {
+  static async take(mvcc: Mvcc, meta: BackupMeta, yieldToLoop: () => Promise<void>): Promise<Backup> {
     const leases = [...mvcc.leases.all()].map(({ id, ttlSeconds }) => ({ id, ttlSeconds }));
     const walk = new RevisionWalk(mvcc);
     try {
@@ -84,7 +84,7 @@ export class Backup implements Disposable {
 
 type Item = readonly [Buffer, Buffer];
 
-function buckets(walk: RevisionWalk, leases: readonly Item[], meta: BackupFacts): BucketSource[] {
+function buckets(walk: RevisionWalk, leases: readonly Item[], meta: BackupMeta): BucketSource[] {
   const small: Readonly<Record<string, readonly Item[]>> = {
     [LEASE_BUCKET]: leases,
     [MEMBERS_BUCKET]: meta.members.map(memberItem),
@@ -109,7 +109,7 @@ function smallBucket(name: string, items: readonly Item[]): BucketSource {
   return { name, items: () => sorted, sizes: () => sorted.map(([key, value]) => [key.length, value.length] as const) };
 }
 
-function metaItems(compactRevision: number, { raftIndex, raftTerm }: BackupFacts): Item[] {
+function metaItems(compactRevision: number, { raftIndex, raftTerm }: BackupMeta): Item[] {
   const compacted = revisionKey({ main: compactRevision, sub: 0, tombstone: false });
   return [
     [Buffer.from(metaKeys.consistentIndex), uint64(raftIndex)],

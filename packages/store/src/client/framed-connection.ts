@@ -1,8 +1,8 @@
 import type { Duplex } from 'node:stream';
 import { ByteReader, ByteWriter } from '../schema/bytes.ts';
-import { encode, NO_FACTS } from '../schema/codec.ts';
+import { encode, NO_HEADER_FIELDS } from '../schema/codec.ts';
 import { StoreError, type StoreErrorKind, storeErrors } from '../schema/errors.ts';
-import { answers, beginFrame, endFrame, FrameReader, requests } from '../schema/frames.ts';
+import { responses, beginFrame, endFrame, FrameReader, requests } from '../schema/frames.ts';
 import { RESPONSE_BYTES_MAX } from '../schema/limits.ts';
 import type { MemberId, StatusResponse, WatchRequest } from '../schema/messages.ts';
 import { leaderRequest, nothing, statusResponse, watchBatch, watchRequest, wireError } from '../schema/other-codecs.ts';
@@ -85,7 +85,7 @@ export class FramedConnection implements StoreConnection {
       const id = this.#nextId();
       this.#send(method.kind, id, (writer) => {
         const start = writer.length;
-        method.request.write(writer, request, NO_FACTS);
+        method.request.write(writer, request, NO_HEADER_FIELDS);
         checkRequestSize(writer.length - start);
       });
       const abort = () => {
@@ -195,18 +195,18 @@ export class FramedConnection implements StoreConnection {
   #frame(kind: number, id: number, payload: Buffer): void {
     const call = this.#calls.get(id);
     const watch = this.#watches.get(id);
-    if (kind === answers.ok) {
+    if (kind === responses.ok) {
       this.#calls.delete(id);
       call?.resolve(payload);
-    } else if (kind === answers.error) {
+    } else if (kind === responses.error) {
       const error = readError(payload);
       this.#calls.delete(id);
       this.#watches.delete(id);
       call?.reject(error);
       watch?.ended(error);
-    } else if (kind === answers.watchCreated || kind === answers.watchBatch) {
+    } else if (kind === responses.watchCreated || kind === responses.watchBatch) {
       const batch = watchBatch.read(new ByteReader(payload));
-      if (kind === answers.watchCreated) watch?.created(batch.revision);
+      if (kind === responses.watchCreated) watch?.created(batch.revision);
       else watch?.batch(batch);
     }
     this.#closeIfIdle();

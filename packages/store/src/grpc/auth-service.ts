@@ -21,14 +21,14 @@ const refused: Readonly<Record<string, StoreErrorKind>> = {
   RoleRevokePermission: 'roleNotFound',
 };
 
-export function authMethods({ replica, facts }: ServiceParts): Readonly<Record<string, GrpcMethod>> {
+export function authMethods({ replica, context }: ServiceParts): Readonly<Record<string, GrpcMethod>> {
   const revision = () => ({ revision: replica.mvcc.revision });
   const refusing = (kind: StoreErrorKind) =>
-    unary<object, Empty>(facts, nothing, empty, (_, answer) => answer({ refused: kind }));
+    unary<object, Empty>(context, nothing, empty, (_, answer) => answer({ refused: kind }));
   /** etcd would store the user or role for later. Authentication can never be enabled here, so adding one fails. */
   const adding = (emptyNameError: StoreErrorKind) =>
-    unary(facts, named, empty, ({ name }, answer) => answer({ refused: name === '' ? emptyNameError : 'authNotEnabled' }));
-  const none = unary(facts, nothing, empty, (_, answer) => answer(revision()));
+    unary(context, named, empty, ({ name }, answer) => answer({ refused: name === '' ? emptyNameError : 'authNotEnabled' }));
+  const none = unary(context, nothing, empty, (_, answer) => answer(revision()));
   return {
     ...Object.fromEntries(Object.entries(refused).map(([name, kind]) => [name, refusing(kind)])),
     UserAdd: adding('emptyUser'),
@@ -37,6 +37,6 @@ export function authMethods({ replica, facts }: ServiceParts): Readonly<Record<s
     RoleList: none,
     // As in etcd, disabling succeeds when authentication is already off.
     AuthDisable: none,
-    AuthStatus: unary(facts, nothing, authStatus, (_, answer) => answer({ ...revision(), enabled: false })),
+    AuthStatus: unary(context, nothing, authStatus, (_, answer) => answer({ ...revision(), enabled: false })),
   };
 }

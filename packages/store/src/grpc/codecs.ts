@@ -65,7 +65,7 @@ export const watchCall = message<WatchCall>(
 
 export { nothing, watchOptions, watchRequest };
 
-export interface WatchAnswer {
+export interface WatchResponse {
   readonly revision: Revision;
   readonly watchId: number;
   readonly created: boolean;
@@ -76,7 +76,7 @@ export interface WatchAnswer {
   readonly events: readonly WatchEvent[];
 }
 
-export const watchAnswer = message<WatchAnswer>(
+export const watchResponse = message<WatchResponse>(
   {
     revision: [1, header<Revision>()],
     watchId: [2, int()],
@@ -130,12 +130,12 @@ const member = message<MemberMessage>(
   { id: 0, name: '', peerUrls: [], clientUrls: [], isLearner: false },
 );
 
-export interface MembersAnswer {
+export interface MembersResponse {
   readonly revision: Revision;
   readonly members: readonly MemberMessage[];
 }
 
-export interface MemberAdded extends MembersAnswer {
+export interface MemberAddResponse extends MembersResponse {
   readonly member: MemberMessage;
 }
 
@@ -143,11 +143,11 @@ export const memberAddRequest = message<{ readonly peerUrls: readonly string[]; 
   { peerUrls: [1, list(1, text)], isLearner: [2, bool] },
   { peerUrls: [], isLearner: false },
 );
-export const memberAdded = message<MemberAdded>(
+export const memberAddResponse = message<MemberAddResponse>(
   { revision: [1, header<Revision>()], member: [2, nested(member)], members: [3, list(3, nested(member))] },
   { revision: NO_REVISION, members: [] },
 );
-export const membersAnswer = message<MembersAnswer>(
+export const membersResponse = message<MembersResponse>(
   { revision: [1, header<Revision>()], members: [2, list(2, nested(member))] },
   { revision: NO_REVISION, members: [] },
 );
@@ -189,12 +189,12 @@ const alarmMember = message<AlarmMember>(
   { memberId: 0, alarm: 'NONE' },
 );
 
-export const alarmAnswer = message<{ readonly revision: Revision; readonly alarms: readonly AlarmMember[] }>(
+export const alarmResponse = message<{ readonly revision: Revision; readonly alarms: readonly AlarmMember[] }>(
   { revision: [1, header<Revision>()], alarms: [2, list(2, nested(alarmMember))] },
   { revision: NO_REVISION, alarms: [] },
 );
 
-export interface StatusAnswer {
+export interface GrpcStatusResponse {
   readonly revision: Revision;
   readonly version: string;
   readonly dbSizeBytes: number;
@@ -207,7 +207,7 @@ export interface StatusAnswer {
   readonly isLearner: boolean;
 }
 
-export const statusAnswer = message<StatusAnswer>(
+export const grpcStatusResponse = message<GrpcStatusResponse>(
   {
     revision: [1, header<Revision>()],
     version: [2, text],
@@ -234,7 +234,7 @@ export const statusAnswer = message<StatusAnswer>(
   },
 );
 
-export interface HashAnswer {
+export interface HashResponse {
   readonly revision: Revision;
   readonly hash: number;
   readonly compactRevision: number;
@@ -242,7 +242,7 @@ export interface HashAnswer {
 }
 
 export const hashRequest = message<{ readonly revision: number }>({ revision: [1, int()] }, { revision: 0 });
-export const hashAnswer = message<HashAnswer>(
+export const hashResponse = message<HashResponse>(
   {
     revision: [1, header<Revision>()],
     hash: [2, int()],
@@ -252,13 +252,13 @@ export const hashAnswer = message<HashAnswer>(
   { revision: NO_REVISION, hash: 0, compactRevision: 0, hashRevision: 0 },
 );
 
-export interface SnapshotPart {
+export interface SnapshotResponse {
   readonly revision: Revision;
   readonly remainingBytes: number;
   readonly blob: Buffer;
 }
 
-export const snapshotPart = message<SnapshotPart>(
+export const snapshotResponse = message<SnapshotResponse>(
   { revision: [1, header<Revision>()], remainingBytes: [2, int()], blob: [3, bytes<Buffer>()] },
   { revision: NO_REVISION, remainingBytes: 0, blob: EMPTY },
 );

@@ -9,7 +9,7 @@ import { encode } from '../schema/codec.ts';
 import { putRequest, rangeRequest, rangeResponse, txnRequest } from '../schema/kv-codecs.ts';
 import { REQUEST_BYTES_MAX, REQUEST_FRAME_BYTES_MAX } from '../schema/limits.ts';
 import { Requests } from '../server/requests.ts';
-import { statusAnswer, type WatchAnswer, watchAnswer } from './codecs.ts';
+import { grpcStatusResponse, type WatchResponse, watchResponse } from './codecs.ts';
 import { serveGrpc } from './door.ts';
 import { createEtcdApi, type EtcdApi } from './etcd-api.ts';
 import { MessageReader } from './messages.ts';
@@ -194,7 +194,7 @@ describe('the gRPC door', () => {
 
   it('says a version that clients know what to do with, and whose it is', async () => {
     const { messages } = await call('Maintenance/Status', framed(Buffer.alloc(0)));
-    expect(statusAnswer.read(new ByteReader(messages[0] ?? Buffer.alloc(0))).version).toMatch(/^3\.5\.\d+\+wherry\./);
+    expect(grpcStatusResponse.read(new ByteReader(messages[0] ?? Buffer.alloc(0))).version).toMatch(/^3\.5\.\d+\+wherry\./);
   });
 
   it('answers anything with a status and goes on', async () => {
@@ -221,10 +221,10 @@ describe('a watch call', () => {
   const progress = framed(Buffer.from([0x1a, 0]));
   const cancel = (id: number) => framed(Buffer.from([0x12, 2, 8, id]));
 
-  async function watch(bodies: readonly Buffer[], during?: () => Promise<unknown>): Promise<WatchAnswer[]> {
+  async function watch(bodies: readonly Buffer[], during?: () => Promise<unknown>): Promise<WatchResponse[]> {
     const answers = call('Watch/Watch', Buffer.concat(bodies), { 'grpc-timeout': '150m' });
     await during?.();
-    return (await answers).messages.map((message) => watchAnswer.read(new ByteReader(message)));
+    return (await answers).messages.map((message) => watchResponse.read(new ByteReader(message)));
   }
 
   const put = (name: string, value = '') => call('KV/Put', framed(encode(putRequest, { key: name, value })));

@@ -8,10 +8,10 @@ import type { Stream } from './http2/stream.ts';
 import type { GrpcMethod } from './method.ts';
 import { PingPolicy } from './ping-policy.ts';
 import type { ServiceParts } from './services.ts';
-import { grpcCodes, statusOf } from './status.ts';
+import { grpcCodes, toGrpcStatus } from './status.ts';
 import { lacksLeader } from './watch-service.ts';
 
-export interface GrpcDoorParts extends Pick<ServiceParts, 'replica'> {
+export interface GrpcServerParts extends Pick<ServiceParts, 'replica'> {
   readonly methods: ReadonlyMap<string, GrpcMethod>;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -24,7 +24,7 @@ const NO_TRAILERS = encodeHeaders([]);
 const NOT_POST = encodeHeaders([[':status', '405']]);
 
 /** Serves etcd's gRPC API on one connection. */
-export function serveGrpc(socket: Duplex, parts: GrpcDoorParts): void {
+export function serveGrpc(socket: Duplex, parts: GrpcServerParts): void {
   const { logger, clock } = parts;
   const pings = new PingPolicy(clock);
   const onSent = () => pings.dataSent();
@@ -36,7 +36,7 @@ export function serveGrpc(socket: Duplex, parts: GrpcDoorParts): void {
   });
 }
 
-function serveCall(stream: Stream, parts: GrpcDoorParts, onSent: () => void): void {
+function serveCall(stream: Stream, parts: GrpcServerParts, onSent: () => void): void {
   parts.onRequest();
   const { headers } = stream;
   const verb = headers.get(':method');
@@ -52,7 +52,7 @@ function serveCall(stream: Stream, parts: GrpcDoorParts, onSent: () => void): vo
   if (encoding !== 'identity') {
     call.finish({ code: grpcCodes.unimplemented, message: `grpc: no decompressor for "${encoding}"` });
   } else if (method === undefined) call.finish({ code: grpcCodes.unimplemented, message: unknownPath(path, parts) });
-  else if (lacksLeader(call, parts)) call.finish(statusOf({ refused: 'noLeader' }));
+  else if (lacksLeader(call, parts)) call.finish(toGrpcStatus({ refused: 'noLeader' }));
   else call.serve(method(call), parts.clock);
 }
 
@@ -69,7 +69,7 @@ async function sendPage(stream: Stream, page: Promise<Page>): Promise<void> {
   stream.sendTrailers(NO_TRAILERS);
 }
 
-function unknownPath(path: string, { methods }: GrpcDoorParts): string {
+function unknownPath(path: string, { methods }: GrpcServerParts): string {
   const [, service = '', method = ''] = path.split('/');
   const known = [...methods.keys()].some((each) => each.startsWith(`/${service}/`));
   return known ? `unknown method ${method} for service ${service}` : `unknown service ${service}`;

@@ -21,22 +21,22 @@ import type { ServiceParts } from './services.ts';
 const PRUNE_STEPS = 10_000;
 
 export function kvMethods(parts: ServiceParts): Readonly<Record<string, GrpcMethod>> {
-  const { requests, facts } = parts;
+  const { requests, context } = parts;
   /** The response codec must match the command's kind; the types cannot check this. */
   const command = <Q, R extends object>(
     request: Codec<Q>,
     response: Codec<R>,
     toCommand: (request: Q) => Command,
   ): GrpcMethod =>
-    unary(facts, request, response, (decoded, answer, encoded) =>
+    unary(context, request, response, (decoded, answer, encoded) =>
       requests.command(toCommand(decoded), encoded, answer as Answer<object> as Answer<CommandResponse>),
     );
   return {
-    Range: unary(facts, rangeRequest, rangeResponse, (request, answer) => requests.range(request, answer)),
+    Range: unary(context, rangeRequest, rangeResponse, (request, answer) => requests.range(request, answer)),
     Put: command(putRequest, putResponse, (request) => ({ kind: 'put', request })),
     DeleteRange: command(deleteRangeRequest, deleteRangeResponse, (request) => ({ kind: 'deleteRange', request })),
     Txn: command(txnRequest, txnResponse, (request) => ({ kind: 'txn', request })),
-    Compact: unary(facts, compactRequest, compactResponse, (request, answer, encoded) => {
+    Compact: unary(context, compactRequest, compactResponse, (request, answer, encoded) => {
       const { revision, physical } = request;
       const compacted = answer as Answer<object>;
       requests.command({ kind: 'compact', request: { revision } }, encoded, (outcome) => {

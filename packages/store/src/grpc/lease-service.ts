@@ -16,21 +16,21 @@ import {
 import { leaseList, nothing } from './codecs.ts';
 import { type GrpcMethod, unary } from './method.ts';
 import type { ServiceParts } from './services.ts';
-import { OK, statusOf } from './status.ts';
+import { OK, toGrpcStatus } from './status.ts';
 
 export function leaseMethods(parts: ServiceParts): Readonly<Record<string, GrpcMethod>> {
-  const { requests, replica, facts } = parts;
+  const { requests, replica, context } = parts;
   return {
-    LeaseGrant: unary(facts, leaseGrantRequest, leaseGrantResponse, (request, answer) =>
+    LeaseGrant: unary(context, leaseGrantRequest, leaseGrantResponse, (request, answer) =>
       requests.leaseGrant(request, answer as Answer<object> as Answer<CommandResponse>),
     ),
-    LeaseRevoke: unary(facts, leaseIdRequest, leaseRevokeResponse, (request, answer, encoded) =>
+    LeaseRevoke: unary(context, leaseIdRequest, leaseRevokeResponse, (request, answer, encoded) =>
       requests.command({ kind: 'leaseRevoke', request }, encoded, answer as Answer<object> as Answer<CommandResponse>),
     ),
-    LeaseTimeToLive: unary(facts, leaseTimeToLiveRequest, leaseTimeToLiveResponse, ({ id, keys }, answer) =>
+    LeaseTimeToLive: unary(context, leaseTimeToLiveRequest, leaseTimeToLiveResponse, ({ id, keys }, answer) =>
       requests.leaseTimeToLive(id, keys === true, answer),
     ),
-    LeaseLeases: unary(facts, nothing, leaseList, (_, answer) =>
+    LeaseLeases: unary(context, nothing, leaseList, (_, answer) =>
       replica.read((refusal) => {
         const { mvcc } = replica;
         answer(refusal ?? { revision: mvcc.revision, leases: [...mvcc.leases.all()].map(({ id }) => ({ id })) });
@@ -42,12 +42,12 @@ export function leaseMethods(parts: ServiceParts): Readonly<Record<string, GrpcM
 
 /** One stream renews any number of leases. As in etcd, an unknown lease gets a TTL of 0. */
 function keepAlive(parts: ServiceParts): GrpcMethod {
-  const { requests, replica, facts } = parts;
+  const { requests, replica, context } = parts;
   return (call) => {
-    const lost = { leaderLost: () => call.requiresLeader && call.finish(statusOf({ refused: 'noLeader' })) };
+    const lost = { leaderLost: () => call.requiresLeader && call.finish(toGrpcStatus({ refused: 'noLeader' })) };
     parts.watches.add(lost);
     const send = (answer: LeaseKeepAliveResponse) =>
-      call.send((writer) => leaseKeepAliveResponse.write(writer, answer, facts()));
+      call.send((writer) => leaseKeepAliveResponse.write(writer, answer, context()));
     let unanswered = 0;
     let ending = false;
     const endIfDone = () => {
@@ -60,7 +60,7 @@ function keepAlive(parts: ServiceParts): GrpcMethod {
         requests.leaseKeepAlive(id, (outcome) => {
           unanswered--;
           if (!isRefusal(outcome)) send(outcome);
-          else if (outcome.refused !== 'leaseNotFound') call.finish(statusOf(outcome));
+          else if (outcome.refused !== 'leaseNotFound') call.finish(toGrpcStatus(outcome));
           else send({ revision: replica.mvcc.revision, id: id as LeaseId, ttlSeconds: 0 });
           endIfDone();
         });

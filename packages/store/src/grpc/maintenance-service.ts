@@ -7,19 +7,19 @@ import type { Revision } from '../schema/messages.ts';
 import type { Alarm, AlarmAction } from '../server/cluster-operations.ts';
 import {
   type AlarmRequest,
-  alarmAnswer,
+  alarmResponse,
   alarmRequest,
   type DowngradeRequest,
   downgradeRequest,
   type Empty,
   empty,
-  type HashAnswer,
-  hashAnswer,
+  type HashResponse,
+  hashResponse,
   hashRequest,
   memberIdRequest,
   nothing,
-  type StatusAnswer,
-  statusAnswer,
+  type GrpcStatusResponse,
+  grpcStatusResponse,
 } from './codecs.ts';
 import { type GrpcMethod, settle, unary } from './method.ts';
 import type { ServiceParts } from './services.ts';
@@ -28,15 +28,15 @@ import { snapshotMethod } from './snapshot-method.ts';
 const VERSIONS_PER_SLICE = 2000;
 
 export function maintenanceMethods(parts: ServiceParts): Readonly<Record<string, GrpcMethod>> {
-  const { cluster, facts, logger, replica, clock } = parts;
+  const { cluster, context, logger, replica, clock } = parts;
   const yieldToLoop = () => clock.sleep(0);
-  const hash = async (revision: number): Promise<HashAnswer | Refusal> => {
+  const hash = async (revision: number): Promise<HashResponse | Refusal> => {
     const hashed = await hashKv(replica.mvcc, revision, yieldToLoop);
     return isRefusal(hashed) ? hashed : { revision: replica.mvcc.revision, ...hashed };
   };
   return {
-    Status: unary(facts, nothing, statusAnswer, (_, answer) => answer(memberStatus(parts))),
-    Alarm: unary(facts, alarmRequest, alarmAnswer, (request, answer) => {
+    Status: unary(context, nothing, grpcStatusResponse, (_, answer) => answer(memberStatus(parts))),
+    Alarm: unary(context, alarmRequest, alarmResponse, (request, answer) => {
       const act = async () => {
         const action = alarmAction(request);
         const alarms = isRefusal(action) ? action : await cluster.alarm(action);
@@ -44,27 +44,27 @@ export function maintenanceMethods(parts: ServiceParts): Readonly<Record<string,
       };
       return settle(act(), answer, logger);
     }),
-    Defragment: unary(facts, nothing, empty, (_, answer) => {
+    Defragment: unary(context, nothing, empty, (_, answer) => {
       const defragment = async () => {
         while (!replica.mvcc.defragment(VERSIONS_PER_SLICE)) await yieldToLoop();
         return { revision: replica.mvcc.revision };
       };
       return settle(defragment(), answer, logger);
     }),
-    Hash: unary(facts, nothing, hashAnswer, (_, answer) => settle(hash(0), answer, logger)),
-    HashKV: unary(facts, hashRequest, hashAnswer, ({ revision }, answer) => settle(hash(revision), answer, logger)),
-    MoveLeader: unary(facts, memberIdRequest, empty, ({ id }, answer) => {
+    Hash: unary(context, nothing, hashResponse, (_, answer) => settle(hash(0), answer, logger)),
+    HashKV: unary(context, hashRequest, hashResponse, ({ revision }, answer) => settle(hash(revision), answer, logger)),
+    MoveLeader: unary(context, memberIdRequest, empty, ({ id }, answer) => {
       const move = async () => (await cluster.moveLeader(id)) ?? { revision: replica.mvcc.revision };
       return settle(move(), answer, logger);
     }),
-    Downgrade: unary<DowngradeRequest, Empty>(facts, downgradeRequest, empty, (request, answer) =>
+    Downgrade: unary<DowngradeRequest, Empty>(context, downgradeRequest, empty, (request, answer) =>
       answer(refusedDowngrade(request)),
     ),
     Snapshot: snapshotMethod(parts, (mvcc, backupMeta) => Backup.take(mvcc, backupMeta, yieldToLoop)),
   };
 }
 
-function memberStatus({ cluster, replica }: ServiceParts): StatusAnswer {
+function memberStatus({ cluster, replica }: ServiceParts): GrpcStatusResponse {
   const { version, dbSizeBytes, ...status } = cluster.status();
   const revision: Revision = replica.mvcc.revision;
   return {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MalformedBytes } from '../schema/bytes.ts';
 import { MessageReader, RefusedMessage } from './messages.ts';
-import { encodeMessage, parseTimeout, statusOf } from './status.ts';
+import { encodeMessage, parseTimeout, toGrpcStatus } from './status.ts';
 import { fragments } from './watch-service.ts';
 
 function framed(payload: Uint8Array): Buffer {
@@ -52,11 +52,11 @@ describe('a status', () => {
   });
 
   it("says etcd's words and nothing more, for clients know errors by them", () => {
-    expect(statusOf({ refused: 'compacted', compactRevision: 5 })).toEqual({
+    expect(toGrpcStatus({ refused: 'compacted', compactRevision: 5 })).toEqual({
       code: 11,
       message: 'etcdserver: mvcc: required revision has been compacted',
     });
-    expect(statusOf({ refused: 'tooManyOps', detail: 'nested' }).message).toBe(
+    expect(toGrpcStatus({ refused: 'tooManyOps', detail: 'nested' }).message).toBe(
       'etcdserver: too many operations in txn request',
     );
   });

@@ -3,7 +3,7 @@ import type { Refusal } from '../mvcc/refusal.ts';
 import type { Revision } from '../schema/messages.ts';
 import type { GrpcCall } from './call.ts';
 import { type Empty, empty, nothing } from './codecs.ts';
-import { type Facts, unary } from './method.ts';
+import { type MethodContext, unary } from './method.ts';
 
 /** What a call comes to when its member answers with these, one after the other. */
 function outcomeOf(...answers: readonly (Refusal | Empty)[]): string {
@@ -18,9 +18,9 @@ function outcomeOf(...answers: readonly (Refusal | Empty)[]): string {
     },
   } as unknown as GrpcCall;
   const header = () => ({ clusterId: 1, memberId: 1, term: 1 });
-  const facts: Facts = Object.assign(header, { whenLed: (then: () => void) => then() });
+  const context: MethodContext = Object.assign(header, { onceLeaderKnown: (then: () => void) => then() });
   const left = [...answers];
-  unary(facts, nothing, empty, (_, answer) => answer(left.shift() ?? { refused: 'stopped' }))(call).message(
+  unary(context, nothing, empty, (_, answer) => answer(left.shift() ?? { refused: 'stopped' }))(call).message(
     Buffer.of(),
   );
   return outcome;

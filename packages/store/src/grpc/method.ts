@@ -2,20 +2,20 @@ import type { Logger } from '@wherry/daemon';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import type { Answer } from '../replica/waiters.ts';
 import { ByteReader } from '../schema/bytes.ts';
-import type { Codec, HeaderFacts } from '../schema/codec.ts';
+import type { Codec, HeaderFields } from '../schema/codec.ts';
 import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
 import type { CallHandler, GrpcCall } from './call.ts';
-import { grpcCodes, statusOf } from './status.ts';
+import { grpcCodes, toGrpcStatus } from './status.ts';
 
 /** Creates the handler of one call. */
 export type GrpcMethod = (call: GrpcCall) => CallHandler;
 
 /** What methods need from their member. */
-export interface Facts {
+export interface MethodContext {
   /** The current fields of a response header. */
-  (): HeaderFacts;
+  (): HeaderFields;
   /** Calls back once there is a leader, or after the request timeout. */
-  whenLed(then: () => void): void;
+  onceLeaderKnown(then: () => void): void;
 }
 
 /**
@@ -23,7 +23,7 @@ export interface Facts {
  * @param handle receives `encoded`, the raw request, to put in the log
  */
 export function unary<Q, R extends object>(
-  facts: Facts,
+  context: MethodContext,
   request: Codec<Q>,
   response: Codec<R>,
   handle: (request: Q, answer: Answer<R>, encoded: Buffer) => void,
@@ -32,15 +32,15 @@ export function unary<Q, R extends object>(
     let received = false;
     let hasWaited = false;
     const answer: Answer<R> = (outcome) => {
-      if (isRefusal(outcome)) call.finish(statusOf(outcome));
-      else call.reply((writer) => response.write(writer, outcome, facts()));
+      if (isRefusal(outcome)) call.finish(toGrpcStatus(outcome));
+      else call.reply((writer) => response.write(writer, outcome, context()));
     };
     const execute = (bytes: Buffer): void => {
       const retryWithLeader: Answer<R> = (outcome) => {
         if (hasWaited || !isRefusal(outcome) || outcome.refused !== 'noLeader') return answer(outcome);
         // `noLeader` means that nothing was proposed, so one retry is safe.
         hasWaited = true;
-        facts.whenLed(() => call.open && execute(bytes));
+        context.onceLeaderKnown(() => call.open && execute(bytes));
       };
       handle(request.read(new ByteReader(bytes)), retryWithLeader, bytes);
     };

@@ -7,7 +7,7 @@ import { clusterMethods } from './cluster-service.ts';
 import { kvMethods } from './kv-service.ts';
 import { leaseMethods } from './lease-service.ts';
 import { maintenanceMethods } from './maintenance-service.ts';
-import type { Facts, GrpcMethod } from './method.ts';
+import type { MethodContext, GrpcMethod } from './method.ts';
 import { watchMethod } from './watch-service.ts';
 
 export interface ServiceParts {
@@ -16,7 +16,7 @@ export interface ServiceParts {
   readonly cluster: ClusterOperations;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly facts: Facts;
+  readonly context: MethodContext;
   /** Streaming calls to notify when the member has been without a leader for too long. */
   readonly watches: Set<{ leaderLost(): void }>;
 }

@@ -1,12 +1,12 @@
-import type { Backup, BackupFacts } from '../bolt/backup.ts';
+import type { Backup, BackupMeta } from '../bolt/backup.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { isRefusal } from '../mvcc/refusal.ts';
 import type { Revision } from '../schema/messages.ts';
 import type { CallHandler, GrpcCall } from './call.ts';
-import { snapshotPart } from './codecs.ts';
+import { snapshotResponse } from './codecs.ts';
 import type { GrpcMethod } from './method.ts';
 import type { ServiceParts } from './services.ts';
-import { grpcCodes, OK, statusOf } from './status.ts';
+import { grpcCodes, OK, toGrpcStatus } from './status.ts';
 
 /** Unsent bytes at which the stream pauses. */
 const WAITING_BYTES_MAX = 1 << 20;
@@ -16,7 +16,7 @@ const PART_OVERHEAD_BYTES = 128;
 /** etcd's Maintenance.Snapshot: streams a backup file at the client's pace. */
 export function snapshotMethod(
   parts: ServiceParts,
-  take: (mvcc: Mvcc, facts: BackupFacts) => Promise<Backup>,
+  take: (mvcc: Mvcc, context: BackupMeta) => Promise<Backup>,
 ): GrpcMethod {
   return (call) => new SnapshotStream(call, parts, take);
 }
@@ -24,11 +24,11 @@ export function snapshotMethod(
 class SnapshotStream implements CallHandler {
   readonly #call: GrpcCall;
   readonly #parts: ServiceParts;
-  readonly #take: (mvcc: Mvcc, facts: BackupFacts) => Promise<Backup>;
+  readonly #take: (mvcc: Mvcc, context: BackupMeta) => Promise<Backup>;
   #begun = false;
   #wake: (() => void) | undefined;
 
-  constructor(call: GrpcCall, parts: ServiceParts, take: (mvcc: Mvcc, facts: BackupFacts) => Promise<Backup>) {
+  constructor(call: GrpcCall, parts: ServiceParts, take: (mvcc: Mvcc, context: BackupMeta) => Promise<Backup>) {
     this.#call = call;
     this.#parts = parts;
     this.#take = take;
@@ -53,12 +53,12 @@ class SnapshotStream implements CallHandler {
     try {
       const members = await cluster.memberList(false);
       if (isRefusal(members)) {
-        this.#call.finish(statusOf(members));
+        this.#call.finish(toGrpcStatus(members));
         return;
       }
       const startedMs = clock.monotonicMs();
-      const facts = { raftIndex: replica.applied, raftTerm: replica.raft.term, members };
-      using backup = await this.#take(replica.mvcc, facts);
+      const context = { raftIndex: replica.applied, raftTerm: replica.raft.term, members };
+      using backup = await this.#take(replica.mvcc, context);
       await this.#send(backup);
       const tookMs = Math.round(clock.monotonicMs() - startedMs);
       logger.info(
@@ -73,14 +73,14 @@ class SnapshotStream implements CallHandler {
   }
 
   async #send(backup: Backup): Promise<void> {
-    const { clock, facts } = this.#parts;
+    const { clock, context } = this.#parts;
     let remainingBytes = backup.sizeBytes;
     const revision = backup.revision as Revision;
     for (const blob of backup.chunks()) {
       if (!this.#call.open) return;
       remainingBytes -= blob.length;
       const part = { revision, remainingBytes, blob };
-      this.#call.send((writer) => snapshotPart.write(writer, part, facts()), blob.length + PART_OVERHEAD_BYTES);
+      this.#call.send((writer) => snapshotResponse.write(writer, part, context()), blob.length + PART_OVERHEAD_BYTES);
       await clock.sleep(0);
       while (this.#call.open && this.#call.waitingBytes > WAITING_BYTES_MAX) {
         await new Promise<void>((resolve) => {

@@ -22,7 +22,7 @@ export const OK: GrpcStatus = { code: grpcCodes.ok, message: '' };
 /**
  * etcd's clients map exact messages to typed errors, so details are appended only to errors that etcd does not have.
  */
-export function statusOf({ refused, detail }: Refusal): GrpcStatus {
+export function toGrpcStatus({ refused, detail }: Refusal): GrpcStatus {
   const { grpcCode: code, message } = storeErrors[refused];
   const allowsDetail = refused === 'invalidArgument' || refused === 'unavailable' || refused === 'unimplemented';
   return { code, message: allowsDetail && detail !== undefined ? `${message}: ${detail}` : message };

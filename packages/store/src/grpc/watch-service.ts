@@ -1,14 +1,14 @@
-import { NOBODY } from '../raft/types.ts';
+import { NO_MEMBER } from '../raft/types.ts';
 import { ByteReader } from '../schema/bytes.ts';
 import { storeErrors } from '../schema/errors.ts';
 import { CONNECTION_WATCHES_MAX, GRPC_CALL_OUT_BYTES_MAX, REQUEST_BYTES_MAX, WATCHES_MAX } from '../schema/limits.ts';
 import type { Revision, WatchBatch, WatchEvent } from '../schema/messages.ts';
 import { WatchStream } from '../server/watch-stream.ts';
 import type { CallHandler, GrpcCall } from './call.ts';
-import { type WatchAnswer, type WatchCreate, watchAnswer, watchCall, watchOptions, watchRequest } from './codecs.ts';
+import { type WatchResponse, type WatchCreate, watchResponse, watchCall, watchOptions, watchRequest } from './codecs.ts';
 import type { GrpcMethod } from './method.ts';
 import type { ServiceParts } from './services.ts';
-import { statusOf } from './status.ts';
+import { toGrpcStatus } from './status.ts';
 
 /** etcd's InvalidWatchID: no watch, or all watches of the stream. */
 const NO_WATCH = -1;
@@ -61,7 +61,7 @@ class Watches implements CallHandler {
 
   /** The member has been without a leader for too long. */
   leaderLost(): void {
-    if (this.#call.requiresLeader) this.#call.finish(statusOf({ refused: 'noLeader' }));
+    if (this.#call.requiresLeader) this.#call.finish(toGrpcStatus({ refused: 'noLeader' }));
   }
 
   #create(request: WatchCreate): void {
@@ -141,8 +141,8 @@ class Watches implements CallHandler {
     this.#send({ watchId: NO_WATCH });
   }
 
-  #send(answer: Partial<WatchAnswer> & { readonly watchId: number }): void {
-    const response: WatchAnswer = {
+  #send(answer: Partial<WatchResponse> & { readonly watchId: number }): void {
+    const response: WatchResponse = {
       revision: this.#parts.replica.mvcc.revision,
       created: false,
       canceled: false,
@@ -152,7 +152,7 @@ class Watches implements CallHandler {
       events: [],
       ...answer,
     };
-    this.#call.send((writer) => watchAnswer.write(writer, response, this.#parts.facts()));
+    this.#call.send((writer) => watchResponse.write(writer, response, this.#parts.context()));
   }
 }
 
@@ -175,5 +175,5 @@ export function fragments(events: readonly WatchEvent[], bytesMax = REQUEST_BYTE
 
 /** Whether the call requires a leader and there is none. */
 export function lacksLeader(call: GrpcCall, { replica }: Pick<ServiceParts, 'replica'>): boolean {
-  return call.requiresLeader && replica.raft.leader === NOBODY;
+  return call.requiresLeader && replica.raft.leader === NO_MEMBER;
 }

@@ -3,7 +3,7 @@ import { RowList } from './row-list.ts';
 import type { VersionRow, VersionTable } from './version-table.ts';
 
 /** Frees the rows of compacted versions: at once, or when the last reader that pins them is done. */
-export class Graveyard {
+export class RowReclaimer {
   readonly #keys: KeyTable;
   readonly #versions: VersionTable;
   /** Each reader pins the rows up to its revision. */

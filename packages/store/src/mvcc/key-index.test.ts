@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LeaseId, Revision } from '../schema/messages.ts';
-import { hashOf } from './key-map.ts';
+import { hashName } from './key-map.ts';
 import { NO_KEY } from './key-table.ts';
 import { Mvcc } from './mvcc.ts';
 
@@ -27,7 +27,7 @@ function characters(four: number): string {
 function twins(count: number): string[] {
   const lengths = 4 ^ 8;
   return Array.from({ length: count }, (_, i) => {
-    const folded = hashOf(characters(i ^ lengths));
+    const folded = hashName(characters(i ^ lengths));
     return characters(i) + characters(folded ^ (folded >>> 16));
   });
 }
@@ -59,7 +59,7 @@ describe('KeyIndex', () => {
   it('finds keys whose names were chosen to lie in one place', () => {
     const mvcc = new Mvcc();
     const names = twins(400);
-    expect(new Set(names.map(hashOf)).size).toBe(1);
+    expect(new Set(names.map(hashName)).size).toBe(1);
     const [missing = '', ...others] = names;
     for (const name of others) add(mvcc, name);
     expect(mvcc.index.find(missing)).toBe(NO_KEY);

@@ -1,5 +1,5 @@
 import type { ByteString } from '../schema/keys.ts';
-import { hashOf, KeyMap } from './key-map.ts';
+import { hashName, KeyMap } from './key-map.ts';
 import { type KeyRow, type KeyTable, keyColumns, NO_KEY } from './key-table.ts';
 import type { VersionTable } from './version-table.ts';
 
@@ -45,12 +45,12 @@ export class KeyIndex {
   }
 
   find(name: ByteString): KeyRow {
-    return this.#find(name, hashOf(name));
+    return this.#find(name, hashName(name));
   }
 
   /** Finds a key, creating it if needed. */
   ensure(name: ByteString): KeyRow {
-    const hash = hashOf(name);
+    const hash = hashName(name);
     const found = this.#find(name, hash);
     return found === NO_KEY ? this.#insert(name, hash) : found;
   }

@@ -78,7 +78,7 @@ export class KeyMap {
 }
 
 /** Hashes four characters per step. */
-export function hashOf(name: ByteString): number {
+export function hashName(name: ByteString): number {
   const { length } = name;
   let hash = length;
   let i = 0;

@@ -14,7 +14,7 @@ interface LeaseEntry extends Lease {
 }
 
 /** The replicated part of leases: which exist, and which keys are attached to each. */
-export class LeaseBook {
+export class LeaseTable {
   readonly #keys: KeyTable;
   readonly #leases = new Map<LeaseId, LeaseEntry>();
 

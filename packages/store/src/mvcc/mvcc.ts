@@ -1,14 +1,14 @@
 import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId, Revision } from '../schema/messages.ts';
-import { Graveyard } from './graveyard.ts';
+import { RowReclaimer } from './graveyard.ts';
 import { History } from './history.ts';
 import { KeyIndex } from './key-index.ts';
 import { type KeyRow, KeyTable, keyColumns } from './key-table.ts';
-import { LeaseBook } from './lease-book.ts';
+import { LeaseTable } from './lease-book.ts';
 import type { Refusal } from './refusal.ts';
-import type { Place } from './slabs.ts';
+import type { SlabRef } from './slabs.ts';
 import { VERSION_OVERHEAD_BYTES, Version } from './version.ts';
-import { NO_VERSION, type VersionFacts, type VersionRow, VersionTable } from './version-table.ts';
+import { NO_VERSION, type VersionMeta, type VersionRow, VersionTable } from './version-table.ts';
 import { WatchHub } from './watch-hub.ts';
 
 const NO_LEASE = 0 as LeaseId;
@@ -26,10 +26,10 @@ export class Mvcc {
   readonly keys = new KeyTable();
   readonly versions = new VersionTable();
   readonly index = new KeyIndex(this.keys, this.versions);
-  readonly leases = new LeaseBook(this.keys);
+  readonly leases = new LeaseTable(this.keys);
   readonly history = new History(this.versions);
   readonly watches: WatchHub = new WatchHub(this);
-  readonly #reclaimer = new Graveyard(this.keys, this.versions);
+  readonly #reclaimer = new RowReclaimer(this.keys, this.versions);
   #revision: Revision = FIRST_REVISION;
   #compactRevision = 0;
   #sizeBytes = 0;
@@ -119,7 +119,7 @@ export class Mvcc {
    * Raises the revision and compacts everything before it (etcdutl's --bump-revision with --mark-compacted). A client
    * that has seen a newer state must then relist, and never sees the revision go back.
    */
-  leap(revisions: number): void {
+  bumpRevision(revisions: number): void {
     this.#revision = (this.#revision + revisions) as Revision;
     if (revisions > 0) this.#compactRevision = this.#revision;
     while (!this.prune(Number.POSITIVE_INFINITY));
@@ -160,7 +160,7 @@ export class Mvcc {
   }
 
   /** Keeps all current rows valid, even if compacted meanwhile, until the returned function is called. */
-  keepRows(): () => void {
+  pinRows(): () => void {
     return this.#reclaimer.pin(this.#revision);
   }
 
@@ -194,7 +194,7 @@ export class Mvcc {
    * Adds a version from a snapshot or backup. A key's versions must come oldest first.
    * @param value a location in `versions.values`
    */
-  restoreVersion(key: KeyRow, meta: VersionFacts, value: Place): VersionRow {
+  restoreVersion(key: KeyRow, meta: VersionMeta, value: SlabRef): VersionRow {
     const { versions } = this;
     const previous = this.keys.head(key);
     const wasAlive = previous !== NO_VERSION && !versions.isDeleted(previous);
@@ -220,7 +220,7 @@ export class Mvcc {
   }
 
   /** @param live the change in the number of live keys: -1, 0 or 1 */
-  #add(key: KeyRow, meta: VersionFacts, value: Place, live: number): VersionRow {
+  #add(key: KeyRow, meta: VersionMeta, value: SlabRef, live: number): VersionRow {
     const row = this.versions.add(key, meta, value, this.keys.head(key));
     this.keys.set(key, keyColumns.head, row);
     this.index.changed(key, meta.modRevision, live);

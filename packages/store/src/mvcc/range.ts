@@ -17,7 +17,7 @@ export interface Span {
   readonly single: boolean;
 }
 
-export function spanOf(selection: KeySelection): Span {
+export function toSpan(selection: KeySelection): Span {
   const start = toByteString(selection.key);
   const { rangeEnd } = selection;
   if (rangeEnd === undefined || rangeEnd.length === 0) return { start, end: undefined, single: true };
@@ -45,7 +45,7 @@ export function range(mvcc: Mvcc, request: RangeRequest): RangeResponse | Refusa
   // An open transaction reads its own writes, which carry the next revision.
   const now = mvcc.changed ? mvcc.nextRevision : mvcc.revision;
   const revision = requested > 0 ? requested : now;
-  const span = spanOf(request);
+  const span = toSpan(request);
   const limit = request.limit !== undefined && request.limit > 0 ? request.limit : Number.POSITIVE_INFINITY;
   if (request.countOnly === true) {
     return { revision: now, kvs: [], more: false, count: countAt(mvcc, span, revision) };

@@ -59,7 +59,7 @@ export class Rebuild {
       return true;
     });
     if (compactRevision > 0) mvcc.compact(compactRevision);
-    mvcc.leap(bumpRevisions);
+    mvcc.bumpRevision(bumpRevisions);
     return mvcc;
   }
 }

@@ -25,7 +25,7 @@ export class RevisionWalk implements Disposable {
     this.revision = mvcc.revision;
     this.compactRevision = mvcc.compactRevision;
     this.#releaseHistory = mvcc.hold();
-    this.#releaseRows = mvcc.keepRows();
+    this.#releaseRows = mvcc.pinRows();
     if (mvcc.compactRevision === 0) this.#cursor = undefined;
   }
 

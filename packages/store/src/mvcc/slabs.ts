@@ -16,7 +16,7 @@ interface Slab {
   liveBytes: number;
 }
 
-export interface Place {
+export interface SlabRef {
   /** Number of the slab. */
   readonly slab: number;
   readonly offset: number;
@@ -39,14 +39,14 @@ export class Slabs {
   }
 
   /** Copies `value`; otherwise it would pin the whole socket chunk it arrived in. */
-  add(value: Uint8Array): Place {
+  add(value: Uint8Array): SlabRef {
     const place = this.#reserve(value.length);
     if (value.length > 0) this.bytes(place.slab).set(value, place.offset);
     return place;
   }
 
   /** Copies a latin1 string. */
-  addLatin1(value: string): Place {
+  addLatin1(value: string): SlabRef {
     const place = this.#reserve(value.length);
     this.bytes(place.slab).write(value, place.offset, 'latin1');
     return place;
@@ -64,7 +64,7 @@ export class Slabs {
   }
 
   /** A location inside an adopted slab. */
-  placeIn(slab: number, offset: number, length: number): Place {
+  placeIn(slab: number, offset: number, length: number): SlabRef {
     return length === 0 ? { slab: EMPTY_SLAB, offset: 0, length } : { slab, offset, length };
   }
 
@@ -85,7 +85,7 @@ export class Slabs {
     return slab !== this.#current && slab.liveBytes < slab.bytes.length * SPARSE_FRACTION;
   }
 
-  #reserve(length: number): Place {
+  #reserve(length: number): SlabRef {
     if (length === 0) return { slab: EMPTY_SLAB, offset: 0, length };
     const slab = this.#slabFor(length);
     const offset = slab.usedBytes;

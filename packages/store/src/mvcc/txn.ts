@@ -15,7 +15,7 @@ import type {
 } from '../schema/messages.ts';
 import { NO_KEY } from './key-table.ts';
 import type { Mvcc } from './mvcc.ts';
-import { checkRevision, collect, range, spanOf } from './range.ts';
+import { checkRevision, collect, range, toSpan } from './range.ts';
 import { isRefusal, type Refusal } from './refusal.ts';
 import type { Version } from './version.ts';
 import { NO_VERSION } from './version-table.ts';
@@ -136,7 +136,7 @@ function runPut(mvcc: Mvcc, request: PutRequest): PutResponse {
 }
 
 function runDelete(mvcc: Mvcc, request: DeleteRangeRequest): DeleteRangeResponse {
-  const deleted = collect(mvcc, spanOf(request), Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
+  const deleted = collect(mvcc, toSpan(request), Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
   const prevKvs = request.prevKv === true ? deleted.map((version) => mvcc.read(version)) : [];
   for (const version of deleted) mvcc.delete(mvcc.versions.key(version));
   return { revision: openRevision(mvcc), deleted: deleted.length, prevKvs };
@@ -153,7 +153,7 @@ function live(mvcc: Mvcc, name: ByteString): Version | undefined {
 }
 
 function holds(mvcc: Mvcc, compare: Compare): boolean {
-  const span = spanOf(compare);
+  const span = toSpan(compare);
   if (span.single) return matches(compare, live(mvcc, span.start));
   const versions = collect(mvcc, span, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
   // As in etcd, an empty range is compared once, as a missing key.

@@ -2,7 +2,7 @@
 import { toByteString } from '../schema/keys.ts';
 import { NO_OPERATION } from '../schema/kv-codecs.ts';
 import type { Compare, PutRequest, RangeRequest, RequestOp, TxnRequest } from '../schema/messages.ts';
-import { type Span, spanHolds, spanOf } from './range.ts';
+import { type Span, spanHolds, toSpan } from './range.ts';
 import type { Refusal } from './refusal.ts';
 
 /** Operations per branch of a transaction, and comparisons (etcd's --max-txn-ops). */
@@ -66,7 +66,7 @@ function overlaps(ops: readonly RequestOp[] | undefined): Refusal | undefined {
 /** The keys that a branch puts and deletes; undefined if they overlap. */
 function touch(ops: readonly RequestOp[]): Touched | undefined {
   const touched: Touched = { puts: new Set(), deletes: [] };
-  for (const op of ops) if (op.kind === 'deleteRange') touched.deletes.push(spanOf(op.request));
+  for (const op of ops) if (op.kind === 'deleteRange') touched.deletes.push(toSpan(op.request));
   for (const op of ops) {
     if (op.kind !== 'put') continue;
     const key = toByteString(op.request.key);

@@ -1,7 +1,7 @@
 import type { LeaseId, Revision } from '../schema/messages.ts';
 import type { KeyRow } from './key-table.ts';
 import { NONE, Rows } from './rows.ts';
-import { type Place, Slabs } from './slabs.ts';
+import { type SlabRef, Slabs } from './slabs.ts';
 
 declare const brand: unique symbol;
 
@@ -11,7 +11,7 @@ export type VersionRow = number & { readonly [brand]: 'VersionRow' };
 export const NO_VERSION = NONE as VersionRow;
 
 /** A version's fields other than its key and value. */
-export interface VersionFacts {
+export interface VersionMeta {
   readonly modRevision: Revision;
   /** Position among the changes of its revision. */
   readonly sub: number;
@@ -45,7 +45,7 @@ export class VersionTable {
   readonly #rows = new Rows(WIDTH);
   readonly values = new Slabs();
 
-  add(key: KeyRow, meta: VersionFacts, value: Place, previous: VersionRow): VersionRow {
+  add(key: KeyRow, meta: VersionMeta, value: SlabRef, previous: VersionRow): VersionRow {
     const rows = this.#rows;
     const row = rows.add() as VersionRow;
     rows.setNumber(row, wide.modRevision, meta.modRevision);
@@ -138,7 +138,7 @@ export class VersionTable {
     this.#rows.setWord(row, narrow.leaseHigh, high);
   }
 
-  #place(row: VersionRow, { slab, offset, length }: Place): void {
+  #place(row: VersionRow, { slab, offset, length }: SlabRef): void {
     this.#rows.setWord(row, narrow.slab, slab);
     this.#rows.setWord(row, narrow.offset, offset);
     this.#rows.setWord(row, narrow.length, length);

@@ -1,7 +1,7 @@
 import type { ByteString } from '../schema/keys.ts';
 import type { Revision, WatchBatch, WatchEvent, WatchRequest } from '../schema/messages.ts';
 import type { Mvcc } from './mvcc.ts';
-import { type Span, spanHolds, spanOf } from './range.ts';
+import { type Span, spanHolds, toSpan } from './range.ts';
 import type { Refusal } from './refusal.ts';
 import { SharedEvent } from './shared-event.ts';
 import { NO_VERSION, type VersionRow } from './version-table.ts';
@@ -51,7 +51,7 @@ export class WatchHub {
     const start = request.startRevision ?? 0;
     const next = this.#mvcc.revision + 1;
     const watcher: Watcher = {
-      span: spanOf(request),
+      span: toSpan(request),
       prevKv: request.prevKv === true,
       noPut: request.filters?.includes('noPut') === true,
       noDelete: request.filters?.includes('noDelete') === true,

@@ -24,7 +24,7 @@ const BLOCKS_KEPT = 32;
 
 /** The output of etcd's `snapshot status`. */
 export interface BackupStatus {
-  /** CRC32C over the names of its buckets and all their items. */
+  /** CRC32C over all bucket names and items. */
   readonly hash: number;
   readonly revision: number;
   /** Items of all buckets. */

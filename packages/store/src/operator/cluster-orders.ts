@@ -2,27 +2,27 @@ import { CallFailed, type GrpcChannel } from '../client/etcd/channel.ts';
 import {
   type AlarmMember,
   type AlarmRequest,
-  alarmAnswer,
+  alarmResponse,
   alarmRequest,
   empty,
-  hashAnswer,
+  hashResponse,
   hashRequest,
   type MemberMessage,
-  memberAdded,
+  memberAddResponse,
   memberAddRequest,
   memberIdRequest,
   memberListRequest,
-  membersAnswer,
+  membersResponse,
   memberUpdateRequest,
   nothing,
-  statusAnswer,
+  grpcStatusResponse,
 } from '../grpc/codecs.ts';
 import { storeErrors } from '../schema/errors.ts';
 import { compactRequest, compactResponse } from '../schema/kv-codecs.ts';
 import type { MemberId } from '../schema/messages.ts';
-import type { OrderOf } from './orders.ts';
+import type { OperationOf } from './orders.ts';
 
-type MemberOrder = OrderOf<'memberList' | 'memberAdd' | 'memberRemove' | 'memberUpdate' | 'memberPromote'>;
+type MemberOperation = OperationOf<'memberList' | 'memberAdd' | 'memberRemove' | 'memberUpdate' | 'memberPromote'>;
 
 /** Formats an ID as etcdctl does. */
 const hex = (id: MemberId): string => BigInt.asUintN(64, BigInt(id)).toString(16);
@@ -31,32 +31,32 @@ function withHexIds(members: readonly MemberMessage[]): object {
   return { members: members.map((member) => ({ ...member, id: hex(member.id) })) };
 }
 
-export async function changeMembers(client: GrpcChannel, order: MemberOrder): Promise<object> {
+export async function changeMembers(client: GrpcChannel, operation: MemberOperation): Promise<object> {
   const idOf = async (member: string) => findMember(await listMembers(client), member).id;
-  switch (order.kind) {
+  switch (operation.kind) {
     case 'memberList':
       return withHexIds(await listMembers(client));
     case 'memberAdd': {
-      const { peerUrls, isLearner } = order;
-      const added = await client.unary('Cluster/MemberAdd', memberAddRequest, { peerUrls, isLearner }, memberAdded);
+      const { peerUrls, isLearner } = operation;
+      const added = await client.unary('Cluster/MemberAdd', memberAddRequest, { peerUrls, isLearner }, memberAddResponse);
       return { ...withHexIds(added.members), added: hex(added.member.id) };
     }
     case 'memberRemove':
     case 'memberPromote': {
-      const method = order.kind === 'memberRemove' ? 'Cluster/MemberRemove' : 'Cluster/MemberPromote';
-      const request = { id: await idOf(order.member) };
-      return withHexIds((await client.unary(method, memberIdRequest, request, membersAnswer)).members);
+      const method = operation.kind === 'memberRemove' ? 'Cluster/MemberRemove' : 'Cluster/MemberPromote';
+      const request = { id: await idOf(operation.member) };
+      return withHexIds((await client.unary(method, memberIdRequest, request, membersResponse)).members);
     }
     case 'memberUpdate': {
-      const request = { id: await idOf(order.member), peerUrls: order.peerUrls };
-      return withHexIds((await client.unary('Cluster/MemberUpdate', memberUpdateRequest, request, membersAnswer)).members);
+      const request = { id: await idOf(operation.member), peerUrls: operation.peerUrls };
+      return withHexIds((await client.unary('Cluster/MemberUpdate', memberUpdateRequest, request, membersResponse)).members);
     }
   }
 }
 
 /** Lists the active alarms, and disarms them if `disarm` is set. */
 export async function alarms(client: GrpcChannel, disarm: boolean): Promise<object> {
-  const call = (request: AlarmRequest) => client.unary('Maintenance/Alarm', alarmRequest, request, alarmAnswer);
+  const call = (request: AlarmRequest) => client.unary('Maintenance/Alarm', alarmRequest, request, alarmResponse);
   const [{ alarms: raised }, members] = await Promise.all([
     call({ action: 'get', memberId: 0, alarm: 'NONE' }),
     listMembers(client),
@@ -68,7 +68,7 @@ export async function alarms(client: GrpcChannel, disarm: boolean): Promise<obje
 
 /** Compacts physically. @param wanted defaults to the current revision */
 export async function compact(client: GrpcChannel, wanted: number | undefined): Promise<object> {
-  const revision = wanted ?? (await client.unary('Maintenance/Status', nothing, {}, statusAnswer)).revision;
+  const revision = wanted ?? (await client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse)).revision;
   await client.unary('KV/Compact', compactRequest, { revision, physical: true }, compactResponse);
   return { revision };
 }
@@ -77,8 +77,8 @@ export async function compact(client: GrpcChannel, wanted: number | undefined): 
 export async function statusOfAll(clients: readonly GrpcChannel[]): Promise<object> {
   const members = await callEach(clients, async (client) => {
     const [status, list] = await Promise.all([
-      client.unary('Maintenance/Status', nothing, {}, statusAnswer),
-      client.unary('Cluster/MemberList', memberListRequest, { linearizable: false }, membersAnswer),
+      client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse),
+      client.unary('Cluster/MemberList', memberListRequest, { linearizable: false }, membersResponse),
     ]);
     const own = list.members.find(({ clientUrls }) => clientUrls.includes(client.url));
     return { member: own?.name ?? '', ...status, leader: status.leader === own?.id };
@@ -88,12 +88,12 @@ export async function statusOfAll(clients: readonly GrpcChannel[]): Promise<obje
 
 /** Hashes each endpoint at the newest revision that all have, so that results are comparable during writes. */
 export async function hashOfAll(clients: readonly GrpcChannel[]): Promise<object> {
-  const statuses = await callEach(clients, (client) => client.unary('Maintenance/Status', nothing, {}, statusAnswer));
+  const statuses = await callEach(clients, (client) => client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse));
   const revisions = statuses.flatMap((status) => ('error' in status ? [] : [status.revision]));
   if (revisions.length === 0) return { members: statuses };
   const revision = Math.min(...revisions);
   const members = await callEach(clients, async (client) => {
-    const { hash, compactRevision } = await client.unary('Maintenance/HashKV', hashRequest, { revision }, hashAnswer);
+    const { hash, compactRevision } = await client.unary('Maintenance/HashKV', hashRequest, { revision }, hashResponse);
     return { hash, compactRevision, revision };
   });
   return { members };
@@ -115,7 +115,7 @@ function callEach<T extends object>(clients: readonly GrpcChannel[], call: (clie
 
 /** Finds the leader and transfers leadership to `member`. */
 export async function moveLeader(clients: readonly GrpcChannel[], member: string): Promise<object> {
-  return askLeader(clients, async (client) => {
+  return callLeader(clients, async (client) => {
     const { id, name } = findMember(await listMembers(client), member);
     await client.unary('Maintenance/MoveLeader', memberIdRequest, { id }, empty);
     return { leader: name };
@@ -123,7 +123,7 @@ export async function moveLeader(clients: readonly GrpcChannel[], member: string
 }
 
 /** Tries the endpoints in order, skipping those that are unreachable or not the leader. Any other error is final. */
-export async function askLeader(
+export async function callLeader(
   clients: readonly GrpcChannel[],
   call: (client: GrpcChannel) => Promise<object>,
 ): Promise<object> {
@@ -141,7 +141,7 @@ export async function askLeader(
 }
 
 async function listMembers(client: GrpcChannel): Promise<readonly MemberMessage[]> {
-  return (await client.unary('Cluster/MemberList', memberListRequest, { linearizable: true }, membersAnswer)).members;
+  return (await client.unary('Cluster/MemberList', memberListRequest, { linearizable: true }, membersResponse)).members;
 }
 
 function findMember(members: readonly MemberMessage[], wanted: string): MemberMessage {

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { GrpcChannel } from '../client/etcd/channel.ts';
-import { foundCluster, parseInitialCluster } from '../server/identity.ts';
+import { bootstrapFromFlags, parseInitialCluster } from '../server/identity.ts';
 import { BackupFile } from './backup-file.ts';
-import { alarms, askLeader, changeMembers, compact, hashOfAll, moveLeader, statusOfAll } from './cluster-orders.ts';
-import type { Connection, Order, OrderOf } from './orders.ts';
+import { alarms, callLeader, changeMembers, compact, hashOfAll, moveLeader, statusOfAll } from './cluster-orders.ts';
+import type { Connection, Operation, OperationOf } from './orders.ts';
 import { inspectMember, recoverAlone } from './recover.ts';
 import { restoreMember } from './restore.ts';
 import { saveSnapshot } from './save.ts';
@@ -16,50 +16,50 @@ const CONNECT_MS_MAX = 5_000;
  * @returns the result, or `{ error }` with a message for the operator
  */
 export async function operate(text: string): Promise<object> {
-  const order = JSON.parse(text) as Order;
+  const operation = JSON.parse(text) as Operation;
   try {
-    return await execute(order);
+    return await execute(operation);
   } catch (error) {
     if (error instanceof Error) return { error: error.message };
     throw error;
   }
 }
 
-async function execute(order: Order): Promise<object> {
-  switch (order.kind) {
+async function execute(operation: Operation): Promise<object> {
+  switch (operation.kind) {
     case 'snapshotStatus': {
-      await using backup = await BackupFile.open(order.file, order.skipHashCheck);
+      await using backup = await BackupFile.open(operation.file, operation.skipHashCheck);
       return await backup.status();
     }
     case 'snapshotRestore':
-      return restore(order);
+      return restore(operation);
     case 'inspect':
-      return inspectMember(order);
+      return inspectMember(operation);
     case 'recover':
-      return recoverAlone(order);
+      return recoverAlone(operation);
     case 'status':
-      return withClients(order.connection, statusOfAll);
+      return withClients(operation.connection, statusOfAll);
     case 'hashKv':
-      return withClients(order.connection, hashOfAll);
+      return withClients(operation.connection, hashOfAll);
     case 'snapshotSave':
-      return withClients(order.connection, (clients) => saveSnapshot(clients, order.file));
+      return withClients(operation.connection, (clients) => saveSnapshot(clients, operation.file));
     case 'moveLeader':
-      return withClients(order.connection, (clients) => moveLeader(clients, order.member));
+      return withClients(operation.connection, (clients) => moveLeader(clients, operation.member));
     case 'alarmList':
     case 'alarmDisarm':
-      return withClients(order.connection, (clients) =>
-        askLeader(clients, (client) => alarms(client, order.kind === 'alarmDisarm')),
+      return withClients(operation.connection, (clients) =>
+        callLeader(clients, (client) => alarms(client, operation.kind === 'alarmDisarm')),
       );
     case 'compact':
-      return withClients(order.connection, (clients) =>
-        askLeader(clients, (client) => compact(client, order.revision)),
+      return withClients(operation.connection, (clients) =>
+        callLeader(clients, (client) => compact(client, operation.revision)),
       );
     case 'memberList':
     case 'memberAdd':
     case 'memberRemove':
     case 'memberUpdate':
     case 'memberPromote':
-      return withClients(order.connection, (clients) => askLeader(clients, (client) => changeMembers(client, order)));
+      return withClients(operation.connection, (clients) => callLeader(clients, (client) => changeMembers(client, operation)));
   }
 }
 
@@ -79,14 +79,14 @@ async function withClients(
   }
 }
 
-async function restore(order: OrderOf<'snapshotRestore'>): Promise<object> {
-  const { file, members, initialCluster: text, initialClusterToken, bumpRevisions, skipHashCheck } = order;
+async function restore(operation: OperationOf<'snapshotRestore'>): Promise<object> {
+  const { file, members, initialCluster: text, initialClusterToken, bumpRevisions, skipHashCheck } = operation;
   const initialCluster = parseInitialCluster(text);
   await using backup = await BackupFile.open(file, skipHashCheck);
   const mvcc = await backup.restore(bumpRevisions);
   for (const { name, dataDir } of members) {
     const flags = { name, dataDir, initialCluster, initialClusterToken };
-    await restoreMember(mvcc, dataDir, foundCluster(flags, undefined));
+    await restoreMember(mvcc, dataDir, bootstrapFromFlags(flags, undefined));
   }
   const { revision, compactRevision, leases } = mvcc;
   return { revision, compactRevision, keys: countKeys(mvcc), leases: leases.size };

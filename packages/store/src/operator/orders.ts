@@ -13,7 +13,7 @@ export interface RestoredMember {
 }
 
 /** An administrative operation. The CLI passes it as JSON and reads a JSON result. */
-export type Order =
+export type Operation =
   | { readonly kind: 'status' | 'hashKv'; readonly connection: Connection }
   | { readonly kind: 'memberList'; readonly connection: Connection }
   | {
@@ -57,4 +57,4 @@ export type Order =
       readonly members: readonly RestoredMember[];
     };
 
-export type OrderOf<K extends Order['kind']> = Extract<Order, { readonly kind: K }>;
+export type OperationOf<K extends Operation['kind']> = Extract<Operation, { readonly kind: K }>;

@@ -3,13 +3,13 @@ import type { NodeId } from '../raft/types.ts';
 import { ClusterState } from '../replica/cluster-state.ts';
 import { recoveredClusterId } from '../server/identity.ts';
 import { lockDirectory } from '../wal/data-lock.ts';
-import type { OrderOf } from './orders.ts';
+import type { OperationOf } from './orders.ts';
 import { restoreMember } from './restore.ts';
-import { countKeys, readSurvivor } from './survivor.ts';
+import { countKeys, readMemberData } from './survivor.ts';
 
 /** Summarizes a data directory, so that an operator can choose the member to recover from. */
-export async function inspectMember({ dataDir }: OrderOf<'inspect'>): Promise<object> {
-  const data = await readSurvivor(dataDir);
+export async function inspectMember({ dataDir }: OperationOf<'inspect'>): Promise<object> {
+  const data = await readMemberData(dataDir);
   if (data === undefined) return { empty: true };
   const { identity, cluster, mvcc, term, index } = data;
   const members = cluster.members.map(({ id, name, clientUrls }) => ({ id: id.toString(16), name, clientUrls }));
@@ -28,7 +28,7 @@ export async function inspectMember({ dataDir }: OrderOf<'inspect'>): Promise<ob
  * Turns a member that has lost its quorum for good into a single-member cluster, like etcd's --force-new-cluster. The
  * revision is bumped and compacted, so that clients relist. The new cluster ID locks out former members.
  */
-export async function recoverAlone({ dataDir, bumpRevisions, setAside }: OrderOf<'recover'>): Promise<object> {
+export async function recoverAlone({ dataDir, bumpRevisions, setAside }: OperationOf<'recover'>): Promise<object> {
   const draft = `${dataDir}.recovered`;
   const unlock = await lockDirectory(dataDir, process.pid);
   let recovered: object;
@@ -45,12 +45,12 @@ export async function recoverAlone({ dataDir, bumpRevisions, setAside }: OrderOf
 }
 
 async function writeRecoveredMember(dataDir: string, draft: string, bumpRevisions: number): Promise<object> {
-  const data = await readSurvivor(dataDir);
+  const data = await readMemberData(dataDir);
   const own = data?.cluster.member(data.identity.memberId as NodeId);
   if (data === undefined || own === undefined)
     throw new Error(`Cannot recover from ${dataDir}: no member is in it`);
   const { mvcc, cluster, identity } = data;
-  mvcc.leap(bumpRevisions);
+  mvcc.bumpRevision(bumpRevisions);
   const { revision } = mvcc;
   await restoreMember(mvcc, draft, {
     identity: { memberId: own.id, clusterId: recoveredClusterId(identity.clusterId, revision) },

@@ -2,8 +2,8 @@ import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
-import { type LogIndex, NOBODY, type SnapshotMeta, type Term, votersOnly } from '../raft/types.ts';
-import type { Founding } from '../replica/recovery.ts';
+import { type LogIndex, NO_MEMBER, type SnapshotMeta, type Term, votersOnly } from '../raft/types.ts';
+import type { Bootstrap } from '../replica/recovery.ts';
 import { clusterChunk } from '../replica/state-chunks.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
 import { recover } from '../wal/recovery.ts';
@@ -19,7 +19,7 @@ const FIRST_TERM = 1 as Term;
  * Atomically creates the data directory of a new cluster's member that starts with the given state.
  * @throws Error if the directory is not empty
  */
-export async function restoreMember(mvcc: Mvcc, dataDir: string, { identity, cluster }: Founding): Promise<void> {
+export async function restoreMember(mvcc: Mvcc, dataDir: string, { identity, cluster }: Bootstrap): Promise<void> {
   if ((await listDirectory(dataDir)).length > 0) {
     throw new Error(`Cannot restore into ${dataDir}: it is not empty, and nothing in it may be lost`);
   }
@@ -27,7 +27,7 @@ export async function restoreMember(mvcc: Mvcc, dataDir: string, { identity, clu
   await rm(draft, { recursive: true, force: true });
   await mkdir(draft, { recursive: true, mode: 0o700 });
   const disk = await openRealDisk(join(draft, 'member'));
-  const configuration = votersOnly(cluster.founders.map(({ id }) => id));
+  const configuration = votersOnly(cluster.initialMembers.map(({ id }) => id));
   const meta: SnapshotMeta = { index: FIRST_INDEX, term: FIRST_TERM, configuration };
   const writer = new SnapshotWriter(disk, identity, meta);
   await writer.write(clusterChunk(cluster));
@@ -38,7 +38,7 @@ export async function restoreMember(mvcc: Mvcc, dataDir: string, { identity, clu
   await writer.finish();
   const wal = await Wal.open(disk, identity, await recover(disk, identity));
   await wal.append({
-    hardState: { term: FIRST_TERM, vote: NOBODY, commit: FIRST_INDEX },
+    hardState: { term: FIRST_TERM, vote: NO_MEMBER, commit: FIRST_INDEX },
     entries: [],
     install: meta,
   });

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { open, rename, rm } from 'node:fs/promises';
 import { CHECKSUM_BYTES } from '../bolt/backup.ts';
 import type { GrpcChannel } from '../client/etcd/channel.ts';
-import { nothing, snapshotPart } from '../grpc/codecs.ts';
+import { nothing, snapshotResponse } from '../grpc/codecs.ts';
 import { ByteReader } from '../schema/bytes.ts';
 
 /** Saves a member's snapshot. It is written to a temporary file, which is renamed once verified and durable. */
@@ -17,7 +17,7 @@ export async function saveSnapshot(clients: readonly GrpcChannel[], file: string
     let sizeBytes = 0;
     let revision = 0;
     await client.stream('Maintenance/Snapshot', nothing, {}, async (message) => {
-      const part = snapshotPart.read(new ByteReader(message));
+      const part = snapshotResponse.read(new ByteReader(message));
       revision = part.revision;
       const bytes = Buffer.concat([tail, part.blob]);
       // The last bytes are the checksum of everything before them.

@@ -6,7 +6,7 @@ import { range } from '../mvcc/range.ts';
 import { isRefusal } from '../mvcc/refusal.ts';
 import type { Entry } from '../raft/types.ts';
 import { applyCommand, decodeCommand } from '../replica/command.ts';
-import { applyReconfiguration, decodeReconfiguration, refusalOf } from '../replica/reconfiguration.ts';
+import { applyReconfiguration, decodeReconfiguration, checkReconfiguration } from '../replica/reconfiguration.ts';
 import { recoverMember } from '../replica/recovery.ts';
 import type { State } from '../replica/snapshots.ts';
 import type { Disk, DiskFile } from '../wal/disk.ts';
@@ -15,7 +15,7 @@ import { ForeignData } from '../wal/recovery.ts';
 import type { WalIdentity } from '../wal/wal.ts';
 
 /** The state in a data directory, with every log entry applied whether or not it was committed. */
-export interface Survivor extends State {
+export interface MemberData extends State {
   readonly identity: WalIdentity;
   /** Term and index of the last log entry. The member with the highest term, then index, has the newest data. */
   readonly term: number;
@@ -28,7 +28,7 @@ export interface Survivor extends State {
  * @returns undefined if the directory has no WAL
  * @throws CorruptFile, ForeignData
  */
-export async function readSurvivor(dataDir: string): Promise<Survivor | undefined> {
+export async function readMemberData(dataDir: string): Promise<MemberData | undefined> {
   const folder = join(dataDir, 'member');
   if (!(await holdsLog(folder))) return undefined;
   const rejectOldFormat = () => {
@@ -53,7 +53,7 @@ export function countKeys(mvcc: Mvcc): number {
 function replay(state: State, entry: Entry): void {
   if (entry.kind === 'configuration') {
     const change = decodeReconfiguration(entry.data);
-    if (refusalOf(state.cluster, change) === undefined) applyReconfiguration(state.cluster, change);
+    if (checkReconfiguration(state.cluster, change) === undefined) applyReconfiguration(state.cluster, change);
   } else if (entry.data.length > 0) applyCommand(state, decodeCommand(entry.data));
 }
 

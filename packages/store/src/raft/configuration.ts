@@ -107,7 +107,7 @@ function sorted(ids: Iterable<NodeId>): NodeId[] {
 }
 
 /** Returns the first invariant that the configuration violates, if any. */
-export function problemOf(configuration: Configuration): string | undefined {
+export function findViolation(configuration: Configuration): string | undefined {
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
   for (const id of learners) if (voters.includes(id) || outgoing.includes(id)) return `${id} is both voter and learner`;
   for (const id of learnersNext) if (!outgoing.includes(id)) return `${id} is in learnersNext but is not an outgoing voter`;

@@ -3,12 +3,12 @@
 // etcd campaigns only when the election timer expires. This core also starts a PreVote early: when the connection to
 // the leader is lost, and when a quorum has just started. Early candidates are staggered by ID, because no randomized
 // timer separates them. These shortcuts affect only when an election starts, never who may win it.
-import { knowsItsConfiguration } from './membership.ts';
+import { hasAppliedConfChanges } from './membership.ts';
 import { Progress } from './progress.ts';
 import { hasQuorum, membersOf, type VoteResult, voteResult, votersOf } from './quorum.ts';
 import { appendOwn } from './replication.ts';
-import { becomeFollower, enter, envelope, isVoter, type RaftState, sendEarly } from './state.ts';
-import { type MessageOf, NOBODY, type NodeId, type Term } from './types.ts';
+import { becomeFollower, reset, envelope, isVoter, type RaftState, sendEarly } from './state.ts';
+import { type MessageOf, NO_MEMBER, type NodeId, type Term } from './types.ts';
 
 /** Delay of an early campaign for each reachable voter with a lower ID. */
 const STAGGER_TICKS = 2;
@@ -30,7 +30,7 @@ export function tickElection(state: RaftState): void {
   }
   // A follower that knows there is no leader waits only for its place in the stagger. A candidate waits the full
   // timeout before it starts over, and meanwhile repeats its requests.
-  const followerTimeout = state.lostLeader !== NOBODY || hasQuorumAtColdStart(state) ? staggerTicks(state) : state.electionTimeout;
+  const followerTimeout = state.lostLeader !== NO_MEMBER || hasQuorumAtColdStart(state) ? staggerTicks(state) : state.electionTimeout;
   if (state.role === 'follower' ? state.electionElapsed >= followerTimeout : state.electionElapsed >= state.electionTimeout) {
     campaign(state, state.config.preVote ? 'preVote' : 'election');
   } else if (state.role !== 'follower') sendVoteRequests(state);
@@ -43,7 +43,7 @@ export function checkQuorum(state: RaftState): void {
     (id) => id === state.config.id || state.progress.get(id)?.active === true,
   );
   for (const progress of state.progress.values()) progress.active = false;
-  if (!alive) becomeFollower(state, state.term, NOBODY);
+  if (!alive) becomeFollower(state, state.term, NO_MEMBER);
 }
 
 /**
@@ -61,7 +61,8 @@ export function connectionChanged(state: RaftState, peer: NodeId, up: boolean): 
   }
   if (up) {
     // The leader is back: return to the normal election timer.
-    if (peer === state.lostLeader) state.lostLeader = NOBODY;
+    if (peer === state.lostLeader) state.lostLeader = NO_MEMBER;
+    // A candidate's request to this peer was dropped while the connection was down.
     if (state.role !== 'follower') sendVoteRequests(state);
     else if (hasQuorumAtColdStart(state) && staggerTicks(state) === 0) campaign(state, 'preVote');
     return;
@@ -92,7 +93,7 @@ function mayCampaignEarly({ config }: RaftState): boolean {
  */
 function hasQuorumAtColdStart(state: RaftState): boolean {
   const { coldStart, leader, configuration, connected, config } = state;
-  if (!coldStart || leader !== NOBODY || !isVoter(state) || !mayCampaignEarly(state)) return false;
+  if (!coldStart || leader !== NO_MEMBER || !isVoter(state) || !mayCampaignEarly(state)) return false;
   return hasQuorum(configuration, (id) => id === config.id || connected.has(id));
 }
 
@@ -109,15 +110,15 @@ function staggerTicks(state: RaftState): number {
  */
 export function campaign(state: RaftState, type: 'preVote' | 'election' | 'transfer'): void {
   // A committed but unapplied configuration change may alter the quorum.
-  if (!knowsItsConfiguration(state)) return;
+  if (!hasAppliedConfChanges(state)) return;
   const isPreVote = type === 'preVote';
   const { id } = state.config;
   if (isPreVote) {
     const { lostLeader } = state;
-    enter(state, 'preCandidate', state.term, NOBODY);
+    reset(state, 'preCandidate', state.term, NO_MEMBER);
     state.lostLeader = lostLeader;
   } else {
-    enter(state, 'candidate', (state.term + 1) as Term, NOBODY);
+    reset(state, 'candidate', (state.term + 1) as Term, NO_MEMBER);
     state.vote = id;
   }
   state.byTransfer = type === 'transfer';
@@ -134,7 +135,7 @@ export function campaign(state: RaftState, type: 'preVote' | 'election' | 'trans
  * message does not cost an election timeout.
  */
 function sendVoteRequests(state: RaftState): void {
-  const kind = state.role === 'preCandidate' ? 'preVote' : 'vote';
+  const kind = state.role === 'preCandidate' ? 'preVote' : 'requestVote';
   const { lastIndex, lastTerm } = state.log;
   const term = (kind === 'preVote' ? state.term + 1 : state.term) as Term;
   for (const to of votersOf(state.configuration)) {
@@ -158,13 +159,13 @@ export function countOwnVote(state: RaftState): void {
 }
 
 /** Handles RequestVote or PreVote. The caller has already adopted a higher term where that is required. */
-export function onVoteRequest(state: RaftState, message: MessageOf<'preVote' | 'vote'>): void {
+export function onVoteRequest(state: RaftState, message: MessageOf<'preVote' | 'requestVote'>): void {
   const isPreVote = message.kind === 'preVote';
   // Allowed: a repeat of the vote already cast, the first vote in a term without a leader, or a PreVote for a future
   // term, which promises nothing.
   const mayVote =
     state.vote === message.from ||
-    (state.vote === NOBODY && state.leader === NOBODY) ||
+    (state.vote === NO_MEMBER && state.leader === NO_MEMBER) ||
     (isPreVote && message.term > state.term);
   const isUpToDate = state.log.isUpToDate(message.lastIndex, message.lastTerm);
   // A candidate of an older term cannot win; the rejection tells it the current term.
@@ -186,7 +187,7 @@ export function onVoteRequest(state: RaftState, message: MessageOf<'preVote' | '
     state.electionElapsed = 0;
   }
   // The vote must be durable before it is sent, or after a crash this member could vote twice in one term.
-  state.outbox.sendAfterPersist.push({ ...head, term: state.term, kind: 'voteReply', granted });
+  state.outbox.sendAfterPersist.push({ ...head, term: state.term, kind: 'requestVoteReply', granted });
 }
 
 /**
@@ -194,7 +195,7 @@ export function onVoteRequest(state: RaftState, message: MessageOf<'preVote' | '
  * the real vote, so the lower ID rejects the higher one. It does so only for `STAGGER_TICKS`: if its own messages do
  * not arrive, it must not block the election.
  */
-function winsPreVoteTie(state: RaftState, message: MessageOf<'preVote' | 'vote'>): boolean {
+function winsPreVoteTie(state: RaftState, message: MessageOf<'preVote' | 'requestVote'>): boolean {
   const { lastIndex, lastTerm } = state.log;
   return (
     state.role === 'preCandidate' &&
@@ -205,8 +206,8 @@ function winsPreVoteTie(state: RaftState, message: MessageOf<'preVote' | 'vote'>
   );
 }
 
-export function onVoteReply(state: RaftState, message: MessageOf<'preVoteReply' | 'voteReply'>): void {
-  const expected = state.role === 'preCandidate' ? 'preVoteReply' : state.role === 'candidate' ? 'voteReply' : undefined;
+export function onVoteReply(state: RaftState, message: MessageOf<'preVoteReply' | 'requestVoteReply'>): void {
+  const expected = state.role === 'preCandidate' ? 'preVoteReply' : state.role === 'candidate' ? 'requestVoteReply' : undefined;
   // Ignore late replies from another phase of the election.
   if (message.kind !== expected) return;
   // A granted PreVote carries the term it was requested for; a grant from an earlier campaign does not count.
@@ -225,7 +226,7 @@ export function onTimeoutNow(state: RaftState): void {
  */
 export function hasLiveLeader(state: RaftState): boolean {
   if (state.role === 'leader') return true;
-  return state.leader !== NOBODY && state.lostLeader === NOBODY && state.electionElapsed < state.config.electionTicks;
+  return state.leader !== NO_MEMBER && state.lostLeader === NO_MEMBER && state.electionElapsed < state.config.electionTicks;
 }
 
 function recordVote(state: RaftState, from: NodeId, granted: boolean): VoteResult {
@@ -236,12 +237,12 @@ function recordVote(state: RaftState, from: NodeId, granted: boolean): VoteResul
   if (result === 'won' && !state.votes.has(state.config.id)) return 'pending';
   if (result === 'won' && state.role === 'preCandidate') campaign(state, 'election');
   else if (result === 'won') becomeLeader(state);
-  else if (result === 'lost') becomeFollower(state, state.term, NOBODY);
+  else if (result === 'lost') becomeFollower(state, state.term, NO_MEMBER);
   return result;
 }
 
 function becomeLeader(state: RaftState): void {
-  enter(state, 'leader', state.term, state.config.id);
+  reset(state, 'leader', state.term, state.config.id);
   for (const id of membersOf(state.configuration)) {
     if (id === state.config.id) continue;
     const progress = new Progress(state.config, state.log.lastIndex);
@@ -258,6 +259,6 @@ function becomeLeader(state: RaftState): void {
  * Tells a leader of an older term the current one, so that it steps down. etcd does this only with CheckQuorum or
  * PreVote enabled.
  */
-export function answerStale(state: RaftState, to: NodeId): void {
-  sendEarly(state, { ...envelope(state, to), kind: 'voteReply', granted: false });
+export function rejectStaleLeader(state: RaftState, to: NodeId): void {
+  sendEarly(state, { ...envelope(state, to), kind: 'requestVoteReply', granted: false });
 }

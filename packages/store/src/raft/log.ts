@@ -104,7 +104,7 @@ export class RaftLog {
    * The highest index ≤ `index` whose term is ≤ `term`; the two logs cannot match above it. Also returns the term
    * there, or 0 if it is compacted.
    */
-  agreeAtMost(index: number, term: number): { readonly index: LogIndex; readonly term: Term } {
+  findConflictByTerm(index: number, term: number): { readonly index: LogIndex; readonly term: Term } {
     for (let i = index; i > 0; i--) {
       const localTerm = this.termAt(i);
       if (localTerm === undefined || localTerm <= term) return { index: i as LogIndex, term: (localTerm ?? 0) as Term };
@@ -141,7 +141,7 @@ export class RaftLog {
    * The commit index to send to followers. It stops before a configuration entry whose commit is not durable here: a
    * member that learns of its removal exits, and a leader that forgot the commit in a crash might need its vote.
    */
-  tellableTo(durableCommit: LogIndex): LogIndex {
+  advertisedCommit(durableCommit: LogIndex): LogIndex {
     const first = this.#configurations.find((index) => index > durableCommit);
     return first === undefined || first > this.committed ? this.committed : ((first - 1) as LogIndex);
   }

@@ -6,7 +6,7 @@ import { membersOf, votersOf } from './quorum.ts';
 import { confirmReads } from './reads.ts';
 import { advanceCommit, broadcast } from './replication.ts';
 import { becomeFollower, envelope, isVoter, type RaftState, sendEarly } from './state.ts';
-import { type Configuration, type ConfigurationChange, type LogIndex, NOBODY, type RefusalReason } from './types.ts';
+import { type Configuration, type ConfigurationChange, type LogIndex, NO_MEMBER, type RefusalReason } from './types.ts';
 
 /**
  * Leader: appends a configuration change. Only one may be pending until it is applied here (thesis §4.1). In a joint
@@ -20,7 +20,7 @@ export function proposeConfiguration(state: RaftState, change: ConfigurationChan
 
 function checkProposal(state: RaftState, change: ConfigurationChange): RefusalReason | undefined {
   if (state.role !== 'leader') return 'noLeader';
-  if (state.transferee !== NOBODY) return 'transferring';
+  if (state.transferee !== NO_MEMBER) return 'transferring';
   if (state.log.applied < state.pendingConfiguration || state.configuring !== undefined) return 'pendingChange';
   const after = changeConfiguration(state.configuration, change);
   return 'refused' in after ? 'impossibleChange' : undefined;
@@ -33,7 +33,7 @@ export function leaveIsDue(state: RaftState): boolean {
     state.role === 'leader' &&
     isJoint(configuration) &&
     configuration.autoLeave &&
-    state.transferee === NOBODY &&
+    state.transferee === NO_MEMBER &&
     state.configuring === undefined &&
     log.applied >= state.pendingConfiguration
   );
@@ -80,7 +80,7 @@ function switchTo(state: RaftState, configuration: Configuration): void {
     sendCommit(state, id);
     state.progress.delete(id);
   }
-  if (state.transferee !== NOBODY && !votersOf(configuration).includes(state.transferee)) state.transferee = NOBODY;
+  if (state.transferee !== NO_MEMBER && !votersOf(configuration).includes(state.transferee)) state.transferee = NO_MEMBER;
   // The quorum has changed, which may commit entries and confirm reads.
   advanceCommit(state);
   confirmReads(state);
@@ -96,7 +96,7 @@ function stepDown(state: RaftState): void {
   const successors = votersOf(state.configuration).filter((id) => state.progress.get(id)?.match === state.log.lastIndex);
   const [successor] = successors;
   if (successor !== undefined) sendEarly(state, { ...envelope(state, successor), kind: 'timeoutNow' });
-  becomeFollower(state, state.term, NOBODY);
+  becomeFollower(state, state.term, NO_MEMBER);
 }
 
 function sendCommit(state: RaftState, to: Parameters<typeof envelope>[1]): void {
@@ -106,6 +106,6 @@ function sendCommit(state: RaftState, to: Parameters<typeof envelope>[1]): void 
 }
 
 /** False while a committed configuration change is unapplied (etcd's hasUnappliedConfChanges). */
-export function knowsItsConfiguration({ log, configuring }: RaftState): boolean {
+export function hasAppliedConfChanges({ log, configuring }: RaftState): boolean {
   return configuring === undefined && !log.hasConfiguration(log.applied + 1, log.committed);
 }

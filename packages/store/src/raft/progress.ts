@@ -7,7 +7,7 @@ import type { LogIndex, RaftConfig } from './types.ts';
  */
 export class Progress {
   readonly #config: RaftConfig;
-  state: 'probe' | 'replicate' | 'snapshot' = 'probe';
+  state: 'probe' | 'replicate' | 'installSnapshot' = 'probe';
   match = 0 as LogIndex;
   next: LogIndex;
   /** Whether the follower has answered since the last CheckQuorum. */
@@ -25,7 +25,7 @@ export class Progress {
   }
 
   get paused(): boolean {
-    return this.state === 'snapshot' || (this.state === 'probe' ? this.#probeSent : this.full);
+    return this.state === 'installSnapshot' || (this.state === 'probe' ? this.#probeSent : this.full);
   }
 
   get full(): boolean {
@@ -59,7 +59,7 @@ export class Progress {
 
   /** The follower rejected the AppendEntries after `prevIndex`. @returns false if the rejection is stale */
   reject(prevIndex: LogIndex, agreeAt: LogIndex): boolean {
-    if (this.state === 'snapshot') return false;
+    if (this.state === 'installSnapshot') return false;
     const stale = this.state === 'replicate' ? prevIndex <= this.match : prevIndex !== this.next - 1;
     if (stale) return false;
     const retry = this.state === 'replicate' ? this.match + 1 : Math.min(prevIndex, agreeAt + 1);
@@ -70,22 +70,22 @@ export class Progress {
 
   becomeProbe(): void {
     this.next = Math.max(this.match + 1, this.#pendingSnapshot + 1) as LogIndex;
-    this.#enter('probe');
+    this.#reset('probe');
   }
 
   becomeReplicate(): void {
     this.next = next(this.match);
-    this.#enter('replicate');
+    this.#reset('replicate');
   }
 
   becomeSnapshot(index: LogIndex): void {
-    this.#enter('snapshot');
+    this.#reset('installSnapshot');
     this.#pendingSnapshot = index;
   }
 
   /** The snapshot stream ended. If it failed, probing resumes from the follower's old match index. */
   snapshotDone(delivered: boolean): void {
-    if (this.state !== 'snapshot') return;
+    if (this.state !== 'installSnapshot') return;
     if (!delivered) this.#pendingSnapshot = 0;
     this.becomeProbe();
     // Stay paused until the follower replies to the snapshot or to the next heartbeat.
@@ -100,7 +100,7 @@ export class Progress {
     if (this.state === 'replicate' && this.full && first !== undefined) this.#free(first.lastIndex);
   }
 
-  #enter(state: Progress['state']): void {
+  #reset(state: Progress['state']): void {
     this.state = state;
     this.#probeSent = false;
     this.#pendingSnapshot = 0;

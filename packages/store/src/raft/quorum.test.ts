@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { changeConfiguration, problemOf } from './configuration.ts';
+import { changeConfiguration, findViolation } from './configuration.ts';
 import { hasQuorum, quorumIndex, voteResult } from './quorum.ts';
 import { type Configuration, type ConfigurationChange, type LogIndex, type NodeId, votersOnly } from './types.ts';
 
@@ -77,7 +77,7 @@ describe('quorums', () => {
           const outcome = changeConfiguration(before, each);
           if ('refused' in outcome) continue;
           const after = outcome.configuration;
-          expect(problemOf(after)).toBeUndefined();
+          expect(findViolation(after)).toBeUndefined();
           for (const one of quorumsOf(before)) {
             for (const other of quorumsOf(after)) expect(one.some((id) => other.includes(id))).toBe(true);
           }

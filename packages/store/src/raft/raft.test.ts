@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { TestCluster } from './test-cluster.ts';
-import { type LogIndex, NOBODY, type NodeId, type Term, votersOnly } from './types.ts';
+import { type LogIndex, NO_MEMBER, type NodeId, type Term, votersOnly } from './types.ts';
 
 const id = (n: number) => n as NodeId;
 
@@ -36,7 +36,7 @@ describe('one member', () => {
 describe('election', () => {
   it('refuses a pre-vote for a term of the past, and tells its own', () => {
     const cluster = new TestCluster([1, 2, 3]);
-    cluster.disk(2).hardState = { term: 5 as Term, vote: NOBODY, commit: 0 as LogIndex };
+    cluster.disk(2).hardState = { term: 5 as Term, vote: NO_MEMBER, commit: 0 as LogIndex };
     cluster.start(id(2), 12);
     cluster.tick(1, 11);
     cluster.deliver();
@@ -118,7 +118,7 @@ describe('election', () => {
     cluster.wires = [];
     cluster.start(id(2), 12);
     cluster.transcript();
-    const vote = { kind: 'vote', from: id(3), to: id(2), term: 1 as Term, transfer: false } as const;
+    const vote = { kind: 'requestVote', from: id(3), to: id(2), term: 1 as Term, transfer: false } as const;
     cluster.input(2, { kind: 'message', message: { ...vote, lastIndex: 9 as LogIndex, lastTerm: 0 as Term } });
     expect(cluster.transcript()).toEqual(['2 then send voteReply to=3 term=1 refused']);
   });
@@ -324,7 +324,7 @@ describe('replication', () => {
   it('stops sending to a follower that does not answer', () => {
     const cluster = ledByOne();
     for (let i = 0; i < 300; i++) cluster.propose(1, `${i}`);
-    const waiting = cluster.wires.filter((message) => message.kind === 'append' && message.to === 2);
+    const waiting = cluster.wires.filter((message) => message.kind === 'appendEntries' && message.to === 2);
     expect(waiting.length).toBe(256);
     cluster.settle();
     expect(cluster.member(2).committed).toBe(301);

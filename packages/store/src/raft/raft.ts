@@ -1,5 +1,5 @@
 import {
-  answerStale,
+  rejectStaleLeader,
   campaign,
   checkQuorum,
   connectionChanged,
@@ -13,19 +13,19 @@ import {
 import { assert, RaftLog } from './log.ts';
 import { configure, leaveIsDue, proposeConfiguration, proposeLeave } from './membership.ts';
 import { votersOf } from './quorum.ts';
-import { askAgain, confirmReads, onReadIndexReply, requestRead } from './reads.ts';
+import { retryReadIndex, confirmReads, onReadIndexReply, requestRead } from './reads.ts';
 import {
   advanceCommit,
   broadcast,
   broadcastHeartbeat,
-  maybeHandOver,
-  onAppend,
-  onAppendReject,
-  onAppendReply,
+  maybeSendTimeoutNow,
+  onAppendEntries,
+  onAppendEntriesReject,
+  onAppendEntriesReply,
   onHeartbeat,
-  onSnapshot,
+  onInstallSnapshot,
   propose,
-  sendAppends,
+  sendAppendEntries,
 } from './replication.ts';
 import { becomeFollower, emptyOutbox, type RaftState, resetTimers } from './state.ts';
 import {
@@ -34,7 +34,7 @@ import {
   type LogIndex,
   type Message,
   type MessageOf,
-  NOBODY,
+  NO_MEMBER,
   type NodeId,
   type Output,
   type Persisted,
@@ -75,11 +75,11 @@ export class Raft {
       term: hardState.term,
       vote: hardState.vote,
       role: 'follower',
-      leader: NOBODY,
+      leader: NO_MEMBER,
       electionElapsed: 0,
       heartbeatElapsed: 0,
       electionTimeout: config.electionTicks,
-      lostLeader: NOBODY,
+      lostLeader: NO_MEMBER,
       connected: new Set(),
       coldStart: true,
       deferredPreVote: undefined,
@@ -87,7 +87,7 @@ export class Raft {
       byTransfer: false,
       votes: new Map(),
       progress: new Map(),
-      transferee: NOBODY,
+      transferee: NO_MEMBER,
       broadcastDue: false,
       pendingConfiguration: 0 as LogIndex,
       configuring: undefined,
@@ -95,7 +95,7 @@ export class Raft {
       heartbeatRound: 0,
       pendingReads: [],
       earlyReads: [],
-      askedReads: new Map(),
+      forwardedReads: new Map(),
       persistedTerm: hardState.term,
       durableCommit: hardState.commit,
       outbox: emptyOutbox(),
@@ -224,7 +224,7 @@ export class Raft {
     const state = this.#state;
     const [only, ...others] = votersOf(state.configuration);
     if (only !== state.config.id || others.length > 0 || state.role !== 'follower') return;
-    if (state.leader === NOBODY) campaign(state, 'election');
+    if (state.leader === NO_MEMBER) campaign(state, 'election');
   }
 
   /** The HardState to persist, if it changed. The commit index can be relearned, so it counts only `withCommit`. */
@@ -242,7 +242,7 @@ export class Raft {
     const state = this.#state;
     if (state.role !== 'leader') {
       tickElection(state);
-      askAgain(state);
+      retryReadIndex(state);
       return;
     }
     state.electionElapsed++;
@@ -250,7 +250,7 @@ export class Raft {
     if (state.electionElapsed >= state.config.electionTicks) {
       state.electionElapsed = 0;
       // A leadership transfer that has not finished within an election timeout is abandoned.
-      state.transferee = NOBODY;
+      state.transferee = NO_MEMBER;
       if (state.config.checkQuorum) checkQuorum(state);
       if (this.role !== 'leader') return;
     }
@@ -262,7 +262,7 @@ export class Raft {
     if (message.to !== state.config.id || message.from === state.config.id) return;
     state.coldStart = false;
     if (message.term > state.term) {
-      const isVoteRequest = message.kind === 'preVote' || message.kind === 'vote';
+      const isVoteRequest = message.kind === 'preVote' || message.kind === 'requestVote';
       // Leader stickiness (thesis §4.2.3): while the leader is alive, neither adopt the term nor answer, unless the
       // leader itself ordered the election. Unlike etcd, keep a PreVote: its sender may just have noticed the leader's
       // death first.
@@ -275,11 +275,11 @@ export class Raft {
       }
       // PreVote and its grant carry a term that no member has entered yet. Any other higher term is real (Raft §5.1).
       const isPreVoteTerm = message.kind === 'preVote' || (message.kind === 'preVoteReply' && message.granted);
-      if (!isPreVoteTerm) becomeFollower(state, message.term, isFromLeader(message) ? message.from : NOBODY);
+      if (!isPreVoteTerm) becomeFollower(state, message.term, isFromLeader(message) ? message.from : NO_MEMBER);
     } else if (message.term < state.term) {
       // Stale messages are dropped. A stale leader or pre-candidate gets a rejection with the current term, or it would
       // keep retrying.
-      if (isFromLeader(message)) answerStale(state, message.from);
+      if (isFromLeader(message)) rejectStaleLeader(state, message.from);
       else if (message.kind === 'preVote') onVoteRequest(state, message);
       return;
     }
@@ -290,23 +290,23 @@ export class Raft {
     const state = this.#state;
     switch (message.kind) {
       case 'preVote':
-      case 'vote':
+      case 'requestVote':
         onVoteRequest(state, message);
         return;
       case 'preVoteReply':
-      case 'voteReply':
+      case 'requestVoteReply':
         onVoteReply(state, message);
         return;
-      case 'append':
+      case 'appendEntries':
       case 'heartbeat':
-      case 'snapshot':
+      case 'installSnapshot':
         this.#onLeaderMessage(message);
         return;
-      case 'appendReply':
-        onAppendReply(state, message);
+      case 'appendEntriesReply':
+        onAppendEntriesReply(state, message);
         return;
-      case 'appendReject':
-        onAppendReject(state, message);
+      case 'appendEntriesReject':
+        onAppendEntriesReject(state, message);
         return;
       case 'heartbeatReply':
         this.#onHeartbeatReply(message);
@@ -334,17 +334,17 @@ export class Raft {
     refused.length = length;
   }
 
-  #onLeaderMessage(message: MessageOf<'append'> | MessageOf<'heartbeat'> | MessageOf<'snapshot'>): void {
+  #onLeaderMessage(message: MessageOf<'appendEntries'> | MessageOf<'heartbeat'> | MessageOf<'installSnapshot'>): void {
     const state = this.#state;
     assert(state.role !== 'leader', `Members ${message.from} and ${state.config.id} both lead term ${state.term}`);
     // Another candidate has won this term (Raft §5.2).
     if (state.role !== 'follower') becomeFollower(state, state.term, message.from);
     state.leader = message.from;
     state.electionElapsed = 0;
-    state.lostLeader = NOBODY;
-    if (message.kind === 'append') onAppend(state, message);
+    state.lostLeader = NO_MEMBER;
+    if (message.kind === 'appendEntries') onAppendEntries(state, message);
     else if (message.kind === 'heartbeat') onHeartbeat(state, message);
-    else onSnapshot(state, message);
+    else onInstallSnapshot(state, message);
   }
 
   #onHeartbeatReply(message: MessageOf<'heartbeatReply'>): void {
@@ -354,7 +354,7 @@ export class Raft {
     progress.resume();
     progress.round = Math.max(progress.round, message.round);
     // The follower is alive but behind. Even an empty AppendEntries reveals whether earlier ones were lost.
-    if (progress.match < state.log.lastIndex) sendAppends(state, message.from, progress, true);
+    if (progress.match < state.log.lastIndex) sendAppendEntries(state, message.from, progress, true);
     confirmReads(state);
   }
 
@@ -382,13 +382,13 @@ export class Raft {
     state.transferee = to;
     state.electionElapsed = 0;
     // Thesis §3.10: bring the target up to date, then send TimeoutNow. Proposals are refused meanwhile.
-    sendAppends(state, to, progress, false);
-    maybeHandOver(state);
+    sendAppendEntries(state, to, progress, false);
+    maybeSendTimeoutNow(state);
   }
 }
 
 function isFromLeader(
   message: Message,
-): message is MessageOf<'append'> | MessageOf<'heartbeat'> | MessageOf<'snapshot'> {
-  return message.kind === 'append' || message.kind === 'heartbeat' || message.kind === 'snapshot';
+): message is MessageOf<'appendEntries'> | MessageOf<'heartbeat'> | MessageOf<'installSnapshot'> {
+  return message.kind === 'appendEntries' || message.kind === 'heartbeat' || message.kind === 'installSnapshot';
 }

@@ -1,7 +1,7 @@
 import { hasQuorum, votersOf } from './quorum.ts';
 import { broadcastHeartbeat } from './replication.ts';
 import { envelope, type RaftState, sendEarly } from './state.ts';
-import { type LogIndex, type MessageOf, NOBODY, type NodeId } from './types.ts';
+import { type LogIndex, type MessageOf, NO_MEMBER, type NodeId } from './types.ts';
 
 /** A forwarded ReadIndex is retried this many times before it is dropped. */
 const RETRIES_MAX = 15;
@@ -14,11 +14,11 @@ const RETRIES_MAX = 15;
 export function requestRead(state: RaftState, from: NodeId, context: number): void {
   if (state.role !== 'leader') {
     // A follower forwards only its own reads, and only to a known leader.
-    if (state.role !== 'follower' || state.leader === NOBODY || from !== state.config.id) refuse(state, from, context);
-    else if (state.askedReads.size >= state.config.readsMax) {
+    if (state.role !== 'follower' || state.leader === NO_MEMBER || from !== state.config.id) refuse(state, from, context);
+    else if (state.forwardedReads.size >= state.config.readsMax) {
       state.outbox.refusedReads.push({ context, reason: 'tooManyReads' });
     } else {
-      state.askedReads.set(context, 0);
+      state.forwardedReads.set(context, 0);
       sendReadIndex(state, context);
     }
     return;
@@ -45,12 +45,12 @@ export function requestRead(state: RaftState, from: NodeId, context: number): vo
 }
 
 /** Follower, on each tick: resends ReadIndex, which may have been lost. etcd's server retries after 500 ms. */
-export function askAgain(state: RaftState): void {
+export function retryReadIndex(state: RaftState): void {
   const retryTicks = Math.ceil(state.config.electionTicks / 2);
-  for (const [context, before] of state.askedReads) {
+  for (const [context, before] of state.forwardedReads) {
     const ticks = before + 1;
-    if (ticks > RETRIES_MAX * retryTicks) state.askedReads.delete(context);
-    else state.askedReads.set(context, ticks);
+    if (ticks > RETRIES_MAX * retryTicks) state.forwardedReads.delete(context);
+    else state.forwardedReads.set(context, ticks);
     if (ticks % retryTicks === 0) sendReadIndex(state, context);
   }
 }
@@ -79,7 +79,7 @@ export function confirmReads(state: RaftState): void {
 
 export function onReadIndexReply(state: RaftState, message: MessageOf<'readIndexReply'>): void {
   if (message.from !== state.leader) return;
-  state.askedReads.delete(message.context);
+  state.forwardedReads.delete(message.context);
   state.outbox.reads.push({ context: message.context, index: message.index });
 }
 

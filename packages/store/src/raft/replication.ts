@@ -3,8 +3,8 @@ import { assert, next } from './log.ts';
 import type { Progress } from './progress.ts';
 import { quorumIndex } from './quorum.ts';
 import { releaseEarlyReads } from './reads.ts';
-import { envelope, type RaftState, sendEarly, sizeOf } from './state.ts';
-import { type LogIndex, type MessageOf, NOBODY, type NodeId, type RefusalReason } from './types.ts';
+import { envelope, type RaftState, sendEarly, entriesSize } from './state.ts';
+import { type LogIndex, type MessageOf, NO_MEMBER, type NodeId, type RefusalReason } from './types.ts';
 
 /** Appends a proposal on the leader, forwards it from a follower, or refuses it. */
 export function propose(state: RaftState, data: readonly Buffer[]): void {
@@ -12,9 +12,9 @@ export function propose(state: RaftState, data: readonly Buffer[]): void {
     for (const each of data) state.outbox.refused.push({ data: each, reason });
   };
   if (state.role !== 'leader') {
-    if (state.leader === NOBODY || state.role !== 'follower') refuse('noLeader');
+    if (state.leader === NO_MEMBER || state.role !== 'follower') refuse('noLeader');
     else sendEarly(state, { ...envelope(state, state.leader), kind: 'propose', data });
-  } else if (state.transferee !== NOBODY) refuse('transferring');
+  } else if (state.transferee !== NO_MEMBER) refuse('transferring');
   else if (state.uncommittedBytes >= state.config.uncommittedBytesMax) refuse('tooManyUncommitted');
   else appendOwn(state, data);
 }
@@ -36,22 +36,22 @@ export function advanceCommit(state: RaftState): void {
   if (index <= log.committed || log.termAt(index) !== state.term) return;
   state.uncommittedBytes = Math.max(
     0,
-    state.uncommittedBytes - sizeOf(log.slice(next(log.committed), index, Infinity)),
+    state.uncommittedBytes - entriesSize(log.slice(next(log.committed), index, Infinity)),
   );
-  const advertised = log.tellableTo(state.durableCommit);
+  const advertised = log.advertisedCommit(state.durableCommit);
   log.commitTo(index);
-  if (log.tellableTo(state.durableCommit) > advertised) state.broadcastDue = true;
+  if (log.advertisedCommit(state.durableCommit) > advertised) state.broadcastDue = true;
   releaseEarlyReads(state);
 }
 
 /** Leader: sends each follower the entries it lacks, as far as flow control allows. */
 export function broadcast(state: RaftState): void {
   state.broadcastDue = false;
-  for (const [id, progress] of state.progress) sendAppends(state, id, progress, true);
+  for (const [id, progress] of state.progress) sendAppendEntries(state, id, progress, true);
 }
 
 /** @param evenEmpty also send an AppendEntries without entries, to deliver the commit index */
-export function sendAppends(state: RaftState, to: NodeId, progress: Progress, evenEmpty: boolean): void {
+export function sendAppendEntries(state: RaftState, to: NodeId, progress: Progress, evenEmpty: boolean): void {
   const { log, config } = state;
   for (let first = true; !progress.paused; first = false) {
     const prevIndex = (progress.next - 1) as LogIndex;
@@ -63,9 +63,9 @@ export function sendAppends(state: RaftState, to: NodeId, progress: Progress, ev
     }
     const entries = log.slice(progress.next, log.lastIndex, config.appendBytesMax);
     if (entries.length === 0 && !(first && evenEmpty)) return;
-    const commit = Math.min(log.tellableTo(state.durableCommit), prevIndex + entries.length) as LogIndex;
-    sendEarly(state, { ...envelope(state, to), kind: 'append', prevIndex, prevTerm, entries, commit });
-    progress.sent((prevIndex + entries.length) as LogIndex, entries.length, sizeOf(entries));
+    const commit = Math.min(log.advertisedCommit(state.durableCommit), prevIndex + entries.length) as LogIndex;
+    sendEarly(state, { ...envelope(state, to), kind: 'appendEntries', prevIndex, prevTerm, entries, commit });
+    progress.sent((prevIndex + entries.length) as LogIndex, entries.length, entriesSize(entries));
     if (entries.length === 0) return;
   }
 }
@@ -74,16 +74,16 @@ export function broadcastHeartbeat(state: RaftState): void {
   state.heartbeatElapsed = 0;
   for (const [id, progress] of state.progress) {
     // A heartbeat has no consistency check, so it must not commit beyond the follower's match index.
-    const commit = Math.min(progress.match, state.log.tellableTo(state.durableCommit)) as LogIndex;
+    const commit = Math.min(progress.match, state.log.advertisedCommit(state.durableCommit)) as LogIndex;
     sendEarly(state, { ...envelope(state, id), kind: 'heartbeat', commit, round: state.heartbeatRound });
   }
 }
 
 /** Follower: handles AppendEntries from the leader of the current term. */
-export function onAppend(state: RaftState, message: MessageOf<'append'>): void {
+export function onAppendEntries(state: RaftState, message: MessageOf<'appendEntries'>): void {
   const { log } = state;
   const head = envelope(state, message.from);
-  const reply = (match: LogIndex) => state.outbox.sendAfterPersist.push({ ...head, kind: 'appendReply', match });
+  const reply = (match: LogIndex) => state.outbox.sendAfterPersist.push({ ...head, kind: 'appendEntriesReply', match });
   // A delayed message. Committed entries always match the leader's, so report the commit index.
   if (message.prevIndex < log.committed) {
     reply(log.committed);
@@ -91,9 +91,9 @@ export function onAppend(state: RaftState, message: MessageOf<'append'>): void {
   }
   // The consistency check failed (Raft §5.3): hint at the last index where the logs can match.
   if (!log.matches(message.prevIndex, message.prevTerm)) {
-    const hint = log.agreeAtMost(Math.min(message.prevIndex, log.lastIndex), message.prevTerm);
+    const hint = log.findConflictByTerm(Math.min(message.prevIndex, log.lastIndex), message.prevTerm);
     const { prevIndex } = message;
-    sendEarly(state, { ...head, kind: 'appendReject', prevIndex, hintIndex: hint.index, hintTerm: hint.term });
+    sendEarly(state, { ...head, kind: 'appendEntriesReject', prevIndex, hintIndex: hint.index, hintTerm: hint.term });
     return;
   }
   log.merge(message.entries);
@@ -112,7 +112,7 @@ export function onHeartbeat(state: RaftState, message: MessageOf<'heartbeat'>): 
 }
 
 /** Follower: handles InstallSnapshot after the driver has received the whole snapshot. */
-export function onSnapshot(state: RaftState, message: MessageOf<'snapshot'>): void {
+export function onInstallSnapshot(state: RaftState, message: MessageOf<'installSnapshot'>): void {
   const { log } = state;
   const { snapshot } = message;
   const head = envelope(state, message.from);
@@ -125,10 +125,10 @@ export function onSnapshot(state: RaftState, message: MessageOf<'snapshot'>): vo
     state.outbox.install = snapshot;
     state.configuring = undefined;
   }
-  state.outbox.sendAfterPersist.push({ ...head, kind: 'appendReply', match: log.committed });
+  state.outbox.sendAfterPersist.push({ ...head, kind: 'appendEntriesReply', match: log.committed });
 }
 
-export function onAppendReply(state: RaftState, message: MessageOf<'appendReply'>): void {
+export function onAppendEntriesReply(state: RaftState, message: MessageOf<'appendEntriesReply'>): void {
   const progress = state.progress.get(message.from);
   if (progress === undefined) return;
   progress.active = true;
@@ -136,24 +136,24 @@ export function onAppendReply(state: RaftState, message: MessageOf<'appendReply'
   const wasPaused = progress.paused;
   if (progress.acknowledge(message.match)) advanceCommit(state);
   else if (!wasPaused) return;
-  sendAppends(state, message.from, progress, false);
-  maybeHandOver(state);
+  sendAppendEntries(state, message.from, progress, false);
+  maybeSendTimeoutNow(state);
 }
 
-export function onAppendReject(state: RaftState, message: MessageOf<'appendReject'>): void {
+export function onAppendEntriesReject(state: RaftState, message: MessageOf<'appendEntriesReject'>): void {
   const progress = state.progress.get(message.from);
   if (progress === undefined) return;
   progress.active = true;
   // Apply the follower's hint to our own log too, to skip whole terms instead of one entry per round trip.
   const agreeAt =
-    message.hintTerm > 0 ? state.log.agreeAtMost(message.hintIndex, message.hintTerm).index : message.hintIndex;
-  if (progress.reject(message.prevIndex, agreeAt)) sendAppends(state, message.from, progress, true);
+    message.hintTerm > 0 ? state.log.findConflictByTerm(message.hintIndex, message.hintTerm).index : message.hintIndex;
+  if (progress.reject(message.prevIndex, agreeAt)) sendAppendEntries(state, message.from, progress, true);
 }
 
 /** Leader: sends TimeoutNow once the transfer target's log is complete. */
-export function maybeHandOver(state: RaftState): void {
+export function maybeSendTimeoutNow(state: RaftState): void {
   const { transferee } = state;
-  if (transferee === NOBODY || state.progress.get(transferee)?.match !== state.log.lastIndex) return;
+  if (transferee === NO_MEMBER || state.progress.get(transferee)?.match !== state.log.lastIndex) return;
   sendEarly(state, { ...envelope(state, transferee), kind: 'timeoutNow' });
 }
 
@@ -162,5 +162,5 @@ function sendSnapshot(state: RaftState, to: NodeId, progress: Progress): void {
   if (!progress.active) return;
   const { snapshot } = state.log;
   progress.becomeSnapshot(snapshot.index);
-  sendEarly(state, { ...envelope(state, to), kind: 'snapshot', snapshot });
+  sendEarly(state, { ...envelope(state, to), kind: 'installSnapshot', snapshot });
 }

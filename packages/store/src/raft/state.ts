@@ -13,7 +13,7 @@ import type {
   SnapshotMeta,
   Term,
 } from './types.ts';
-import { NOBODY } from './types.ts';
+import { NO_MEMBER } from './types.ts';
 
 /** Work collected since the last `take`, which turns it into an Output. */
 export interface Outbox {
@@ -54,7 +54,7 @@ export interface RaftState {
   /** True until the first message arrives after a start; see `hasQuorumAtColdStart`. */
   coldStart: boolean;
   /** A PreVote that arrived while the leader seemed alive. It is answered if this member loses the leader too. */
-  deferredPreVote: MessageOf<'preVote' | 'vote'> | undefined;
+  deferredPreVote: MessageOf<'preVote' | 'requestVote'> | undefined;
   /** Age of `deferredPreVote`. */
   deferredTicks: number;
   /** Candidate only: the campaign was started by TimeoutNow. */
@@ -77,7 +77,7 @@ export interface RaftState {
   /** Leader only: reads that came before the first commit of the term. */
   earlyReads: { readonly from: NodeId; readonly context: number }[];
   /** Follower only: age in ticks of each unanswered ReadIndex, by context. */
-  readonly askedReads: Map<number, number>;
+  readonly forwardedReads: Map<number, number>;
   /** Highest term known to be durable here. */
   persistedTerm: Term;
   /** Highest commit index known to be durable here. */
@@ -116,33 +116,33 @@ export function resetTimers(state: RaftState): void {
 }
 
 /** Changes the role and possibly the term (etcd's reset). The vote is kept within a term. */
-export function enter(state: RaftState, role: Role, term: Term, leader: NodeId): void {
+export function reset(state: RaftState, role: Role, term: Term, leader: NodeId): void {
   if (term !== state.term) {
     state.term = term;
-    state.vote = NOBODY;
+    state.vote = NO_MEMBER;
   }
   state.role = role;
   state.leader = leader;
-  state.lostLeader = NOBODY;
+  state.lostLeader = NO_MEMBER;
   state.deferredPreVote = undefined;
   state.byTransfer = false;
   state.votes = new Map();
   state.progress = new Map();
-  state.transferee = NOBODY;
+  state.transferee = NO_MEMBER;
   state.broadcastDue = false;
   state.uncommittedBytes = 0;
   state.pendingConfiguration = 0 as LogIndex;
   state.pendingReads = [];
   state.earlyReads = [];
-  state.askedReads.clear();
+  state.forwardedReads.clear();
   resetTimers(state);
 }
 
 export function becomeFollower(state: RaftState, term: Term, leader: NodeId): void {
-  enter(state, 'follower', term, leader);
+  reset(state, 'follower', term, leader);
 }
 
-export function sizeOf(entries: readonly Entry[]): number {
+export function entriesSize(entries: readonly Entry[]): number {
   let sizeBytes = 0;
   for (const { data } of entries) sizeBytes += data.length;
   return sizeBytes;

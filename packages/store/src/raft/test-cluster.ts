@@ -7,7 +7,7 @@ import {
   type Input,
   type LogIndex,
   type Message,
-  NOBODY,
+  NO_MEMBER,
   type NodeId,
   type Output,
   type RaftConfig,
@@ -54,7 +54,7 @@ export class TestCluster {
   /** Creates an empty disk. @param voters the initial configuration */
   join(id: NodeId, voters: readonly NodeId[]): void {
     const snapshot = { index: 0 as LogIndex, term: 0 as Term, configuration: votersOnly(voters) };
-    const hardState = { term: 0 as Term, vote: NOBODY, commit: 0 as LogIndex };
+    const hardState = { term: 0 as Term, vote: NO_MEMBER, commit: 0 as LogIndex };
     this.disks.set(id, { hardState, snapshot, entries: [] });
   }
 
@@ -211,28 +211,41 @@ function entryText(entry: Entry): string {
   return `${entry.term}/${entry.index}${entry.data.length > 0 ? `"${entry.data}"` : ''}`;
 }
 
+/** Transcripts abbreviate the longer message kinds. */
+const shortKinds: Partial<Record<Message['kind'], string>> = {
+  requestVote: 'vote',
+  requestVoteReply: 'voteReply',
+  appendEntries: 'append',
+  appendEntriesReply: 'appendReply',
+  appendEntriesReject: 'appendReject',
+  installSnapshot: 'snapshot',
+};
+
 function messageText(message: Message): string {
-  const head = `${message.kind} to=${message.to} term=${message.term}`;
+  const head = `${shortKinds[message.kind] ?? message.kind} to=${message.to} term=${message.term}`;
   switch (message.kind) {
     case 'preVote':
-    case 'vote':
+    case 'requestVote':
       return `${head} last=${message.lastTerm}/${message.lastIndex}`;
     case 'preVoteReply':
-    case 'voteReply':
+    case 'requestVoteReply':
       return `${head} ${message.granted ? 'granted' : 'refused'}`;
-    case 'append':
+    case 'appendEntries':
       return `${head} after=${message.prevTerm}/${message.prevIndex} [${message.entries.map(entryText).join(' ')}] commit=${message.commit}`;
-    case 'appendReply':
+    case 'appendEntriesReply':
       return `${head} match=${message.match}`;
-    case 'appendReject':
+    case 'appendEntriesReject':
       return `${head} not=${message.prevIndex} hint=${message.hintTerm}/${message.hintIndex}`;
     case 'heartbeat':
       return `${head} commit=${message.commit} round=${message.round}`;
     case 'heartbeatReply':
       return `${head} round=${message.round}`;
-    case 'snapshot':
+    case 'installSnapshot':
       return `${head} at=${message.snapshot.term}/${message.snapshot.index}`;
-    default:
+    case 'timeoutNow':
+    case 'propose':
+    case 'readIndex':
+    case 'readIndexReply':
       return head;
   }
 }

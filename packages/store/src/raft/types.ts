@@ -6,7 +6,7 @@ export type Term = number & { readonly [brand]: 'Term' };
 /** Position in the log; the first entry has index 1. */
 export type LogIndex = number & { readonly [brand]: 'LogIndex' };
 
-export const NOBODY = 0 as NodeId;
+export const NO_MEMBER = 0 as NodeId;
 
 export interface Entry {
   readonly index: LogIndex;
@@ -81,30 +81,30 @@ interface Envelope {
 export type Message = Envelope &
   (
     | {
-        readonly kind: 'preVote' | 'vote';
+        readonly kind: 'preVote' | 'requestVote';
         readonly lastIndex: LogIndex;
         readonly lastTerm: Term;
         readonly transfer: boolean;
       }
-    | { readonly kind: 'preVoteReply' | 'voteReply'; readonly granted: boolean }
+    | { readonly kind: 'preVoteReply' | 'requestVoteReply'; readonly granted: boolean }
     | {
-        readonly kind: 'append';
+        readonly kind: 'appendEntries';
         readonly prevIndex: LogIndex;
         readonly prevTerm: Term;
         readonly entries: readonly Entry[];
         readonly commit: LogIndex;
       }
-    | { readonly kind: 'appendReply'; readonly match: LogIndex }
+    | { readonly kind: 'appendEntriesReply'; readonly match: LogIndex }
     | {
         /** `prevIndex` did not match; the logs can only agree at or below `hintIndex`, where the term is `hintTerm`. */
-        readonly kind: 'appendReject';
+        readonly kind: 'appendEntriesReject';
         readonly prevIndex: LogIndex;
         readonly hintIndex: LogIndex;
         readonly hintTerm: Term;
       }
     | { readonly kind: 'heartbeat'; readonly commit: LogIndex; readonly round: number }
     | { readonly kind: 'heartbeatReply'; readonly round: number }
-    | { readonly kind: 'snapshot'; readonly snapshot: SnapshotMeta }
+    | { readonly kind: 'installSnapshot'; readonly snapshot: SnapshotMeta }
     | { readonly kind: 'timeoutNow' }
     | { readonly kind: 'propose'; readonly data: readonly Buffer[] }
     | { readonly kind: 'readIndex'; readonly context: number }

@@ -35,7 +35,7 @@ export class Admission {
   }
 
   /** Why the command is refused; undefined if it may be proposed. */
-  refusalOf(command: Command): StoreErrorKind | undefined {
+  check(command: Command): StoreErrorKind | undefined {
     const { mvcc, cluster } = this.#parts.state();
     if (this.#proposals >= PROPOSALS_MAX || this.#bytes >= PROPOSED_BYTES_MAX) return 'tooManyRequests';
     // Checked here rather than on apply, where members with different limits would diverge.

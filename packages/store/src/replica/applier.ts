@@ -3,11 +3,11 @@ import { isRefusal } from '../mvcc/refusal.ts';
 import type { Raft } from '../raft/raft.ts';
 import type { Entry, LogIndex, SnapshotMeta, Term } from '../raft/types.ts';
 import type { LeaseId } from '../schema/messages.ts';
-import { applyCommand, type Command, type CommandResponse, decodeCommand, readTicket } from './command.ts';
+import { applyCommand, type Command, type CommandResponse, decodeCommand, readProposalId } from './command.ts';
 import type { LeaseTimer } from './lease-timer.ts';
 import type { ReplicaOptions } from './options.ts';
 import type { Peers } from './peers.ts';
-import { applyReconfiguration, decodeReconfiguration, refusalOf } from './reconfiguration.ts';
+import { applyReconfiguration, decodeReconfiguration, checkReconfiguration } from './reconfiguration.ts';
 import type { RecoveredMember } from './recovery.ts';
 import type { ReceivedState, State } from './snapshots.ts';
 import type { Waiters } from './waiters.ts';
@@ -65,22 +65,22 @@ export class Applier {
     this.#state = { mvcc, cluster: cluster ?? this.#state.cluster };
     this.#index = meta.index;
     this.#term = meta.term;
-    this.#parts.peers.know(this.#state.cluster);
+    this.#parts.peers.setMembers(this.#state.cluster);
   }
 
   #applyCommand(data: Buffer): void {
     const { proposals, options } = this.#parts;
-    const ticket = readTicket(data);
-    const own = ticket.memberId === options.memberId;
-    const command = (own ? proposals.context(ticket.sequence) : undefined) ?? decodeCommand(data);
+    const proposalId = readProposalId(data);
+    const own = proposalId.memberId === options.memberId;
+    const command = (own ? proposals.context(proposalId.sequence) : undefined) ?? decodeCommand(data);
     const outcome = applyCommand(this.#state, command);
     if (!isRefusal(outcome)) this.#afterApply(command);
-    if (own) proposals.answer(ticket.sequence, outcome);
+    if (own) proposals.answer(proposalId.sequence, outcome);
   }
 
   #afterApply(command: Command): void {
     const { peers, leases, raft } = this.#parts;
-    if (command.kind === 'memberAttributes') peers.know(this.#state.cluster);
+    if (command.kind === 'memberAttributes') peers.setMembers(this.#state.cluster);
     if (command.kind === 'leaseRevoke') leases.forget(command.request.id as LeaseId);
     if (command.kind === 'leaseGrant' && raft.role === 'leader') {
       leases.renew(command.request.id as LeaseId, command.request.ttlSeconds);
@@ -91,15 +91,15 @@ export class Applier {
     const { raft, logger, peers, options, proposals } = this.#parts;
     const { cluster, mvcc } = this.#state;
     const reconfiguration = decodeReconfiguration(entry.data);
-    const refusal = refusalOf(cluster, reconfiguration);
+    const refusal = checkReconfiguration(cluster, reconfiguration);
     if (refusal === undefined) applyReconfiguration(cluster, reconfiguration);
     const change = refusal === undefined ? reconfiguration.change : undefined;
     raft.step({ kind: 'configure', index: entry.index, change });
     logger.info({ index: entry.index, ...raft.inspect.configuration, refusal }, 'members changed');
-    peers.know(cluster);
-    const ticket = entry.data.length > 0 ? readTicket(entry.data) : undefined;
-    if (ticket?.memberId === options.memberId) {
-      proposals.answer(ticket.sequence, refusal ?? { revision: mvcc.revision });
+    peers.setMembers(cluster);
+    const proposalId = entry.data.length > 0 ? readProposalId(entry.data) : undefined;
+    if (proposalId?.memberId === options.memberId) {
+      proposals.answer(proposalId.sequence, refusal ?? { revision: mvcc.revision });
     }
     if (!cluster.isRemoved(options.memberId)) return;
     logger.warn({ index: entry.index }, 'removed from the cluster');

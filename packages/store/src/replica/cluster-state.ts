@@ -30,16 +30,16 @@ export class ClusterState {
   /** --initial-cluster-token, which distinguishes clusters with the same member names. */
   readonly token: string;
   /** The configuration at index 0, needed by any member that replays the log from its start. */
-  readonly founders: readonly Member[];
+  readonly initialMembers: readonly Member[];
   readonly #members: Map<NodeId, Member>;
   /** IDs are never reused, because messages from a removed member may still be in flight. */
   readonly #removed: Set<NodeId>;
   readonly #alarms: Map<string, RaisedAlarm>;
 
-  constructor(token: string, founders: readonly Member[]) {
+  constructor(token: string, initialMembers: readonly Member[]) {
     this.token = token;
-    this.founders = founders;
-    this.#members = new Map(founders.map((member) => [member.id, member]));
+    this.initialMembers = initialMembers;
+    this.#members = new Map(initialMembers.map((member) => [member.id, member]));
     this.#removed = new Set();
     this.#alarms = new Map();
   }
@@ -96,7 +96,7 @@ export class ClusterState {
     const writer = new ByteWriter();
     writer.u8(FORMAT_VERSION);
     writeText(writer, this.token);
-    writeMany(writer, this.founders, writeMember);
+    writeMany(writer, this.initialMembers, writeMember);
     writeMany(writer, this.members, writeMember);
     writeMany(writer, [...this.#removed], (to, id) => to.varint(id));
     writeMany(writer, this.alarms, writeAlarm);

@@ -63,23 +63,23 @@ const commandTypes = {
 } as const;
 
 /** Identifies a proposal: the proposing member and its local sequence number. */
-export interface Ticket {
+export interface ProposalId {
   readonly memberId: number;
   readonly sequence: number;
 }
 
 /** @param encoded the request as it was received, which saves encoding it again */
-export function encodeCommand(ticket: Ticket, command: Command, encoded?: Buffer): Buffer {
+export function encodeCommand(proposalId: ProposalId, command: Command, encoded?: Buffer): Buffer {
   const request = encoded ?? encodeRequest(command);
   const writer = new ByteWriter(20 + request.length);
   writer.u8(commandTypes[command.kind]);
-  writer.varint(ticket.memberId);
-  writer.varint(ticket.sequence);
+  writer.varint(proposalId.memberId);
+  writer.varint(proposalId.sequence);
   writer.bytes(request);
   return writer.finish();
 }
 
-export function readTicket(data: Buffer): Ticket {
+export function readProposalId(data: Buffer): ProposalId {
   const reader = new ByteReader(data, 1);
   return { memberId: reader.varint(), sequence: reader.varint() };
 }

@@ -36,7 +36,7 @@ class YesMen implements Peers {
     this.events = events;
   }
 
-  know(): void {}
+  setMembers(): void {}
 
   sendSnapshot = noPeers.sendSnapshot;
 
@@ -52,10 +52,10 @@ class YesMen implements Peers {
     switch (message.kind) {
       case 'preVote':
         return { ...head, kind: 'preVoteReply', granted: true };
-      case 'vote':
-        return { ...head, kind: 'voteReply', granted: true };
-      case 'append':
-        return { ...head, kind: 'appendReply', match: (message.prevIndex + message.entries.length) as LogIndex };
+      case 'requestVote':
+        return { ...head, kind: 'requestVoteReply', granted: true };
+      case 'appendEntries':
+        return { ...head, kind: 'appendEntriesReply', match: (message.prevIndex + message.entries.length) as LogIndex };
       case 'heartbeat':
         return { ...head, kind: 'heartbeatReply', round: message.round };
       default:

@@ -9,11 +9,11 @@ export interface Peers {
   /** @returns false if the message was certainly not sent */
   send(message: Message): boolean;
   /** Streams InstallSnapshot and its data. Resolves to true once the receiver has stored it durably. */
-  sendSnapshot(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean>;
+  sendSnapshot(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean>;
   /** Called once, before anything is sent. */
   start(events: PeerEvents): void;
   /** Sets the members and their URLs. Called before `start` and after each possible change. */
-  know(cluster: ClusterState): void;
+  setMembers(cluster: ClusterState): void;
 }
 
 export interface PeerEvents {
@@ -21,11 +21,11 @@ export interface PeerEvents {
   /** A connection to a peer came up, or broke and could not be re-established at once. */
   connection(peer: NodeId, up: boolean): void;
   /** A snapshot is arriving. Resolves once it is durable and installed. */
-  snapshot(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<void>;
+  snapshot(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<void>;
   /** Whether this member's log is empty, as a new member's is. */
   isEmpty(): boolean;
   /** A peer has rejected this member permanently. */
-  shunned(reason: string): void;
+  rejected(reason: string): void;
 }
 
 /** The transport of a single-member cluster. */
@@ -33,5 +33,5 @@ export const noPeers: Peers = {
   send: () => false,
   sendSnapshot: async () => false,
   start() {},
-  know() {},
+  setMembers() {},
 };

@@ -13,7 +13,7 @@ import { startReplica } from './testing.ts';
 const memberId = 1 as NodeId;
 const voters = [1, 2] as NodeId[];
 const snapshot = { index: 50 as LogIndex, term: 3 as Term, configuration: votersOnly(voters) };
-const message = { kind: 'snapshot', from: 2 as NodeId, to: memberId, term: 3 as Term, snapshot } as const;
+const message = { kind: 'installSnapshot', from: 2 as NodeId, to: memberId, term: 3 as Term, snapshot } as const;
 
 let disk: SimulatedDisk;
 let broken: NodeJS.ErrnoException | undefined;

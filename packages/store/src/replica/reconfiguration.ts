@@ -2,7 +2,7 @@ import type { Refusal } from '../mvcc/refusal.ts';
 import type { ConfigurationChange, MemberChange, NodeId } from '../raft/types.ts';
 import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { type ClusterState, type Member, readMany, readMember, writeMany, writeMember } from './cluster-state.ts';
-import type { Ticket } from './command.ts';
+import type { ProposalId } from './command.ts';
 
 /** The content of a configuration entry: the Raft change, and the details of new members. */
 export interface Reconfiguration {
@@ -17,11 +17,11 @@ const transitions: readonly ConfigurationChange['transition'][] = ['auto', 'join
 const kinds: readonly MemberChange['kind'][] = ['addVoter', 'addLearner', 'remove'];
 const leave: Reconfiguration = { change: { transition: 'auto', changes: [] }, added: [] };
 
-export function encodeReconfiguration(ticket: Ticket, { change, added }: Reconfiguration): Buffer {
+export function encodeReconfiguration(proposalId: ProposalId, { change, added }: Reconfiguration): Buffer {
   const writer = new ByteWriter();
   writer.u8(MARK);
-  writer.varint(ticket.memberId);
-  writer.varint(ticket.sequence);
+  writer.varint(proposalId.memberId);
+  writer.varint(proposalId.sequence);
   writer.u8(transitions.indexOf(change.transition));
   writeMany(writer, change.changes, (to, { kind, id }) => {
     to.u8(kinds.indexOf(kind));
@@ -45,7 +45,7 @@ export function decodeReconfiguration(data: Buffer): Reconfiguration {
 }
 
 /** Why the change is invalid; undefined if it can be applied. */
-export function refusalOf(cluster: ClusterState, { change, added }: Reconfiguration): Refusal | undefined {
+export function checkReconfiguration(cluster: ClusterState, { change, added }: Reconfiguration): Refusal | undefined {
   const urls = new Set(cluster.members.flatMap(({ peerUrls }) => peerUrls));
   for (const { id, peerUrls } of added) {
     if (cluster.member(id) !== undefined || cluster.isRemoved(id)) return { refused: 'memberExists' };

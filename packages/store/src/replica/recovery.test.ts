@@ -10,14 +10,14 @@ import { recoverMember } from './recovery.ts';
 import { clusterChunk } from './state-chunks.ts';
 
 const identity = { clusterId: 7, memberId: 1 };
-const founders = [{ id: 1 as NodeId, name: 'm1', peerUrls: [], clientUrls: [] }];
+const initialMembers = [{ id: 1 as NodeId, name: 'm1', peerUrls: [], clientUrls: [] }];
 const entry = (index: number, term: number): Entry => ({
   index: index as LogIndex,
   term: term as Term,
   data: Buffer.from(`${term}/${index}`),
 });
 const recovered = (disk: SimulatedDisk) =>
-  recoverMember(disk, () => ({ identity, cluster: new ClusterState('', founders) }), silentLogger);
+  recoverMember(disk, () => ({ identity, cluster: new ClusterState('', initialMembers) }), silentLogger);
 const log = async (disk: SimulatedDisk, ...entries: readonly Entry[]) => {
   const { wal, persisted } = await recovered(disk);
   if (entries.length > 0) await wal.append({ entries, hardState: undefined, install: undefined });
@@ -29,7 +29,7 @@ const log = async (disk: SimulatedDisk, ...entries: readonly Entry[]) => {
 async function receive(disk: SimulatedDisk, index: number, term: number): Promise<void> {
   const meta = { index: index as LogIndex, term: term as Term, configuration: votersOnly([1 as NodeId]) };
   const writer = new SnapshotWriter(disk, identity, meta);
-  await writer.write(clusterChunk(new ClusterState('', founders)));
+  await writer.write(clusterChunk(new ClusterState('', initialMembers)));
   const source = new SnapshotSource(new Mvcc());
   for (let chunk = source.next(1000); chunk !== undefined; chunk = source.next(1000)) await writer.write(chunk);
   await writer.finish();

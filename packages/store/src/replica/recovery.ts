@@ -18,7 +18,7 @@ export interface RecoveredMember {
 }
 
 /** The identity and cluster state with which a new log starts. */
-export interface Founding {
+export interface Bootstrap {
   readonly identity: WalIdentity;
   readonly cluster: ClusterState;
 }
@@ -31,7 +31,7 @@ export interface Founding {
  */
 export async function recoverMember(
   disk: Disk,
-  bootstrap: (known: WalIdentity | undefined) => Founding | Promise<Founding>,
+  bootstrap: (known: WalIdentity | undefined) => Bootstrap | Promise<Bootstrap>,
   logger: Logger,
 ): Promise<RecoveredMember> {
   await removeTemporaryFiles(disk);
@@ -53,7 +53,7 @@ export async function recoverMember(
   const known = genesis !== undefined && recovered.identity !== undefined;
   const initial = known ? { identity: recovered.identity, cluster: genesis } : await bootstrap(recovered.identity);
   const { identity, cluster } = initial;
-  const configuration = votersOnly(cluster.founders.map(({ id }) => id));
+  const configuration = votersOnly(cluster.initialMembers.map(({ id }) => id));
   const snapshot = stored?.meta ?? { index: 0 as LogIndex, term: 0 as Term, configuration };
   if (recovered.installed !== undefined && recovered.installed.index > snapshot.index) {
     throw new CorruptFile(disk.path, 0, `the snapshot of index ${recovered.installed.index} is missing`);

@@ -4,7 +4,7 @@ import { Raft } from '../raft/raft.ts';
 import {
   type LogIndex,
   type Message,
-  NOBODY,
+  NO_MEMBER,
   type NodeId,
   type Output,
   type RefusalReason,
@@ -16,20 +16,20 @@ import type { StoreErrorKind } from '../schema/errors.ts';
 import { Admission } from './admission.ts';
 import { Applier } from './applier.ts';
 import type { ClusterState } from './cluster-state.ts';
-import { type Command, type CommandResponse, encodeCommand, readTicket } from './command.ts';
+import { type Command, type CommandResponse, encodeCommand, readProposalId } from './command.ts';
 import { ConsistentReads } from './consistent-reads.ts';
 import { LeaderWaiters } from './leader-waiters.ts';
 import { LeaseTimer } from './lease-timer.ts';
-import { leaveInTime } from './leaving.ts';
+import { exitAfterRemoval } from './leaving.ts';
 import { LogWriter } from './log-writer.ts';
 import type { ReplicaOptions, ReplicaParts } from './options.ts';
 import { encodeReconfiguration, type Reconfiguration } from './reconfiguration.ts';
 import type { RecoveredMember } from './recovery.ts';
-import { SnapshotTraffic } from './snapshot-traffic.ts';
+import { SnapshotTransfers } from './snapshot-traffic.ts';
 import { Snapshots } from './snapshots.ts';
 import { Ticker } from './ticker.ts';
-import { Turns } from './turns.ts';
-import { Upkeep } from './upkeep.ts';
+import { TaskQueue } from './turns.ts';
+import { Maintenance } from './upkeep.ts';
 import { type Answer, Waiters } from './waiters.ts';
 
 /** Size limit of the entries kept in memory before a snapshot. */
@@ -56,7 +56,7 @@ export class Replica {
   readonly options: ReplicaOptions;
   readonly leases: LeaseTimer;
   /** Queue for work that may be deferred. */
-  readonly turns: Turns;
+  readonly tasks: TaskQueue;
   /** Counters for metrics. */
   readonly counts = { leaderChanges: 0, failedProposals: 0, lateTicks: 0 };
   readonly #parts: ReplicaParts;
@@ -69,9 +69,9 @@ export class Replica {
   readonly #proposals: Waiters<CommandResponse, Command | undefined>;
   readonly #reads: ConsistentReads;
   readonly #applier: Applier;
-  readonly #snapshotTransfers: SnapshotTraffic;
+  readonly #snapshotTransfers: SnapshotTransfers;
   readonly #admission: Admission;
-  readonly #maintenance: Upkeep;
+  readonly #maintenance: Maintenance;
   /** Proposals of the current event loop iteration. */
   #toPropose: Buffer[] = [];
   #flushDue = false;
@@ -84,13 +84,13 @@ export class Replica {
   /** Starts a member from its recovered state. */
   static resume(options: ReplicaOptions, parts: ReplicaParts, recovered: RecoveredMember): Replica {
     const replica = new Replica(options, parts, recovered);
-    parts.peers.know(recovered.cluster);
+    parts.peers.setMembers(recovered.cluster);
     parts.peers.start({
       message: (message) => replica.#guard(() => replica.#receive(message)),
       connection: (peer, up) => replica.#guard(() => replica.#step({ kind: 'connection', peer, up })),
       snapshot: (message, chunks) => replica.#snapshotTransfers.receive(message, chunks),
       isEmpty: () => replica.#raft.lastIndex === 0,
-      shunned: (reason) => replica.#fatal(new Error(reason)),
+      rejected: (reason) => replica.#fatal(new Error(reason)),
     });
     replica.#guard(() => replica.#pump());
     replica.#ticker.start();
@@ -105,7 +105,7 @@ export class Replica {
     this.#parts = parts;
     this.#recovered = recovered;
     this.leases = new LeaseTimer(clock);
-    this.turns = new Turns(clock);
+    this.tasks = new TaskQueue(clock);
     this.#leaderWaiters = new LeaderWaiters(clock);
     this.#ticker = new Ticker(clock, heartbeatMs, (late) => {
       if (late) this.counts.lateTicks++;
@@ -127,7 +127,7 @@ export class Replica {
       random: () => random.next(),
     };
     this.#raft = new Raft(config, recovered.persisted);
-    this.#known = { leader: NOBODY, term: this.#raft.term, leading: false };
+    this.#known = { leader: NO_MEMBER, term: this.#raft.term, leading: false };
     this.#applier = new Applier(
       {
         options,
@@ -136,7 +136,7 @@ export class Replica {
         leases: this.leases,
         peers: parts.peers,
         logger,
-        removed: (reason) => leaveInTime(clock, this.#raft, () => this.#fatal(new Error(reason))),
+        removed: (reason) => exitAfterRemoval(clock, this.#raft, () => this.#fatal(new Error(reason))),
       },
       recovered,
     );
@@ -147,7 +147,7 @@ export class Replica {
     });
     const identity = { clusterId, memberId };
     this.#snapshots = new Snapshots({ disk, wal: recovered.wal, identity, clock, logger }, options, snapshot.index);
-    this.#snapshotTransfers = new SnapshotTraffic({
+    this.#snapshotTransfers = new SnapshotTransfers({
       snapshots: this.#snapshots,
       peers: parts.peers,
       logger,
@@ -164,10 +164,10 @@ export class Replica {
       state: () => this.#applier.state,
       propose: (command, answered) => this.propose(command, undefined, answered),
     });
-    this.#maintenance = new Upkeep({
+    this.#maintenance = new Maintenance({
       wal,
       snapshots: this.#snapshots,
-      turns: this.turns,
+      tasks: this.tasks,
       state: () => this.#applier.state,
       applied: () => this.applied,
       takeSnapshot: () => this.#takeSnapshot(),
@@ -213,15 +213,15 @@ export class Replica {
 
   /** Resolves when a leader is known. */
   async leaderKnown(): Promise<void> {
-    while (this.#raft.leader === NOBODY && !this.#stop.signal.aborted) {
-      await new Promise<void>((resolve) => this.leaderOtherThan(NOBODY, this.options.electionMs, resolve));
+    while (this.#raft.leader === NO_MEMBER && !this.#stop.signal.aborted) {
+      await new Promise<void>((resolve) => this.leaderOtherThan(NO_MEMBER, this.options.electionMs, resolve));
     }
   }
 
   /** Calls back once a member other than `not` is the leader, or after `waitMs`. */
   leaderOtherThan(not: number, waitMs: number, callback: () => void): void {
     const { leader } = this.#raft;
-    if (leader !== NOBODY && leader !== not) callback();
+    if (leader !== NO_MEMBER && leader !== not) callback();
     else this.#leaderWaiters.add(not, waitMs, callback);
   }
 
@@ -230,7 +230,7 @@ export class Replica {
    * @param encoded the request as it was received, if available
    */
   propose(command: Command, encoded: Buffer | undefined, answer: Answer<CommandResponse>): void {
-    const refused = this.#stop.signal.aborted ? 'stopped' : this.#admission.refusalOf(command);
+    const refused = this.#stop.signal.aborted ? 'stopped' : this.#admission.check(command);
     if (refused !== undefined) {
       answer({ refused });
       return;
@@ -254,8 +254,8 @@ export class Replica {
       answer({ refused });
       return;
     }
-    const ticket = { memberId: this.options.memberId, sequence: this.#proposals.add(answer, undefined) };
-    const data = encodeReconfiguration(ticket, reconfiguration);
+    const proposalId = { memberId: this.options.memberId, sequence: this.#proposals.add(answer, undefined) };
+    const data = encodeReconfiguration(proposalId, reconfiguration);
     this.#guard(() => this.#step({ kind: 'proposeConfiguration', change: reconfiguration.change, data }));
   }
 
@@ -344,7 +344,7 @@ export class Replica {
     this.#reads.confirm(output.reads);
     for (const { data, reason } of output.refused) {
       this.counts.failedProposals++;
-      this.#proposals.answer(readTicket(data).sequence, refusals[reason]);
+      this.#proposals.answer(readProposalId(data).sequence, refusals[reason]);
     }
     for (const { context, reason } of output.refusedReads) {
       this.#reads.refuse(context, refusals[reason]);
@@ -358,15 +358,15 @@ export class Replica {
     const known = this.#known;
     if (leader === known.leader && term === known.term && leading === known.leading) return;
     this.#known = { leader, term, leading };
-    if (leader !== NOBODY && leader !== known.leader) this.counts.leaderChanges++;
+    if (leader !== NO_MEMBER && leader !== known.leader) this.counts.leaderChanges++;
     const cluster = this.options.clusterId.toString(16);
     this.#parts.logger.info({ cluster, leader, term, role: this.#raft.role }, 'leader changed');
-    if (known.leader !== NOBODY) {
+    if (known.leader !== NO_MEMBER) {
       this.counts.failedProposals += this.#proposals.size;
       this.#refuseAll('leaderChanged');
     }
     this.leases.restart(leading ? this.mvcc.leases.all() : []);
-    if (leader === NOBODY) return;
+    if (leader === NO_MEMBER) return;
     this.#leaderWaiters.notify(leader);
   }
 
@@ -411,10 +411,10 @@ export class Replica {
   }
 
   #send(message: Message): void {
-    if (message.kind === 'snapshot') void this.#snapshotTransfers.send(message);
+    if (message.kind === 'installSnapshot') void this.#snapshotTransfers.send(message);
     else if (!this.#parts.peers.send(message) && message.kind === 'propose') {
       // The proposal was certainly not sent, so the client may retry at once.
-      for (const data of message.data) this.#proposals.answer(readTicket(data).sequence, refusals.noLeader);
+      for (const data of message.data) this.#proposals.answer(readProposalId(data).sequence, refusals.noLeader);
     }
   }
 

@@ -4,7 +4,7 @@ import { isDiskBroken } from '../wal/disk.ts';
 import type { Peers } from './peers.ts';
 import type { ReceivedState, Snapshots, State } from './snapshots.ts';
 
-export interface SnapshotTrafficParts {
+export interface SnapshotTransfersParts {
   readonly snapshots: Snapshots;
   readonly peers: Peers;
   readonly logger: Logger;
@@ -17,13 +17,13 @@ export interface SnapshotTrafficParts {
 }
 
 /** Connects the Raft core to snapshot files: taking, sending, receiving and installing them. */
-export class SnapshotTraffic {
-  readonly #parts: SnapshotTrafficParts;
+export class SnapshotTransfers {
+  readonly #parts: SnapshotTransfersParts;
   #taking: Promise<void> = Promise.resolve();
   /** A durable received snapshot that the core has yet to accept. */
   #received: { readonly meta: SnapshotMeta; readonly state: ReceivedState } | undefined;
 
-  constructor(parts: SnapshotTrafficParts) {
+  constructor(parts: SnapshotTransfersParts) {
     this.#parts = parts;
   }
 
@@ -42,7 +42,7 @@ export class SnapshotTraffic {
     this.#taking = work();
   }
 
-  async send(message: MessageOf<'snapshot'>): Promise<void> {
+  async send(message: MessageOf<'installSnapshot'>): Promise<void> {
     const { snapshots, peers, logger, step } = this.#parts;
     let delivered = false;
     try {
@@ -60,7 +60,7 @@ export class SnapshotTraffic {
     step({ kind: 'snapshotSent', peer: message.to, delivered });
   }
 
-  async receive(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<void> {
+  async receive(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<void> {
     const { snapshots, step, fatal } = this.#parts;
     const state = await snapshots.receive(message.snapshot, chunks).catch((error: unknown) => {
       // A lost sender only fails this transfer, but a failed disk stops the member.

@@ -4,7 +4,7 @@ import type { Clock } from '@wherry/daemon';
  * A FIFO queue of deferrable tasks of about a millisecond each. One runs per event loop iteration, so I/O is handled in
  * between.
  */
-export class Turns {
+export class TaskQueue {
   readonly #clock: Clock;
   readonly #waiting: (() => void)[] = [];
 

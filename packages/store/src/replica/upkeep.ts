@@ -1,16 +1,16 @@
 import type { LogIndex } from '../raft/types.ts';
 import type { Wal } from '../wal/wal.ts';
 import type { Snapshots, State } from './snapshots.ts';
-import type { Turns } from './turns.ts';
+import type { TaskQueue } from './turns.ts';
 
 /** Compaction and defragmentation per event loop iteration: about a millisecond. */
 const PRUNE_STEPS = 1_000;
 const DEFRAGMENT_VERSIONS = 500;
 
-export interface UpkeepParts {
+export interface MaintenanceParts {
   readonly wal: Wal;
   readonly snapshots: Snapshots;
-  readonly turns: Turns;
+  readonly tasks: TaskQueue;
   readonly state: () => State;
   readonly applied: () => LogIndex;
   readonly takeSnapshot: () => void;
@@ -20,11 +20,11 @@ export interface UpkeepParts {
 }
 
 /** Periodic work on every member: snapshots, compaction, defragmentation and recovery from a full disk. */
-export class Upkeep {
-  readonly #parts: UpkeepParts;
+export class Maintenance {
+  readonly #parts: MaintenanceParts;
   #pruning = false;
 
-  constructor(parts: UpkeepParts) {
+  constructor(parts: MaintenanceParts) {
     this.#parts = parts;
   }
 
@@ -33,7 +33,7 @@ export class Upkeep {
     if (wal.full) {
       // Without the alarm, the leader would keep replicating writes that add data.
       raiseNoSpace();
-      wal.lookForRoom();
+      wal.retryPreallocation();
     }
     const { mvcc } = state();
     if (snapshots.isDue(applied(), mvcc.sizeBytes)) takeSnapshot();
@@ -43,10 +43,10 @@ export class Upkeep {
 
   /** Runs one compaction step per event loop iteration until none is left. */
   #prune(): void {
-    const { snapshots, turns, state, guard } = this.#parts;
+    const { snapshots, tasks, state, guard } = this.#parts;
     if (this.#pruning || snapshots.taking || state().mvcc.prune(PRUNE_STEPS)) return;
     this.#pruning = true;
-    turns.add(() => {
+    tasks.add(() => {
       this.#pruning = false;
       guard(() => this.#prune());
     });

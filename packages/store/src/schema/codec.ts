@@ -6,7 +6,7 @@ import type { Bytes, MemberId } from './messages.ts';
 export interface FieldType<V> {
   readonly wire: 0 | 2;
   skip(value: V): boolean;
-  write(writer: ByteWriter, value: V, facts: HeaderFacts): void;
+  write(writer: ByteWriter, value: V, headerFields: HeaderFields): void;
   read(reader: ByteReader): V;
   /** Repeated fields only: appends the values of one occurrence to those already decoded. */
   readonly join?: (before: V | undefined, value: V) => V;
@@ -15,16 +15,16 @@ export interface FieldType<V> {
 }
 
 /** The fields of etcd's ResponseHeader other than the revision. */
-export interface HeaderFacts {
+export interface HeaderFields {
   readonly clusterId: number;
   readonly memberId: number;
   readonly term: number;
 }
 
-export const NO_FACTS: HeaderFacts = { clusterId: 0, memberId: 0, term: 0 };
+export const NO_HEADER_FIELDS: HeaderFields = { clusterId: 0, memberId: 0, term: 0 };
 
 export interface Codec<T> {
-  write(writer: ByteWriter, value: T, facts: HeaderFacts): void;
+  write(writer: ByteWriter, value: T, headerFields: HeaderFields): void;
   /** @throws MalformedBytes */
   read(reader: ByteReader): T;
 }
@@ -49,13 +49,13 @@ export function message<T extends object>(fields: Fields<T>, defaults: Partial<T
   compiled.sort((a, b) => a.number - b.number);
   const byNumber = new Map(compiled.map((field) => [field.number, field]));
   return {
-    write(writer, value, facts) {
+    write(writer, value, headerFields) {
       const record = value as Record<string, unknown>;
       for (const { name, tag, type } of compiled) {
         const field = record[name];
         if (field === undefined || type.skip(field)) continue;
         if (type.join === undefined) writer.varint(tag);
-        type.write(writer, field, facts);
+        type.write(writer, field, headerFields);
       }
     },
     read(reader) {
@@ -168,9 +168,9 @@ export function nested<V>(codec: Codec<V> | (() => Codec<V>)): FieldType<V> {
   return {
     wire: 2,
     skip: () => false,
-    write: (writer, value, facts) => {
+    write: (writer, value, headerFields) => {
       const start = writer.beginSized();
-      resolve().write(writer, value, facts);
+      resolve().write(writer, value, headerFields);
       writer.endSized(start);
     },
     read: (reader) => resolve().read(reader.part()),
@@ -194,10 +194,10 @@ export function list<V>(number: number, item: FieldType<V>): FieldType<readonly 
     ...packed,
     wire: item.wire,
     skip: (values) => values.length === 0,
-    write: (writer, values, facts) => {
+    write: (writer, values, headerFields) => {
       for (const value of values) {
         writer.varint(tag);
-        item.write(writer, value, facts);
+        item.write(writer, value, headerFields);
       }
     },
     read: (reader) => [item.read(reader)],
@@ -214,9 +214,9 @@ export function header<V extends number>(): FieldType<V> {
   return {
     wire: 2,
     skip: () => false,
-    write: (writer, revision, facts) => {
+    write: (writer, revision, headerFields) => {
       const start = writer.beginSized();
-      for (const [number, value] of [facts.clusterId, facts.memberId, revision, facts.term].entries()) {
+      for (const [number, value] of [headerFields.clusterId, headerFields.memberId, revision, headerFields.term].entries()) {
         if (value === 0) continue;
         writer.varint((number + 1) << 3);
         writer.varint(value);
@@ -236,8 +236,8 @@ export function header<V extends number>(): FieldType<V> {
   };
 }
 
-export function encode<T>(codec: Codec<T>, value: T, facts: HeaderFacts = NO_FACTS): Buffer {
+export function encode<T>(codec: Codec<T>, value: T, headerFields: HeaderFields = NO_HEADER_FIELDS): Buffer {
   const writer = new ByteWriter();
-  codec.write(writer, value, facts);
+  codec.write(writer, value, headerFields);
   return writer.finish();
 }

@@ -30,7 +30,7 @@ export const requests = {
 } as const;
 
 /** Frame kinds from store to client. */
-export const answers = {
+export const responses = {
   ok: 129,
   error: 130,
   /** The watch was created. The payload is a batch without events. */

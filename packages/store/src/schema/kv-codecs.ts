@@ -6,13 +6,13 @@ import {
   bytes,
   type Codec,
   choice,
-  type HeaderFacts,
+  type HeaderFields,
   header,
   int,
   leaseId,
   list,
   message,
-  NO_FACTS,
+  NO_HEADER_FIELDS,
   nested,
   readFields,
 } from './codec.ts';
@@ -140,7 +140,7 @@ const rawCompare = message<RawCompare>(
 );
 
 const compare: Codec<Compare> = {
-  write: (writer, value, facts) => rawCompare.write(writer, value, facts),
+  write: (writer, value, headerFields) => rawCompare.write(writer, value, headerFields),
   read(reader) {
     const raw = rawCompare.read(reader);
     const { key, result = 'equal', target = 'version', version = 0, createRevision = 0, modRevision = 0 } = raw;
@@ -165,16 +165,16 @@ const compare: Codec<Compare> = {
 export const NO_OPERATION: RequestOp = { kind: 'range', request: { key: EMPTY } };
 
 const requestOp: Codec<RequestOp> = {
-  write(writer, op, facts) {
+  write(writer, op, headerFields) {
     switch (op.kind) {
       case 'range':
-        return writeCase(writer, 1, rangeRequest, op.request, facts);
+        return writeCase(writer, 1, rangeRequest, op.request, headerFields);
       case 'put':
-        return writeCase(writer, 2, putRequest, op.request, facts);
+        return writeCase(writer, 2, putRequest, op.request, headerFields);
       case 'deleteRange':
-        return writeCase(writer, 3, deleteRangeRequest, op.request, facts);
+        return writeCase(writer, 3, deleteRangeRequest, op.request, headerFields);
       case 'txn':
-        return writeCase(writer, 4, txnRequest, op.request, facts);
+        return writeCase(writer, 4, txnRequest, op.request, headerFields);
     }
   },
   read(reader) {
@@ -199,13 +199,13 @@ const responseOp: Codec<ResponseOp> = {
   write(writer, op) {
     switch (op.kind) {
       case 'range':
-        return writeCase(writer, 1, rangeResponse, op.response, NO_FACTS);
+        return writeCase(writer, 1, rangeResponse, op.response, NO_HEADER_FIELDS);
       case 'put':
-        return writeCase(writer, 2, putResponse, op.response, NO_FACTS);
+        return writeCase(writer, 2, putResponse, op.response, NO_HEADER_FIELDS);
       case 'deleteRange':
-        return writeCase(writer, 3, deleteRangeResponse, op.response, NO_FACTS);
+        return writeCase(writer, 3, deleteRangeResponse, op.response, NO_HEADER_FIELDS);
       case 'txn':
-        return writeCase(writer, 4, txnResponse, { ...op.response, revision: NO_REVISION }, NO_FACTS);
+        return writeCase(writer, 4, txnResponse, { ...op.response, revision: NO_REVISION }, NO_HEADER_FIELDS);
     }
   },
   read(reader) {
@@ -237,9 +237,9 @@ export const txnResponse: Codec<TxnResponse> = message<TxnResponse>(
   { revision: NO_REVISION, succeeded: false, responses: [] },
 );
 
-function writeCase<T>(writer: ByteWriter, number: number, codec: Codec<T>, value: T, facts: HeaderFacts): void {
+function writeCase<T>(writer: ByteWriter, number: number, codec: Codec<T>, value: T, headerFields: HeaderFields): void {
   writer.varint((number << 3) | 2);
   const start = writer.beginSized();
-  codec.write(writer, value, facts);
+  codec.write(writer, value, headerFields);
   writer.endSized(start);
 }

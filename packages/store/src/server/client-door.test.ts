@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Member } from '../client/testing/member.ts';
 import { ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { encode } from '../schema/codec.ts';
-import { answers, beginFrame, endFrame, FrameReader, requests } from '../schema/frames.ts';
+import { responses, beginFrame, endFrame, FrameReader, requests } from '../schema/frames.ts';
 import { rangeRequest } from '../schema/kv-codecs.ts';
 import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
 
@@ -56,7 +56,7 @@ it('answers whatever stands in a frame, and goes on', async () => {
   });
   await fc.assert(
     fc.asyncProperty(fc.array(frame, { maxLength: 8 }), async (frames) => {
-      expect((await answersTo(frames)).get(ASKED_LAST)).toBe(answers.ok);
+      expect((await answersTo(frames)).get(ASKED_LAST)).toBe(responses.ok);
     }),
     { numRuns: 300 },
   );
@@ -65,7 +65,7 @@ it('answers whatever stands in a frame, and goes on', async () => {
 it('refuses a request that is too large, and takes the next', async () => {
   const large = { kind: requests.put, id: 1, payload: Buffer.alloc(REQUEST_BYTES_MAX + 1) };
   const heard = await answersTo([large]);
-  expect([heard.get(1), heard.get(ASKED_LAST)]).toEqual([answers.error, answers.ok]);
+  expect([heard.get(1), heard.get(ASKED_LAST)]).toEqual([responses.error, responses.ok]);
 });
 
 it('cuts frames alike however they come, and refuses a length that cannot be', () => {

@@ -6,9 +6,9 @@ import type { Command, CommandResponse } from '../replica/command.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Answer } from '../replica/waiters.ts';
 import { ByteReader, MalformedBytes } from '../schema/bytes.ts';
-import type { Codec, HeaderFacts } from '../schema/codec.ts';
+import type { Codec, HeaderFields } from '../schema/codec.ts';
 import type { StoreErrorKind } from '../schema/errors.ts';
-import { answers, type OnFrame, requests } from '../schema/frames.ts';
+import { responses, type OnFrame, requests } from '../schema/frames.ts';
 import {
   compactRequest,
   compactResponse,
@@ -49,7 +49,7 @@ import { OutBuffer } from './out-buffer.ts';
 import type { Requests } from './requests.ts';
 import { WatchStream } from './watch-stream.ts';
 
-export interface DoorParts {
+export interface SessionParts {
   readonly replica: Replica;
   readonly requests: Requests;
   readonly clock: Clock;
@@ -62,15 +62,15 @@ export interface DoorParts {
  * Serves the framed protocol on one client connection. Responses are sent as they complete, in any order. Watches share
  * the connection and pause while its buffer is full.
  */
-export class ClientDoor {
-  readonly #parts: DoorParts;
+export class FramedSession {
+  readonly #parts: SessionParts;
   readonly #stream: Duplex;
   readonly #out: OutBuffer;
   readonly #watches = new Map<number, WatchStream>();
   #inFlight = 0;
   #closed = false;
 
-  constructor(stream: Duplex, parts: DoorParts) {
+  constructor(stream: Duplex, parts: SessionParts) {
     this.#parts = parts;
     this.#stream = stream;
     this.#out = new OutBuffer(stream);
@@ -186,7 +186,7 @@ export class ClientDoor {
       this.#inFlight--;
       if (this.#closed) return;
       if (isRefusal(outcome)) this.#refuse(id, outcome);
-      else this.#out.frame(answers.ok, id, (writer) => codec.write(writer, outcome, this.#headerFields()));
+      else this.#out.frame(responses.ok, id, (writer) => codec.write(writer, outcome, this.#headerFields()));
     };
   }
 
@@ -197,7 +197,7 @@ export class ClientDoor {
       ...(detail === undefined ? {} : { detail }),
       ...(compactRevision === undefined ? {} : { compactRevision }),
     };
-    this.#out.frame(answers.error, id, (writer) => wireError.write(writer, error, this.#headerFields()));
+    this.#out.frame(responses.error, id, (writer) => wireError.write(writer, error, this.#headerFields()));
   }
 
   #watchFrame(kind: number, id: number, payload: Buffer): void {
@@ -231,7 +231,7 @@ export class ClientDoor {
       const { replica, clock } = this.#parts;
       const watch = new WatchStream(replica, clock, request, {
         batch: (batch) =>
-          this.#out.frame(answers.watchBatch, id, (writer) => watchBatch.write(writer, batch, this.#headerFields())),
+          this.#out.frame(responses.watchBatch, id, (writer) => watchBatch.write(writer, batch, this.#headerFields())),
         refused: (reason) => {
           this.#watches.delete(id);
           this.#refuse(id, reason);
@@ -240,7 +240,7 @@ export class ClientDoor {
       });
       this.#watches.set(id, watch);
       const created = { revision: watch.created, events: [], progress: false };
-      this.#out.frame(answers.watchCreated, id, (writer) => watchBatch.write(writer, created, this.#headerFields()));
+      this.#out.frame(responses.watchCreated, id, (writer) => watchBatch.write(writer, created, this.#headerFields()));
     }
   }
 
@@ -248,7 +248,7 @@ export class ClientDoor {
     return this.#watches.size >= CONNECTION_WATCHES_MAX || this.#parts.replica.mvcc.watches.size >= WATCHES_MAX;
   }
 
-  #headerFields(): HeaderFacts {
+  #headerFields(): HeaderFields {
     const { options, raft } = this.#parts.replica;
     return { clusterId: options.clusterId, memberId: options.memberId, term: raft.term };
   }

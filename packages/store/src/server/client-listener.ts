@@ -1,9 +1,9 @@
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { createServer, type Server, type TLSSocket } from 'node:tls';
-import { type GrpcDoorParts, serveGrpc } from '../grpc/door.ts';
+import { type Listener, listen, type TlsFiles } from './listen.ts';
+import { createServer, type TLSSocket } from 'node:tls';
+import { type GrpcServerParts, serveGrpc } from '../grpc/door.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
-import { ClientDoor, type DoorParts } from './client-door.ts';
+import { FramedSession, type SessionParts } from './client-door.ts';
 import type { Page, Pages } from './pages.ts';
 
 /** Connections served at once. */
@@ -17,20 +17,6 @@ const NEEDS_HTTP2: Page = {
   body: "This port speaks etcd's gRPC API, which needs HTTP/2\n",
 };
 
-/** PEM texts for one side of a mutual TLS connection. */
-export interface TlsFiles {
-  /** The CA that must have signed the other side's certificate. */
-  readonly ca: string;
-  readonly cert: string;
-  readonly key: string;
-}
-
-export interface Listener {
-  readonly host: string;
-  readonly port: number;
-  close(): Promise<void>;
-}
-
 /**
  * Opens the client port. ALPN selects the framed protocol, gRPC or HTTP/1.1. All of them require TLS and a client
  * certificate from the store's CA.
@@ -38,7 +24,7 @@ export interface Listener {
 export function listenForClients(
   address: { readonly host: string; readonly port: number },
   tls: TlsFiles,
-  parts: DoorParts & { readonly sessions: Set<ClientDoor>; readonly grpc: GrpcDoorParts },
+  parts: SessionParts & { readonly sessions: Set<FramedSession>; readonly grpc: GrpcServerParts },
 ): Promise<Listener> {
   const sockets = new Set<TLSSocket>();
   const pages = pagesServer(parts.grpc.pages);
@@ -64,7 +50,7 @@ export function listenForClients(
         pages.emit('connection', socket);
         return;
       }
-      const session = new ClientDoor(socket, parts);
+      const session = new FramedSession(socket, parts);
       parts.sessions.add(session);
       socket.on('close', () => parts.sessions.delete(session));
     },
@@ -92,23 +78,3 @@ function pagesServer(pages: Pages): HttpServer {
   });
 }
 
-/** Starts listening. `close` also destroys the open connections. */
-export function listen(
-  server: Server,
-  address: { readonly host: string; readonly port: number },
-  sockets: ReadonlySet<TLSSocket>,
-): Promise<Listener> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(address.port, address.host, () => {
-      server.off('error', reject);
-      const { address: host, port } = server.address() as AddressInfo;
-      const close = () =>
-        new Promise<void>((closed) => {
-          server.close(() => closed());
-          for (const socket of sockets) socket.destroy();
-        });
-      resolve({ host, port, close });
-    });
-  });
-}

@@ -30,7 +30,7 @@ export type AlarmAction =
  */
 export interface ClusterOperations {
   status(): StatusResponse;
-  /** @param linearizable false: what this member knows, without asking the leader */
+  /** @param linearizable false returns this member's local view, without ReadIndex */
   memberList(linearizable: boolean): Promise<readonly MemberInfo[] | Refusal>;
   /** Adds a member, which must then be started with the same peer URLs and --initial-cluster-state=existing. */
   memberAdd(

@@ -4,7 +4,7 @@ import { recoverMember } from '../replica/recovery.ts';
 import { recover } from '../wal/recovery.ts';
 import { SimulatedDisk } from '../wal/simulated-disk.ts';
 import { Wal } from '../wal/wal.ts';
-import { checkDirectory, foundCluster, parseInitialCluster } from './identity.ts';
+import { checkDirectory, bootstrapFromFlags, parseInitialCluster } from './identity.ts';
 
 const flags = (name: string, ports: number, token?: string) => ({
   name,
@@ -15,15 +15,15 @@ const flags = (name: string, ports: number, token?: string) => ({
 
 describe('who a member is', () => {
   it('depends on its name and the token, not on its address', () => {
-    const one = foundCluster(flags('m1', 2380), undefined);
-    expect(foundCluster(flags('m1', 9999), undefined).identity).toEqual(one.identity);
-    expect(foundCluster(flags('m1', 2380, 'other'), undefined).identity).not.toEqual(one.identity);
-    expect(foundCluster(flags('m2', 2380), undefined).identity.clusterId).toBe(one.identity.clusterId);
+    const one = bootstrapFromFlags(flags('m1', 2380), undefined);
+    expect(bootstrapFromFlags(flags('m1', 9999), undefined).identity).toEqual(one.identity);
+    expect(bootstrapFromFlags(flags('m1', 2380, 'other'), undefined).identity).not.toEqual(one.identity);
+    expect(bootstrapFromFlags(flags('m2', 2380), undefined).identity.clusterId).toBe(one.identity.clusterId);
   });
 
   it('is kept in its directory, with the names of the others', async () => {
     const disk = new SimulatedDisk({ random: () => 0 });
-    const first = await recoverMember(disk, (known) => foundCluster(flags('m1', 2380), known), silentLogger);
+    const first = await recoverMember(disk, (known) => bootstrapFromFlags(flags('m1', 2380), known), silentLogger);
     const found = () => {
       throw new Error('It was asked again');
     };
@@ -40,11 +40,11 @@ describe('who a member is', () => {
     const identity = { clusterId: 0x8ee352d4ef8ad, memberId: 0x828be2f79e043 };
     const disk = new SimulatedDisk({ random: () => 0 });
     await (await Wal.open(disk, identity, await recover(disk))).close();
-    const moved = recoverMember(disk, (known) => foundCluster(flags('m1', 9999), known), silentLogger);
+    const moved = recoverMember(disk, (known) => bootstrapFromFlags(flags('m1', 9999), known), silentLogger);
     await expect(moved).rejects.toThrow('start it once more with its former --name, --initial-cluster');
-    const taken = await recoverMember(disk, (known) => foundCluster(flags('m1', 2380, 'new'), known), silentLogger);
+    const taken = await recoverMember(disk, (known) => bootstrapFromFlags(flags('m1', 2380, 'new'), known), silentLogger);
     expect(taken.identity).toEqual(identity);
-    const later = await recoverMember(disk, (known) => foundCluster(flags('m1', 9999), known), silentLogger);
+    const later = await recoverMember(disk, (known) => bootstrapFromFlags(flags('m1', 9999), known), silentLogger);
     expect(later.identity).toEqual(identity);
     expect(later.persisted.snapshot.configuration.voters.length).toBe(3);
   });

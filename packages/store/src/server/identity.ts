@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { NodeId } from '../raft/types.ts';
 import { ClusterState, type Member } from '../replica/cluster-state.ts';
-import type { Founding, RecoveredMember } from '../replica/recovery.ts';
+import type { Bootstrap, RecoveredMember } from '../replica/recovery.ts';
 import { ForeignData } from '../wal/recovery.ts';
 import type { WalIdentity } from '../wal/wal.ts';
 
@@ -42,14 +42,14 @@ export function parseInitialCluster(text: string): InitialMember[] {
  * @param known the directory's owner, if it is not empty
  * @throws Error, ForeignData
  */
-export function foundCluster(flags: ClusterFlags, known: WalIdentity | undefined): Founding {
+export function bootstrapFromFlags(flags: ClusterFlags, known: WalIdentity | undefined): Bootstrap {
   const { name, initialCluster, initialClusterToken: token = INITIAL_CLUSTER_TOKEN } = flags;
   const self = initialCluster.find((member) => member.name === name);
   if (self === undefined) throw new Error(`--initial-cluster has no member "${name}", which --name says we are`);
-  const withIds = (idOf: (member: InitialMember) => number): Founding => {
-    const founders = initialCluster.map((member) => toMember(idOf(member) as NodeId, member));
-    const identity = { memberId: idOf(self), clusterId: deriveClusterId(founders.map(({ id }) => id)) };
-    return { identity, cluster: new ClusterState(token, founders) };
+  const withIds = (idOf: (member: InitialMember) => number): Bootstrap => {
+    const initialMembers = initialCluster.map((member) => toMember(idOf(member) as NodeId, member));
+    const identity = { memberId: idOf(self), clusterId: deriveClusterId(initialMembers.map(({ id }) => id)) };
+    return { identity, cluster: new ClusterState(token, initialMembers) };
   };
   if (known === undefined) return withIds((member) => hash(`${member.name} ${token}`));
   for (const former of [token, INITIAL_CLUSTER_TOKEN]) {

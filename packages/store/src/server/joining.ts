@@ -1,7 +1,7 @@
 import type { TLSSocket } from 'node:tls';
 import type { Clock, Logger } from '@wherry/daemon';
 import { ClusterState } from '../replica/cluster-state.ts';
-import type { Founding } from '../replica/recovery.ts';
+import type { Bootstrap } from '../replica/recovery.ts';
 import { ByteReader, type ByteWriter } from '../schema/bytes.ts';
 import { feedFrames } from './feed.ts';
 import { type Address, addressOf, type ClusterFlags } from './identity.ts';
@@ -12,7 +12,7 @@ const RETRY_MS = 500;
 const ATTEMPTS_MAX = 120;
 
 /** Encodes the cluster's description for a joining member. */
-export function writeClusterOf(writer: ByteWriter, clusterId: number, cluster: ClusterState): void {
+export function writeClusterDescription(writer: ByteWriter, clusterId: number, cluster: ClusterState): void {
   writer.varint(clusterId);
   writer.sizedBytes(cluster.encode());
 }
@@ -29,7 +29,7 @@ export interface JoiningParts {
  * URLs. It starts from the initial members, because the log replays all later changes.
  * @throws Error if no peer answers for a minute, or this member was not added
  */
-export async function foundByAsking(flags: ClusterFlags, parts: JoiningParts): Promise<Founding> {
+export async function bootstrapFromPeers(flags: ClusterFlags, parts: JoiningParts): Promise<Bootstrap> {
   const { ownPeerUrls, clock, logger } = parts;
   const others = flags.initialCluster.filter(({ name }) => name !== flags.name);
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -42,9 +42,9 @@ export async function foundByAsking(flags: ClusterFlags, parts: JoiningParts): P
           `Cannot join: member "${name}" knows no member at ${ownPeerUrls.join(', ')}; add it first ("member add")`,
         );
       }
-      const { token, founders } = response.cluster;
+      const { token, initialMembers } = response.cluster;
       const identity = { clusterId: response.clusterId, memberId: own.id };
-      return { identity, cluster: new ClusterState(token, founders) };
+      return { identity, cluster: new ClusterState(token, initialMembers) };
     }
     logger.info({ members: others.map(({ peerUrl }) => peerUrl) }, 'waiting for a member of the cluster to answer');
     await clock.sleep(RETRY_MS);

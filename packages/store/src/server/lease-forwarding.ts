@@ -1,11 +1,11 @@
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
-import { NOBODY, type NodeId } from '../raft/types.ts';
+import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Answer } from '../replica/waiters.ts';
 import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
-import { type Codec, encode, NO_FACTS } from '../schema/codec.ts';
+import { type Codec, encode, NO_HEADER_FIELDS } from '../schema/codec.ts';
 import { isStoreErrorKind } from '../schema/errors.ts';
-import { answers, requests } from '../schema/frames.ts';
+import { responses, requests } from '../schema/frames.ts';
 import {
   leaseIdRequest,
   leaseKeepAliveResponse,
@@ -16,14 +16,14 @@ import {
 import type { Requests } from './requests.ts';
 
 /** Sends a request to another member. Resolves to undefined if there is no response. */
-export type AskMember = (member: NodeId, payload: Buffer) => Promise<Buffer | undefined>;
+export type CallPeer = (member: NodeId, payload: Buffer) => Promise<Buffer | undefined>;
 
 /** Forwards lease requests from a follower to the leader, the only member that tracks expiry. */
 export class LeaseForwarding {
   readonly #replica: Replica;
-  readonly #callPeer: AskMember;
+  readonly #callPeer: CallPeer;
 
-  constructor(replica: Replica, callPeer: AskMember) {
+  constructor(replica: Replica, callPeer: CallPeer) {
     this.#replica = replica;
     this.#callPeer = callPeer;
   }
@@ -31,8 +31,8 @@ export class LeaseForwarding {
   /** Forwards a request in its framed-protocol encoding. @param kind a request kind of `frames.ts` */
   forward<T extends object>(kind: number, request: Buffer, response: Codec<T>, answer: Answer<T>): void {
     const { leader } = this.#replica.raft;
-    if (leader === NOBODY || this.#replica.isLeader)
-      answer({ refused: leader === NOBODY ? 'noLeader' : 'leaderChanged' });
+    if (leader === NO_MEMBER || this.#replica.isLeader)
+      answer({ refused: leader === NO_MEMBER ? 'noLeader' : 'leaderChanged' });
     else void this.#send(leader, Buffer.concat([Buffer.from([kind]), request]), response, answer);
   }
 
@@ -44,14 +44,14 @@ export class LeaseForwarding {
 
 function readResponse<T extends object>(bytes: Buffer, codec: Codec<T>): T | Refusal {
   const reader = new ByteReader(bytes);
-  if (reader.u8() === answers.ok) return codec.read(reader);
+  if (reader.u8() === responses.ok) return codec.read(reader);
   const { kind, detail } = wireError.read(reader);
   const refused = isStoreErrorKind(kind) ? kind : 'unavailable';
   return { refused, ...(detail === undefined ? {} : { detail }) };
 }
 
 /** Handles a forwarded lease request. A member that is not the leader refuses it. */
-export function answerMember(service: Requests, payload: Buffer): Promise<Buffer> {
+export function handleLeaseRequest(service: Requests, payload: Buffer): Promise<Buffer> {
   return new Promise((resolve) => {
     const respond = <T extends object>(codec: Codec<T>): Answer<T> => {
       return (outcome) => resolve(writeResponse(codec, outcome));
@@ -69,8 +69,8 @@ export function answerMember(service: Requests, payload: Buffer): Promise<Buffer
 
 function writeResponse<T extends object>(codec: Codec<T>, outcome: T | Refusal): Buffer {
   const writer = new ByteWriter(64);
-  writer.u8(isRefusal(outcome) ? answers.error : answers.ok);
+  writer.u8(isRefusal(outcome) ? responses.error : responses.ok);
   if (isRefusal(outcome)) writer.bytes(encode(wireError, { kind: outcome.refused }));
-  else codec.write(writer, outcome, NO_FACTS);
+  else codec.write(writer, outcome, NO_HEADER_FIELDS);
   return writer.finish();
 }

@@ -1,7 +1,7 @@
 import type { Clock, Random } from '@wherry/daemon';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import { votersOf } from '../raft/quorum.ts';
-import { NOBODY, type NodeId } from '../raft/types.ts';
+import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import type { Member } from '../replica/cluster-state.ts';
 import type { CommandResponse } from '../replica/command.ts';
 import type { Reconfiguration } from '../replica/reconfiguration.ts';
@@ -9,8 +9,8 @@ import type { Replica } from '../replica/replica.ts';
 import type { StatusResponse } from '../schema/messages.ts';
 import type { Alarm, AlarmAction, ClusterOperations, MemberInfo } from './cluster-operations.ts';
 import { addressOf } from './identity.ts';
-import type { AskMember } from './lease-forwarding.ts';
-import { mayAddVoter, mayRemove, refusalToPromote } from './member-rules.ts';
+import type { CallPeer } from './lease-forwarding.ts';
+import { mayAddVoter, mayRemove, mayPromote } from './member-rules.ts';
 import type { Requests } from './requests.ts';
 
 /** First byte of a peer request that carries a `LeaderOperation`. `lease-forwarding.ts` uses the other values. */
@@ -33,7 +33,7 @@ interface ChangeResult {
 export interface MemberOperationsParts {
   readonly replica: Replica;
   readonly requests: Requests;
-  readonly callPeer: AskMember;
+  readonly callPeer: CallPeer;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -42,7 +42,7 @@ export interface MemberOperationsParts {
  * Membership changes, leadership transfer and alarms. Followers forward changes to the leader, which knows which
  * members are connected and up to date.
  */
-export class MemberOperations implements Omit<ClusterOperations, 'snapshot' | 'hashKv' | 'defragment'> {
+export class MemberOperations implements ClusterOperations {
   readonly #parts: MemberOperationsParts;
 
   constructor(parts: MemberOperationsParts) {
@@ -124,7 +124,7 @@ export class MemberOperations implements Omit<ClusterOperations, 'snapshot' | 'h
     const { replica, callPeer } = this.#parts;
     const { leader } = replica.raft;
     if (replica.isLeader) return this.#execute(operation);
-    if (leader === NOBODY) return { refused: 'noLeader' };
+    if (leader === NO_MEMBER) return { refused: 'noLeader' };
     const payload = Buffer.concat([Buffer.from([OPERATION]), Buffer.from(JSON.stringify(operation))]);
     const answer = await callPeer(leader, payload);
     return answer === undefined ? { refused: 'timeout' } : JSON.parse(answer.toString());
@@ -142,7 +142,7 @@ export class MemberOperations implements Omit<ClusterOperations, 'snapshot' | 'h
         return this.#remove(operation.id as NodeId);
       case 'promote': {
         const id = operation.id as NodeId;
-        const refusal = refusalToPromote(replica, id);
+        const refusal = mayPromote(replica, id);
         return refusal ?? this.#reconfigure({ change: singleChange('addVoter', id), added: [] }, id);
       }
     }

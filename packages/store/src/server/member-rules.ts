@@ -31,7 +31,7 @@ export function mayRemove(replica: Replica, id: NodeId): Refusal | undefined {
 }
 
 /** Leader: why a learner cannot be promoted; undefined if it can. */
-export function refusalToPromote(replica: Replica, id: NodeId): Refusal | undefined {
+export function mayPromote(replica: Replica, id: NodeId): Refusal | undefined {
   const { configuration, progress, log } = replica.raft.inspect;
   if (replica.cluster.member(id) === undefined) return { refused: 'memberNotFound' };
   if (!configuration.learners.includes(id)) return { refused: 'memberNotLearner' };

@@ -1,5 +1,5 @@
 import type { Health, Metrics } from '@wherry/daemon';
-import { NOBODY } from '../raft/types.ts';
+import { NO_MEMBER } from '../raft/types.ts';
 import type { Replica } from '../replica/replica.ts';
 import { ETCD_VERSION } from '../schema/limits.ts';
 
@@ -14,7 +14,7 @@ export type Pages = (path: string) => Promise<Page>;
 
 /** etcd's /health response, which probes and load balancers expect. */
 export function healthPage({ raft, hasSpace }: Replica): Page {
-  const reason = raft.leader === NOBODY ? 'RAFT NO LEADER' : hasSpace ? '' : 'ALARM NOSPACE';
+  const reason = raft.leader === NO_MEMBER ? 'RAFT NO LEADER' : hasSpace ? '' : 'ALARM NOSPACE';
   return json(reason === '' ? 200 : 503, { health: String(reason === ''), reason });
 }
 

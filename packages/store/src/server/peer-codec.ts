@@ -5,15 +5,15 @@ import { readConfiguration, writeConfiguration } from '../wal/configuration-code
 /** The wire number of each message kind. These numbers must never change. */
 const kinds: readonly Message['kind'][] = [
   'preVote',
-  'vote',
+  'requestVote',
   'preVoteReply',
-  'voteReply',
-  'append',
-  'appendReply',
-  'appendReject',
+  'requestVoteReply',
+  'appendEntries',
+  'appendEntriesReply',
+  'appendEntriesReject',
   'heartbeat',
   'heartbeatReply',
-  'snapshot',
+  'installSnapshot',
   'timeoutNow',
   'propose',
   'readIndex',
@@ -29,25 +29,25 @@ export function writeMessage(writer: ByteWriter, message: Message): void {
   writer.varint(message.term);
   switch (message.kind) {
     case 'preVote':
-    case 'vote':
+    case 'requestVote':
       writer.varint(message.lastIndex);
       writer.varint(message.lastTerm);
       writer.u8(Number(message.transfer));
       return;
     case 'preVoteReply':
-    case 'voteReply':
+    case 'requestVoteReply':
       writer.u8(Number(message.granted));
       return;
-    case 'append':
+    case 'appendEntries':
       writer.varint(message.prevIndex);
       writer.varint(message.prevTerm);
       writer.varint(message.commit);
       writeEntries(writer, message.entries);
       return;
-    case 'appendReply':
+    case 'appendEntriesReply':
       writer.varint(message.match);
       return;
-    case 'appendReject':
+    case 'appendEntriesReject':
       writer.varint(message.prevIndex);
       writer.varint(message.hintIndex);
       writer.varint(message.hintTerm);
@@ -59,7 +59,7 @@ export function writeMessage(writer: ByteWriter, message: Message): void {
     case 'heartbeatReply':
       writer.varint(message.round);
       return;
-    case 'snapshot':
+    case 'installSnapshot':
       writeSnapshotMeta(writer, message.snapshot);
       return;
     case 'timeoutNow':
@@ -85,24 +85,24 @@ export function readMessage(reader: ByteReader): Message {
   const term = () => reader.varint() as Term;
   switch (kind) {
     case 'preVote':
-    case 'vote':
+    case 'requestVote':
       return { ...head, kind, lastIndex: index(), lastTerm: term(), transfer: reader.u8() === 1 };
     case 'preVoteReply':
-    case 'voteReply':
+    case 'requestVoteReply':
       return { ...head, kind, granted: reader.u8() === 1 };
-    case 'append': {
+    case 'appendEntries': {
       const prev = { prevIndex: index(), prevTerm: term(), commit: index() };
       return { ...head, kind, ...prev, entries: readEntries(reader, prev.prevIndex) };
     }
-    case 'appendReply':
+    case 'appendEntriesReply':
       return { ...head, kind, match: index() };
-    case 'appendReject':
+    case 'appendEntriesReject':
       return { ...head, kind, prevIndex: index(), hintIndex: index(), hintTerm: term() };
     case 'heartbeat':
       return { ...head, kind, commit: index(), round: reader.varint() };
     case 'heartbeatReply':
       return { ...head, kind, round: reader.varint() };
-    case 'snapshot':
+    case 'installSnapshot':
       return { ...head, kind, snapshot: readSnapshotMeta(reader) };
     case 'timeoutNow':
       return { ...head, kind };

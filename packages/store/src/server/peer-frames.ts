@@ -35,7 +35,7 @@ export interface Hello {
   readonly from: NodeId;
   readonly to: NodeId;
   /** Random per process start. It distinguishes two processes that claim the same member ID. */
-  readonly life: number;
+  readonly incarnation: number;
   /** The sender's log is empty, so it is new or has lost its data. */
   readonly isEmpty: boolean;
   /** The sender's current peer URLs. */
@@ -46,7 +46,7 @@ export function writeHello(writer: ByteWriter, hello: Hello): void {
   writer.varint(hello.clusterId);
   writer.varint(hello.from);
   writer.varint(hello.to);
-  writer.varint(hello.life);
+  writer.varint(hello.incarnation);
   writer.u8(Number(hello.isEmpty));
   writeMany(writer, hello.peerUrls, writeText);
 }
@@ -54,7 +54,7 @@ export function writeHello(writer: ByteWriter, hello: Hello): void {
 /** @throws MalformedBytes */
 export function readHello(reader: ByteReader): Hello {
   const head = { clusterId: reader.varint(), from: reader.varint() as NodeId, to: reader.varint() as NodeId };
-  const sender = { life: reader.varint(), isEmpty: reader.u8() === 1 };
+  const sender = { incarnation: reader.varint(), isEmpty: reader.u8() === 1 };
   return { ...head, ...sender, peerUrls: readMany(reader, readText) };
 }
 
@@ -62,22 +62,22 @@ export function readHello(reader: ByteReader): Hello {
  * Why a connection is rejected. `wrongPeer` (wrong address or cluster) may succeed on a retry; the others are fatal for
  * the rejected process.
  */
-export interface Shunned {
-  readonly why: 'elsewhere' | 'removed' | 'twin' | 'lostData';
+export interface Rejection {
+  readonly kind: 'wrongPeer' | 'removed' | 'duplicate' | 'lostData';
   readonly reason: string;
 }
 
-const rejectionKinds: readonly Shunned['why'][] = ['elsewhere', 'removed', 'twin', 'lostData'];
+const rejectionKinds: readonly Rejection['why'][] = ['wrongPeer', 'removed', 'duplicate', 'lostData'];
 
-export function writeShunned(writer: ByteWriter, { why, reason }: Shunned): void {
-  writer.u8(rejectionKinds.indexOf(why));
+export function writeRejection(writer: ByteWriter, { kind, reason }: Rejection): void {
+  writer.u8(rejectionKinds.indexOf(kind));
   writeText(writer, reason);
 }
 
 /** @throws MalformedBytes */
-export function readShunned(payload: Buffer): Shunned {
+export function readRejection(payload: Buffer): Rejection {
   const reader = new ByteReader(payload);
-  return { why: rejectionKinds[reader.u8()] ?? 'elsewhere', reason: readText(reader) };
+  return { kind: rejectionKinds[reader.u8()] ?? 'wrongPeer', reason: readText(reader) };
 }
 
 export function peerFrame(kind: number, write?: (writer: ByteWriter) => void, id = 0): Buffer {

@@ -4,10 +4,10 @@ import type { Message, MessageOf, NodeId } from '../raft/types.ts';
 import type { ClusterState } from '../replica/cluster-state.ts';
 import type { PeerEvents, Peers } from '../replica/peers.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
-import { type Listener, listen, type TlsFiles } from './client-listener.ts';
+import { type Listener, listen, type TlsFiles } from './listen.ts';
 import { type Address, addressOf, removedText } from './identity.ts';
-import { writeClusterOf } from './joining.ts';
-import type { Hello, Shunned } from './peer-frames.ts';
+import { writeClusterDescription } from './joining.ts';
+import type { Hello, Rejection } from './peer-frames.ts';
 import { PeerInbox } from './peer-inbox.ts';
 import { PeerLink } from './peer-link.ts';
 
@@ -22,7 +22,7 @@ export interface PeerHubOptions {
   readonly clusterId: number;
   readonly self: NodeId;
   /** Random per process start. */
-  readonly life: number;
+  readonly incarnation: number;
   /** The peer URLs that this member advertises. */
   readonly ownPeerUrls: readonly string[];
   /** Peer URLs from --initial-cluster, by member name. They may be newer or older than the replicated ones. */
@@ -72,7 +72,7 @@ export class PeerHub implements Peers {
     this.#relink();
   }
 
-  know(cluster: ClusterState): void {
+  setMembers(cluster: ClusterState): void {
     this.#cluster = cluster;
     this.#relink();
   }
@@ -81,7 +81,7 @@ export class PeerHub implements Peers {
     return this.#links.get(message.to)?.send(message) === true;
   }
 
-  async sendSnapshot(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
+  async sendSnapshot(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
     return (await this.#links.get(message.to)?.sendSnapshot(message, chunks)) ?? false;
   }
 
@@ -135,8 +135,8 @@ export class PeerHub implements Peers {
       clock,
       logger: logger.child({ peer: id.toString(16) }),
       onChange: (up) => events.connection(id, up),
-      onRejected: ({ why, reason }) => {
-        if (why !== 'elsewhere') events.shunned(reason);
+      onRejected: ({ kind, reason }) => {
+        if (kind !== 'wrongPeer') events.rejected(reason);
       },
     });
     this.#links.set(id, link);
@@ -144,8 +144,8 @@ export class PeerHub implements Peers {
   }
 
   #hello(to: NodeId): Hello {
-    const { clusterId, self, life, ownPeerUrls } = this.#options;
-    return { clusterId, from: self, to, life, isEmpty: this.#events?.isEmpty() === true, peerUrls: ownPeerUrls };
+    const { clusterId, self, incarnation, ownPeerUrls } = this.#options;
+    return { clusterId, from: self, to, incarnation, isEmpty: this.#events?.isEmpty() === true, peerUrls: ownPeerUrls };
   }
 
   #addressesOf(id: NodeId): readonly Address[] {
@@ -160,12 +160,12 @@ export class PeerHub implements Peers {
    * A member that has run before and returns with an empty log has forgotten its votes, so it must not rejoin under its
    * ID.
    */
-  #lostData(id: NodeId): Shunned | undefined {
+  #lostData(id: NodeId): Rejection | undefined {
     const member = this.#cluster?.member(id);
     if (member === undefined || member.clientUrls.length === 0) return undefined;
     const subject = `Member ${id.toString(16)} ("${member.name}")`;
     const reason = `${subject} has already been bootstrapped, but its data directory is empty: give it its data back, or remove it from the cluster and add it again`;
-    return { why: 'lostData', reason };
+    return { kind: 'lostData', reason };
   }
 
   async #listen(): Promise<void> {
@@ -195,7 +195,7 @@ export class PeerHub implements Peers {
       check: (hello) => this.#check(hello, inbox),
       isEmpty: () => this.#events?.isEmpty() === true,
       describe: (writer) => {
-        if (this.#cluster !== undefined) writeClusterOf(writer, this.#options.clusterId, this.#cluster);
+        if (this.#cluster !== undefined) writeClusterDescription(writer, this.#options.clusterId, this.#cluster);
       },
       events: () => this.#events,
       handleRequest: (payload) => this.#handler?.(payload) ?? new Promise(() => undefined),
@@ -212,20 +212,20 @@ export class PeerHub implements Peers {
   }
 
   /** Why the connection is rejected; undefined if it is accepted. */
-  async #check(hello: Hello, inbox: PeerInbox): Promise<Shunned | undefined> {
+  async #check(hello: Hello, inbox: PeerInbox): Promise<Rejection | undefined> {
     const { clusterId, self } = this.#options;
-    const wrongPeer = (reason: string): Shunned => ({ why: 'elsewhere', reason });
+    const wrongPeer = (reason: string): Rejection => ({ kind: 'wrongPeer', reason });
     const hex = (id: number) => id.toString(16);
     if (hello.clusterId !== clusterId) {
       return wrongPeer(`cluster ID mismatch: ${hex(hello.clusterId)} is not ${hex(clusterId)}`);
     }
     if (hello.to !== self) return wrongPeer(`member ${hex(hello.to)} was looked for, this is ${hex(self)}`);
-    if (this.#cluster?.isRemoved(hello.from) === true) return { why: 'removed', reason: removedText(hello.from) };
-    if (hello.from === self && hello.life !== this.#options.life) return duplicateMember(hello.from, 'this process');
+    if (this.#cluster?.isRemoved(hello.from) === true) return { kind: 'removed', reason: removedText(hello.from) };
+    if (hello.from === self && hello.incarnation !== this.#options.incarnation) return duplicateMember(hello.from, 'this process');
     const lost = hello.isEmpty ? this.#lostData(hello.from) : undefined;
     if (lost !== undefined) return lost;
     for (const other of this.#inboxes) {
-      if (other === inbox || other.hello?.from !== hello.from || other.hello.life === hello.life) continue;
+      if (other === inbox || other.hello?.from !== hello.from || other.hello.incarnation === hello.incarnation) continue;
       if (await other.isAlive(DUPLICATE_CHECK_MS)) return duplicateMember(hello.from, `the process connected from ${other.remote}`);
       other.close();
     }
@@ -254,9 +254,9 @@ export class PeerHub implements Peers {
   }
 }
 
-function duplicateMember(id: NodeId, subject: string): Shunned {
+function duplicateMember(id: NodeId, subject: string): Rejection {
   const reason = `Member ${id.toString(16)} is ${subject} already: two processes cannot be one member, and a copied data directory makes no second one`;
-  return { why: 'twin', reason };
+  return { kind: 'duplicate', reason };
 }
 
 function isAddress(url: string): boolean {

@@ -12,13 +12,13 @@ import {
   peerFrame,
   peerFrames,
   readHello,
-  type Shunned,
-  writeShunned,
+  type Rejection,
+  writeRejection,
 } from './peer-frames.ts';
 
 export interface PeerInboxParts {
   /** Why the sender is rejected; undefined if it is accepted. */
-  readonly check: (hello: Hello) => Promise<Shunned | undefined>;
+  readonly check: (hello: Hello) => Promise<Rejection | undefined>;
   /** Whether this member's log is empty; sent in the welcome frame. */
   readonly isEmpty: () => boolean;
   /** Writes the cluster's description for a joining member. */
@@ -116,7 +116,7 @@ export class PeerInbox {
 
   #onHello(kind: number, payload: Buffer): void {
     if (kind !== peerFrames.hello || this.#hello !== undefined) {
-      this.#refuse({ why: 'elsewhere', reason: 'the first frame, and no other, must be a hello' });
+      this.#refuse({ kind: 'wrongPeer', reason: 'the first frame, and no other, must be a hello' });
       return;
     }
     const hello = readHello(new ByteReader(payload));
@@ -134,16 +134,16 @@ export class PeerInbox {
     });
   }
 
-  #refuse(rejection: Shunned): void {
+  #refuse(rejection: Rejection): void {
     this.#parts.logger.warn({ reason: rejection.reason, remote: this.remote }, 'peer refused');
-    this.#stream.end(peerFrame(peerFrames.refused, (writer) => writeShunned(writer, rejection)));
+    this.#stream.end(peerFrame(peerFrames.refused, (writer) => writeRejection(writer, rejection)));
   }
 
   #snapshotFrame(kind: number, payload: Buffer, events: PeerEvents): void {
     switch (kind) {
       case peerFrames.snapshotBegin: {
         const message = readMessage(new ByteReader(payload));
-        if (message.kind !== 'snapshot' || message.from !== this.#hello?.from || this.#snapshot !== undefined) {
+        if (message.kind !== 'installSnapshot' || message.from !== this.#hello?.from || this.#snapshot !== undefined) {
           throw new MalformedBytes('a snapshot was announced wrongly');
         }
         this.#snapshot = new ChunkQueue(
@@ -164,7 +164,7 @@ export class PeerInbox {
     }
   }
 
-  async #receive(message: MessageOf<'snapshot'>, chunks: ChunkQueue, events: PeerEvents): Promise<void> {
+  async #receive(message: MessageOf<'installSnapshot'>, chunks: ChunkQueue, events: PeerEvents): Promise<void> {
     try {
       await events.snapshot(message, chunks);
       this.#stream.end(peerFrame(peerFrames.snapshotDone));

@@ -13,11 +13,11 @@ import {
   PEER_FRAME_BYTES_MAX,
   peerFrame,
   peerFrames,
-  readShunned,
-  type Shunned,
+  readRejection,
+  type Rejection,
   writeHello,
 } from './peer-frames.ts';
-import { PeerQuestions } from './peer-questions.ts';
+import { PeerRequests } from './peer-questions.ts';
 
 /** Unsent bytes above which messages are dropped. Raft retries as needed. */
 const OUT_BYTES_MAX = 64 << 20;
@@ -37,19 +37,19 @@ export interface PeerLinkParts {
   readonly addresses: () => readonly Address[];
   readonly open: (address: Address) => TLSSocket;
   /** Whether to reject a peer that has accepted the connection, given whether its log is empty. */
-  readonly refuse: (isEmpty: boolean) => Shunned | undefined;
+  readonly refuse: (isEmpty: boolean) => Rejection | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Up after the peer's welcome frame; down when the connection broke and one reconnect failed. */
   readonly onChange: (up: boolean) => void;
   /** The peer rejected this member. */
-  readonly onRejected: (rejection: Shunned) => void;
+  readonly onRejected: (rejection: Rejection) => void;
 }
 
 /** The outgoing connection to one peer. It reconnects until closed. */
 export class PeerLink {
   readonly #parts: PeerLinkParts;
-  readonly #requests: PeerQuestions;
+  readonly #requests: PeerRequests;
   #socket: TLSSocket | undefined;
   #accepted = false;
   #failures = 0;
@@ -61,7 +61,7 @@ export class PeerLink {
 
   constructor(parts: PeerLinkParts) {
     this.#parts = parts;
-    this.#requests = new PeerQuestions(parts.clock);
+    this.#requests = new PeerRequests(parts.clock);
   }
 
   start(): void {
@@ -93,7 +93,7 @@ export class PeerLink {
   }
 
   /** Uses a separate connection, so that heartbeats do not queue behind the snapshot. */
-  async sendSnapshot(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
+  async sendSnapshot(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
     const socket = this.#open();
     if (socket === undefined) return false;
     try {
@@ -158,7 +158,7 @@ export class PeerLink {
     feedFrames(socket, PEER_FRAME_BYTES_MAX, logger, (kind, id, payload) => {
       if (kind === peerFrames.response) this.#requests.resolve(id, payload);
       else if (kind === peerFrames.welcome) this.#onWelcome(payload[0] === 1);
-      else if (kind === peerFrames.refused) this.#onRejected(readShunned(payload));
+      else if (kind === peerFrames.refused) this.#onRejected(readRejection(payload));
       else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
     });
     socket.on('error', (error) => logger.debug({ err: error }, 'peer connection failed'));
@@ -175,7 +175,7 @@ export class PeerLink {
     return address === undefined ? undefined : this.#parts.open(address);
   }
 
-  #onRejected(rejection: Shunned): void {
+  #onRejected(rejection: Rejection): void {
     this.#parts.logger.error({ reason: rejection.reason }, 'peer refused us');
     this.#parts.onRejected(rejection);
   }

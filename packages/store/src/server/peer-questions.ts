@@ -5,7 +5,7 @@ const RESPONSE_MS_MAX = 5_000;
 const REQUESTS_MAX = 10_000;
 
 /** Requests to one peer that await a response, by id. */
-export class PeerQuestions {
+export class PeerRequests {
   readonly #clock: Clock;
   readonly #waiting = new Map<number, { readonly timer: Timer; readonly resolve: (response?: Buffer) => void }>();
   #last = 0;

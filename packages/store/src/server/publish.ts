@@ -1,6 +1,6 @@
 import type { Clock } from '@wherry/daemon';
 import { isRefusal } from '../mvcc/refusal.ts';
-import { NOBODY } from '../raft/types.ts';
+import { NO_MEMBER } from '../raft/types.ts';
 import type { Member } from '../replica/cluster-state.ts';
 import type { Replica } from '../replica/replica.ts';
 import { Ticker } from '../replica/ticker.ts';
@@ -22,7 +22,7 @@ export function publishAttributes(replica: Replica, clock: Clock, own: OwnAttrib
   let waiting = false;
   const ticker = new Ticker(clock, replica.options.heartbeatMs, () => {
     const known = replica.cluster.member(id);
-    if (waiting || known === undefined || replica.raft.leader === NOBODY || replica.applied === 0) return;
+    if (waiting || known === undefined || replica.raft.leader === NO_MEMBER || replica.applied === 0) return;
     const peerUrls = own.advertisePeerUrls.length > 0 ? own.advertisePeerUrls : known.peerUrls;
     const request = { id, name: own.name, peerUrls, clientUrls: own.advertiseClientUrls };
     if (isSame(request, known)) {

@@ -3,7 +3,7 @@ import { range } from '../mvcc/range.ts';
 import type { Refusal } from '../mvcc/refusal.ts';
 import { txn } from '../mvcc/txn.ts';
 import { checkKey, checkPutShape, checkRange, checkTxnShape, isReadOnly } from '../mvcc/validate.ts';
-import { NOBODY } from '../raft/types.ts';
+import { NO_MEMBER } from '../raft/types.ts';
 import type { Command, CommandResponse } from '../replica/command.ts';
 import { LEASE_TTL_SECONDS_MAX } from '../replica/lease-timer.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -144,7 +144,7 @@ export class Requests {
     const { mvcc, raft, applied, options, hasSpace } = this.#replica;
     const alarms = this.#replica.cluster.alarms.map(({ alarm }) => alarm);
     const full = hasSpace || alarms.includes('NOSPACE') ? [] : ['NOSPACE'];
-    const errors = [...alarms, ...full, ...(raft.leader === NOBODY ? ['etcdserver: no leader'] : [])];
+    const errors = [...alarms, ...full, ...(raft.leader === NO_MEMBER ? ['etcdserver: no leader'] : [])];
     return {
       revision: mvcc.revision,
       version: STORE_VERSION,

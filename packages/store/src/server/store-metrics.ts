@@ -1,5 +1,5 @@
 import type { Metrics } from '@wherry/daemon';
-import { NOBODY } from '../raft/types.ts';
+import { NO_MEMBER } from '../raft/types.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Disk, DiskFile } from '../wal/disk.ts';
 import { STORE_VERSION } from './requests.ts';
@@ -24,7 +24,7 @@ export function addStoreMetrics(metrics: Metrics, replica: Replica): void {
   };
   const { counts } = replica;
   gauge('etcd_server_has_leader', 'Whether or not a leader exists. 1 is existence, 0 is not.', () =>
-    Number(replica.raft.leader !== NOBODY),
+    Number(replica.raft.leader !== NO_MEMBER),
   );
   gauge('etcd_server_is_leader', 'Whether or not this member is a leader. 1 if is, 0 otherwise.', () =>
     Number(replica.isLeader),

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { connect, createSecureContext } from 'node:tls';
 import type { Clock, FaultInjector, Health, Logger, Metrics, Random } from '@wherry/daemon';
 import { createEtcdApi, type EtcdApi } from '../grpc/etcd-api.ts';
-import { NOBODY, type NodeId } from '../raft/types.ts';
+import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import { type ReplicaOptions, replicaDefaults } from '../replica/options.ts';
-import { type Founding, type RecoveredMember, recoverMember } from '../replica/recovery.ts';
+import { type Bootstrap, type RecoveredMember, recoverMember } from '../replica/recovery.ts';
 import { Replica } from '../replica/replica.ts';
 import { Ticker } from '../replica/ticker.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
@@ -12,11 +12,12 @@ import { lockDirectory } from '../wal/data-lock.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
 import type { WalIdentity } from '../wal/wal.ts';
-import type { ClientDoor } from './client-door.ts';
-import { type Listener, listenForClients, type TlsFiles } from './client-listener.ts';
-import { addressOf, type ClusterFlags, checkDirectory, foundCluster } from './identity.ts';
-import { foundByAsking } from './joining.ts';
-import { type AskMember, answerMember, LeaseForwarding } from './lease-forwarding.ts';
+import type { FramedSession } from './client-door.ts';
+import { listenForClients } from './client-listener.ts';
+import type { Listener, TlsFiles } from './listen.ts';
+import { addressOf, type ClusterFlags, checkDirectory, bootstrapFromFlags } from './identity.ts';
+import { bootstrapFromPeers } from './joining.ts';
+import { type CallPeer, handleLeaseRequest, LeaseForwarding } from './lease-forwarding.ts';
 import { MemberOperations } from './member-operations.ts';
 import { clientPages } from './pages.ts';
 import { PeerHub } from './peer-hub.ts';
@@ -68,10 +69,10 @@ function bootstrap(
   options: StoreServerOptions,
   known: WalIdentity | undefined,
   { clock, logger }: StoreServerParts,
-): Founding | Promise<Founding> {
-  if (known !== undefined || !options.joinsExisting) return foundCluster(options, known);
+): Bootstrap | Promise<Bootstrap> {
+  if (known !== undefined || !options.joinsExisting) return bootstrapFromFlags(options, known);
   const secureContext = createSecureContext({ ...options.peerTls, minVersion: 'TLSv1.3' });
-  return foundByAsking(options, {
+  return bootstrapFromPeers(options, {
     connect: (address) => connect({ ...address, secureContext, ALPNProtocols: [PEER_PROTOCOL] }),
     clock,
     logger,
@@ -117,14 +118,14 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     opened.push(() => replica.close());
     opened.push(publishAttributes(replica, clock, options));
     addStoreMetrics(metrics, replica);
-    health.addReady('leader', () => (replica.raft.leader === NOBODY ? 'no leader' : undefined));
+    health.addReady('leader', () => (replica.raft.leader === NO_MEMBER ? 'no leader' : undefined));
     health.addReady('space', () => (replica.hasSpace ? undefined : 'NOSPACE alarm'));
-    const sessions = new Set<ClientDoor>();
+    const sessions = new Set<FramedSession>();
     const requests = new Requests(replica, random);
-    const callPeer: AskMember = (member, payload) => peers.request(member, payload);
+    const callPeer: CallPeer = (member, payload) => peers.request(member, payload);
     requests.forwardWith(new LeaseForwarding(replica, callPeer));
     const cluster = new MemberOperations({ replica, requests, callPeer, clock, random });
-    peers.onRequest((payload) => cluster.answer(payload) ?? answerMember(requests, payload));
+    peers.onRequest((payload) => cluster.answer(payload) ?? handleLeaseRequest(requests, payload));
     const onRequest = countRequests(metrics);
     const pages = clientPages(replica, health, metrics);
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, pages });
@@ -155,7 +156,7 @@ function openPeers(
   return PeerHub.open({
     clusterId: identity.clusterId,
     self: identity.memberId as NodeId,
-    life: 1 + random.integer(2 ** 48),
+    incarnation: 1 + random.integer(2 ** 48),
     ownPeerUrls: options.advertisePeerUrls,
     flagUrls: new Map(options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
     listen: addressOf(options.listenPeerUrl),
@@ -173,14 +174,14 @@ function openPeers(
  */
 function endWatchesWithoutLeader(
   replica: Replica,
-  sessions: ReadonlySet<ClientDoor>,
+  sessions: ReadonlySet<FramedSession>,
   grpc: EtcdApi,
   clock: Clock,
 ): () => Promise<void> {
   const everyMs = replica.options.electionMs;
   let leaderless = 0;
   const ticker = new Ticker(clock, everyMs, () => {
-    leaderless = replica.raft.leader === NOBODY ? leaderless + 1 : 0;
+    leaderless = replica.raft.leader === NO_MEMBER ? leaderless + 1 : 0;
     if (leaderless !== ELECTIONS_WITHOUT_LEADER_MAX) return;
     for (const session of sessions) session.endWatches('noLeader');
     grpc.leaderLost();

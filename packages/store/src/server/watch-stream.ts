@@ -101,7 +101,7 @@ export class WatchStream {
   #schedule(): void {
     if (this.#pumpDue || this.#closed) return;
     this.#pumpDue = true;
-    if (this.#watcher?.state === 'behind') this.#replica.turns.add(() => this.pump());
+    if (this.#watcher?.state === 'behind') this.#replica.tasks.add(() => this.pump());
     else queueMicrotask(() => this.pump());
   }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type LogIndex, NOBODY, type NodeId, type Term, votersOnly } from '../raft/types.ts';
+import { type LogIndex, NO_MEMBER, type NodeId, type Term, votersOnly } from '../raft/types.ts';
 import { ByteWriter } from '../schema/bytes.ts';
 import { CorruptFile } from './disk.ts';
 import { encodeRecord, scanRecord, type WalRecord } from './records.ts';
@@ -18,7 +18,7 @@ const records: readonly WalRecord[] = [
   { kind: 'segment', version: 1, clusterId: 2 ** 51, memberId: 9 },
   { kind: 'entry', entry: { index, term, data } },
   { kind: 'entry', entry: { index, term, data, kind: 'configuration' } },
-  { kind: 'hardState', hardState: { term, vote: NOBODY, commit: index } },
+  { kind: 'hardState', hardState: { term, vote: NO_MEMBER, commit: index } },
   { kind: 'install', index, term },
   { kind: 'genesis', data },
 ];

@@ -1,5 +1,5 @@
 import type { Entry, HardState, LogIndex, Term } from '../raft/types.ts';
-import { NOBODY } from '../raft/types.ts';
+import { NO_MEMBER } from '../raft/types.ts';
 import { CorruptFile, type Disk } from './disk.ts';
 import { type BatchMark, isWhole, laterBatchExists, scanRecord, type WalRecord } from './records.ts';
 import type { WalIdentity } from './wal.ts';
@@ -102,7 +102,7 @@ class Replay {
   #expected: WalIdentity | undefined;
   #genesis: Buffer | undefined;
   #batch: BatchMark = { number: 0, last: true };
-  #hardState: HardState = { term: 0 as Term, vote: NOBODY, commit: 0 as LogIndex };
+  #hardState: HardState = { term: 0 as Term, vote: NO_MEMBER, commit: 0 as LogIndex };
   #entries: Entry[] = [];
   #installed: { readonly index: LogIndex; readonly term: Term } | undefined;
 

@@ -96,7 +96,7 @@ export class Wal {
   }
 
   /** Retries preallocation. Call it periodically while `full` is true. */
-  lookForRoom(): void {
+  retryPreallocation(): void {
     if (this.#full && !this.#closed) this.#spare ??= this.#prepareSpare();
   }
 

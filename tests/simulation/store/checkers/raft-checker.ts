@@ -30,12 +30,12 @@ export class RaftChecker {
   }
 
   sent(message: Message): void {
-    if (message.kind !== 'append' && message.kind !== 'heartbeat') return;
+    if (message.kind !== 'appendEntries' && message.kind !== 'heartbeat') return;
     const { from, term } = message;
     const known = this.#leaders.get(term);
     if (known === undefined) this.#leaders.set(term, from);
     else if (known !== from) throw new Error(`Members ${known} and ${from} both lead term ${term}`);
-    if (message.kind === 'append') for (const entry of message.entries) this.#match(from, entry);
+    if (message.kind === 'appendEntries') for (const entry of message.entries) this.#match(from, entry);
   }
 
   /** A member has started: what it read from its disk must be a log. */

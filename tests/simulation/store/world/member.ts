@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../packages/store/src/raft/types.ts';
 import { type ReplicaOptions, replicaDefaults } from '../../../../packages/store/src/replica/options.ts';
 import type { Replica } from '../../../../packages/store/src/replica/replica.ts';
 import { startReplica } from '../../../../packages/store/src/replica/testing.ts';
-import { answerMember, LeaseForwarding } from '../../../../packages/store/src/server/lease-forwarding.ts';
+import { handleLeaseRequest, LeaseForwarding } from '../../../../packages/store/src/server/lease-forwarding.ts';
 import { MemberOperations } from '../../../../packages/store/src/server/member-operations.ts';
 import { publishAttributes } from '../../../../packages/store/src/server/publish.ts';
 import { Requests } from '../../../../packages/store/src/server/requests.ts';
@@ -84,10 +84,10 @@ export class Member {
     const serve = (replica: Replica) => {
       if (this.life !== life) return;
       const requests = new Requests(replica, random);
-      const { ask } = peers;
-      requests.forwardWith(new LeaseForwarding(replica, ask));
-      const operations = new MemberOperations({ replica, requests, ask, clock: life, random });
-      peers.answerWith((question) => operations.answer(question) ?? answerMember(requests, question));
+      const { callPeer } = peers;
+      requests.forwardWith(new LeaseForwarding(replica, callPeer));
+      const operations = new MemberOperations({ replica, requests, callPeer, clock: life, random });
+      peers.answerWith((question) => operations.answer(question) ?? handleLeaseRequest(requests, question));
       const urls = { advertiseClientUrls: [`https://${this.name}:2379`], advertisePeerUrls: [] };
       publishAttributes(replica, life, { name: this.name, ...urls });
       this.running = { life, replica, requests, operations };

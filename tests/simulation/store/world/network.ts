@@ -5,7 +5,7 @@ import type { PeerEvents, Peers } from '../../../../packages/store/src/replica/p
 import { ByteReader, ByteWriter } from '../../../../packages/store/src/schema/bytes.ts';
 import { removedText } from '../../../../packages/store/src/server/identity.ts';
 import { readMessage, writeMessage } from '../../../../packages/store/src/server/peer-codec.ts';
-import { PeerQuestions } from '../../../../packages/store/src/server/peer-questions.ts';
+import { PeerRequests } from '../../../../packages/store/src/server/peer-questions.ts';
 import type { Life } from './life.ts';
 import { Link } from './link.ts';
 import type { Timeline } from './timeline.ts';
@@ -32,7 +32,7 @@ interface Host {
   readonly life: Life;
   readonly events: PeerEvents;
   readonly links: Map<NodeId, Link>;
-  readonly questions: PeerQuestions;
+  readonly questions: PeerRequests;
   /** Members that have connected to it: it may have yet to hear of them. */
   readonly learned: Set<NodeId>;
   cluster: ClusterState;
@@ -68,7 +68,7 @@ export class SimulatedNetwork {
     const own = () => (life.isDead ? undefined : this.#hosts.get(id));
     return {
       start: (events) => {
-        const questions = new PeerQuestions(life);
+        const questions = new PeerRequests(life);
         const state = cluster as ClusterState;
         const fresh = { id, life, events, questions, cluster: state, answer: undefined };
         const host: Host = { ...fresh, links: new Map(), learned: new Set(), receiving: new Set() };
@@ -178,7 +178,7 @@ export class SimulatedNetwork {
     if (!up) host.questions.lost();
     const other = this.#hosts.get(to);
     if (up && other?.cluster.isRemoved(host.id) === true) {
-      host.events.shunned(removedText(host.id));
+      host.events.rejected(removedText(host.id));
       return;
     }
     if (up && other?.learned.has(host.id) === false) {
@@ -211,7 +211,7 @@ export class SimulatedNetwork {
   }
 
   #truncated(message: Message): Message {
-    if (message.kind !== 'append' || message.entries.length < 2) return message;
+    if (message.kind !== 'appendEntries' || message.entries.length < 2) return message;
     const { truncation } = this.faults;
     if (truncation === 0 || this.#random.next() >= truncation) return message;
     const entries = message.entries.slice(0, 1 + this.#random.integer(message.entries.length - 1));
@@ -219,7 +219,7 @@ export class SimulatedNetwork {
     return { ...message, entries, commit };
   }
 
-  async #carrySnapshot(message: MessageOf<'snapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
+  async #carrySnapshot(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
     const held: Buffer[] = [];
     for await (const chunk of chunks) held.push(Buffer.from(chunk));
     return new Promise((resolve) => {

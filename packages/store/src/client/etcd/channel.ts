@@ -2,7 +2,7 @@ import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } f
 import type { Duplex } from 'node:stream';
 import { MessageReader, PREFIX_BYTES } from '../../grpc/messages.ts';
 import { ByteReader, ByteWriter } from '../../schema/bytes.ts';
-import { type Codec, NO_FACTS } from '../../schema/codec.ts';
+import { type Codec, NO_HEADER_FIELDS } from '../../schema/codec.ts';
 import { RESPONSE_BYTES_MAX } from '../../schema/limits.ts';
 import { checkSendable } from '../request-size.ts';
 
@@ -265,7 +265,7 @@ function encodeRequest<Q>(codec: Codec<Q>, value: Q): Buffer {
   const writer = new ByteWriter(64);
   writer.u8(0);
   writer.u32(0);
-  codec.write(writer, value, NO_FACTS);
+  codec.write(writer, value, NO_HEADER_FIELDS);
   checkSendable(writer.length - PREFIX_BYTES);
   writer.u32At(1, writer.length - PREFIX_BYTES);
   return writer.finish();

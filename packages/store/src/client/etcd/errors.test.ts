@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { CallFailed } from './channel.ts';
-import { storeErrorOf } from './errors.ts';
+import { toStoreError } from './errors.ts';
 
 it.each([
   [11, 'etcdserver: mvcc: required revision has been compacted', 'compacted', 'none'],
@@ -15,11 +15,11 @@ it.each([
   [4, 'context deadline exceeded', 'deadline', 'unknown'],
   [13, 'whatever', 'unexpected', 'unknown'],
 ])('status %i "%s" is %s: what became of a write is %s', (code, message, kind, outcome) => {
-  expect(storeErrorOf(new CallFailed(code, message))).toMatchObject({ kind, outcome });
+  expect(toStoreError(new CallFailed(code, message))).toMatchObject({ kind, outcome });
 });
 
 it('knows of a broken connection whether the request had left', () => {
-  expect(storeErrorOf(new CallFailed(0, 'reset'))).toMatchObject({ kind: 'connectionLost', outcome: 'unknown' });
+  expect(toStoreError(new CallFailed(0, 'reset'))).toMatchObject({ kind: 'connectionLost', outcome: 'unknown' });
   const unsent = new CallFailed(0, 'reset', { sent: false });
-  expect(storeErrorOf(unsent)).toMatchObject({ kind: 'unavailable', outcome: 'none' });
+  expect(toStoreError(unsent)).toMatchObject({ kind: 'unavailable', outcome: 'none' });
 });

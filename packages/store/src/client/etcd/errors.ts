@@ -14,7 +14,7 @@ const kinds = new Map<string, StoreErrorKind>(
 kinds.set('raft proposal dropped', 'noLeader');
 
 /** Converts a failed gRPC call to the equivalent StoreError. */
-export function storeErrorOf(failure: CallFailed): StoreError {
+export function toStoreError(failure: CallFailed): StoreError {
   const { code, message, sent } = failure;
   if (code === 0) return new StoreError(sent ? 'connectionLost' : 'unavailable', { cause: failure, detail: message });
   const kind = kindOf(code, message);

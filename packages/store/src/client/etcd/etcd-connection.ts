@@ -6,7 +6,7 @@ import type { MemberId, StatusResponse, WatchRequest } from '../../schema/messag
 import type { StoreConnection, WatchEvents } from '../connection.ts';
 import { type Method, methods } from '../methods.ts';
 import { CallFailed, GrpcChannel } from './channel.ts';
-import { storeErrorOf } from './errors.ts';
+import { toStoreError } from './errors.ts';
 import { EtcdWatch } from './etcd-watch.ts';
 import { reportsProgressInOrder } from './ordered-progress.ts';
 
@@ -76,7 +76,7 @@ export class EtcdConnection implements StoreConnection {
       if (refused !== undefined) throw new StoreError(refused);
       return answer;
     } catch (error) {
-      throw error instanceof CallFailed ? storeErrorOf(error) : error;
+      throw error instanceof CallFailed ? toStoreError(error) : error;
     } finally {
       this.#calls -= 1;
     }

@@ -1,4 +1,4 @@
-import { watchAnswer, watchCall, watchOptions, watchRequest } from '../../grpc/codecs.ts';
+import { watchResponse, watchCall, watchOptions, watchRequest } from '../../grpc/codecs.ts';
 import { ByteReader } from '../../schema/bytes.ts';
 import { encode } from '../../schema/codec.ts';
 import { StoreError, storeErrors } from '../../schema/errors.ts';
@@ -6,7 +6,7 @@ import { WATCH_WINDOW_BATCHES } from '../../schema/limits.ts';
 import type { WatchEvent, WatchRequest } from '../../schema/messages.ts';
 import type { WatchEvents } from '../connection.ts';
 import type { CallFailed, GrpcChannel, OpenCall } from './channel.ts';
-import { kindOf, storeErrorOf } from './errors.ts';
+import { kindOf, toStoreError } from './errors.ts';
 
 /**
  * One watch on its own gRPC stream. It reassembles etcd's fragments into whole revisions, and takes a batch's revision
@@ -50,7 +50,7 @@ export class EtcdWatch {
 
   #message(bytes: Buffer): void {
     if (this.#isEnded) return;
-    const { created, canceled, compactRevision, cancelReason, revision, events, fragment } = watchAnswer.read(
+    const { created, canceled, compactRevision, cancelReason, revision, events, fragment } = watchResponse.read(
       new ByteReader(bytes),
     );
     if (canceled) {
@@ -78,7 +78,7 @@ export class EtcdWatch {
 
   #ended(failure: CallFailed | undefined): void {
     if (this.#isEnded) return;
-    const error = failure === undefined ? new StoreError('connectionLost') : storeErrorOf(failure);
+    const error = failure === undefined ? new StoreError('connectionLost') : toStoreError(failure);
     // For any other Unavailable error, another member or a later attempt may succeed.
     const isTransient = error.kind !== 'noLeader' && storeErrors[error.kind].grpcCode === storeErrors.noLeader.grpcCode;
     this.#end(isTransient ? new StoreError('connectionLost', { cause: error, detail: error.message }) : error);

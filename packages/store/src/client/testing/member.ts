@@ -8,7 +8,7 @@ import { replicaDefaults } from '../../replica/options.ts';
 import { noPeers } from '../../replica/peers.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { startReplica } from '../../replica/testing.ts';
-import { ClientDoor } from '../../server/client-door.ts';
+import { FramedSession } from '../../server/client-door.ts';
 import { clientPages } from '../../server/pages.ts';
 import { Requests } from '../../server/requests.ts';
 import { SimulatedDisk } from '../../wal/simulated-disk.ts';
@@ -40,7 +40,7 @@ export class Member {
     this.streams.add(here);
     const requests = new Requests(replica, seededRandom(2));
     const parts = { replica, requests, clock: systemClock, logger: silentLogger, onRequest: () => undefined };
-    if (protocol === 'frames') new ClientDoor(there, parts);
+    if (protocol === 'frames') new FramedSession(there, parts);
     else {
       const pages = clientPages(replica, new Health(), createMetrics());
       serveGrpc(there, createEtcdApi({ ...parts, cluster: testCluster(requests), pages }));
