@@ -1,5 +1,5 @@
 import { afterEach } from 'vitest';
-import { storeContract } from '../../packages/store/src/client/testing/contract.ts';
+import { storeContract } from '../../packages/store/src/testing/contract.ts';
 import { realEtcd } from '../harness/real-etcd.ts';
 import type { StoreProcesses } from '../harness/store-processes.ts';
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { StoreClient } from '@wherry/store/client';
-import { GrpcChannel } from '../../packages/store/src/client/etcd/channel.ts';
-import { hashResponse, hashRequest } from '../../packages/store/src/grpc/codecs.ts';
+import { GrpcChannel } from '../../packages/store/src/etcd/client/channel.ts';
+import { hashRequest, hashResponse } from '../../packages/store/src/etcd/protocol/codecs.ts';
 import { eventually } from '../harness/eventually.ts';
 import { checkSerializable, checkTraffic, checkWatch, stateAt } from './checks.ts';
 import type { Cluster } from './cluster.ts';

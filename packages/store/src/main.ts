@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { type FlagSpec, type FlagValues, Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
+import { INITIAL_CLUSTER_TOKEN, parseInitialCluster } from './replica/identity.ts';
 import { replicaDefaults } from './replica/options.ts';
-import type { TlsFiles } from './server/listen.ts';
-import { INITIAL_CLUSTER_TOKEN, parseInitialCluster } from './server/identity.ts';
-import { healthPage } from './server/pages.ts';
 import { raisePriority } from './server/priority.ts';
 import { startStoreServer } from './server/store-server.ts';
+import { healthPage } from './service/pages.ts';
+import type { TlsFiles } from './transport/listen.ts';
 
 /** Flag names are etcd's. Plain HTTP and disabling client certificates are not supported. */
 const flags = {
@@ -33,7 +33,12 @@ const flags = {
     optional: true,
     help: `distinguishes clusters with the same member names ("${INITIAL_CLUSTER_TOKEN}" if not given)`,
   },
-  'initial-cluster-state': { kind: 'string', default: 'new', choices: ['new', 'existing'], help: 'with an empty data directory: bootstrap a cluster (new) or join one (existing)' },
+  'initial-cluster-state': {
+    kind: 'string',
+    default: 'new',
+    choices: ['new', 'existing'],
+    help: 'with an empty data directory: bootstrap a cluster (new) or join one (existing)',
+  },
   'cert-file': { kind: 'string', help: 'server certificate for clients' },
   'key-file': { kind: 'string', help: 'private key of --cert-file' },
   'trusted-ca-file': { kind: 'string', help: 'CA that must have signed client certificates' },
@@ -43,12 +48,36 @@ const flags = {
   'peer-trusted-ca-file': { kind: 'string', help: 'CA that must have signed peer certificates' },
   'peer-cert-allowed-cn': { kind: 'string', optional: true, help: 'common name required in peer certificates' },
   'peer-client-cert-auth': { kind: 'boolean', default: true, help: 'require certificates; cannot be turned off' },
-  'heartbeat-interval': { kind: 'integer', default: replicaDefaults.heartbeatMs, min: 1, help: 'time between heartbeats, in milliseconds' },
-  'election-timeout': { kind: 'integer', default: replicaDefaults.electionMs, min: 10, help: 'time without a heartbeat before an election, in milliseconds' },
+  'heartbeat-interval': {
+    kind: 'integer',
+    default: replicaDefaults.heartbeatMs,
+    min: 1,
+    help: 'time between heartbeats, in milliseconds',
+  },
+  'election-timeout': {
+    kind: 'integer',
+    default: replicaDefaults.electionMs,
+    min: 10,
+    help: 'time without a heartbeat before an election, in milliseconds',
+  },
   'pre-vote': { kind: 'boolean', default: replicaDefaults.preVote, help: 'run a PreVote before starting a new term' },
-  'check-quorum': { kind: 'boolean', default: replicaDefaults.checkQuorum, help: 'a leader steps down when a quorum stops responding' },
-  'quota-backend-bytes': { kind: 'integer', default: 0, min: 0, help: 'size limit of the state in bytes; 0 means 2 GiB' },
-  'snapshot-count': { kind: 'integer', default: replicaDefaults.snapshotCount, min: 1, help: 'applied entries between snapshots' },
+  'check-quorum': {
+    kind: 'boolean',
+    default: replicaDefaults.checkQuorum,
+    help: 'a leader steps down when a quorum stops responding',
+  },
+  'quota-backend-bytes': {
+    kind: 'integer',
+    default: 0,
+    min: 0,
+    help: 'size limit of the state in bytes; 0 means 2 GiB',
+  },
+  'snapshot-count': {
+    kind: 'integer',
+    default: replicaDefaults.snapshotCount,
+    min: 1,
+    help: 'applied entries between snapshots',
+  },
   'snapshot-catchup-entries': {
     kind: 'integer',
     default: replicaDefaults.keptEntries,

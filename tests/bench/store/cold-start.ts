@@ -1,5 +1,5 @@
-import { GrpcChannel } from '../../../packages/store/src/client/etcd/channel.ts';
-import { nothing } from '../../../packages/store/src/grpc/codecs.ts';
+import { GrpcChannel } from '../../../packages/store/src/etcd/client/channel.ts';
+import { nothing } from '../../../packages/store/src/etcd/protocol/codecs.ts';
 import { putRequest } from '../../../packages/store/src/schema/kv-codecs.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { StoreProcesses } from '../../harness/store-processes.ts';

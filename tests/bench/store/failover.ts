@@ -1,6 +1,6 @@
 import { kill } from 'node:process';
-import { GrpcChannel } from '../../../packages/store/src/client/etcd/channel.ts';
-import { nothing } from '../../../packages/store/src/grpc/codecs.ts';
+import { GrpcChannel } from '../../../packages/store/src/etcd/client/channel.ts';
+import { nothing } from '../../../packages/store/src/etcd/protocol/codecs.ts';
 import { putRequest } from '../../../packages/store/src/schema/kv-codecs.ts';
 import { ensureProgram } from '../../harness/debian.ts';
 import { succeed } from '../../harness/run.ts';

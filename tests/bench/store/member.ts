@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { createServer } from 'node:tls';
 import { createLogger, createMetrics, Health, startOpsServer, systemClock, systemRandom } from '@wherry/daemon';
-import { serveGrpc } from '../../../packages/store/src/grpc/door.ts';
-import { createEtcdApi } from '../../../packages/store/src/grpc/etcd-api.ts';
+import { createEtcdApi } from '../../../packages/store/src/etcd/server/etcd-api.ts';
+import { serveGrpc } from '../../../packages/store/src/etcd/server/grpc-server.ts';
 import { replicaDefaults } from '../../../packages/store/src/replica/options.ts';
-import { clientPages } from '../../../packages/store/src/server/pages.ts';
-import { Requests } from '../../../packages/store/src/server/requests.ts';
 import { startStoreServer } from '../../../packages/store/src/server/store-server.ts';
+import { clientPages } from '../../../packages/store/src/service/pages.ts';
+import { Requests } from '../../../packages/store/src/service/requests.ts';
 import type { MemberPlace } from './members.ts';
 
 /** How often the event loop is looked at. */

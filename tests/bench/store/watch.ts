@@ -1,11 +1,11 @@
 import { once } from 'node:events';
-import { GrpcChannel } from '../../../packages/store/src/client/etcd/channel.ts';
-import { nothing, watchCall, watchRequest } from '../../../packages/store/src/grpc/codecs.ts';
+import { GrpcChannel } from '../../../packages/store/src/etcd/client/channel.ts';
+import { nothing, watchCall, watchRequest } from '../../../packages/store/src/etcd/protocol/codecs.ts';
 import { ByteReader } from '../../../packages/store/src/schema/bytes.ts';
 import { encode, list, message, nested } from '../../../packages/store/src/schema/codec.ts';
 import { putRequest } from '../../../packages/store/src/schema/kv-codecs.ts';
+import { watchEvent } from '../../../packages/store/src/schema/lease-watch-codecs.ts';
 import type { WatchEvent } from '../../../packages/store/src/schema/messages.ts';
-import { watchEvent } from '../../../packages/store/src/schema/other-codecs.ts';
 import { allInTurns, median, type Row } from '../figures.ts';
 import { VALUE } from './h2load.ts';
 import { type Members, withBoth } from './members.ts';

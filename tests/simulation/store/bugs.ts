@@ -7,11 +7,11 @@ import { Raft } from '../../../packages/store/src/raft/raft.ts';
 import { type LogIndex, type Message, NO_MEMBER, type NodeId } from '../../../packages/store/src/raft/types.ts';
 import { LeaseTimer } from '../../../packages/store/src/replica/lease-timer.ts';
 import { Replica } from '../../../packages/store/src/replica/replica.ts';
-import { SnapshotTransfers } from '../../../packages/store/src/replica/snapshot-traffic.ts';
+import { SnapshotTransfers } from '../../../packages/store/src/replica/snapshot-transfers.ts';
 import { Waiters } from '../../../packages/store/src/replica/waiters.ts';
-import { Requests } from '../../../packages/store/src/server/requests.ts';
-import { SimulatedDisk } from '../../../packages/store/src/wal/simulated-disk.ts';
-import { SimulatedFile } from '../../../packages/store/src/wal/simulated-file.ts';
+import { Requests } from '../../../packages/store/src/service/requests.ts';
+import { SimulatedDisk } from '../../../packages/store/src/testing/simulated-disk.ts';
+import { SimulatedFile } from '../../../packages/store/src/testing/simulated-file.ts';
 import { Wal } from '../../../packages/store/src/wal/wal.ts';
 import { only, type Profile, requestWeights } from './profile.ts';
 import {

@@ -1,5 +1,5 @@
 import { type Random, seededRandom } from '@wherry/daemon';
-import { hashKv } from '../../../packages/store/src/bolt/kv-hash.ts';
+import { hashKv } from '../../../packages/store/src/etcd/bolt/kv-hash.ts';
 import { range } from '../../../packages/store/src/mvcc/range.ts';
 import { isRefusal } from '../../../packages/store/src/mvcc/refusal.ts';
 import { membersOf } from '../../../packages/store/src/raft/quorum.ts';

@@ -6,7 +6,7 @@ import { daemonProgram } from '../daemons/start.ts';
 /**
  * Has the store's own program do something: it alone knows the store's protocols and files, and nothing of it may be
  * loaded here.
- * @param order see packages/store/src/operator/orders.ts
+ * @param order see packages/store/src/operator/operations.ts
  * @throws Failure with the program's own words when it is refused
  */
 export async function operate<T extends object>(context: Context, order: object): Promise<T> {

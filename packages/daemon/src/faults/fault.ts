@@ -51,7 +51,12 @@ export function parseFault(value: unknown): Fault {
   const input = requireObject(value);
   switch (input['kind']) {
     case 'link':
-      return { kind: 'link', peers: parsePeers(input['peers']), directions: parseDirections(input), ...parseLinkEffect(input) };
+      return {
+        kind: 'link',
+        peers: parsePeers(input['peers']),
+        directions: parseDirections(input),
+        ...parseLinkEffect(input),
+      };
     case 'clock':
       return {
         kind: 'clock',

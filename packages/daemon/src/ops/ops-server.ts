@@ -70,7 +70,7 @@ async function handle(options: OpsServerOptions, request: IncomingMessage, respo
     response.end(options.health.slis());
     return;
   }
-  const health = await options.health.handle(url.pathname, url.searchParams.has('verbose'));
+  const health = await options.health.answer(url.pathname, url.searchParams.has('verbose'));
   if (health !== undefined) {
     response.writeHead(health.status, {
       'content-type': 'text/plain; charset=utf-8',

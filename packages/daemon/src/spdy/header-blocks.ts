@@ -39,7 +39,10 @@ export class HeaderWriter {
 }
 
 /** Collects a zlib stream's output until `work` is done. */
-function collectOutput(stream: Inflate | Deflate, work: (done: (error?: Error | null) => void) => void): Promise<Buffer> {
+function collectOutput(
+  stream: Inflate | Deflate,
+  work: (done: (error?: Error | null) => void) => void,
+): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
     let length = 0;

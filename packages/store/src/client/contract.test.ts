@@ -1,11 +1,11 @@
 import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { afterEach, describe, expect, it } from 'vitest';
 import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
+import { all, type StoreUnderTest, storeContract, take } from '../testing/contract.ts';
+import { Member } from '../testing/member.ts';
 import type { Dialed } from './connector.ts';
 import { createMemoryStore } from './memory-store.ts';
 import { createStoreClient } from './store-client.ts';
-import { all, type StoreUnderTest, storeContract, take } from './testing/contract.ts';
-import { Member } from './testing/member.ts';
 import type { StoreClient } from './types.ts';
 
 const closers: (() => Promise<void>)[] = [];

@@ -1,8 +1,8 @@
 import { type Duplex, duplexPair, Transform } from 'node:stream';
 import { type Logger, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Member } from '../testing/member.ts';
 import { createStoreClient } from './store-client.ts';
-import { Member } from './testing/member.ts';
 import type { StoreClient } from './types.ts';
 
 /** Below what one endpoint may take to connect: whoever waits for a silent member is late. */

@@ -1,10 +1,10 @@
 import type { Clock, Logger, Random, Timer } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
+import { EtcdConnection } from '../etcd/client/etcd-connection.ts';
 import { StoreError } from '../schema/errors.ts';
 import type { MemberId } from '../schema/messages.ts';
-import type { StoreConnection } from './connection.ts';
+import type { StoreConnection } from '../transport/connection.ts';
 import type { StoreConnector } from './connector.ts';
-import { EtcdConnection } from './etcd/etcd-connection.ts';
 import { FramedConnection } from './framed-connection.ts';
 import { Standby } from './standby.ts';
 

@@ -2,13 +2,20 @@ import type { Duplex } from 'node:stream';
 import { ByteReader, ByteWriter } from '../schema/bytes.ts';
 import { encode, NO_HEADER_FIELDS } from '../schema/codec.ts';
 import { StoreError, type StoreErrorKind, storeErrors } from '../schema/errors.ts';
-import { responses, beginFrame, endFrame, FrameReader, requests } from '../schema/frames.ts';
+import { beginFrame, endFrame, FrameReader, requests, responses } from '../schema/frames.ts';
+import {
+  leaderRequest,
+  nothing,
+  statusResponse,
+  watchBatch,
+  watchRequest,
+  wireError,
+} from '../schema/lease-watch-codecs.ts';
 import { RESPONSE_BYTES_MAX } from '../schema/limits.ts';
 import type { MemberId, StatusResponse, WatchRequest } from '../schema/messages.ts';
-import { leaderRequest, nothing, statusResponse, watchBatch, watchRequest, wireError } from '../schema/other-codecs.ts';
-import type { StoreConnection, WatchEvents } from './connection.ts';
-import type { Method } from './methods.ts';
-import { checkRequestSize } from './request-size.ts';
+import type { StoreConnection, WatchEvents } from '../transport/connection.ts';
+import type { Method } from '../transport/methods.ts';
+import { checkRequestSize } from '../transport/request-size.ts';
 
 /** A response may be a little larger than its values. */
 const FRAME_BYTES_MAX = RESPONSE_BYTES_MAX * 2;

@@ -20,9 +20,9 @@ import type {
   WatchRequest,
 } from '../schema/messages.ts';
 import { toLeaseId } from '../schema/messages.ts';
+import { checkRequestSize } from '../transport/request-size.ts';
 import { BatchQueue } from './batch-queue.ts';
 import { plainBatch, plainKeyValue, plainPrevKv, plainRange, plainTxn } from './plain.ts';
-import { checkRequestSize } from './request-size.ts';
 import type { CallOptions, StoreClient, StoreWatch } from './types.ts';
 
 /** Compaction steps per `prune` call. */

@@ -1,8 +1,8 @@
 import type { Clock } from '@wherry/daemon';
 import { isStoreError, type StoreError } from '../schema/errors.ts';
 import type { Revision, WatchBatch, WatchRequest } from '../schema/messages.ts';
+import type { StoreConnection } from '../transport/connection.ts';
 import { BatchQueue } from './batch-queue.ts';
-import type { StoreConnection } from './connection.ts';
 import type { Endpoints } from './endpoints.ts';
 import type { StoreWatch } from './types.ts';
 

@@ -1,5 +1,5 @@
 import type { Clock } from '@wherry/daemon';
-import type { StoreConnection } from './connection.ts';
+import type { StoreConnection } from '../transport/connection.ts';
 
 /** Interval for reconnecting to an unreachable member. */
 const RETRY_MS = 2_000;

@@ -9,10 +9,10 @@ import type {
   TxnRequest,
   WatchRequest,
 } from '../schema/messages.ts';
-import type { StoreConnection } from './connection.ts';
+import type { StoreConnection } from '../transport/connection.ts';
+import { type Method, methods } from '../transport/methods.ts';
 import type { StoreConnector } from './connector.ts';
 import { Endpoints } from './endpoints.ts';
-import { type Method, methods } from './methods.ts';
 import { RemoteWatch } from './remote-watch.ts';
 import type { CallOptions, StoreClient, StoreWatch, WatchOptions } from './types.ts';
 

@@ -1,11 +1,11 @@
 import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId, Revision } from '../schema/messages.ts';
-import { RowReclaimer } from './graveyard.ts';
 import { History } from './history.ts';
 import { KeyIndex } from './key-index.ts';
 import { type KeyRow, KeyTable, keyColumns } from './key-table.ts';
-import { LeaseTable } from './lease-book.ts';
+import { LeaseTable } from './lease-table.ts';
 import type { Refusal } from './refusal.ts';
+import { RowReclaimer } from './row-reclaimer.ts';
 import type { SlabRef } from './slabs.ts';
 import { VERSION_OVERHEAD_BYTES, Version } from './version.ts';
 import { NO_VERSION, type VersionMeta, type VersionRow, VersionTable } from './version-table.ts';

@@ -32,7 +32,8 @@ export class Rebuild {
     if (kv.key.length === 0) return `change ${revision}/${sub} has no key`;
     const isConsistent =
       kv.modRevision === revision && kv.version > 0 && kv.createRevision > 0 && kv.createRevision <= revision;
-    if (!deleted && !isConsistent) return `change ${revision}/${sub} says it is ${kv.modRevision}, version ${kv.version}`;
+    if (!deleted && !isConsistent)
+      return `change ${revision}/${sub} says it is ${kv.modRevision}, version ${kv.version}`;
     this.#last = { revision, sub };
     const { history, index, versions } = this.#mvcc;
     const fields = deleted

@@ -2,7 +2,7 @@ import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import type { ByteString } from '../schema/keys.ts';
 import type { LeaseId, Revision } from '../schema/messages.ts';
 import type { KeyRow } from './key-table.ts';
-import type { Lease } from './lease-book.ts';
+import type { Lease } from './lease-table.ts';
 import { Mvcc } from './mvcc.ts';
 import { NO_VERSION, type VersionRow } from './version-table.ts';
 

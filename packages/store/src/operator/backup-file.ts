@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type FileHandle, open } from 'node:fs/promises';
-import { CHECKSUM_BYTES } from '../bolt/backup.ts';
+import { CHECKSUM_BYTES } from '../etcd/bolt/backup.ts';
 import {
   BUCKETS,
   KEY_BUCKET,
@@ -9,8 +9,8 @@ import {
   metaKeys,
   parseLease,
   parseRevisionKey,
-} from '../bolt/etcd-layout.ts';
-import { BoltFile, type ReadAt } from '../bolt/reader.ts';
+} from '../etcd/bolt/etcd-layout.ts';
+import { BoltFile, type ReadAt } from '../etcd/bolt/reader.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { Rebuild } from '../mvcc/rebuild.ts';
 import { ByteReader, MalformedBytes } from '../schema/bytes.ts';

@@ -1,13 +1,21 @@
 import { readFile } from 'node:fs/promises';
-import { GrpcChannel } from '../client/etcd/channel.ts';
-import { bootstrapFromFlags, parseInitialCluster } from '../server/identity.ts';
+import { GrpcChannel } from '../etcd/client/channel.ts';
+import { bootstrapFromFlags, parseInitialCluster } from '../replica/identity.ts';
 import { BackupFile } from './backup-file.ts';
-import { alarms, callLeader, changeMembers, compact, hashOfAll, moveLeader, statusOfAll } from './cluster-orders.ts';
-import type { Connection, Operation, OperationOf } from './orders.ts';
+import {
+  alarms,
+  callLeader,
+  changeMembers,
+  compact,
+  hashOfAll,
+  moveLeader,
+  statusOfAll,
+} from './cluster-operations.ts';
+import { countKeys } from './member-data.ts';
+import type { Connection, Operation, OperationOf } from './operations.ts';
 import { inspectMember, recoverAlone } from './recover.ts';
 import { restoreMember } from './restore.ts';
 import { saveSnapshot } from './save.ts';
-import { countKeys } from './survivor.ts';
 
 const CONNECT_MS_MAX = 5_000;
 
@@ -59,7 +67,9 @@ async function execute(operation: Operation): Promise<object> {
     case 'memberRemove':
     case 'memberUpdate':
     case 'memberPromote':
-      return withClients(operation.connection, (clients) => callLeader(clients, (client) => changeMembers(client, operation)));
+      return withClients(operation.connection, (clients) =>
+        callLeader(clients, (client) => changeMembers(client, operation)),
+      );
   }
 }
 

@@ -1,11 +1,11 @@
 import { rename, rm } from 'node:fs/promises';
 import type { NodeId } from '../raft/types.ts';
 import { ClusterState } from '../replica/cluster-state.ts';
-import { recoveredClusterId } from '../server/identity.ts';
+import { recoveredClusterId } from '../replica/identity.ts';
 import { lockDirectory } from '../wal/data-lock.ts';
-import type { OperationOf } from './orders.ts';
+import { countKeys, readMemberData } from './member-data.ts';
+import type { OperationOf } from './operations.ts';
 import { restoreMember } from './restore.ts';
-import { countKeys, readMemberData } from './survivor.ts';
 
 /** Summarizes a data directory, so that an operator can choose the member to recover from. */
 export async function inspectMember({ dataDir }: OperationOf<'inspect'>): Promise<object> {
@@ -47,8 +47,7 @@ export async function recoverAlone({ dataDir, bumpRevisions, setAside }: Operati
 async function writeRecoveredMember(dataDir: string, draft: string, bumpRevisions: number): Promise<object> {
   const data = await readMemberData(dataDir);
   const own = data?.cluster.member(data.identity.memberId as NodeId);
-  if (data === undefined || own === undefined)
-    throw new Error(`Cannot recover from ${dataDir}: no member is in it`);
+  if (data === undefined || own === undefined) throw new Error(`Cannot recover from ${dataDir}: no member is in it`);
   const { mvcc, cluster, identity } = data;
   mvcc.bumpRevision(bumpRevisions);
   const { revision } = mvcc;

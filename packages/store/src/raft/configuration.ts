@@ -110,8 +110,10 @@ function sorted(ids: Iterable<NodeId>): NodeId[] {
 export function findViolation(configuration: Configuration): string | undefined {
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
   for (const id of learners) if (voters.includes(id) || outgoing.includes(id)) return `${id} is both voter and learner`;
-  for (const id of learnersNext) if (!outgoing.includes(id)) return `${id} is in learnersNext but is not an outgoing voter`;
+  for (const id of learnersNext)
+    if (!outgoing.includes(id)) return `${id} is in learnersNext but is not an outgoing voter`;
   for (const id of learnersNext) if (voters.includes(id)) return `${id} is in both voters and learnersNext`;
-  if (outgoing.length === 0 && (learnersNext.length > 0 || autoLeave)) return 'it has learnersNext or autoLeave but is not joint';
+  if (outgoing.length === 0 && (learnersNext.length > 0 || autoLeave))
+    return 'it has learnersNext or autoLeave but is not joint';
   return membersOf(configuration).length > 0 && voters.length === 0 ? 'it has no voters' : undefined;
 }

@@ -7,7 +7,7 @@ import { hasAppliedConfChanges } from './membership.ts';
 import { Progress } from './progress.ts';
 import { hasQuorum, membersOf, type VoteResult, voteResult, votersOf } from './quorum.ts';
 import { appendOwn } from './replication.ts';
-import { becomeFollower, reset, envelope, isVoter, type RaftState, sendEarly } from './state.ts';
+import { becomeFollower, envelope, isVoter, type RaftState, reset, sendEarly } from './state.ts';
 import { type MessageOf, NO_MEMBER, type NodeId, type Term } from './types.ts';
 
 /** Delay of an early campaign for each reachable voter with a lower ID. */
@@ -30,8 +30,13 @@ export function tickElection(state: RaftState): void {
   }
   // A follower that knows there is no leader waits only for its place in the stagger. A candidate waits the full
   // timeout before it starts over, and meanwhile repeats its requests.
-  const followerTimeout = state.lostLeader !== NO_MEMBER || hasQuorumAtColdStart(state) ? staggerTicks(state) : state.electionTimeout;
-  if (state.role === 'follower' ? state.electionElapsed >= followerTimeout : state.electionElapsed >= state.electionTimeout) {
+  const followerTimeout =
+    state.lostLeader !== NO_MEMBER || hasQuorumAtColdStart(state) ? staggerTicks(state) : state.electionTimeout;
+  if (
+    state.role === 'follower'
+      ? state.electionElapsed >= followerTimeout
+      : state.electionElapsed >= state.electionTimeout
+  ) {
     campaign(state, state.config.preVote ? 'preVote' : 'election');
   } else if (state.role !== 'follower') sendVoteRequests(state);
 }
@@ -100,7 +105,9 @@ function hasQuorumAtColdStart(state: RaftState): boolean {
 /** Delay before an early campaign. The reachable voter with the lowest ID goes first, so the vote is not split. */
 function staggerTicks(state: RaftState): number {
   const { lostLeader, connected, config } = state;
-  const lowerIds = votersOf(state.configuration).filter((id) => id < config.id && id !== lostLeader && connected.has(id));
+  const lowerIds = votersOf(state.configuration).filter(
+    (id) => id < config.id && id !== lostLeader && connected.has(id),
+  );
   return lowerIds.length * STAGGER_TICKS;
 }
 
@@ -207,7 +214,8 @@ function winsPreVoteTie(state: RaftState, message: MessageOf<'preVote' | 'reques
 }
 
 export function onVoteReply(state: RaftState, message: MessageOf<'preVoteReply' | 'requestVoteReply'>): void {
-  const expected = state.role === 'preCandidate' ? 'preVoteReply' : state.role === 'candidate' ? 'requestVoteReply' : undefined;
+  const expected =
+    state.role === 'preCandidate' ? 'preVoteReply' : state.role === 'candidate' ? 'requestVoteReply' : undefined;
   // Ignore late replies from another phase of the election.
   if (message.kind !== expected) return;
   // A granted PreVote carries the term it was requested for; a grant from an earlier campaign does not count.
@@ -226,7 +234,9 @@ export function onTimeoutNow(state: RaftState): void {
  */
 export function hasLiveLeader(state: RaftState): boolean {
   if (state.role === 'leader') return true;
-  return state.leader !== NO_MEMBER && state.lostLeader === NO_MEMBER && state.electionElapsed < state.config.electionTicks;
+  return (
+    state.leader !== NO_MEMBER && state.lostLeader === NO_MEMBER && state.electionElapsed < state.config.electionTicks
+  );
 }
 
 function recordVote(state: RaftState, from: NodeId, granted: boolean): VoteResult {

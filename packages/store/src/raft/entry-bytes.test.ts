@@ -6,7 +6,11 @@ describe('the data of log entries', () => {
   const log = () => {
     const configuration = { voters: [], outgoing: [], learners: [], learnersNext: [], autoLeave: false };
     const snapshot = { index: 0 as LogIndex, term: 0 as Term, configuration };
-    return new RaftLog({ snapshot, hardState: { term: 0 as Term, vote: NO_MEMBER, commit: 0 as LogIndex }, entries: [] });
+    return new RaftLog({
+      snapshot,
+      hardState: { term: 0 as Term, vote: NO_MEMBER, commit: 0 as LogIndex },
+      entries: [],
+    });
   };
   const arrived = (lengths: readonly number[]) =>
     lengths.map((length, index) => Buffer.alloc(64 << 10, index + 1).subarray(100, 100 + length));

@@ -80,7 +80,8 @@ function switchTo(state: RaftState, configuration: Configuration): void {
     sendCommit(state, id);
     state.progress.delete(id);
   }
-  if (state.transferee !== NO_MEMBER && !votersOf(configuration).includes(state.transferee)) state.transferee = NO_MEMBER;
+  if (state.transferee !== NO_MEMBER && !votersOf(configuration).includes(state.transferee))
+    state.transferee = NO_MEMBER;
   // The quorum has changed, which may commit entries and confirm reads.
   advanceCommit(state);
   confirmReads(state);
@@ -93,7 +94,9 @@ function switchTo(state: RaftState, configuration: Configuration): void {
  */
 function stepDown(state: RaftState): void {
   broadcast(state);
-  const successors = votersOf(state.configuration).filter((id) => state.progress.get(id)?.match === state.log.lastIndex);
+  const successors = votersOf(state.configuration).filter(
+    (id) => state.progress.get(id)?.match === state.log.lastIndex,
+  );
   const [successor] = successors;
   if (successor !== undefined) sendEarly(state, { ...envelope(state, successor), kind: 'timeoutNow' });
   becomeFollower(state, state.term, NO_MEMBER);

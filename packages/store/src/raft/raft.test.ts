@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from './test-cluster.ts';
+import { TestCluster } from '../testing/raft-cluster.ts';
 import { type LogIndex, NO_MEMBER, type NodeId, type Term, votersOnly } from './types.ts';
 
 const id = (n: number) => n as NodeId;

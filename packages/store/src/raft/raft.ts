@@ -1,5 +1,4 @@
 import {
-  rejectStaleLeader,
   campaign,
   checkQuorum,
   connectionChanged,
@@ -8,12 +7,13 @@ import {
   onTimeoutNow,
   onVoteReply,
   onVoteRequest,
+  rejectStaleLeader,
   tickElection,
 } from './election.ts';
 import { assert, RaftLog } from './log.ts';
 import { configure, leaveIsDue, proposeConfiguration, proposeLeave } from './membership.ts';
 import { votersOf } from './quorum.ts';
-import { retryReadIndex, confirmReads, onReadIndexReply, requestRead } from './reads.ts';
+import { confirmReads, onReadIndexReply, requestRead, retryReadIndex } from './reads.ts';
 import {
   advanceCommit,
   broadcast,
@@ -181,7 +181,9 @@ export class Raft {
     const { outbox, log } = state;
     state.outbox = emptyOutbox();
     const entries = log.takeUnstable();
-    const hardState = this.#changedHardState(entries.length > 0 || outbox.install !== undefined || this.#hasNewlyCommittedConfChange);
+    const hardState = this.#changedHardState(
+      entries.length > 0 || outbox.install !== undefined || this.#hasNewlyCommittedConfChange,
+    );
     const sequence = ++this.#sequence;
     if (hardState !== undefined || entries.length > 0) {
       const { lastIndex, lastTerm } = log;
@@ -360,7 +362,11 @@ export class Raft {
 
   #onPersisted(sequence: number): void {
     const state = this.#state;
-    for (let first = this.#unpersisted[0]; first !== undefined && first.sequence <= sequence; first = this.#unpersisted[0]) {
+    for (
+      let first = this.#unpersisted[0];
+      first !== undefined && first.sequence <= sequence;
+      first = this.#unpersisted[0]
+    ) {
       this.#unpersisted.shift();
       state.persistedTerm = first.term;
       // The commit of a configuration entry is now durable, so followers may learn of it.

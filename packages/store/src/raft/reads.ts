@@ -14,7 +14,8 @@ const RETRIES_MAX = 15;
 export function requestRead(state: RaftState, from: NodeId, context: number): void {
   if (state.role !== 'leader') {
     // A follower forwards only its own reads, and only to a known leader.
-    if (state.role !== 'follower' || state.leader === NO_MEMBER || from !== state.config.id) refuse(state, from, context);
+    if (state.role !== 'follower' || state.leader === NO_MEMBER || from !== state.config.id)
+      refuse(state, from, context);
     else if (state.forwardedReads.size >= state.config.readsMax) {
       state.outbox.refusedReads.push({ context, reason: 'tooManyReads' });
     } else {

@@ -3,7 +3,7 @@ import { assert, next } from './log.ts';
 import type { Progress } from './progress.ts';
 import { quorumIndex } from './quorum.ts';
 import { releaseEarlyReads } from './reads.ts';
-import { envelope, type RaftState, sendEarly, entriesSize } from './state.ts';
+import { entriesSize, envelope, type RaftState, sendEarly } from './state.ts';
 import { type LogIndex, type MessageOf, NO_MEMBER, type NodeId, type RefusalReason } from './types.ts';
 
 /** Appends a proposal on the leader, forwards it from a follower, or refuses it. */

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Script } from './script.ts';
+import { Script } from '../testing/raft-script.ts';
 
 const folder = join(import.meta.dirname, 'testdata');
 /** `WHERRY_WRITE_TRANSCRIPTS=1` writes what happens into the files, to be read before it is believed. */

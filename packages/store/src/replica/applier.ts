@@ -7,7 +7,7 @@ import { applyCommand, type Command, type CommandResponse, decodeCommand, readPr
 import type { LeaseTimer } from './lease-timer.ts';
 import type { ReplicaOptions } from './options.ts';
 import type { Peers } from './peers.ts';
-import { applyReconfiguration, decodeReconfiguration, checkReconfiguration } from './reconfiguration.ts';
+import { applyReconfiguration, checkReconfiguration, decodeReconfiguration } from './reconfiguration.ts';
 import type { RecoveredMember } from './recovery.ts';
 import type { ReceivedState, State } from './snapshots.ts';
 import type { Waiters } from './waiters.ts';

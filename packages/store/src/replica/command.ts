@@ -3,6 +3,7 @@ import { deleteRange, grantLease, put, revokeLease, txn } from '../mvcc/txn.ts';
 import { ByteReader, ByteWriter, MalformedBytes } from '../schema/bytes.ts';
 import { encode } from '../schema/codec.ts';
 import { compactRequest, deleteRangeRequest, putRequest, txnRequest } from '../schema/kv-codecs.ts';
+import { leaseGrantRequest, leaseIdRequest } from '../schema/lease-watch-codecs.ts';
 import type {
   CompactResponse,
   DeleteRangeRequest,
@@ -16,7 +17,6 @@ import type {
   TxnResponse,
 } from '../schema/messages.ts';
 import { toLeaseId } from '../schema/messages.ts';
-import { leaseGrantRequest, leaseIdRequest } from '../schema/other-codecs.ts';
 import { type Member, type RaisedAlarm, readAlarm, readMember, writeAlarm, writeMember } from './cluster-state.ts';
 import type { State } from './snapshots.ts';
 

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { range } from '../mvcc/range.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { LeaseId } from '../schema/messages.ts';
-import { SimulatedDisk } from '../wal/simulated-disk.ts';
+import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { startReplica } from '../testing/start-replica.ts';
 import { replicaDefaults } from './options.ts';
 import { noPeers } from './peers.ts';
-import { startReplica } from './testing.ts';
 
 /**
  * A directory as the program wrote it before snapshots had format 3, without the zeros at the end of the log: lease 7,

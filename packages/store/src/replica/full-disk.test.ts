@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { range } from '../mvcc/range.ts';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import type { NodeId } from '../raft/types.ts';
+import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { startReplica } from '../testing/start-replica.ts';
 import { segmentName } from '../wal/recovery.ts';
-import { SimulatedDisk } from '../wal/simulated-disk.ts';
 import type { Command, CommandResponse } from './command.ts';
 import { type ReplicaOptions, replicaDefaults } from './options.ts';
 import { noPeers } from './peers.ts';
 import type { Replica } from './replica.ts';
-import { startReplica } from './testing.ts';
 
 const memberId = 1 as NodeId;
 const MIB = 1 << 20;

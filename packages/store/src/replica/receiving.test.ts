@@ -4,11 +4,11 @@ import { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
 import { put } from '../mvcc/txn.ts';
 import { type LogIndex, type NodeId, type Term, votersOnly } from '../raft/types.ts';
-import { SimulatedDisk } from '../wal/simulated-disk.ts';
+import { SimulatedDisk } from '../testing/simulated-disk.ts';
+import { startReplica } from '../testing/start-replica.ts';
 import { replicaDefaults } from './options.ts';
 import { noPeers, type PeerEvents } from './peers.ts';
 import type { Replica } from './replica.ts';
-import { startReplica } from './testing.ts';
 
 const memberId = 1 as NodeId;
 const voters = [1, 2] as NodeId[];

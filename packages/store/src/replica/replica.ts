@@ -20,16 +20,16 @@ import { type Command, type CommandResponse, encodeCommand, readProposalId } fro
 import { ConsistentReads } from './consistent-reads.ts';
 import { LeaderWaiters } from './leader-waiters.ts';
 import { LeaseTimer } from './lease-timer.ts';
-import { exitAfterRemoval } from './leaving.ts';
 import { LogWriter } from './log-writer.ts';
+import { Maintenance } from './maintenance.ts';
 import type { ReplicaOptions, ReplicaParts } from './options.ts';
 import { encodeReconfiguration, type Reconfiguration } from './reconfiguration.ts';
 import type { RecoveredMember } from './recovery.ts';
-import { SnapshotTransfers } from './snapshot-traffic.ts';
+import { exitAfterRemoval } from './removal.ts';
+import { SnapshotTransfers } from './snapshot-transfers.ts';
 import { Snapshots } from './snapshots.ts';
+import { TaskQueue } from './task-queue.ts';
 import { Ticker } from './ticker.ts';
-import { TaskQueue } from './turns.ts';
-import { Maintenance } from './upkeep.ts';
 import { type Answer, Waiters } from './waiters.ts';
 
 /** Size limit of the entries kept in memory before a snapshot. */

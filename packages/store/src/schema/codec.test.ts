@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { ByteReader, MalformedBytes } from './bytes.ts';
 import { type Codec, encode } from './codec.ts';
 import { putRequest, rangeRequest, rangeResponse, txnRequest, txnResponse } from './kv-codecs.ts';
+import { leaseTimeToLiveResponse, watchBatch, watchRequest } from './lease-watch-codecs.ts';
 import type { KeyValue, LeaseId, Revision, TxnRequest, TxnResponse, WatchBatch } from './messages.ts';
-import { leaseTimeToLiveResponse, watchBatch, watchRequest } from './other-codecs.ts';
 
 const decode = <T>(codec: Codec<T>, bytes: Buffer): T => codec.read(new ByteReader(bytes));
 const revision = (value: number) => value as Revision;

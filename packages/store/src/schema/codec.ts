@@ -216,7 +216,12 @@ export function header<V extends number>(): FieldType<V> {
     skip: () => false,
     write: (writer, revision, headerFields) => {
       const start = writer.beginSized();
-      for (const [number, value] of [headerFields.clusterId, headerFields.memberId, revision, headerFields.term].entries()) {
+      for (const [number, value] of [
+        headerFields.clusterId,
+        headerFields.memberId,
+        revision,
+        headerFields.term,
+      ].entries()) {
         if (value === 0) continue;
         writer.varint((number + 1) << 3);
         writer.varint(value);

@@ -1,10 +1,10 @@
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http';
-import { type Listener, listen, type TlsFiles } from './listen.ts';
 import { createServer, type TLSSocket } from 'node:tls';
-import { type GrpcServerParts, serveGrpc } from '../grpc/door.ts';
+import { type GrpcServerParts, serveGrpc } from '../etcd/server/grpc-server.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
-import { FramedSession, type SessionParts } from './client-door.ts';
-import type { Page, Pages } from './pages.ts';
+import type { Page, Pages } from '../service/pages.ts';
+import { type Listener, listen, type TlsFiles } from '../transport/listen.ts';
+import { FramedSession, type SessionParts } from './framed-session.ts';
 
 /** Connections served at once. */
 const CONNECTIONS_MAX = 4096;
@@ -77,4 +77,3 @@ function pagesServer(pages: Pages): HttpServer {
     );
   });
 }
-

@@ -1,8 +1,8 @@
 import type { Metrics } from '@wherry/daemon';
 import { NO_MEMBER } from '../raft/types.ts';
 import type { Replica } from '../replica/replica.ts';
+import { STORE_VERSION } from '../service/requests.ts';
 import type { Disk, DiskFile } from '../wal/disk.ts';
-import { STORE_VERSION } from './requests.ts';
 
 /** etcd's buckets for a disk write. */
 const FSYNC_BUCKETS_SECONDS = Array.from({ length: 14 }, (_, i) => 0.001 * 2 ** i);

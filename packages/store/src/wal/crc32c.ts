@@ -45,6 +45,7 @@ function makeTable(): Int32Array {
     for (let bit = 0; bit < 8; bit++) crc = (crc & 1) === 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1;
     tables[byte] = crc;
   }
-  for (let i = 256; i < tables.length; i++) tables[i] = (at(tables, i - 256) >>> 8) ^ at(tables, at(tables, i - 256) & 255);
+  for (let i = 256; i < tables.length; i++)
+    tables[i] = (at(tables, i - 256) >>> 8) ^ at(tables, at(tables, i - 256) & 255);
   return tables;
 }

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type LogIndex, NO_MEMBER, type NodeId, type Term, votersOnly } from '../raft/types.ts';
 import { ByteWriter } from '../schema/bytes.ts';
+import { SimulatedDisk } from '../testing/simulated-disk.ts';
 import { CorruptFile } from './disk.ts';
 import { encodeRecord, scanRecord, type WalRecord } from './records.ts';
 import { ForeignData } from './recovery.ts';
-import { SimulatedDisk } from './simulated-disk.ts';
 import { SnapshotWriter, snapshotName } from './snapshot-file.ts';
 import { SnapshotReader } from './snapshot-reader.ts';
 

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Entry, HardState, LogIndex, NodeId, Term } from '../raft/types.ts';
+import { SimulatedDisk } from '../testing/simulated-disk.ts';
 import { crc32c } from './crc32c.ts';
 import type { Disk } from './disk.ts';
 import { openRealDisk } from './real-disk.ts';
 import { recover, segmentName } from './recovery.ts';
-import { SimulatedDisk } from './simulated-disk.ts';
 import { Wal } from './wal.ts';
 
 const identity = { clusterId: 7, memberId: 1 };

@@ -1,11 +1,11 @@
 import type { Random } from '@wherry/daemon';
+import { readMessage, writeMessage } from '../../../../packages/store/src/peer/peer-codec.ts';
+import { PeerRequests } from '../../../../packages/store/src/peer/peer-requests.ts';
 import type { Message, MessageOf, NodeId } from '../../../../packages/store/src/raft/types.ts';
 import type { ClusterState } from '../../../../packages/store/src/replica/cluster-state.ts';
+import { removedText } from '../../../../packages/store/src/replica/identity.ts';
 import type { PeerEvents, Peers } from '../../../../packages/store/src/replica/peers.ts';
 import { ByteReader, ByteWriter } from '../../../../packages/store/src/schema/bytes.ts';
-import { removedText } from '../../../../packages/store/src/server/identity.ts';
-import { readMessage, writeMessage } from '../../../../packages/store/src/server/peer-codec.ts';
-import { PeerRequests } from '../../../../packages/store/src/server/peer-questions.ts';
 import type { Life } from './life.ts';
 import { Link } from './link.ts';
 import type { Timeline } from './timeline.ts';
@@ -42,7 +42,7 @@ interface Host {
 }
 
 export interface MemberNetwork extends Peers {
-  ask(member: NodeId, question: Buffer): Promise<Buffer | undefined>;
+  callPeer(member: NodeId, question: Buffer): Promise<Buffer | undefined>;
   answerWith(answer: (question: Buffer) => Promise<Buffer>): void;
 }
 
@@ -77,7 +77,7 @@ export class SimulatedNetwork {
         for (const other of this.#hosts.values()) other.links.get(id)?.break();
         this.#link(host);
       },
-      know: (state) => {
+      setMembers: (state) => {
         cluster = state;
         const host = own();
         if (host === undefined) return;
@@ -94,10 +94,10 @@ export class SimulatedNetwork {
         const host = own();
         return host !== undefined && this.#carrySnapshot(message, chunks);
       },
-      ask: async (to, question) => {
+      callPeer: async (to, question) => {
         const host = own();
         if (host?.links.get(to)?.isUp !== true) return undefined;
-        return host.questions.ask((number) => this.#question(host, to, number, question));
+        return host.questions.send((number) => this.#question(host, to, number, question));
       },
       answerWith: (answer) => {
         const host = own();
@@ -175,7 +175,7 @@ export class SimulatedNetwork {
   }
 
   #changed(host: Host, to: NodeId, up: boolean): void {
-    if (!up) host.questions.lost();
+    if (!up) host.questions.failAll();
     const other = this.#hosts.get(to);
     if (up && other?.cluster.isRemoved(host.id) === true) {
       host.events.rejected(removedText(host.id));
@@ -249,7 +249,7 @@ export class SimulatedNetwork {
       answer?.(question).then((bytes) => {
         this.#deliver(to, host.id, (asker) => {
           // The answer comes over the connection that the question took.
-          if (asker === host) host.questions.answered(number, bytes);
+          if (asker === host) host.questions.resolve(number, bytes);
         });
       });
     });

@@ -1,0 +1,161 @@
+import { CallFailed, type GrpcChannel } from '../etcd/client/channel.ts';
+import {
+  type AlarmMember,
+  type AlarmRequest,
+  alarmRequest,
+  alarmResponse,
+  empty,
+  grpcStatusResponse,
+  hashRequest,
+  hashResponse,
+  type MemberMessage,
+  memberAddRequest,
+  memberAddResponse,
+  memberIdRequest,
+  memberListRequest,
+  membersResponse,
+  memberUpdateRequest,
+  nothing,
+} from '../etcd/protocol/codecs.ts';
+import { storeErrors } from '../schema/errors.ts';
+import { compactRequest, compactResponse } from '../schema/kv-codecs.ts';
+import type { MemberId } from '../schema/messages.ts';
+import type { OperationOf } from './operations.ts';
+
+type MemberOperation = OperationOf<'memberList' | 'memberAdd' | 'memberRemove' | 'memberUpdate' | 'memberPromote'>;
+
+/** Formats an ID as etcdctl does. */
+const hex = (id: MemberId): string => BigInt.asUintN(64, BigInt(id)).toString(16);
+
+function withHexIds(members: readonly MemberMessage[]): object {
+  return { members: members.map((member) => ({ ...member, id: hex(member.id) })) };
+}
+
+export async function changeMembers(client: GrpcChannel, operation: MemberOperation): Promise<object> {
+  const idOf = async (member: string) => findMember(await listMembers(client), member).id;
+  switch (operation.kind) {
+    case 'memberList':
+      return withHexIds(await listMembers(client));
+    case 'memberAdd': {
+      const { peerUrls, isLearner } = operation;
+      const added = await client.unary(
+        'Cluster/MemberAdd',
+        memberAddRequest,
+        { peerUrls, isLearner },
+        memberAddResponse,
+      );
+      return { ...withHexIds(added.members), added: hex(added.member.id) };
+    }
+    case 'memberRemove':
+    case 'memberPromote': {
+      const method = operation.kind === 'memberRemove' ? 'Cluster/MemberRemove' : 'Cluster/MemberPromote';
+      const request = { id: await idOf(operation.member) };
+      return withHexIds((await client.unary(method, memberIdRequest, request, membersResponse)).members);
+    }
+    case 'memberUpdate': {
+      const request = { id: await idOf(operation.member), peerUrls: operation.peerUrls };
+      return withHexIds(
+        (await client.unary('Cluster/MemberUpdate', memberUpdateRequest, request, membersResponse)).members,
+      );
+    }
+  }
+}
+
+/** Lists the active alarms, and disarms them if `disarm` is set. */
+export async function alarms(client: GrpcChannel, disarm: boolean): Promise<object> {
+  const call = (request: AlarmRequest) => client.unary('Maintenance/Alarm', alarmRequest, request, alarmResponse);
+  const [{ alarms: raised }, members] = await Promise.all([
+    call({ action: 'get', memberId: 0, alarm: 'NONE' }),
+    listMembers(client),
+  ]);
+  if (disarm) for (const alarm of raised) await call({ action: 'deactivate', ...alarm });
+  const nameOf = (id: number) => members.find((member) => member.id === id)?.name ?? id.toString(16);
+  return { alarms: raised.map(({ memberId, alarm }: AlarmMember) => ({ member: nameOf(memberId), alarm })) };
+}
+
+/** Compacts physically. @param wanted defaults to the current revision */
+export async function compact(client: GrpcChannel, wanted: number | undefined): Promise<object> {
+  const revision = wanted ?? (await client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse)).revision;
+  await client.unary('KV/Compact', compactRequest, { revision, physical: true }, compactResponse);
+  return { revision };
+}
+
+/** The status that each endpoint reports. */
+export async function statusOfAll(clients: readonly GrpcChannel[]): Promise<object> {
+  const members = await callEach(clients, async (client) => {
+    const [status, list] = await Promise.all([
+      client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse),
+      client.unary('Cluster/MemberList', memberListRequest, { linearizable: false }, membersResponse),
+    ]);
+    const own = list.members.find(({ clientUrls }) => clientUrls.includes(client.url));
+    return { member: own?.name ?? '', ...status, leader: status.leader === own?.id };
+  });
+  return { members };
+}
+
+/** Hashes each endpoint at the newest revision that all have, so that results are comparable during writes. */
+export async function hashOfAll(clients: readonly GrpcChannel[]): Promise<object> {
+  const statuses = await callEach(clients, (client) =>
+    client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse),
+  );
+  const revisions = statuses.flatMap((status) => ('error' in status ? [] : [status.revision]));
+  if (revisions.length === 0) return { members: statuses };
+  const revision = Math.min(...revisions);
+  const members = await callEach(clients, async (client) => {
+    const { hash, compactRevision } = await client.unary('Maintenance/HashKV', hashRequest, { revision }, hashResponse);
+    return { hash, compactRevision, revision };
+  });
+  return { members };
+}
+
+/** Calls every endpoint. A failed call yields its error instead of a result. */
+function callEach<T extends object>(clients: readonly GrpcChannel[], call: (client: GrpcChannel) => Promise<T>) {
+  return Promise.all(
+    clients.map(async (client) => {
+      try {
+        return { endpoint: client.url, ...(await call(client)) };
+      } catch (error) {
+        if (!(error instanceof CallFailed)) throw error;
+        return { endpoint: client.url, error: error.message };
+      }
+    }),
+  );
+}
+
+/** Finds the leader and transfers leadership to `member`. */
+export async function moveLeader(clients: readonly GrpcChannel[], member: string): Promise<object> {
+  return callLeader(clients, async (client) => {
+    const { id, name } = findMember(await listMembers(client), member);
+    await client.unary('Maintenance/MoveLeader', memberIdRequest, { id }, empty);
+    return { leader: name };
+  });
+}
+
+/** Tries the endpoints in order, skipping those that are unreachable or not the leader. Any other error is final. */
+export async function callLeader(
+  clients: readonly GrpcChannel[],
+  call: (client: GrpcChannel) => Promise<object>,
+): Promise<object> {
+  let last: CallFailed | undefined;
+  for (const client of clients) {
+    try {
+      return await call(client);
+    } catch (error) {
+      if (!(error instanceof CallFailed)) throw error;
+      last = error;
+      if (error.code !== 0 && error.message !== storeErrors.notLeader.message) break;
+    }
+  }
+  throw last ?? new Error('no endpoint is given');
+}
+
+async function listMembers(client: GrpcChannel): Promise<readonly MemberMessage[]> {
+  return (await client.unary('Cluster/MemberList', memberListRequest, { linearizable: true }, membersResponse)).members;
+}
+
+function findMember(members: readonly MemberMessage[], wanted: string): MemberMessage {
+  const found = members.find(({ id, name }) => name === wanted || hex(id) === wanted.toLowerCase());
+  if (found !== undefined) return found;
+  const known = members.map(({ id, name }) => `${name} (${hex(id)})`).join(', ');
+  throw new Error(`There is no member "${wanted}": there are ${known}`);
+}

@@ -1,0 +1,82 @@
+import type { TLSSocket } from 'node:tls';
+import type { Clock, Logger } from '@wherry/daemon';
+import { ClusterState } from '../replica/cluster-state.ts';
+import { type Address, addressOf, type ClusterFlags } from '../replica/identity.ts';
+import type { Bootstrap } from '../replica/recovery.ts';
+import { ByteReader, type ByteWriter } from '../schema/bytes.ts';
+import { feedFrames } from '../transport/feed.ts';
+import { PEER_FRAME_BYTES_MAX, peerFrame, peerFrames } from './peer-frames.ts';
+
+const RESPONSE_MS_MAX = 2_000;
+const RETRY_MS = 500;
+const ATTEMPTS_MAX = 120;
+
+/** Encodes the cluster's description for a joining member. */
+export function writeClusterDescription(writer: ByteWriter, clusterId: number, cluster: ClusterState): void {
+  writer.varint(clusterId);
+  writer.sizedBytes(cluster.encode());
+}
+
+export interface JoiningParts {
+  readonly connect: (address: Address) => TLSSocket;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly ownPeerUrls: readonly string[];
+}
+
+/**
+ * Bootstraps a member that joins a running cluster, by asking its peers for the ID that `member add` gave its peer
+ * URLs. It starts from the initial members, because the log replays all later changes.
+ * @throws Error if no peer answers for a minute, or this member was not added
+ */
+export async function bootstrapFromPeers(flags: ClusterFlags, parts: JoiningParts): Promise<Bootstrap> {
+  const { ownPeerUrls, clock, logger } = parts;
+  const others = flags.initialCluster.filter(({ name }) => name !== flags.name);
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    for (const { name, peerUrl } of others) {
+      const response = await fetchCluster(addressOf(peerUrl), parts);
+      if (response === undefined) continue;
+      const own = response.cluster.members.find(({ peerUrls }) => peerUrls.some((url) => ownPeerUrls.includes(url)));
+      if (own === undefined) {
+        throw new Error(
+          `Cannot join: member "${name}" knows no member at ${ownPeerUrls.join(', ')}; add it first ("member add")`,
+        );
+      }
+      const { token, initialMembers } = response.cluster;
+      const identity = { clusterId: response.clusterId, memberId: own.id };
+      return { identity, cluster: new ClusterState(token, initialMembers) };
+    }
+    logger.info({ members: others.map(({ peerUrl }) => peerUrl) }, 'waiting for a member of the cluster to answer');
+    await clock.sleep(RETRY_MS);
+  }
+  throw new Error(
+    `Cannot join: no member of the cluster answers at ${others.map(({ peerUrl }) => peerUrl).join(', ')}`,
+  );
+}
+
+interface ClusterResponse {
+  readonly clusterId: number;
+  readonly cluster: ClusterState;
+}
+
+function fetchCluster(address: Address, parts: JoiningParts): Promise<ClusterResponse | undefined> {
+  return new Promise((resolve) => {
+    const socket = parts.connect(address);
+    const timer = parts.clock.setTimer(RESPONSE_MS_MAX, () => socket.destroy());
+    socket.on('secureConnect', () => {
+      socket.write(peerFrame(peerFrames.describeCluster));
+    });
+    feedFrames(socket, PEER_FRAME_BYTES_MAX, parts.logger, (kind, _id, payload) => {
+      if (kind !== peerFrames.cluster) return;
+      const reader = new ByteReader(payload);
+      const clusterId = reader.varint();
+      resolve({ clusterId, cluster: ClusterState.decode(Buffer.from(reader.sizedBytes())) });
+      socket.destroy();
+    });
+    socket.on('error', (error) => parts.logger.debug({ err: error }, 'a member does not answer'));
+    socket.on('close', () => {
+      timer.cancel();
+      resolve(undefined);
+    });
+  });
+}

@@ -1,0 +1,272 @@
+import { connect, createSecureContext, createServer, type SecureContext, type TLSSocket } from 'node:tls';
+import type { Clock, FaultInjector, Logger } from '@wherry/daemon';
+import type { Message, MessageOf, NodeId } from '../raft/types.ts';
+import type { ClusterState } from '../replica/cluster-state.ts';
+import { type Address, addressOf, removedText } from '../replica/identity.ts';
+import type { PeerEvents, Peers } from '../replica/peers.ts';
+import { PEER_PROTOCOL } from '../schema/limits.ts';
+import { type Listener, listen, type TlsFiles } from '../transport/listen.ts';
+import { writeClusterDescription } from './joining.ts';
+import type { Hello, Rejection } from './peer-frames.ts';
+import { PeerInbox } from './peer-inbox.ts';
+import { PeerLink } from './peer-link.ts';
+
+/** Time that a member's existing connection has to answer a ping before another process may claim its ID. */
+const DUPLICATE_CHECK_MS = 500;
+/**
+ * Connections to a removed member stay open this long, because it may be waiting for the response to its own removal.
+ */
+const REMOVED_MS = 500;
+
+export interface PeerHubOptions {
+  readonly clusterId: number;
+  readonly self: NodeId;
+  /** Random per process start. */
+  readonly incarnation: number;
+  /** The peer URLs that this member advertises. */
+  readonly ownPeerUrls: readonly string[];
+  /** Peer URLs from --initial-cluster, by member name. They may be newer or older than the replicated ones. */
+  readonly flagUrls: ReadonlyMap<string, string>;
+  readonly listen: Address;
+  readonly tls: TlsFiles;
+  /** Common name required in peer certificates. It excludes other certificates from the same CA. */
+  readonly allowedCommonName: string | undefined;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly faults?: FaultInjector | undefined;
+}
+
+/**
+ * The peer transport: one outgoing link per member for sending, plus the connections that peers open. A peer's URLs are
+ * tried in this order: those it advertised when it connected, those in the flags, the replicated ones. The handshake
+ * verifies the member ID. Upstream's counterpart: etcd, server/etcdserver/api/rafthttp/transport.go.
+ */
+export class PeerHub implements Peers {
+  readonly #options: PeerHubOptions;
+  /** Created once, because reconnecting is on the critical path of a failover. */
+  readonly #secureContext: SecureContext;
+  readonly #links = new Map<NodeId, PeerLink>();
+  readonly #sockets = new Set<TLSSocket>();
+  readonly #inboxes = new Set<PeerInbox>();
+  /** URLs that peers have advertised since this process started. */
+  readonly #advertised = new Map<NodeId, readonly string[]>();
+  #cluster: ClusterState | undefined;
+  #listener: Listener | undefined;
+  #events: PeerEvents | undefined;
+  #handler: ((payload: Buffer) => Promise<Buffer>) | undefined;
+
+  /** Starts listening. No message is delivered or sent before `start`. */
+  static async open(options: PeerHubOptions): Promise<PeerHub> {
+    const hub = new PeerHub(options);
+    await hub.#listen();
+    return hub;
+  }
+
+  private constructor(options: PeerHubOptions) {
+    this.#options = options;
+    this.#secureContext = createSecureContext({ ...options.tls, minVersion: 'TLSv1.3' });
+  }
+
+  start(events: PeerEvents): void {
+    this.#events = events;
+    this.#relink();
+  }
+
+  setMembers(cluster: ClusterState): void {
+    this.#cluster = cluster;
+    this.#relink();
+  }
+
+  send(message: Message): boolean {
+    return this.#links.get(message.to)?.send(message) === true;
+  }
+
+  async sendSnapshot(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
+    return (await this.#links.get(message.to)?.sendSnapshot(message, chunks)) ?? false;
+  }
+
+  /** Sends a request to a member. Resolves to undefined if it is unreachable or does not respond. */
+  request(member: NodeId, payload: Buffer): Promise<Buffer | undefined> {
+    return this.#links.get(member)?.request(payload) ?? Promise.resolve(undefined);
+  }
+
+  /** Sets the handler of peers' requests. Requests that arrive earlier get no response. */
+  onRequest(handler: (payload: Buffer) => Promise<Buffer>): void {
+    this.#handler = handler;
+  }
+
+  async close(): Promise<void> {
+    for (const link of this.#links.values()) link.close();
+    await this.#listener?.close();
+  }
+
+  /** Opens a link to each member, and to each connected peer whose addition may not be applied here yet. */
+  #relink(): void {
+    const cluster = this.#cluster;
+    if (cluster === undefined || this.#events === undefined) return;
+    const wanted = new Set([...cluster.members.map(({ id }) => id), ...this.#advertised.keys()]);
+    wanted.delete(this.#options.self);
+    for (const id of wanted) {
+      if (!cluster.isRemoved(id) && !this.#links.has(id)) this.#link(id, this.#events);
+    }
+    if ([...this.#links.keys()].some((id) => cluster.isRemoved(id))) {
+      this.#options.clock.setTimer(REMOVED_MS, () => this.#disconnectRemoved());
+    }
+  }
+
+  /** Closes connections to removed members. When they reconnect, the handshake tells them of their removal. */
+  #disconnectRemoved(): void {
+    const isRemoved = (id: NodeId | undefined) => id !== undefined && this.#cluster?.isRemoved(id) === true;
+    for (const [id, link] of this.#links) {
+      if (!isRemoved(id)) continue;
+      this.#links.delete(id);
+      link.close();
+    }
+    for (const inbox of this.#inboxes) if (isRemoved(inbox.hello?.from)) inbox.close();
+  }
+
+  #link(id: NodeId, events: PeerEvents): void {
+    const { clock, logger } = this.#options;
+    const link = new PeerLink({
+      hello: () => this.#hello(id),
+      addresses: () => this.#addressesOf(id),
+      open: (address) => this.#connect(address),
+      refuse: (isEmpty) => (isEmpty ? this.#lostData(id) : undefined),
+      clock,
+      logger: logger.child({ peer: id.toString(16) }),
+      onChange: (up) => events.connection(id, up),
+      onRejected: ({ kind, reason }) => {
+        if (kind !== 'wrongPeer') events.rejected(reason);
+      },
+    });
+    this.#links.set(id, link);
+    link.start();
+  }
+
+  #hello(to: NodeId): Hello {
+    const { clusterId, self, incarnation, ownPeerUrls } = this.#options;
+    return { clusterId, from: self, to, incarnation, isEmpty: this.#events?.isEmpty() === true, peerUrls: ownPeerUrls };
+  }
+
+  #addressesOf(id: NodeId): readonly Address[] {
+    const member = this.#cluster?.member(id);
+    const flag = this.#options.flagUrls.get(member?.name ?? '');
+    const flags = flag === undefined ? [] : [flag];
+    const urls = [...(this.#advertised.get(id) ?? []), ...flags, ...(member?.peerUrls ?? [])];
+    return [...new Set(urls)].map(addressOf);
+  }
+
+  /**
+   * A member that has run before and returns with an empty log has forgotten its votes, so it must not rejoin under its
+   * ID.
+   */
+  #lostData(id: NodeId): Rejection | undefined {
+    const member = this.#cluster?.member(id);
+    if (member === undefined || member.clientUrls.length === 0) return undefined;
+    const subject = `Member ${id.toString(16)} ("${member.name}")`;
+    const reason = `${subject} has already been bootstrapped, but its data directory is empty: give it its data back, or remove it from the cluster and add it again`;
+    return { kind: 'lostData', reason };
+  }
+
+  async #listen(): Promise<void> {
+    const { tls, logger, allowedCommonName } = this.#options;
+    const server = createServer(
+      { ...tls, requestCert: true, rejectUnauthorized: true, minVersion: 'TLSv1.3', ALPNProtocols: [PEER_PROTOCOL] },
+      (socket) => {
+        const { CN: commonName } = socket.getPeerCertificate().subject;
+        if (allowedCommonName !== undefined && commonName !== allowedCommonName) {
+          logger.warn({ commonName, allowedCommonName }, "peer refused: its certificate is not a member's");
+          socket.destroy();
+          return;
+        }
+        this.#accept(socket);
+      },
+    );
+    server.on('tlsClientError', (error, socket) =>
+      logger.warn({ err: error, remote: socket.remoteAddress }, 'peer refused'),
+    );
+    this.#listener = await listen(server, this.#options.listen, this.#sockets);
+  }
+
+  #accept(socket: TLSSocket): void {
+    socket.setNoDelay(true);
+    this.#sockets.add(socket);
+    const inbox: PeerInbox = new PeerInbox(socket, {
+      check: (hello) => this.#check(hello, inbox),
+      isEmpty: () => this.#events?.isEmpty() === true,
+      describe: (writer) => {
+        if (this.#cluster !== undefined) writeClusterDescription(writer, this.#options.clusterId, this.#cluster);
+      },
+      events: () => this.#events,
+      handleRequest: (payload) => this.#handler?.(payload) ?? new Promise(() => undefined),
+      remote: `${socket.remoteAddress}:${socket.remotePort}`,
+      clock: this.#options.clock,
+      logger: this.#options.logger,
+    });
+    this.#inboxes.add(inbox);
+    socket.on('close', () => {
+      this.#sockets.delete(socket);
+      this.#inboxes.delete(inbox);
+    });
+    inbox.start();
+  }
+
+  /** Why the connection is rejected; undefined if it is accepted. */
+  async #check(hello: Hello, inbox: PeerInbox): Promise<Rejection | undefined> {
+    const { clusterId, self } = this.#options;
+    const wrongPeer = (reason: string): Rejection => ({ kind: 'wrongPeer', reason });
+    const hex = (id: number) => id.toString(16);
+    if (hello.clusterId !== clusterId) {
+      return wrongPeer(`cluster ID mismatch: ${hex(hello.clusterId)} is not ${hex(clusterId)}`);
+    }
+    if (hello.to !== self) return wrongPeer(`member ${hex(hello.to)} was looked for, this is ${hex(self)}`);
+    if (this.#cluster?.isRemoved(hello.from) === true) return { kind: 'removed', reason: removedText(hello.from) };
+    if (hello.from === self && hello.incarnation !== this.#options.incarnation)
+      return duplicateMember(hello.from, 'this process');
+    const lost = hello.isEmpty ? this.#lostData(hello.from) : undefined;
+    if (lost !== undefined) return lost;
+    for (const other of this.#inboxes) {
+      if (other === inbox || other.hello?.from !== hello.from || other.hello.incarnation === hello.incarnation)
+        continue;
+      if (await other.isAlive(DUPLICATE_CHECK_MS))
+        return duplicateMember(hello.from, `the process connected from ${other.remote}`);
+      other.close();
+    }
+    this.#recordUrls(hello.from, hello.peerUrls);
+    return undefined;
+  }
+
+  #recordUrls(id: NodeId, urls: readonly string[]): void {
+    const usable = urls.filter(isAddress);
+    if (usable.length === 0 || this.#advertised.get(id)?.join() === usable.join()) return;
+    this.#advertised.set(id, usable);
+    this.#relink();
+    this.#links.get(id)?.addressesChanged();
+  }
+
+  #connect({ host, port }: Address): TLSSocket {
+    const socket = connect({
+      secureContext: this.#secureContext,
+      host,
+      port,
+      socket: this.#options.faults?.connect({ host, port }),
+      ALPNProtocols: [PEER_PROTOCOL],
+    });
+    socket.setNoDelay(true);
+    return socket;
+  }
+}
+
+function duplicateMember(id: NodeId, subject: string): Rejection {
+  const reason = `Member ${id.toString(16)} is ${subject} already: two processes cannot be one member, and a copied data directory makes no second one`;
+  return { kind: 'duplicate', reason };
+}
+
+function isAddress(url: string): boolean {
+  try {
+    addressOf(url);
+    return true;
+  } catch {
+    return false;
+  }
+}

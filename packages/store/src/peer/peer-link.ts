@@ -1,0 +1,232 @@
+import { once } from 'node:events';
+import type { TLSSocket } from 'node:tls';
+import type { Clock, Logger, Timer } from '@wherry/daemon';
+import { exponentialBackoffMs } from '@wherry/formats';
+import type { Message, MessageOf } from '../raft/types.ts';
+import type { Address } from '../replica/identity.ts';
+import { ByteWriter } from '../schema/bytes.ts';
+import { beginFrame, endFrame } from '../schema/frames.ts';
+import { feedFrames } from '../transport/feed.ts';
+import { writeMessage } from './peer-codec.ts';
+import {
+  type Hello,
+  PEER_FRAME_BYTES_MAX,
+  peerFrame,
+  peerFrames,
+  type Rejection,
+  readRejection,
+  writeHello,
+} from './peer-frames.ts';
+import { PeerRequests } from './peer-requests.ts';
+
+/** Unsent bytes above which messages are dropped. Raft retries as needed. */
+const OUT_BYTES_MAX = 64 << 20;
+const RECONNECT_MS_MIN = 50;
+const RECONNECT_MS_MAX = 1_000;
+/** Timeout of the TCP connect. */
+const CONNECT_MS_MAX = 2_000;
+/**
+ * Timeout of the TLS and hello handshakes. Generous, because members that start together on a busy machine are slow,
+ * and retries add load.
+ */
+const WELCOME_MS_MAX = 10_000;
+
+export interface PeerLinkParts {
+  readonly hello: () => Hello;
+  /** The peer's candidate addresses, most likely first. */
+  readonly addresses: () => readonly Address[];
+  readonly open: (address: Address) => TLSSocket;
+  /** Whether to reject a peer that has accepted the connection, given whether its log is empty. */
+  readonly refuse: (isEmpty: boolean) => Rejection | undefined;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** Up after the peer's welcome frame; down when the connection broke and one reconnect failed. */
+  readonly onChange: (up: boolean) => void;
+  /** The peer rejected this member. */
+  readonly onRejected: (rejection: Rejection) => void;
+}
+
+/** The outgoing connection to one peer. It reconnects until closed. */
+export class PeerLink {
+  readonly #parts: PeerLinkParts;
+  readonly #requests: PeerRequests;
+  #socket: TLSSocket | undefined;
+  #accepted = false;
+  #failures = 0;
+  /** Index of the current or last address tried. */
+  #address = 0;
+  #writer: ByteWriter | undefined;
+  #timer: Timer | undefined;
+  #closed = false;
+
+  constructor(parts: PeerLinkParts) {
+    this.#parts = parts;
+    this.#requests = new PeerRequests(parts.clock);
+  }
+
+  start(): void {
+    this.#connect();
+  }
+
+  /** @returns false if there is no connection or its buffer is full */
+  send(message: Message): boolean {
+    const socket = this.#socket;
+    if (!this.#accepted || socket === undefined || socket.writableLength > OUT_BYTES_MAX) return false;
+    if (this.#writer === undefined) {
+      this.#writer = new ByteWriter(1024);
+      queueMicrotask(() => this.#flush());
+    }
+    const start = beginFrame(this.#writer, peerFrames.message, 0);
+    writeMessage(this.#writer, message);
+    endFrame(this.#writer, start);
+    return true;
+  }
+
+  /** Sends a request. Resolves to undefined if the peer is unreachable or does not respond. */
+  request(payload: Buffer): Promise<Buffer | undefined> {
+    const socket = this.#socket;
+    if (!this.#accepted || socket === undefined || socket.writableLength > OUT_BYTES_MAX)
+      return Promise.resolve(undefined);
+    return this.#requests.send((id) => {
+      socket.write(peerFrame(peerFrames.request, (writer) => writer.bytes(payload), id));
+    });
+  }
+
+  /** Uses a separate connection, so that heartbeats do not queue behind the snapshot. */
+  async sendSnapshot(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
+    const socket = this.#open();
+    if (socket === undefined) return false;
+    try {
+      await once(socket, 'secureConnect');
+      const { welcome, done } = this.#readSnapshotReplies(socket);
+      const write = async (frame: Buffer) => {
+        if (!socket.write(frame)) await Promise.race([once(socket, 'drain'), done]);
+      };
+      await write(peerFrame(peerFrames.hello, (writer) => writeHello(writer, this.#parts.hello())));
+      if (!(await welcome)) return false;
+      await write(peerFrame(peerFrames.snapshotBegin, (writer) => writeMessage(writer, message)));
+      for await (const chunk of chunks) {
+        await write(peerFrame(peerFrames.snapshotChunk, (writer) => writer.bytes(chunk)));
+      }
+      await write(peerFrame(peerFrames.snapshotEnd));
+      return await done;
+    } finally {
+      socket.destroy();
+    }
+  }
+
+  /** Restarts from the first address, unless the link is up. */
+  addressesChanged(): void {
+    if (this.#accepted || this.#closed) return;
+    this.#failures = 0;
+    this.#timer?.cancel();
+    // Destroying the socket runs `#onClose`, which advances to address 0 and reconnects.
+    this.#address = this.#socket === undefined ? 0 : -1;
+    if (this.#socket !== undefined) this.#socket.destroy();
+    else this.#connect();
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#timer?.cancel();
+    this.#socket?.destroy();
+  }
+
+  #flush(): void {
+    const writer = this.#writer;
+    this.#writer = undefined;
+    if (writer !== undefined && this.#socket?.writable === true) this.#socket.write(writer.finish());
+  }
+
+  #connect(): void {
+    if (this.#closed) return;
+    const { clock, logger, hello } = this.#parts;
+    const socket = this.#open();
+    if (socket === undefined) {
+      this.#timer = clock.setTimer(RECONNECT_MS_MAX, () => this.#connect());
+      return;
+    }
+    this.#socket = socket;
+    const setDeadline = (timeoutMs: number) => {
+      this.#timer = clock.setTimer(timeoutMs, () => socket.destroy(new Error('no answer to a connection')));
+    };
+    setDeadline(CONNECT_MS_MAX);
+    socket.once('connect', () => {
+      this.#timer?.cancel();
+      setDeadline(WELCOME_MS_MAX);
+    });
+    feedFrames(socket, PEER_FRAME_BYTES_MAX, logger, (kind, id, payload) => {
+      if (kind === peerFrames.response) this.#requests.resolve(id, payload);
+      else if (kind === peerFrames.welcome) this.#onWelcome(payload[0] === 1);
+      else if (kind === peerFrames.refused) this.#onRejected(readRejection(payload));
+      else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
+    });
+    socket.on('error', (error) => logger.debug({ err: error }, 'peer connection failed'));
+    socket.on('secureConnect', () => {
+      socket.write(peerFrame(peerFrames.hello, (writer) => writeHello(writer, hello())));
+    });
+    socket.on('close', () => this.#onClose());
+  }
+
+  /** Undefined if no address is known yet. */
+  #open(): TLSSocket | undefined {
+    const addresses = this.#parts.addresses();
+    const address = addresses[this.#address % Math.max(1, addresses.length)];
+    return address === undefined ? undefined : this.#parts.open(address);
+  }
+
+  #onRejected(rejection: Rejection): void {
+    this.#parts.logger.error({ reason: rejection.reason }, 'peer refused us');
+    this.#parts.onRejected(rejection);
+  }
+
+  #onWelcome(isEmpty: boolean): void {
+    const refused = this.#parts.refuse(isEmpty);
+    if (refused !== undefined) {
+      this.#parts.logger.error({ reason: refused.reason }, 'disconnected from a peer that lost its data');
+      this.#socket?.destroy();
+      return;
+    }
+    this.#timer?.cancel();
+    this.#accepted = true;
+    this.#failures = 0;
+    this.#parts.onChange(true);
+  }
+
+  /** Reconnects at once, and reports the peer as down only if that fails, so that a brief break starts no election. */
+  #onClose(): void {
+    this.#timer?.cancel();
+    this.#requests.failAll();
+    if (this.#closed) return;
+    const wasUp = this.#accepted;
+    this.#accepted = false;
+    this.#socket = undefined;
+    if (wasUp) {
+      this.#connect();
+      return;
+    }
+    if (this.#failures === 0) this.#parts.onChange(false);
+    this.#address++;
+    const waitMs = exponentialBackoffMs(RECONNECT_MS_MIN, RECONNECT_MS_MAX, this.#failures);
+    this.#failures++;
+    this.#timer = this.#parts.clock.setTimer(waitMs, () => this.#connect());
+  }
+
+  /** Reads the snapshot receiver's replies. Both promises resolve to false if the connection ends first. */
+  #readSnapshotReplies(socket: TLSSocket): { readonly welcome: Promise<boolean>; readonly done: Promise<boolean> } {
+    const welcome = Promise.withResolvers<boolean>();
+    const done = Promise.withResolvers<boolean>();
+    feedFrames(socket, PEER_FRAME_BYTES_MAX, this.#parts.logger, (kind) => {
+      if (kind === peerFrames.welcome) welcome.resolve(true);
+      else if (kind === peerFrames.snapshotDone) done.resolve(true);
+      else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
+    });
+    const fail = () => {
+      welcome.resolve(false);
+      done.resolve(false);
+    };
+    socket.on('error', fail);
+    socket.on('close', fail);
+    return { welcome: welcome.promise, done: done.promise };
+  }
+}

@@ -1,0 +1,118 @@
+import { createHash } from 'node:crypto';
+import type { NodeId } from '../raft/types.ts';
+import { ForeignData } from '../wal/recovery.ts';
+import type { WalIdentity } from '../wal/wal.ts';
+import { ClusterState, type Member } from './cluster-state.ts';
+import type { Bootstrap, RecoveredMember } from './recovery.ts';
+
+export const INITIAL_CLUSTER_TOKEN = 'etcd-cluster';
+
+/** A member as `--initial-cluster` names it. */
+export interface InitialMember {
+  readonly name: string;
+  readonly peerUrl: string;
+}
+
+/** The flags that describe the cluster. */
+export interface ClusterFlags {
+  readonly name: string;
+  readonly dataDir: string;
+  readonly initialCluster: readonly InitialMember[];
+  /** Undefined if not given; a member with data then accepts any token. */
+  readonly initialClusterToken: string | undefined;
+}
+
+/** Reads `name=https://host:port,…`. @throws Error naming what is wrong */
+export function parseInitialCluster(text: string): InitialMember[] {
+  const members = text.split(',').map((part) => {
+    const at = part.indexOf('=');
+    const name = part.slice(0, Math.max(0, at)).trim();
+    const peerUrl = part.slice(at + 1).trim();
+    if (at < 1 || !URL.canParse(peerUrl)) throw new Error(`Cannot read "${part}" in --initial-cluster: want name=url`);
+    return { name, peerUrl };
+  });
+  const names = new Set(members.map((member) => member.name));
+  if (names.size !== members.length) throw new Error(`--initial-cluster names a member twice: ${text}`);
+  return members;
+}
+
+/**
+ * Derives the identity of a member whose directory has no cluster state. IDs are hashes of name and token, so all
+ * members compute the same ones and addresses may change. Directories of an earlier version also hashed the peer URL.
+ * @param known the directory's owner, if it is not empty
+ * @throws Error, ForeignData
+ */
+export function bootstrapFromFlags(flags: ClusterFlags, known: WalIdentity | undefined): Bootstrap {
+  const { name, initialCluster, initialClusterToken: token = INITIAL_CLUSTER_TOKEN } = flags;
+  const self = initialCluster.find((member) => member.name === name);
+  if (self === undefined) throw new Error(`--initial-cluster has no member "${name}", which --name says we are`);
+  const withIds = (idOf: (member: InitialMember) => number): Bootstrap => {
+    const initialMembers = initialCluster.map((member) => toMember(idOf(member) as NodeId, member));
+    const identity = { memberId: idOf(self), clusterId: deriveClusterId(initialMembers.map(({ id }) => id)) };
+    return { identity, cluster: new ClusterState(token, initialMembers) };
+  };
+  if (known === undefined) return withIds((member) => hash(`${member.name} ${token}`));
+  for (const former of [token, INITIAL_CLUSTER_TOKEN]) {
+    const bootstrap = withIds((member) => hash(`${member.name} ${member.peerUrl} ${former}`));
+    const { memberId, clusterId } = bootstrap.identity;
+    if (known.memberId === memberId && known.clusterId === clusterId) return bootstrap;
+  }
+  throw new ForeignData(
+    `Cannot use ${flags.dataDir}: it belongs to member ${known.memberId.toString(16)} of cluster ` +
+      `${known.clusterId.toString(16)}, which these flags do not mean. It was made by an earlier version, for which a ` +
+      'member was its address: start it once more with its former --name, --initial-cluster and --initial-cluster-token',
+  );
+}
+
+/** @throws ForeignData if the directory belongs to a member other than the one that the flags name */
+export function checkDirectory(flags: ClusterFlags, { identity, cluster }: RecoveredMember): void {
+  const { name, dataDir, initialClusterToken: token } = flags;
+  const own = cluster.member(identity.memberId as NodeId);
+  const owner = `member "${own?.name ?? ''}" of cluster ${identity.clusterId.toString(16)}`;
+  if (cluster.isRemoved(identity.memberId as NodeId)) throw new ForeignData(removedText(identity.memberId as NodeId));
+  if (own !== undefined && own.name !== '' && own.name !== name) {
+    throw new ForeignData(`Cannot use ${dataDir}: it belongs to ${owner}, but --name says "${name}"`);
+  }
+  if (token !== undefined && cluster.token !== token) {
+    throw new ForeignData(
+      `Cannot use ${dataDir}: it belongs to ${owner}, made with the token "${cluster.token}", ` +
+        `but --initial-cluster-token says "${token}"`,
+    );
+  }
+}
+
+export function removedText(id: NodeId): string {
+  return `Member ${id.toString(16)} has been permanently removed from the cluster: to take it back, add it as a new member with an empty data directory`;
+}
+
+/** A new cluster ID for a cluster recovered from one member. */
+export function recoveredClusterId(former: number, revision: number): number {
+  return hash(`${former} ${revision}`);
+}
+
+function toMember(id: NodeId, { name, peerUrl }: InitialMember): Member {
+  return { id, name, peerUrls: [peerUrl], clientUrls: [] };
+}
+
+function deriveClusterId(ids: readonly NodeId[]): number {
+  return hash([...ids].sort((a, b) => a - b).join(' '));
+}
+
+/** A non-zero 52-bit hash, which fits a JavaScript number. */
+function hash(text: string): number {
+  const digest = createHash('sha256').update(text).digest();
+  return digest.readUIntBE(0, 6) * 16 + (digest.readUInt8(6) >> 4) + 1;
+}
+
+export interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Host and port of a listen or peer URL; https only. @throws Error */
+export function addressOf(url: string): Address {
+  const { protocol, hostname, port } = new URL(url);
+  if (protocol !== 'https:') throw new Error(`Cannot use ${url}: the store speaks https only`);
+  if (port === '') throw new Error(`Cannot use ${url}: it has no port`);
+  return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) };
+}

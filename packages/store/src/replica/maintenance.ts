@@ -1,0 +1,54 @@
+import type { LogIndex } from '../raft/types.ts';
+import type { Wal } from '../wal/wal.ts';
+import type { Snapshots, State } from './snapshots.ts';
+import type { TaskQueue } from './task-queue.ts';
+
+/** Compaction and defragmentation per event loop iteration: about a millisecond. */
+const PRUNE_STEPS = 1_000;
+const DEFRAGMENT_VERSIONS = 500;
+
+export interface MaintenanceParts {
+  readonly wal: Wal;
+  readonly snapshots: Snapshots;
+  readonly tasks: TaskQueue;
+  readonly state: () => State;
+  readonly applied: () => LogIndex;
+  readonly takeSnapshot: () => void;
+  readonly raiseNoSpace: () => void;
+  /** Does nothing once the member has stopped. */
+  readonly guard: (work: () => void) => void;
+}
+
+/** Periodic work on every member: snapshots, compaction, defragmentation and recovery from a full disk. */
+export class Maintenance {
+  readonly #parts: MaintenanceParts;
+  #pruning = false;
+
+  constructor(parts: MaintenanceParts) {
+    this.#parts = parts;
+  }
+
+  tick(): void {
+    const { wal, snapshots, state, applied, takeSnapshot, raiseNoSpace } = this.#parts;
+    if (wal.full) {
+      // Without the alarm, the leader would keep replicating writes that add data.
+      raiseNoSpace();
+      wal.retryPreallocation();
+    }
+    const { mvcc } = state();
+    if (snapshots.isDue(applied(), mvcc.sizeBytes)) takeSnapshot();
+    if (!snapshots.taking) mvcc.defragment(DEFRAGMENT_VERSIONS);
+    this.#prune();
+  }
+
+  /** Runs one compaction step per event loop iteration until none is left. */
+  #prune(): void {
+    const { snapshots, tasks, state, guard } = this.#parts;
+    if (this.#pruning || snapshots.taking || state().mvcc.prune(PRUNE_STEPS)) return;
+    this.#pruning = true;
+    tasks.add(() => {
+      this.#pruning = false;
+      guard(() => this.#prune());
+    });
+  }
+}
