@@ -28,7 +28,7 @@ function outcome(source: string, costMax?: number): unknown {
   return 'failure' in result ? result.failure : result.value;
 }
 
-describe('expressions that hold', () => {
+describe('expressions that are true', () => {
   it.each([
     '1 + 2 * 3 == 7 && 7 / 2 == 3 && -7 % 3 == -1 && 1.5 + 1.5 == 3.0 && 2u + 3u == 5u',
     '"a" + "b" == "ab" && b"a" + b"b" == b"ab" && [1] + [2] == [1, 2]',
@@ -73,7 +73,7 @@ describe('expressions that hold', () => {
   });
 });
 
-/** Texts of the official kube-apiserver. */
+/** The messages are the official kube-apiserver's. */
 describe('expressions that fail', () => {
   it.each([
     ['int(object.data.x) == 1', "type conversion error from 'string' to 'int'"],
@@ -106,19 +106,19 @@ describe('expressions that fail', () => {
     expect(outcome(source)).toBe(failure);
   });
 
-  it('stops when the budget is spent, whatever the expression would make of failures', () => {
+  it('stops at the cost limit, which an expression cannot absorb like an error', () => {
     const source = '[1,2,3,4,5,6,7,8,9].all(a, [1,2,3,4,5,6,7,8,9].all(b, a * b > 0)) || true';
     expect(outcome(source)).toBe(true);
     expect(outcome(source, 100)).toBe('operation cancelled: actual cost limit exceeded');
   });
 
-  it('takes what no memory could hold for too expensive', () => {
+  it('treats a value too large for memory as exceeding the cost limit', () => {
     const long = `"${'a'.repeat(40_000)}"`;
     expect(outcome(`${long}.replace("a", ${long}) == ""`)).toBe('operation cancelled: actual cost limit exceeded');
     expect(outcome('"%.120f".format([1.5]).size() == 122')).toBe(true);
   });
 
-  it('asks the authorizer only when an expression gets there', () => {
+  it('calls the authorizer only when `check` is evaluated', () => {
     asked.length = 0;
     expect(outcome('true || authorizer.requestResource.check("get").allowed()')).toBe(true);
     expect(asked).toEqual([]);

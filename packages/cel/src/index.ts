@@ -1,4 +1,4 @@
-// Expressions of Kubernetes (CEL). See DESIGN.md; no I/O.
+// The Common Expression Language as Kubernetes uses it. See DESIGN.md.
 
 export { estimateCost } from './cost/estimate.ts';
 export { patternOf, patternProblem, SEARCH_STEPS_MAX } from './functions/patterns.ts';

@@ -29,7 +29,7 @@ describe.each(
     if (hasStatus) expect(strategy.subresources).toHaveProperty('status');
   });
 
-  it('shows columns with names of their own, one of them the name', () => {
+  it('has distinct column names and a name column', () => {
     const columns = strategy.columns ?? [];
     const names = columns.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);

@@ -1,4 +1,4 @@
-// Which strategy belongs to which kind.
+// The strategy of each built-in resource.
 import type { ApiObject } from '@wherry/api';
 import * as webhooks from './admissionregistration/webhooks.ts';
 import { apiServiceStrategy } from './apiregistration/api-service.ts';
@@ -40,10 +40,12 @@ import { csiDriverStrategy, csiNodeStrategy, csiStorageCapacityStrategy } from '
 import { storageClassStrategy, volumeAttachmentStrategy, volumeAttributesClassStrategy } from './storage/strategy.ts';
 import { storageVersionMigrationStrategy, storageVersionStrategy } from './storageversion/strategy.ts';
 import { defaultStrategy } from './strategy/define.ts';
-import type { Strategy, StrategyFor } from './strategy/strategy.ts';
+import type { Strategy } from './strategy/strategy.ts';
 
-export const strategyFor: StrategyFor = ({ group, resource }) =>
-  strategies.get(keyOf(group, resource)) ?? defaultStrategy;
+/** A strategy receives objects in their storage version, whichever version the client uses. */
+export function strategyFor({ group, resource }: { readonly group: string; readonly resource: string }): Strategy {
+  return strategies.get(keyOf(group, resource)) ?? defaultStrategy;
+}
 
 const strategies = new Map<string, Strategy>([
   entry('', 'configmaps', configMapStrategy),
@@ -125,7 +127,7 @@ function keyOf(group: string, resource: string): string {
   return `${group}/${resource}`;
 }
 
-/** The registry hands each strategy only objects of its own kind, which the table's common type cannot say. */
+/** The registry passes a strategy only objects of its own kind, which the type of the map cannot express. */
 function entry<T extends ApiObject>(group: string, resource: string, strategy: Strategy<T>): [string, Strategy] {
   return [keyOf(group, resource), strategy as unknown as Strategy];
 }

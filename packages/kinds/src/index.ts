@@ -1,7 +1,7 @@
 export { scaleStrategy } from './autoscaling/scale.ts';
 export { strategyFor } from './built-in.ts';
 export { converterBetween } from './conversion/convert.ts';
-export { grantService, serviceNeeds } from './core/service/allocation.ts';
+export { type ClusterIpNeed, grantService, type PortNeed, serviceNeeds } from './core/service/allocation.ts';
 export { type CustomResourceDecoder, customResourceDecoder } from './crd/custom-resource/decoder.ts';
 export { customResourceFacts } from './crd/custom-resource/field-facts.ts';
 export { parseScaleFields, readField, type ScaleFields, withField } from './crd/custom-resource/scale.ts';
@@ -27,7 +27,7 @@ export {
 export { bootstrapPolicy } from './rbac/bootstrap/policy.ts';
 export { systemPriorityClasses } from './scheduling/priority-class.ts';
 export { defaultStrategy } from './strategy/define.ts';
-export type { ClusterIpNeed, Column, PortNeed, Strategy, StrategyContext } from './strategy/strategy.ts';
+export type { Column, Strategy, StrategyContext } from './strategy/strategy.ts';
 export { semanticEqual } from './validation/equality.ts';
 export { forbidden, withErrorLimit } from './validation/errors.ts';
 export { isQualifiedFinalizer } from './validation/finalizers.ts';

@@ -1,4 +1,4 @@
-// Clients send anything that has the right types: whatever it is, strategies answer and do not fail.
+// Fuzzes every strategy with seeded, well-typed objects: none may throw.
 import {
   type ApiObject,
   applyDefaults,
@@ -74,7 +74,7 @@ function anyValue(random: Random, node: SchemaNode, depth: number): unknown {
 }
 
 function anyObject(random: Random, node: ObjectNode, depth: number): Record<string, unknown> {
-  // Deep fields would hardly ever be reached if each had to be lucky on every level.
+  // Top-level fields are almost always set, so that nested ones are reached often enough.
   const share = depth === 0 ? 0.95 : 0.5;
   const object: Record<string, unknown> = {};
   for (const field of node.fields.values()) {
@@ -106,20 +106,20 @@ describe.each(
   const node = facts.ofKind(resource.group, resource.version, resource.kind);
   if (node === undefined) throw new Error(`No facts about ${resource.kind}`);
 
-  it('answers for anything of the right types, and changes nothing it was given', () => {
+  it('neither throws nor mutates its arguments on any well-typed object', () => {
     const random = randomFrom(resource.resource.length * 7919);
     let previous: ApiObject | undefined;
     for (let count = 0; count < objectsPerKind; count++) {
       const object = receivedOf(resource, node, random);
       const before = JSON.stringify(object);
       const ready = strategy.prepareForCreate(object, testContext);
-      const findings: FieldError[] = [...strategy.validate(ready, testContext)];
+      const errors: FieldError[] = [...strategy.validate(ready, testContext)];
       if (previous !== undefined) {
         const next = strategy.prepareForUpdate(object, previous, testContext);
-        findings.push(...strategy.validateUpdate(next, previous, testContext));
+        errors.push(...strategy.validateUpdate(next, previous, testContext));
         for (const rules of Object.values(strategy.subresources ?? {})) {
           const changed = rules.prepareForUpdate(object, previous, testContext);
-          findings.push(...rules.validateUpdate(changed, previous, testContext));
+          errors.push(...rules.validateUpdate(changed, previous, testContext));
         }
       }
       strategy.warnings?.(object, previous);
@@ -127,8 +127,10 @@ describe.each(
       for (const { cell } of strategy.columns ?? []) cell(object, testContext.nowMs);
       strategy.rowConditions?.(object);
       strategy.gracefulDeletion?.(object, undefined);
-      // Some of upstream's own texts have the word.
-      const texts = findings.map((finding) => fieldErrorText(finding).replace(/must be (?:true or )?undefined/, ''));
+      // Some of upstream's own messages contain "undefined".
+      const texts = errors.map((fieldError) =>
+        fieldErrorText(fieldError).replace(/must be (?:true or )?undefined/, ''),
+      );
       for (const text of texts) expect(text).not.toContain('undefined');
       expect(JSON.stringify(object)).toBe(before);
       previous = object;

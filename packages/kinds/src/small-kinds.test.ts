@@ -6,7 +6,7 @@ import { leaseCandidateStrategy, leaseStrategy } from './coordination/lease.ts';
 import { runtimeClassStrategy } from './node/runtime-class.ts';
 import { priorityClassStrategy, systemPriorityClasses } from './scheduling/priority-class.ts';
 import { storageVersionMigrationStrategy } from './storageversion/strategy.ts';
-import { createRefusals, received, row, updateRefusals } from './testing/validation-cases.ts';
+import { createErrors, received, row, updateErrors } from './testing/validation-cases.ts';
 
 const metadata = { name: 'x' };
 
@@ -18,24 +18,24 @@ describe('a PriorityClass', () => {
     value,
   });
 
-  it('of the system is what the system knows', () => {
-    for (const known of systemPriorityClasses) expect(createRefusals(priorityClassStrategy, known)).toEqual([]);
+  it('with the system prefix must be a built-in one', () => {
+    for (const known of systemPriorityClasses) expect(createErrors(priorityClassStrategy, known)).toEqual([]);
     const reserved =
       "metadata.name: Forbidden: priority class names with 'system-' prefix are reserved for system use only.";
-    expect(createRefusals(priorityClassStrategy, priorityClass(1, 'system-x'))).toEqual([
+    expect(createErrors(priorityClassStrategy, priorityClass(1, 'system-x'))).toEqual([
       `${reserved} error: system-x is not a known system priority class`,
     ]);
-    expect(createRefusals(priorityClassStrategy, priorityClass(1, 'system-node-critical'))).toEqual([
+    expect(createErrors(priorityClassStrategy, priorityClass(1, 'system-node-critical'))).toEqual([
       `${reserved} error: value of system-node-critical PriorityClass must be 2000001000`,
     ]);
   });
 
   it('of users is below the system’s and keeps its value', () => {
-    expect(createRefusals(priorityClassStrategy, priorityClass(1_000_000_000))).toEqual([]);
-    expect(createRefusals(priorityClassStrategy, priorityClass(1_000_000_001))).toEqual([
+    expect(createErrors(priorityClassStrategy, priorityClass(1_000_000_000))).toEqual([]);
+    expect(createErrors(priorityClassStrategy, priorityClass(1_000_000_001))).toEqual([
       'value: Forbidden: maximum allowed value of a user defined priority is 1000000000',
     ]);
-    expect(updateRefusals(priorityClassStrategy, received(priorityClass(1)), priorityClass(2))).toEqual([
+    expect(updateErrors(priorityClassStrategy, received(priorityClass(1)), priorityClass(2))).toEqual([
       'value: Forbidden: may not be changed in an update.',
     ]);
     expect(row(priorityClassStrategy, received(priorityClass(7)))).toMatchObject({
@@ -48,11 +48,11 @@ describe('a PriorityClass', () => {
 
 it('a RuntimeClass keeps its handler', () => {
   const runtimeClass: RuntimeClass = { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass', metadata, handler: 'runc' };
-  expect(createRefusals(runtimeClassStrategy, runtimeClass)).toEqual([]);
-  expect(createRefusals(runtimeClassStrategy, { ...runtimeClass, handler: 'a.b' })).toEqual([
+  expect(createErrors(runtimeClassStrategy, runtimeClass)).toEqual([]);
+  expect(createErrors(runtimeClassStrategy, { ...runtimeClass, handler: 'a.b' })).toEqual([
     'handler: Invalid value: "a.b": must not contain dots',
   ]);
-  expect(updateRefusals(runtimeClassStrategy, runtimeClass, { ...runtimeClass, handler: 'kata' })).toEqual([
+  expect(updateErrors(runtimeClassStrategy, runtimeClass, { ...runtimeClass, handler: 'kata' })).toEqual([
     'handler: Invalid value: "kata": field is immutable',
   ]);
   expect(row(runtimeClassStrategy, runtimeClass)).toMatchObject({ Handler: 'runc' });
@@ -66,9 +66,9 @@ describe('a Lease', () => {
     ...(spec === undefined ? {} : { spec }),
   });
 
-  it('is for some time', () => {
-    expect(createRefusals(leaseStrategy, lease({ holderIdentity: 'me', leaseDurationSeconds: 15 }))).toEqual([]);
-    expect(createRefusals(leaseStrategy, lease({ leaseDurationSeconds: 0, leaseTransitions: -1 }))).toEqual([
+  it('needs a positive duration', () => {
+    expect(createErrors(leaseStrategy, lease({ holderIdentity: 'me', leaseDurationSeconds: 15 }))).toEqual([]);
+    expect(createErrors(leaseStrategy, lease({ leaseDurationSeconds: 0, leaseTransitions: -1 }))).toEqual([
       'spec.leaseDurationSeconds: Invalid value: 0: must be greater than 0',
       'spec.leaseTransitions: Invalid value: -1: must be greater than or equal to 0',
     ]);
@@ -82,14 +82,14 @@ describe('a Lease', () => {
       metadata,
       spec: { leaseName: 'l', binaryVersion: '', strategy: 'OldestEmulationVersion' },
     };
-    expect(createRefusals(leaseCandidateStrategy, candidate)).toEqual([
+    expect(createErrors(leaseCandidateStrategy, candidate)).toEqual([
       'spec.binaryVersion: Required value',
       "spec.emulationVersion: Required value: must be specified when `strategy` is 'OldestEmulationVersion'",
     ]);
     expect(row(leaseCandidateStrategy, candidate)).toMatchObject({ LeaseName: 'l' });
     const older =
       'spec.binaryVersion: Invalid value: "1.35.0-rc.2": must be greater than or equal to `emulationVersion`';
-    for (const [emulationVersion, refusals] of [
+    for (const [emulationVersion, expectedErrors] of [
       ['1.35.0-rc.2+build', []],
       ['1.35.0-beta.10', []],
       ['1.35.0-rc.10', [older]],
@@ -104,7 +104,7 @@ describe('a Lease', () => {
         emulationVersion,
         strategy: 'OldestEmulationVersion',
       };
-      expect(createRefusals(leaseCandidateStrategy, { ...candidate, spec })).toEqual(refusals);
+      expect(createErrors(leaseCandidateStrategy, { ...candidate, spec })).toEqual(expectedErrors);
     }
   });
 });
@@ -117,19 +117,19 @@ it('a trust bundle of a signer is named after it', () => {
     metadata,
     spec: { signerName: 'a.example/s', trustBundle: 'pem' },
   };
-  expect(createRefusals(clusterTrustBundleStrategy, bundle)).toEqual([
+  expect(createErrors(clusterTrustBundleStrategy, bundle)).toEqual([
     'metadata.name: Invalid value: "x": ClusterTrustBundle for signerName a.example/s must be named with prefix a.example:s:',
     'spec.trustBundle: Invalid value: "<value omitted>": at least one trust anchor must be provided',
   ]);
 });
 
-it('a migration says what it migrates', () => {
+it('a StorageVersionMigration needs a resource', () => {
   const migration: StorageVersionMigration = {
     apiVersion: 'storagemigration.k8s.io/v1alpha1',
     kind: 'StorageVersionMigration',
     metadata,
     spec: { resource: { group: 'apps', version: 'v1', resource: 'deployments' } },
   };
-  expect(createRefusals(storageVersionMigrationStrategy, migration)).toEqual([]);
+  expect(createErrors(storageVersionMigrationStrategy, migration)).toEqual([]);
   expect(row(storageVersionMigrationStrategy, migration)).toMatchObject({ Resource: 'deployments.v1.apps' });
 });

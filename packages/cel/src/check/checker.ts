@@ -1,5 +1,14 @@
+// Upstream: cel-go, checker/checker.go.
 import type { Overload } from '../functions/declaration.ts';
-import type { Call, Expression, Fold, ListLiteral, MapLiteral, ObjectLiteral, Select } from '../syntax/expression.ts';
+import type {
+  Call,
+  Comprehension,
+  Expression,
+  ListLiteral,
+  MapLiteral,
+  ObjectLiteral,
+  Select,
+} from '../syntax/expression.ts';
 import { qualifiedName } from '../syntax/expression.ts';
 import type { Issue } from '../syntax/issue.ts';
 import { assign, type Bindings, hasMoreParts, mostGeneral, substitute } from '../types/assign.ts';
@@ -23,28 +32,28 @@ import { typeOfLiteral } from './literals.ts';
 
 const TYPE_PARTS_MAX = 1_000;
 
-/** What an expression may name. Types are variables too: `type(x) == string`. */
+/** The names that an expression may use. Type names are variables too: `type(x) == string`. */
 export interface Declarations {
   readonly variables: ReadonlyMap<string, Type>;
   readonly functions: ReadonlyMap<string, readonly Overload[]>;
-  /** Types that literals like `Object{…}` can make, by their names. */
+  /** Resolves the type name of an object literal such as `Object{…}`. */
   readonly objects: (name: string) => Type | undefined;
 }
 
 export interface Checked {
   readonly expression: Expression;
   readonly types: ReadonlyMap<Expression, Type>;
-  /** The overloads that a call may turn out to be. A call without a target names its function in full. */
+  /** The candidate overloads of each call. `target` is undefined for a global function, also one with a dotted name. */
   readonly calls: ReadonlyMap<
     Call,
     { readonly overloads: readonly Overload[]; readonly target: Expression | undefined }
   >;
-  /** Selections that are one long name of a variable. */
+  /** The selections that are really a variable with a dotted name, such as `authorizer.requestResource`. */
   readonly names: ReadonlyMap<Expression, string>;
   readonly issues: readonly Issue[];
 }
 
-/** Finds the type of every part of an expression, and everything that cannot be right whatever the values are. */
+/** Infers the type of every subexpression and reports type errors. */
 export function check(expression: Expression, declarations: Declarations): Checked {
   const checker = new Checker(declarations);
   checker.check(expression);
@@ -99,8 +108,8 @@ class Checker {
         return this.#map(expression);
       case 'object':
         return this.#object(expression);
-      case 'fold':
-        return this.#fold(expression);
+      case 'comprehension':
+        return this.#comprehension(expression);
     }
   }
 
@@ -133,28 +142,28 @@ class Checker {
   }
 
   #field(operand: Expression, field: string, offset: number, optional: boolean): Type {
-    const given = substitute(this.#bindings, this.check(operand), false);
-    const inside = optionalValue(given);
-    const type = this.#fieldOf(inside ?? given, field, offset);
+    const actual = substitute(this.#bindings, this.check(operand), false);
+    const inside = optionalValue(actual);
+    const type = this.#fieldOf(inside ?? actual, field, offset);
     return optional || inside !== undefined ? optionalOf(type) : type;
   }
 
   #fieldOf(type: Type, field: string, offset: number): Type {
     if (type.kind === 'map') return type.value;
     if (type.kind === 'object') return type.fields.get(field) ?? this.#issue(offset, `undefined field '${field}'`);
-    if (type.kind === 'parameter') this.#fits(DYN, type);
+    if (type.kind === 'parameter') this.#isAssignable(DYN, type);
     else if (!isDynamic(type)) this.#issue(offset, `type '${formatType(type)}' does not support field selection`);
     return DYN;
   }
 
   #call(call: Call): Type {
-    const { name, target, arguments: given, offset } = call;
+    const { name, target, arguments: args, offset } = call;
     if (name === '_?._') {
-      const [operand, field] = given as [Expression, Expression];
+      const [operand, field] = args as [Expression, Expression];
       this.check(field);
       return this.#field(operand, field.kind === 'literal' ? String(field.value) : '', offset, true);
     }
-    const types = given.map((argument) => this.check(argument));
+    const types = args.map((argument) => this.check(argument));
     const prefix = target === undefined ? undefined : qualifiedName(target);
     const isFunction =
       target === undefined || (prefix !== undefined && this.#declarations.functions.has(`${prefix}.${name}`));
@@ -168,24 +177,24 @@ class Checker {
   }
 
   #logical(call: Call, types: readonly Type[], overloads: readonly Overload[]): Type {
-    const wrong = types.filter((type, at) => {
-      if (this.#fits(type, BOOL)) return false;
+    const mismatched = types.filter((type, at) => {
+      if (this.#isAssignable(type, BOOL)) return false;
       this.#issue((call.arguments[at] as Expression).offset, `expected type 'bool' but found '${this.#format(type)}'`);
       return true;
     });
     this.#calls.set(call, { overloads, target: undefined });
-    return wrong.length > 0 ? ERROR : BOOL;
+    return mismatched.length > 0 ? ERROR : BOOL;
   }
 
   #resolve({ call, name, receiver, overloads, types }: Resolution): Type {
-    const fitting: Overload[] = [];
+    const matching: Overload[] = [];
     let result: Type | undefined;
     for (const overload of overloads) {
       if (overload.member !== (receiver !== undefined)) continue;
       const fresh = this.#freshParameters(overload);
       const parameters = overload.parameters.map((type) => substitute(fresh, type, false));
       if (!assign(this.#bindings, types, parameters)) continue;
-      fitting.push(overload);
+      matching.push(overload);
       const type = substitute(this.#bindings, substitute(fresh, overload.result, false), false);
       if (result === undefined) result = type;
       else if (!isDynamic(result) && !sameType(result, type)) result = DYN;
@@ -198,11 +207,11 @@ class Checker {
           : `${first}.(${rest.join(', ')})`;
       return this.#issue(call.offset, `found no matching overload for '${name}' applied to '${signature}'`);
     }
-    this.#calls.set(call, { overloads: fitting, target: receiver });
+    this.#calls.set(call, { overloads: matching, target: receiver });
     return result;
   }
 
-  /** Each use of a generic function has type parameters of its own. */
+  /** Each call of a generic function gets fresh type parameters. */
   #freshParameters(overload: Overload): Bindings {
     const names = new Set<string>();
     const collect = (type: Type): void => {
@@ -223,7 +232,7 @@ class Checker {
     return formatType(substitute(this.#bindings, type, true));
   }
 
-  #fits(to: Type, from: Type): boolean {
+  #isAssignable(to: Type, from: Type): boolean {
     return assign(this.#bindings, [to], [from]);
   }
 
@@ -243,7 +252,7 @@ class Checker {
     return mapOf(keys ?? this.#freshParameter(), values ?? this.#freshParameter());
   }
 
-  /** The type of a value in a literal; after a `?` it must be an optional and counts as what is inside. */
+  /** The type of an element in a literal. After a `?` it must be an optional, and counts as the type inside. */
   #element(value: Expression, optional: boolean): Type {
     const type = this.check(value);
     if (!optional) return type;
@@ -252,10 +261,10 @@ class Checker {
     return inside ?? type;
   }
 
-  /** Literals may mix types as far as the checker is concerned; `checkLiterals` knows where they must not. */
+  /** Mixed types join to dyn here; `checkLiterals` rejects them where Kubernetes does. */
   #join(known: Type | undefined, next: Type): Type {
     if (known === undefined) return next;
-    return this.#fits(known, next) ? mostGeneral(known, next) : DYN;
+    return this.#isAssignable(known, next) ? mostGeneral(known, next) : DYN;
   }
 
   #mismatch(offset: number, expected: Type, found: Type): Type {
@@ -266,34 +275,34 @@ class Checker {
     const type = this.#declarations.objects(typeName);
     if (type === undefined) return this.#undeclared(typeName, offset);
     for (const field of fields) {
-      const given = this.#element(field.value, field.optional);
+      const actual = this.#element(field.value, field.optional);
       const expected = this.#fieldOf(type, field.name, field.offset);
-      if (this.#fits(expected, given)) continue;
-      const types = `'${this.#format(expected)}' but provided type is '${this.#format(given)}'`;
+      if (this.#isAssignable(expected, actual)) continue;
+      const types = `'${this.#format(expected)}' but provided type is '${this.#format(actual)}'`;
       this.#issue(field.offset, `expected type of field '${field.name}' is ${types}`);
     }
     return type;
   }
 
-  #fold(fold: Fold): Type {
-    const range = substitute(this.#bindings, this.check(fold.range), false);
-    const gathered = this.check(fold.start);
-    this.#scopes.push(new Map([[fold.gathered, gathered]]));
-    const types = this.#elementTypes(fold, range);
-    this.#scopes.push(new Map(fold.variables.map((name, at) => [name, types[at] as Type])));
-    this.#expect(fold.condition, BOOL);
-    this.#expect(fold.step, gathered);
+  #comprehension(comprehension: Comprehension): Type {
+    const range = substitute(this.#bindings, this.check(comprehension.range), false);
+    const accumulator = this.check(comprehension.start);
+    this.#scopes.push(new Map([[comprehension.accumulator, accumulator]]));
+    const types = this.#elementTypes(comprehension, range);
+    this.#scopes.push(new Map(comprehension.variables.map((name, at) => [name, types[at] as Type])));
+    this.#expect(comprehension.condition, BOOL);
+    this.#expect(comprehension.step, accumulator);
     this.#scopes.pop();
-    const result = this.check(fold.result);
+    const result = this.check(comprehension.result);
     this.#scopes.pop();
     return substitute(this.#bindings, result, false);
   }
 
-  #elementTypes({ variables, range }: Fold, type: Type): readonly Type[] {
+  #elementTypes({ variables, range }: Comprehension, type: Type): readonly Type[] {
     if (type.kind === 'list') return variables.length === 1 ? [type.element] : [INT, type.element];
     if (type.kind === 'map') return [type.key, type.value];
     if (isDynamic(type) || type.kind === 'parameter') {
-      this.#fits(DYN, type);
+      this.#isAssignable(DYN, type);
       return [DYN, DYN];
     }
     const text = `expression of type '${this.#format(type)}' cannot be range of a comprehension (must be list, map, or dynamic)`;
@@ -302,7 +311,7 @@ class Checker {
 
   #expect(expression: Expression, expected: Type): void {
     const found = this.check(expression);
-    if (!this.#fits(expected, found)) this.#mismatch(expression.offset, expected, found);
+    if (!this.#isAssignable(expected, found)) this.#mismatch(expression.offset, expected, found);
   }
 }
 
@@ -311,6 +320,6 @@ interface Resolution {
   readonly name: string;
   readonly receiver: Expression | undefined;
   readonly overloads: readonly Overload[];
-  /** Of the receiver, if there is one, and the arguments. */
+  /** The types of the receiver, if any, and of the arguments. */
   readonly types: readonly Type[];
 }

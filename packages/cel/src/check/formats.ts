@@ -1,11 +1,12 @@
-import { clauseProblem, fill } from '../functions/format-clauses.ts';
+// Upstream: cel-go, ext/formatting.go.
+import { clauseProblem, expandFormat } from '../functions/format-clauses.ts';
 import type { Call } from '../syntax/expression.ts';
 import type { Issue } from '../syntax/issue.ts';
 import { DYN, isDynamic, typeName } from '../types/type.ts';
 import { Failure } from '../values/value.ts';
 import type { Checked } from './checker.ts';
 
-/** `'%d'.format([…])`: whether the values fit a format that is written out. */
+/** Checks a literal format string against a literal list of arguments: `'%d'.format([…])`. */
 export function checkFormat(
   { name, target, arguments: [list], offset }: Call,
   types: Checked['types'],
@@ -13,20 +14,20 @@ export function checkFormat(
   if (name !== 'format' || target?.kind !== 'literal' || typeof target.value !== 'string') return [];
   if (list?.kind !== 'list') return [];
   const count = list.elements.length;
-  let filled = 0;
+  let used = 0;
   let at = offset;
-  const result = fill(target.value, count, (place, clause) => {
-    filled = place + 1;
-    const value = list.elements[place]?.value;
+  const result = expandFormat(target.value, count, (index, clause) => {
+    used = index + 1;
+    const value = list.elements[index]?.value;
     const type = (value === undefined ? undefined : types.get(value)) ?? DYN;
-    // Upstream looks at none with a precision.
+    // Upstream does not check a clause that has a precision.
     const problem =
       isDynamic(type) || clause.precision !== undefined ? undefined : clauseProblem(clause, typeName(type));
     if (problem !== undefined) at = value?.offset ?? at;
     return problem ?? '';
   });
   if (result instanceof Failure) return [{ message: result.message, offset: at }];
-  if (filled === count) return [];
-  const message = `too many arguments supplied to string.format (expected ${filled}, got ${count})`;
+  if (used === count) return [];
+  const message = `too many arguments supplied to string.format (expected ${used}, got ${count})`;
   return [{ message, offset }];
 }

@@ -1,3 +1,4 @@
+// Upstream: cel-go, cel/validator.go.
 import { ownValue } from '@wherry/formats';
 import { patternProblem } from '../functions/patterns.ts';
 import { type Call, type ListLiteral, walk } from '../syntax/expression.ts';
@@ -37,42 +38,48 @@ export function typeOfLiteral(value: Value): Type {
   }
 }
 
-/** Functions that refuse some texts: a literal among those can be told at once. The place of the text among all arguments. */
-const TEXTS: Readonly<Record<string, { readonly at: number; readonly isValid: (text: string) => boolean }>> = {
-  duration: { at: 0, isValid: (text) => parseDuration(text) !== undefined },
-  timestamp: { at: 0, isValid: (text) => parseTimestamp(text) !== undefined },
-  matches: { at: 1, isValid: (text) => patternProblem(text) === undefined },
-};
+/**
+ * Functions whose string argument is validated at compile time if it is a literal. `at` is its index, counting the
+ * receiver.
+ */
+const STRING_ARGUMENTS: Readonly<Record<string, { readonly at: number; readonly isValid: (text: string) => boolean }>> =
+  {
+    duration: { at: 0, isValid: (text) => parseDuration(text) !== undefined },
+    timestamp: { at: 0, isValid: (text) => parseTimestamp(text) !== undefined },
+    matches: { at: 1, isValid: (text) => patternProblem(text) === undefined },
+  };
 
-/** What is wrong with literals although their parts fit together. */
+/**
+ * Validates literals after type checking: durations, timestamps, patterns, format strings, and homogeneous aggregates.
+ */
 export function checkLiterals({ expression, types }: Pick<Checked, 'expression' | 'types'>): readonly Issue[] {
   const parts = [...walk(expression)];
   const formatted = parts.flatMap((part) => (part.kind === 'call' && part.name === 'format' ? part.arguments : []));
   const mayMix = new Set(formatted.flatMap((part) => [...walk(part)]));
   return parts.flatMap((part) => {
-    if (part.kind === 'call') return [...checkText(part), ...checkFormat(part, types)];
+    if (part.kind === 'call') return [...checkStringArgument(part), ...checkFormat(part, types)];
     if (mayMix.has(part)) return [];
-    if (part.kind === 'list') return mixed(part.elements, types);
+    if (part.kind === 'list') return checkHomogeneous(part.elements, types);
     if (part.kind !== 'map') return [];
     const keys = part.entries.map(({ key }) => ({ value: key, optional: false }));
-    return [...mixed(keys, types), ...mixed(part.entries, types)].slice(0, 1);
+    return [...checkHomogeneous(keys, types), ...checkHomogeneous(part.entries, types)].slice(0, 1);
   });
 }
 
-function checkText({ name, target, arguments: given }: Call): readonly Issue[] {
-  const rule = ownValue(TEXTS, name);
+function checkStringArgument({ name, target, arguments: args }: Call): readonly Issue[] {
+  const rule = ownValue(STRING_ARGUMENTS, name);
   if (rule === undefined) return [];
-  const text = given[target === undefined ? rule.at : rule.at - 1];
+  const text = args[target === undefined ? rule.at : rule.at - 1];
   if (text?.kind !== 'literal' || typeof text.value !== 'string' || rule.isValid(text.value)) return [];
   return [{ message: `invalid ${name} argument`, offset: text.offset }];
 }
 
-/** Even where dyn would do, all elements of a literal must be of one type. */
-function mixed(elements: ListLiteral['elements'], types: Checked['types']): readonly Issue[] {
+/** All elements of a list or map literal must have one type, even where dyn would be accepted. */
+function checkHomogeneous(elements: ListLiteral['elements'], types: Checked['types']): readonly Issue[] {
   let first: Type | undefined;
   for (const { value, optional } of elements) {
-    const given = types.get(value) ?? DYN;
-    const type = optional ? (optionalValue(given) ?? given) : given;
+    const declared = types.get(value) ?? DYN;
+    const type = optional ? (optionalValue(declared) ?? declared) : declared;
     first ??= type;
     if (sameType(first, type)) continue;
     return [{ message: `expected type '${formatType(first)}' but found '${formatType(type)}'`, offset: value.offset }];

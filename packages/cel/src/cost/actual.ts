@@ -1,30 +1,32 @@
+// The runtime cost of function calls.
+// Upstream: cel-go, interpreter/runtimecost.go; k8s.io/apiserver/pkg/cel/library/cost.go, CallCost.
 import { ListValue, MapValue, sizeOf, type Value } from '../values/value.ts';
 
-// Upstream's prices: a unit is about 50 ns, a character of text a tenth of one.
+// Upstream's costs. One unit is about 50 ns; reading a character costs a tenth of a unit.
 export const CHARACTER = 0.1;
 export const PATTERN_CHARACTER = 0.25;
 export const LIST = 10;
 export const MAP = 30;
 export const OBJECT = 40;
-/** Two checks fit into what one expression may cost. */
+/** Chosen so that two authorization checks fit into the cost limit of one expression. */
 export const AUTHORIZATION = 350_000;
 
-type Price = (given: readonly Value[], result: Value) => number;
+type CallCost = (args: readonly Value[], result: Value) => number;
 
 const size = (value: Value | undefined): number => (value === undefined ? 0 : sizeOf(value));
-const text = (length: number): number => Math.ceil(length * CHARACTER);
+const stringCost = (length: number): number => Math.ceil(length * CHARACTER);
 
-const firstText: Price = ([first]) => text(size(first));
-const twice: Price = ([first]) => text(2 * size(first));
-const smaller: Price = ([one, other]) => text(Math.min(size(one), size(other)));
-const matching: Price = ([one, source]) => text(1 + size(one)) * Math.ceil(size(source) * PATTERN_CHARACTER);
-const traversal: Price = ([first]) => (first === undefined ? 0 : traverse(first));
+const readsFirst: CallCost = ([first]) => stringCost(size(first));
+const readsFirstTwice: CallCost = ([first]) => stringCost(2 * size(first));
+const readsShorter: CallCost = ([one, other]) => stringCost(Math.min(size(one), size(other)));
+const regexMatch: CallCost = ([one, source]) => stringCost(1 + size(one)) * Math.ceil(size(source) * PATTERN_CHARACTER);
+const traversal: CallCost = ([first]) => (first === undefined ? 0 : traverse(first));
 
 function traverse(value: Value): number {
   if (typeof value === 'string' || value instanceof Uint8Array) return Math.floor(value.length * CHARACTER);
   let cost = 0;
   if (value instanceof ListValue) {
-    // Upstream takes short texts for nothing; here an element is at least one.
+    // Upstream charges nothing for a short string; here every element costs at least one unit.
     for (const element of value) cost += Math.max(1, traverse(element));
     return cost;
   }
@@ -33,19 +35,20 @@ function traverse(value: Value): number {
   return cost;
 }
 
-const pairs =
-  (times: number): Price =>
+const comparesPairs =
+  (times: number): CallCost =>
   ([one, other]) =>
     size(one) * size(other) * times + 1;
-/** Of functions that make lists, for which upstream takes one unit however long they are. */
-const made: Price = ([first], result) => Math.max(1, first instanceof ListValue ? first.size : 1, size(result));
+/** For functions that build lists. Upstream charges one unit for them, whatever their length. */
+const buildsList: CallCost = ([first], result) =>
+  Math.max(1, first instanceof ListValue ? first.size : 1, size(result));
 
-const contained: Price = ([range, other]) => {
-  const parsed = typeof other === 'string' ? text(size(other)) : 0;
-  return text(2 * size(range)) + parsed;
+const cidrContains: CallCost = ([range, other]) => {
+  const parsed = typeof other === 'string' ? stringCost(size(other)) : 0;
+  return stringCost(2 * size(range)) + parsed;
 };
 
-const PRICES: ReadonlyMap<string, Price> = new Map<string, Price>([
+const CALL_COSTS: ReadonlyMap<string, CallCost> = new Map<string, CallCost>([
   ['check', () => AUTHORIZATION],
   ...['isSorted', 'sum', 'max', 'min', 'indexOf', 'lastIndexOf'].map((name) => [name, traversal] as const),
   ...[
@@ -65,25 +68,28 @@ const PRICES: ReadonlyMap<string, Price> = new Map<string, Price>([
     'endsWith',
     'strings.quote',
     'format',
-  ].map((name) => [name, firstText] as const),
-  ...['replace', 'split', 'ip.isCanonical'].map((name) => [name, twice] as const),
-  ...['_==_', '_!=_', '_<_', '_<=_', '_>_', '_>=_'].map((name) => [name, smaller] as const),
-  ...['matches', 'find', 'findAll'].map((name) => [name, matching] as const),
-  ['ip', ([first]) => (typeof first === 'string' ? text(first.length) : 1)],
-  ...['sets.contains', 'sets.intersects'].map((name) => [name, pairs(1)] as const),
-  ['sets.equivalent', pairs(2)],
+  ].map((name) => [name, readsFirst] as const),
+  ...['replace', 'split', 'ip.isCanonical'].map((name) => [name, readsFirstTwice] as const),
+  ...['_==_', '_!=_', '_<_', '_<=_', '_>_', '_>=_'].map((name) => [name, readsShorter] as const),
+  ...['matches', 'find', 'findAll'].map((name) => [name, regexMatch] as const),
+  ['ip', ([first]) => (typeof first === 'string' ? stringCost(first.length) : 1)],
+  ...['sets.contains', 'sets.intersects'].map((name) => [name, comparesPairs(1)] as const),
+  ['sets.equivalent', comparesPairs(2)],
   ...['lists.range', 'slice', 'flatten', 'distinct', 'reverse', 'sort', '@sortByAssociatedKeys'].map(
-    (name) => [name, made] as const,
+    (name) => [name, buildsList] as const,
   ),
-  ['join', (_, result) => text(2 * size(result))],
-  ['containsIP', contained],
-  ['containsCIDR', (given, result) => contained(given, result) + text(size(given[0])) + 1],
-  ['string', ([first]) => (first instanceof Uint8Array ? text(first.length) : 1)],
-  ['bytes', ([first]) => (typeof first === 'string' ? text(size(first)) : 1)],
-  ['contains', ([one, part]) => text(size(one)) * text(size(part))],
+  ['join', (_, result) => stringCost(2 * size(result))],
+  ['containsIP', cidrContains],
+  ['containsCIDR', (args, result) => cidrContains(args, result) + stringCost(size(args[0])) + 1],
+  ['string', ([first]) => (first instanceof Uint8Array ? stringCost(first.length) : 1)],
+  ['bytes', ([first]) => (typeof first === 'string' ? stringCost(size(first)) : 1)],
+  ['contains', ([one, part]) => stringCost(size(one)) * stringCost(size(part))],
   ['@in', ([, range]) => (range instanceof ListValue ? range.size : 1)],
-  ['_+_', ([one, other]) => (typeof one === 'string' || one instanceof Uint8Array ? text(size(one) + size(other)) : 1)],
+  [
+    '_+_',
+    ([one, other]) => (typeof one === 'string' || one instanceof Uint8Array ? stringCost(size(one) + size(other)) : 1),
+  ],
 ]);
 
-/** How a function's calls are charged; undefined for those that cost one unit whatever they are given. */
-export const priceOf = (name: string): Price | undefined => PRICES.get(name);
+/** The cost function for calls of `name`; undefined if every call costs one unit. */
+export const callCostFor = (name: string): CallCost | undefined => CALL_COSTS.get(name);

@@ -1,11 +1,13 @@
+// The static cost estimate of one function call.
+// Upstream: cel-go, checker/cost.go; k8s.io/apiserver/pkg/cel/library/cost.go, EstimateCallCost.
 import type { Overload } from '../functions/declaration.ts';
 import type { Expression } from '../syntax/expression.ts';
 import { parametersOf, type Type } from '../types/type.ts';
 import { AUTHORIZATION, CHARACTER, LIST, OBJECT, PATTERN_CHARACTER } from './actual.ts';
 import type { SizeMax } from './estimate.ts';
-import { add, at, exactly, multiply, ONE, type Range, UNKNOWN, union } from './range.ts';
+import { add, exactly, multiply, ONE, type Range, scale, UNKNOWN, union } from './range.ts';
 
-/** An argument, or what stands before the dot. */
+/** An argument or the receiver of a call. */
 export interface Operand {
   readonly expression: Expression;
   readonly type: Type;
@@ -16,50 +18,50 @@ export interface Operand {
 export interface CallToEstimate {
   readonly overload: Overload;
   readonly receiver: Operand | undefined;
-  readonly given: readonly Operand[];
+  readonly args: readonly Operand[];
   readonly costs: readonly Range[];
   readonly sizeMax: SizeMax;
 }
 
 export interface CallEstimate {
   readonly cost: Range;
-  /** Of the result, if it can be told. */
+  /** The size of the result, if known. */
   readonly size?: Range;
 }
 
-/** What a call costs with its arguments, but without what stands before the dot. */
+/** The cost of a call and its arguments, without that of the receiver. */
 export function estimateCall(call: CallToEstimate): CallEstimate {
   const { overload, costs } = call;
   const [first, second, third] = costs as [Range, Range, Range];
   if (overload.name === '_&&_' || overload.name === '_||_')
     return { cost: { min: first.min, max: add(first, second).max } };
   if (overload.name === '_?_:_') {
-    const [, yes, no] = call.given;
-    return { cost: add(first, union(second, third)), size: union(size(yes), size(no)) };
+    const [, ifTrue, ifFalse] = call.args;
+    return { cost: add(first, union(second, third)), size: union(size(ifTrue), size(ifFalse)) };
   }
   const { cost, size: result } = ESTIMATES.get(overload.name)?.(call) ?? { cost: ONE };
-  const whole = { cost: add(...costs, cost) };
-  return result === undefined ? whole : { ...whole, size: result };
+  const total = { cost: add(...costs, cost) };
+  return result === undefined ? total : { ...total, size: result };
 }
 
 const size = (operand: Operand | undefined): Range => operand?.size ?? UNKNOWN;
-const text = (length: Range): Range => at(length, CHARACTER);
-const isText = (type: Type | undefined): boolean => type?.kind === 'string' || type?.kind === 'bytes';
+const stringCost = (length: Range): Range => scale(length, CHARACTER);
+const isStringOrBytes = (type: Type | undefined): boolean => type?.kind === 'string' || type?.kind === 'bytes';
 
 type Estimate = (call: CallToEstimate) => CallEstimate | undefined;
 
-/** Functions that read the text before the dot, and others that read their argument. */
+/** For functions that traverse their receiver string. */
 const readsReceiver: Estimate = ({ receiver }) =>
-  receiver === undefined ? undefined : { cost: text(size(receiver)), size: size(receiver) };
-const readsArgument: Estimate = ({ given }) => ({ cost: text(size(given[0])) });
+  receiver === undefined ? undefined : { cost: stringCost(size(receiver)), size: size(receiver) };
+const readsArgument: Estimate = ({ args }) => ({ cost: stringCost(size(args[0])) });
 
-const matching: Estimate = ({ overload, receiver, given }) => {
+const regexMatch: Estimate = ({ overload, receiver, args }) => {
   if (receiver === undefined) return undefined;
-  const cost = multiply(text(add(size(receiver), ONE)), at(size(given[0]), PATTERN_CHARACTER));
+  const cost = multiply(stringCost(add(size(receiver), ONE)), scale(size(args[0]), PATTERN_CHARACTER));
   return overload.name === 'matches' ? { cost } : { cost, size: { min: 0, max: size(receiver).max } };
 };
 
-/** The size of a list's elements, from their schema. */
+/** The size of a list's elements, according to its schema. */
 function elementSize({ type, path }: Operand, sizeMax: SizeMax): Range | undefined {
   if (parametersOf(type).length === 0) return undefined;
   const max = path.length === 0 ? undefined : sizeMax([...path, '@items']);
@@ -69,80 +71,81 @@ function elementSize({ type, path }: Operand, sizeMax: SizeMax): Range | undefin
 const traversing: Estimate = ({ receiver, sizeMax }) => {
   if (receiver === undefined) return undefined;
   const element = elementSize(receiver, sizeMax);
-  if (element === undefined) return { cost: text(size(receiver)) };
-  const each = isText(parametersOf(receiver.type)[0]) ? add(ONE, text(element)) : ONE;
+  if (element === undefined) return { cost: stringCost(size(receiver)) };
+  const each = isStringOrBytes(parametersOf(receiver.type)[0]) ? add(ONE, stringCost(element)) : ONE;
   return { cost: multiply(size(receiver), each) };
 };
 
-const compared: Estimate = ({ overload, given: [one, other] }) => {
-  if (overload.name !== '_==_' && overload.name !== '_!=_' && !isText(overload.parameters[0])) return undefined;
+const comparison: Estimate = ({ overload, args: [one, other] }) => {
+  if (overload.name !== '_==_' && overload.name !== '_!=_' && !isStringOrBytes(overload.parameters[0]))
+    return undefined;
   const isOpaque = one?.type.kind === 'opaque' && one.type.name !== 'kubernetes.URL';
   if (overload.name === '_==_' && isOpaque && other?.type.kind === 'opaque') return undefined;
   const max = Math.min(size(one).max, size(other).max);
-  return { cost: text({ min: Math.min(1, max), max }) };
+  return { cost: stringCost({ min: Math.min(1, max), max }) };
 };
 
-const joined: Estimate = ({ overload, given: [one, other] }) => {
+const concatenation: Estimate = ({ overload, args: [one, other] }) => {
   const result = add(size(one), size(other));
   if (overload.result.kind === 'list') return { cost: ONE, size: result };
-  return isText(overload.result) ? { cost: text(result), size: result } : undefined;
+  return isStringOrBytes(overload.result) ? { cost: stringCost(result), size: result } : undefined;
 };
 
-const replaced: Estimate = ({ receiver, given: [old, by] }) => {
-  const whole = size(receiver);
+const replacement: Estimate = ({ receiver, args: [old, by] }) => {
+  const total = size(receiver);
   const from = size(old);
   const to = size(by);
   const most =
     from.min === 0
-      ? { count: whole.max + 1, kept: whole.max }
+      ? { count: total.max + 1, kept: total.max }
       : to.max <= from.min
-        ? { count: 0, kept: whole.max }
-        : { count: Math.ceil(whole.max / from.min), kept: 0 };
+        ? { count: 0, kept: total.max }
+        : { count: Math.ceil(total.max / from.min), kept: 0 };
   const least =
     from.max === 0
-      ? { count: whole.min + 1, kept: whole.min }
+      ? { count: total.min + 1, kept: total.min }
       : from.max <= to.min
-        ? { count: 0, kept: whole.min }
-        : { count: Math.ceil(whole.min / from.max), kept: 0 };
+        ? { count: 0, kept: total.min }
+        : { count: Math.ceil(total.min / from.max), kept: 0 };
   const result = add(multiply({ min: least.count, max: most.count }, to), { min: least.kept, max: most.kept });
-  return { cost: at(whole, 2 * CHARACTER), size: result };
+  return { cost: scale(total, 2 * CHARACTER), size: result };
 };
 
-const splitted: Estimate = ({ receiver, given }) => {
-  const count = given[1]?.expression;
+const splitting: Estimate = ({ receiver, args }) => {
+  const count = args[1]?.expression;
   const limit =
     count?.kind === 'literal' && typeof count.value === 'bigint' ? Number(BigInt.asUintN(64, count.value)) : undefined;
-  return { cost: at(size(receiver), 2 * CHARACTER), size: { min: 0, max: limit ?? size(receiver).max } };
+  return { cost: scale(size(receiver), 2 * CHARACTER), size: { min: 0, max: limit ?? size(receiver).max } };
 };
 
-const joinedList: Estimate = ({ receiver, given, sizeMax }) => {
+const listJoin: Estimate = ({ receiver, args, sizeMax }) => {
   if (receiver === undefined) return undefined;
   const count = size(receiver);
   const gaps = { min: Math.max(0, count.min - 1), max: Math.max(0, count.max - 1) };
-  const separators = given.length === 0 ? exactly(0) : multiply(size(given[0]), gaps);
+  const separators = args.length === 0 ? exactly(0) : multiply(size(args[0]), gaps);
   const result = add(multiply(count, elementSize(receiver, sizeMax) ?? exactly(0)), separators);
-  return { cost: text(result), size: result };
+  return { cost: stringCost(result), size: result };
 };
 
 const everyPair =
   (times: number): Estimate =>
-  ({ given: [one, other] }) => ({ cost: add(at(multiply(size(one), size(other)), times), ONE) });
+  ({ args: [one, other] }) => ({ cost: add(scale(multiply(size(one), size(other)), times), ONE) });
 
 const ADDRESS = { min: 4, max: 16 };
 
-const contained: Estimate = ({ overload, given }) => {
-  const both = text(add(ADDRESS, ADDRESS));
-  const masked = overload.name === 'containsCIDR' ? [text(ADDRESS), ONE] : [];
-  const parsed = overload.parameters[1]?.kind === 'string' ? [text(size(given[0]))] : [];
+const cidrContains: Estimate = ({ overload, args }) => {
+  const both = stringCost(add(ADDRESS, ADDRESS));
+  const masked = overload.name === 'containsCIDR' ? [stringCost(ADDRESS), ONE] : [];
+  const parsed = overload.parameters[1]?.kind === 'string' ? [stringCost(size(args[0]))] : [];
   return { cost: add(both, ...masked, ...parsed) };
 };
 
-/** The longest pattern behind a named format. */
+/** The assumed length of the pattern behind a named format. */
 const FORMAT_PATTERN = 128;
 
-const selector: Estimate = ({ given }) => {
-  const length = size(given[0]);
-  return { cost: add(exactly(LIST), text(length), at(at(length, 0.5), LIST + OBJECT)) };
+const selector: Estimate = ({ args }) => {
+  const length = size(args[0]);
+  return { cost: add(exactly(LIST), stringCost(length), scale(scale(length, 0.5), LIST + OBJECT)) };
 };
 
 const ESTIMATES: ReadonlyMap<string, Estimate> = new Map<string, Estimate>([
@@ -154,42 +157,42 @@ const ESTIMATES: ReadonlyMap<string, Estimate> = new Map<string, Estimate>([
   ...['startsWith', 'endsWith', 'cidr', 'isIP', 'isCIDR', 'quantity', 'isQuantity', 'semver', 'isSemver'].map(
     (name) => [name, readsArgument] as const,
   ),
-  ['ip', ({ receiver, given }) => ({ cost: receiver === undefined ? text(size(given[0])) : ONE })],
-  ['ip.isCanonical', ({ given }) => ({ cost: at(size(given[0]), 2 * CHARACTER) })],
+  ['ip', ({ receiver, args }) => ({ cost: receiver === undefined ? stringCost(size(args[0])) : ONE })],
+  ['ip.isCanonical', ({ args }) => ({ cost: scale(size(args[0]), 2 * CHARACTER) })],
   ...['sets.contains', 'sets.intersects'].map((name) => [name, everyPair(1)] as const),
   ['sets.equivalent', everyPair(2)],
-  ...['matches', 'find', 'findAll'].map((name) => [name, matching] as const),
-  ...['_==_', '_!=_', '_<_', '_<=_', '_>_', '_>=_'].map((name) => [name, compared] as const),
-  ['url', ({ given }) => ({ cost: text(size(given[0])), size: size(given[0]) })],
+  ...['matches', 'find', 'findAll'].map((name) => [name, regexMatch] as const),
+  ...['_==_', '_!=_', '_<_', '_<=_', '_>_', '_>=_'].map((name) => [name, comparison] as const),
+  ['url', ({ args }) => ({ cost: stringCost(size(args[0])), size: size(args[0]) })],
   [
     'strings.quote',
-    ({ given }) => ({
-      cost: text(size(given[0])),
-      size: { min: size(given[0]).min + 2, max: size(given[0]).max * 2 + 2 },
+    ({ args }) => ({
+      cost: stringCost(size(args[0])),
+      size: { min: size(args[0]).min + 2, max: size(args[0]).max * 2 + 2 },
     }),
   ],
-  ['replace', replaced],
-  ['split', splitted],
-  ['join', joinedList],
-  ['containsIP', contained],
-  ['containsCIDR', contained],
-  ['validate', ({ given }) => ({ cost: at(text(size(given[0])), FORMAT_PATTERN * PATTERN_CHARACTER) })],
-  ['format', ({ receiver }) => ({ cost: text(size(receiver)) })],
-  ['contains', ({ receiver, given }) => ({ cost: multiply(text(size(receiver)), text(size(given[0]))) })],
-  ['@in', ({ overload, given }) => (overload.parameters[1]?.kind === 'list' ? { cost: size(given[1]) } : undefined)],
-  ['_+_', joined],
+  ['replace', replacement],
+  ['split', splitting],
+  ['join', listJoin],
+  ['containsIP', cidrContains],
+  ['containsCIDR', cidrContains],
+  ['validate', ({ args }) => ({ cost: scale(stringCost(size(args[0])), FORMAT_PATTERN * PATTERN_CHARACTER) })],
+  ['format', ({ receiver }) => ({ cost: stringCost(size(receiver)) })],
+  ['contains', ({ receiver, args }) => ({ cost: multiply(stringCost(size(receiver)), stringCost(size(args[0]))) })],
+  ['@in', ({ overload, args }) => (overload.parameters[1]?.kind === 'list' ? { cost: size(args[1]) } : undefined)],
+  ['_+_', concatenation],
   [
     'bytes',
-    ({ overload, given }) =>
+    ({ overload, args }) =>
       overload.parameters[0]?.kind === 'string'
-        ? { cost: text(size(given[0])), size: { min: size(given[0]).min, max: size(given[0]).max * 4 } }
+        ? { cost: stringCost(size(args[0])), size: { min: size(args[0]).min, max: size(args[0]).max * 4 } }
         : undefined,
   ],
   [
     'string',
-    ({ overload, given }) =>
+    ({ overload, args }) =>
       overload.parameters[0]?.kind === 'bytes'
-        ? { cost: text(size(given[0])), size: { min: Math.floor(size(given[0]).min / 4), max: size(given[0]).max } }
+        ? { cost: stringCost(size(args[0])), size: { min: Math.floor(size(args[0]).min / 4), max: size(args[0]).max } }
         : undefined,
   ],
 ]);

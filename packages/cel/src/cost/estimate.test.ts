@@ -31,7 +31,7 @@ const schema: Schema = {
 const root = declareSchema(schema, 'selfType');
 const environment = kubernetesEnvironment({ self: root?.type ?? DYN });
 
-/** How many times the most that a rule may cost in a CustomResourceDefinition, as the official kube-apiserver tells it. */
+/** By which factor each rule's estimate exceeds a CRD's cost limit, according to the official kube-apiserver. */
 const factors: readonly (readonly [string, number])[] = [
   ['self.n.all(x, x == 1)', 4],
   ['self.n.exists(x, x > 1)', 6],

@@ -1,9 +1,10 @@
+// Upstream: cel-go, checker/cost.go.
 import type { Checked } from '../check/checker.ts';
 import {
+  ACCUMULATOR,
   type Call,
+  type Comprehension,
   type Expression,
-  type Fold,
-  GATHERED,
   type ListLiteral,
   type MapLiteral,
   type Select,
@@ -15,20 +16,20 @@ import { estimateCall, type Operand } from './call-estimate.ts';
 import { add, exactly, multiply, NOTHING, ONE, type Range, UNKNOWN, union } from './range.ts';
 
 /**
- * How long a value can be, by its path from a variable: names of fields, `@items`, `@keys` and `@values`. Undefined for what no
- * schema describes.
+ * The maximum size of the value at a path from a variable, made of field names, `@items`, `@keys` and `@values`.
+ * Undefined if no schema describes it.
  */
 export type SizeMax = (path: readonly string[]) => number | undefined;
 
 /**
- * The least and the most that an expression can cost, whatever its variables hold. Upstream decides by this which rules a
- * CustomResourceDefinition may have, so it is the same to the last unit, and follows upstream where that seems odd.
+ * The minimum and maximum cost of an expression, for any values of its variables. This decides which rules a CRD may
+ * have, so it equals upstream's estimate exactly, including its oddities.
  */
 export function estimateCost(checked: Checked, sizeMax: SizeMax): Range {
   return new Estimator(checked, sizeMax).cost(checked.expression);
 }
 
-/** The sizes of what a list or map holds. */
+/** The sizes of the keys and values in a list or map. */
 interface Contents {
   readonly kind: 'list' | 'map';
   readonly key: Range;
@@ -71,8 +72,8 @@ class Estimator {
         return this.#map(expression);
       case 'object':
         return add(...expression.fields.map(({ value }) => this.cost(value)), exactly(OBJECT));
-      case 'fold':
-        return expression.gathered === GATHERED ? this.#fold(expression) : this.#bind(expression);
+      case 'comprehension':
+        return expression.accumulator === ACCUMULATOR ? this.#comprehension(expression) : this.#bind(expression);
     }
   }
 
@@ -107,7 +108,7 @@ class Estimator {
     return {
       expression,
       type: this.#typeOf(expression),
-      path: path[0] === GATHERED ? [] : path,
+      path: path[0] === ACCUMULATOR ? [] : path,
       size: this.#sizeOf(expression),
     };
   }
@@ -116,14 +117,14 @@ class Estimator {
     const resolved = this.#checked.calls.get(call);
     if (call.name === 'dyn') return this.#dyn(call);
     const costs = call.arguments.map((argument) => this.cost(argument));
-    const given = call.arguments.map((argument) => this.#operand(argument));
+    const args = call.arguments.map((argument) => this.#operand(argument));
     if (resolved === undefined) return add(...costs, ONE);
     const target = resolved.target === undefined ? undefined : this.cost(resolved.target);
     const receiver = resolved.target === undefined ? undefined : this.#operand(resolved.target);
     let cost: Range | undefined;
     let size: Range | undefined;
     for (const overload of resolved.overloads) {
-      const estimate = estimateCall({ overload, receiver, given, costs, sizeMax: this.#sizeMax });
+      const estimate = estimateCall({ overload, receiver, args, costs, sizeMax: this.#sizeMax });
       cost = cost === undefined ? estimate.cost : union(cost, estimate.cost);
       if (estimate.size !== undefined) size = size === undefined ? estimate.size : union(size, estimate.size);
     }
@@ -134,7 +135,7 @@ class Estimator {
     return add(target ?? NOTHING, cost ?? NOTHING);
   }
 
-  /** `dyn(x)` only switches checks off. */
+  /** `dyn(x)` only disables type checking, so it keeps the sizes of `x`. */
   #dyn(call: Call): Range {
     const [inner] = call.arguments as [Expression];
     const cost = add(this.cost(inner), ONE);
@@ -149,7 +150,7 @@ class Estimator {
     return contents?.value;
   }
 
-  /** What is in a sum or a choice of lists is in one of them. */
+  /** The elements of a concatenation or a conditional come from one of its operands. */
   #keepContents(call: Call): void {
     if (call.name !== '_+_' && call.name !== '_?_:_') return;
     const [one, other] = call.arguments.slice(-2).map((argument) => this.#contentsOf(argument));
@@ -172,28 +173,28 @@ class Estimator {
     return add(...costs, exactly(MAP));
   }
 
-  #fold(fold: Fold): Range {
-    const range = this.cost(fold.range);
-    const start = this.cost(fold.start);
-    this.#locals.push([fold.gathered, this.#asLocal(fold.start)]);
-    const elements = this.#elements(fold);
+  #comprehension(comprehension: Comprehension): Range {
+    const range = this.cost(comprehension.range);
+    const start = this.cost(comprehension.start);
+    this.#locals.push([comprehension.accumulator, this.#asLocal(comprehension.start)]);
+    const elements = this.#elements(comprehension);
     this.#locals.push(...elements);
-    const condition = this.cost(fold.condition);
-    const step = this.cost(fold.step);
+    const condition = this.cost(comprehension.condition);
+    const step = this.cost(comprehension.step);
     this.#locals.length -= elements.length;
-    const result = this.cost(fold.result);
+    const result = this.cost(comprehension.result);
     this.#locals.pop();
-    const count = this.#sizeOf(fold.range) ?? UNKNOWN;
-    if (fold.start.kind === 'literal') this.#sizes.set(fold, ONE);
-    if (fold.start.kind === 'list' || fold.start.kind === 'map') {
-      this.#sizes.set(fold, count);
-      const contents = this.#contentsOf(fold.step);
-      if (contents !== undefined) this.#contents.set(fold, contents);
+    const count = this.#sizeOf(comprehension.range) ?? UNKNOWN;
+    if (comprehension.start.kind === 'literal') this.#sizes.set(comprehension, ONE);
+    if (comprehension.start.kind === 'list' || comprehension.start.kind === 'map') {
+      this.#sizes.set(comprehension, count);
+      const contents = this.#contentsOf(comprehension.step);
+      if (contents !== undefined) this.#contents.set(comprehension, contents);
     }
     return add(range, start, result, multiply(count, add(step, condition)));
   }
 
-  #elements({ variables, range }: Fold): readonly (readonly [string, Local])[] {
+  #elements({ variables, range }: Comprehension): readonly (readonly [string, Local])[] {
     const path = this.#pathOf(range);
     const contents = this.#contentsOf(range);
     const isList = (contents?.kind ?? this.#typeOf(range).kind) === 'list';
@@ -207,13 +208,13 @@ class Estimator {
     ];
   }
 
-  /** A loop over nothing, which only names a value. */
-  #bind(fold: Fold): Range {
-    const start = add(this.cost(fold.range), this.cost(fold.start));
-    this.#locals.push([fold.gathered, this.#asLocal(fold.start)]);
-    const result = this.cost(fold.result);
+  /** A comprehension over an empty list, which only binds a name (`cel.bind`, `optMap`). */
+  #bind(comprehension: Comprehension): Range {
+    const start = add(this.cost(comprehension.range), this.cost(comprehension.start));
+    this.#locals.push([comprehension.accumulator, this.#asLocal(comprehension.start)]);
+    const result = this.cost(comprehension.result);
     this.#locals.pop();
-    this.#copy(fold, fold.result);
+    this.#copy(comprehension, comprehension.result);
     return add(start, result);
   }
 

@@ -1,22 +1,24 @@
-// What is charged before a call whose work or result can be far larger than upstream's price says. An ordinary call
-// has no surcharge, so its cost is upstream's.
+// Extra cost, charged before a call whose work or result can far exceed what upstream's cost model assumes. An ordinary
+// call has no surcharge, so its cost equals upstream's.
 import { patternOf, SEARCH_STEPS_MAX } from '../functions/patterns.ts';
 import { ListValue, MapValue, Optional, sizeOf, type Value } from '../values/value.ts';
 import { CHARACTER } from './actual.ts';
 
-/** @param isLiteral of each argument */
-type Surcharge = (given: readonly Value[], isLiteral: readonly boolean[]) => number;
+/** @param isLiteral for each argument, whether it is a literal */
+type Surcharge = (args: readonly Value[], isLiteral: readonly boolean[]) => number;
 
-/** What one evaluation may cost. */
+/** The cost limit of one evaluation. */
 const UNITS_MAX = 1_000_000;
 const VALUES_FREE = 1_000;
 const VALUES_PER_UNIT = 4;
 const INSTRUCTIONS_FREE = 1_000;
 const SEARCH_STEPS_FREE = 1_000_000;
 
-const ofCount = (count: number): number => (count > VALUES_FREE ? Math.floor(count / VALUES_PER_UNIT) : 0);
+const costForCount = (count: number): number => (count > VALUES_FREE ? Math.floor(count / VALUES_PER_UNIT) : 0);
 
-/** For a walk through all of some values. A list that holds another twice, forty times over, is small and has no end. */
+/**
+ * For a deep traversal. Lists can share elements, so forty nested `[x, x]` take little memory but 2^40 steps to walk.
+ */
 export function walkSurcharge(values: readonly Value[]): number {
   let count = 0;
   const visit = (value: Value | undefined): boolean => {
@@ -30,7 +32,7 @@ export function walkSurcharge(values: readonly Value[]): number {
     }
     return true;
   };
-  return values.every(visit) ? ofCount(count) : Number.MAX_SAFE_INTEGER;
+  return values.every(visit) ? costForCount(count) : Number.MAX_SAFE_INTEGER;
 }
 
 const isComposite = (value: Value | undefined): boolean => typeof value === 'object' && value !== null;
@@ -51,13 +53,13 @@ const searching: Surcharge = ([text, source], [, isLiteral]) => {
 
 const replacing: Surcharge = ([text, old, by, limit]) => {
   if (typeof text !== 'string' || typeof old !== 'string' || typeof by !== 'string') return 0;
-  const most = typeof limit === 'bigint' && limit >= 0n ? Number(limit) : text.length + 1;
+  const countMax = typeof limit === 'bigint' && limit >= 0n ? Number(limit) : text.length + 1;
   const added = (by.length - old.length) * CHARACTER;
-  return added * most <= VALUES_FREE ? 0 : ofCount(added * Math.min(most, text.split(old).length));
+  return added * countMax <= VALUES_FREE ? 0 : costForCount(added * Math.min(countMax, text.split(old).length));
 };
 
 const joining: Surcharge = ([list = null, separator = '']) =>
-  walkSurcharge([list]) + ofCount(sizeOf(list) * sizeOf(separator) * CHARACTER);
+  walkSurcharge([list]) + costForCount(sizeOf(list) * sizeOf(separator) * CHARACTER);
 
 const SURCHARGES: ReadonlyMap<string, Surcharge> = new Map<string, Surcharge>([
   ...['_==_', '_!=_'].map((name) => [name, comparing] as const),
@@ -71,11 +73,12 @@ const SURCHARGES: ReadonlyMap<string, Surcharge> = new Map<string, Surcharge>([
   ['@in', ([element, list = null]) => (isComposite(element) && list instanceof ListValue ? walkSurcharge([list]) : 0)],
   [
     '_+_',
-    ([one, other]) => (one instanceof ListValue && other instanceof ListValue ? ofCount(one.size + other.size) : 0),
+    ([one, other]) =>
+      one instanceof ListValue && other instanceof ListValue ? costForCount(one.size + other.size) : 0,
   ],
   ['replace', replacing],
   ['join', joining],
 ]);
 
-/** Undefined for functions whose price covers their work. */
-export const surchargeOf = (name: string): Surcharge | undefined => SURCHARGES.get(name);
+/** Undefined for functions whose ordinary cost covers their work. */
+export const surchargeFor = (name: string): Surcharge | undefined => SURCHARGES.get(name);

@@ -1,5 +1,6 @@
-import { priceOf } from '../cost/actual.ts';
-import { surchargeOf } from '../cost/surcharge.ts';
+// Upstream: cel-go, interpreter/interpretable.go.
+import { callCostFor } from '../cost/actual.ts';
+import { surchargeFor } from '../cost/surcharge.ts';
 import type { Overload } from '../functions/declaration.ts';
 import type { Call } from '../syntax/expression.ts';
 import { isDynamic, parametersOf, type Type } from '../types/type.ts';
@@ -9,8 +10,8 @@ import { fieldOf, type Planner, selectOptional } from './plan.ts';
 
 export function planCall(planner: Planner, call: Call): Step {
   const resolved = planner.checked.calls.get(call);
-  const given = resolved?.target === undefined ? call.arguments : [resolved.target, ...call.arguments];
-  const steps = given.map((argument) => planner.plan(argument));
+  const args = resolved?.target === undefined ? call.arguments : [resolved.target, ...call.arguments];
+  const steps = args.map((argument) => planner.plan(argument));
   const [first, second, third] = steps as [Step, Step, Step];
   switch (call.name) {
     case '_&&_':
@@ -29,14 +30,14 @@ export function planCall(planner: Planner, call: Call): Step {
         return first(frame) !== false;
       };
     case '_[_]':
-      return indexed(first, second, at);
+      return indexed(first, second, indexValue);
     case '_[?_]':
-      return indexed(first, second, optionalAt);
+      return indexed(first, second, optionalIndexValue);
     case '_?._':
       return indexed(first, second, selectOptional);
     default: {
-      const types = given.map((argument) => planner.checked.types.get(argument) as Type);
-      const isLiteral = given.map(({ kind }) => kind === 'literal');
+      const types = args.map((argument) => planner.checked.types.get(argument) as Type);
+      const isLiteral = args.map(({ kind }) => kind === 'literal');
       return invoke(
         resolved?.overloads[0]?.name ?? call.name,
         steps,
@@ -47,13 +48,16 @@ export function planCall(planner: Planner, call: Call): Step {
   }
 }
 
-/** One side may decide even if the other fails; upstream asks the left one first. */
-function logical(left: Step, right: Step, decides: boolean): Step {
+/**
+ * `&&` and `||` are commutative: either operand can decide the result even if the other is an error. The left one is
+ * evaluated first.
+ */
+function logical(left: Step, right: Step, shortCircuit: boolean): Step {
   return (frame) => {
     const one = left(frame);
-    if (one === decides) return decides;
+    if (one === shortCircuit) return shortCircuit;
     const other = right(frame);
-    if (other === decides) return decides;
+    if (other === shortCircuit) return shortCircuit;
     if (typeof one !== 'boolean') return one instanceof Failure ? one : NO_OVERLOAD;
     return typeof other === 'boolean' || other instanceof Failure ? other : NO_OVERLOAD;
   };
@@ -70,57 +74,57 @@ function indexed(operand: Step, index: Step, find: (value: Value, index: Value) 
   };
 }
 
-function at(value: Value, index: Value): Value {
+function indexValue(value: Value, index: Value): Value {
   if (value instanceof MapValue) return fieldOf(value, index);
-  if (value instanceof Optional) return optionalAt(value, index);
+  if (value instanceof Optional) return optionalIndexValue(value, index);
   if (!(value instanceof ListValue)) return NO_OVERLOAD;
-  const place = placeOf(index);
-  if (place === undefined) return new Failure(`unsupported index value`);
-  return place >= 0 && place < value.size ? value.at(place) : new Failure(`index out of bounds: ${place}`);
+  const position = toListIndex(index);
+  if (position === undefined) return new Failure(`unsupported index value`);
+  return position >= 0 && position < value.size ? value.at(position) : new Failure(`index out of bounds: ${position}`);
 }
 
-function optionalAt(value: Value, index: Value): Value {
-  const from = value instanceof Optional ? value.value : value;
-  if (!(from instanceof ListValue)) return selectOptional(value, index);
-  const place = placeOf(index);
-  if (place === undefined) return NO_OVERLOAD;
-  return place >= 0 && place < from.size ? new Optional(from.at(place)) : Optional.none;
+function optionalIndexValue(value: Value, index: Value): Value {
+  const container = value instanceof Optional ? value.value : value;
+  if (!(container instanceof ListValue)) return selectOptional(value, index);
+  const position = toListIndex(index);
+  if (position === undefined) return NO_OVERLOAD;
+  return position >= 0 && position < container.size ? new Optional(container.at(position)) : Optional.none;
 }
 
-function placeOf(index: Value): number | undefined {
+function toListIndex(index: Value): number | undefined {
   const number = index instanceof Uint ? index.value : index;
   if (typeof number === 'bigint') return Number(number);
   return typeof number === 'number' && Number.isInteger(number) ? number : undefined;
 }
 
 function invoke(name: string, steps: readonly Step[], isLiteral: readonly boolean[], call: Overload['call']): Step {
-  const price = priceOf(name);
-  const surcharge = surchargeOf(name);
+  const callCost = callCostFor(name);
+  const surcharge = surchargeFor(name);
   return (frame) => {
-    const given: Value[] = [];
+    const args: Value[] = [];
     for (const step of steps) {
       const value = step(frame);
       if (value instanceof Failure) return value;
-      given.push(value);
+      args.push(value);
     }
-    if (surcharge !== undefined) frame.charge(surcharge(given, isLiteral));
-    const result = call(...given);
-    frame.charge(price === undefined ? 1 : price(given, result));
+    if (surcharge !== undefined) frame.charge(surcharge(args, isLiteral));
+    const result = call(...args);
+    frame.charge(callCost === undefined ? 1 : callCost(args, result));
     return result;
   };
 }
 
-/** Types that were known when checking need not be looked at again. */
+/** Selects the overload at runtime, unless the checker found exactly one and all argument types are concrete. */
 function dispatch(overloads: readonly Overload[], types: readonly Type[]): Overload['call'] {
   const [only] = overloads;
-  if (only !== undefined && overloads.length === 1 && types.every(isKnown)) return only.call;
-  return (...given) => {
+  if (only !== undefined && overloads.length === 1 && types.every(isConcrete)) return only.call;
+  return (...args) => {
     for (const overload of overloads) {
-      if (overload.parameters.every((type, place) => isOfType(given[place] as Value, type)))
-        return overload.call(...given);
+      if (overload.parameters.every((type, position) => isOfType(args[position] as Value, type)))
+        return overload.call(...args);
     }
     return NO_OVERLOAD;
   };
 }
 
-const isKnown = (type: Type): boolean => !isDynamic(type) && parametersOf(type).every(isKnown);
+const isConcrete = (type: Type): boolean => !isDynamic(type) && parametersOf(type).every(isConcrete);

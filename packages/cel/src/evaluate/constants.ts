@@ -8,25 +8,28 @@ import { Planner } from './plan.ts';
 const CONVERSIONS = new Set(['bool', 'bytes', 'double', 'duration', 'int', 'string', 'timestamp', 'uint']);
 const SEARCHES = new Set(['find', 'findAll']);
 
-/** Upstream converts constants and compiles patterns once, before any evaluation, and refuses an expression where that fails. */
+/**
+ * Upstream folds conversions of constants and compiles literal patterns when it builds the program, and rejects the
+ * expression if that fails. Returns that error, if any.
+ */
 export function constantFailure(checked: Checked): string | undefined {
   for (const part of walk(checked.expression)) {
-    const failure = part.kind === 'call' ? failureOf(part, checked) : undefined;
+    const failure = part.kind === 'call' ? callFailure(part, checked) : undefined;
     if (failure !== undefined) return failure;
   }
   return undefined;
 }
 
-function failureOf(call: Call, checked: Checked): string | undefined {
+function callFailure(call: Call, checked: Checked): string | undefined {
   const [first] = call.arguments;
   if (SEARCHES.has(call.name) && first?.kind === 'literal' && typeof first.value === 'string') {
     return patternProblem(first.value);
   }
-  const made = isConversion(call) && new Planner(checked).plan(call)(new Frame({}, Number.POSITIVE_INFINITY));
-  return made instanceof Failure ? made.message : undefined;
+  const folded = isConversion(call) && new Planner(checked).plan(call)(new Frame({}, Number.POSITIVE_INFINITY));
+  return folded instanceof Failure ? folded.message : undefined;
 }
 
-/** Of a constant, or of what was converted from one. */
+/** Whether the expression converts a literal, directly or through other conversions. */
 function isConversion(expression: Expression): boolean {
   if (expression.kind !== 'call' || !CONVERSIONS.has(expression.name)) return false;
   const [first, ...others] = expression.arguments;

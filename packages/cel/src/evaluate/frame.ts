@@ -1,9 +1,9 @@
 import type { Value } from '../values/value.ts';
 
-/** One evaluation: what the variables are, and what it has cost. */
+/** The state of one evaluation: its variables and its cost so far. */
 export class Frame {
   readonly variables: Readonly<Record<string, Value>>;
-  /** Variables of loops, by the place that the plan gave them. */
+  /** The variables of comprehensions, by the slot that the planner assigned. */
   readonly locals: Value[] = [];
   readonly #costMax: number;
   cost = 0;
@@ -13,7 +13,7 @@ export class Frame {
     this.#costMax = costMax;
   }
 
-  /** @throws CostExceeded, which no expression can catch, unlike failures */
+  /** @throws CostExceeded, which an expression cannot absorb as it can a Failure */
   charge(cost: number): void {
     this.cost += cost;
     if (this.cost > this.#costMax) throw new CostExceeded();
@@ -28,5 +28,5 @@ export class CostExceeded extends Error {
   }
 }
 
-/** A part of an expression, ready to run. */
+/** A subexpression, compiled to a closure. */
 export type Step = (frame: Frame) => Value;

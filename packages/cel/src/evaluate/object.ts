@@ -1,6 +1,6 @@
 import { MapValue, type Value } from '../values/value.ts';
 
-/** An object that an expression made: `Object{spec: …}`. */
+/** The value of an object literal: `Object{spec: …}`. */
 export class ObjectValue extends MapValue {
   readonly #typeName: string;
   readonly #fields: ReadonlyMap<string, Value>;

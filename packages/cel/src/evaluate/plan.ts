@@ -1,3 +1,4 @@
+// Upstream: cel-go, interpreter/planner.go.
 import type { Checked } from '../check/checker.ts';
 import { LIST, MAP, OBJECT } from '../cost/actual.ts';
 import type { Expression, Identifier, ListLiteral, MapLiteral, ObjectLiteral, Select } from '../syntax/expression.ts';
@@ -13,14 +14,14 @@ import {
   type Value,
 } from '../values/value.ts';
 import { planCall } from './call.ts';
-import { planFold } from './fold.ts';
+import { planComprehension } from './comprehension.ts';
 import type { Step } from './frame.ts';
 import { ObjectValue } from './object.ts';
 
-/** Makes steps of a checked expression: what can be decided before there are values is decided here, once. */
+/** Compiles a checked expression to closures, so that whatever does not depend on values is decided once. */
 export class Planner {
   readonly checked: Checked;
-  /** Variables of the loops around the part that is planned, and their places; innermost last. */
+  /** The variables of the enclosing comprehensions, innermost last. A variable's index is its slot. */
   readonly #locals: string[] = [];
 
   constructor(checked: Checked) {
@@ -45,25 +46,25 @@ export class Planner {
         return this.#map(expression);
       case 'object':
         return this.#object(expression);
-      case 'fold':
-        return planFold(this, expression);
+      case 'comprehension':
+        return planComprehension(this, expression);
     }
   }
 
-  /** Plans a part in which a name is a variable of a loop; `place` is where its value is kept. */
-  within<T>(names: readonly string[], plan: (places: readonly number[]) => T): T {
-    const places = names.map((name) => this.#locals.push(name) - 1);
-    const planned = plan(places);
+  /** Calls `plan` with `names` in scope as local variables, and passes it their slots in `Frame.locals`. */
+  within<T>(names: readonly string[], plan: (slots: readonly number[]) => T): T {
+    const slots = names.map((name) => this.#locals.push(name) - 1);
+    const planned = plan(slots);
     this.#locals.length -= names.length;
     return planned;
   }
 
   #identifier({ name }: Identifier): Step {
-    const place = this.#locals.lastIndexOf(name);
-    if (place >= 0) {
+    const slot = this.#locals.lastIndexOf(name);
+    if (slot >= 0) {
       return (frame) => {
         frame.charge(1);
-        return frame.locals[place] as Value;
+        return frame.locals[slot] as Value;
       };
     }
     return variable(name.replace(/^\./, ''));
@@ -91,7 +92,7 @@ export class Planner {
     return (frame) => {
       const values: Value[] = [];
       for (const { step, optional } of steps) {
-        const value = optional ? inside(step(frame)) : step(frame);
+        const value = optional ? unwrapOptional(step(frame)) : step(frame);
         if (value instanceof Failure) return value;
         if (value !== undefined) values.push(value);
       }
@@ -109,11 +110,12 @@ export class Planner {
     return (frame) => {
       const map = new EntryMap();
       for (const { key, value, optional } of steps) {
-        const at = key(frame);
-        if (at instanceof Failure) return at;
-        const what = optional ? inside(value(frame)) : value(frame);
-        if (what instanceof Failure) return what;
-        if (what !== undefined && !map.insert(at, what)) return new Failure(`Failed with repeated key: ${String(at)}`);
+        const entryKey = key(frame);
+        if (entryKey instanceof Failure) return entryKey;
+        const entryValue = optional ? unwrapOptional(value(frame)) : value(frame);
+        if (entryValue instanceof Failure) return entryValue;
+        if (entryValue !== undefined && !map.insert(entryKey, entryValue))
+          return new Failure(`Failed with repeated key: ${String(entryKey)}`);
       }
       frame.charge(MAP);
       return map;
@@ -125,7 +127,7 @@ export class Planner {
     return (frame) => {
       const values = new Map<string, Value>();
       for (const { name, step, optional } of steps) {
-        const value = optional ? inside(step(frame)) : step(frame);
+        const value = optional ? unwrapOptional(step(frame)) : step(frame);
         if (value instanceof Failure) return value;
         if (value !== undefined) values.set(name, value);
       }
@@ -155,26 +157,26 @@ function selectOther(value: Value, field: string): Value {
   return value instanceof Optional ? selectOptional(value, field) : noSuchKey(field);
 }
 
-/** `optional.field` and `value.?field`: what is missing is none and no failure. */
+/** `optional.field` and `value.?field`: a missing field is `optional.none()`, not an error. */
 export function selectOptional(value: Value, key: Value): Value {
   if (value instanceof Failure) return value;
-  const from = value instanceof Optional ? value.value : value;
-  if (from === undefined) return Optional.none;
-  if (!(from instanceof MapValue)) return NO_OVERLOAD;
-  const found = from.get(key);
+  const container = value instanceof Optional ? value.value : value;
+  if (container === undefined) return Optional.none;
+  if (!(container instanceof MapValue)) return NO_OVERLOAD;
+  const found = container.get(key);
   if (found instanceof Failure) return found;
   return found === undefined ? Optional.none : new Optional(found);
 }
 
 function isPresent(value: Value, field: string): Value {
   if (value instanceof Failure) return value;
-  const from = value instanceof Optional ? value.value : value;
-  if (from === undefined) return false;
-  return from instanceof MapValue ? from.get(field) !== undefined : NO_OVERLOAD;
+  const container = value instanceof Optional ? value.value : value;
+  if (container === undefined) return false;
+  return container instanceof MapValue ? container.get(field) !== undefined : NO_OVERLOAD;
 }
 
-/** The value of an optional element, or undefined if it has none. */
-function inside(value: Value): Value | undefined {
+/** The value of an optional element in a literal; undefined if it is none. */
+function unwrapOptional(value: Value): Value | undefined {
   if (value instanceof Failure) return value;
   if (value instanceof Optional) return value.value;
   return new Failure(`cannot initialize optional entry from non-optional value of type ${typeNameOf(value)}`);

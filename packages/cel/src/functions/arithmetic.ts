@@ -1,3 +1,4 @@
+// Upstream: cel-go, common/stdlib/standard.go.
 import { compare, equal } from '../values/equality.ts';
 import { duration, timestamp } from '../values/time.ts';
 import {
@@ -45,7 +46,7 @@ const numbers = declare({
   '@not_strictly_false(bool): bool': (a: boolean) => a,
 });
 
-const joined = declare({
+const concatenationAndTime = declare({
   '_+_(string, string): string': (a: string, b: string) => a + b,
   '_+_(bytes, bytes): bytes': (a: Uint8Array, b: Uint8Array) => Uint8Array.from([...a, ...b]),
   '_+_(list(A), list(A)): list(A)': (a: ListValue, b: ListValue) => a.concat?.(b) ?? new ArrayList([...a, ...b]),
@@ -61,7 +62,7 @@ const ORDERED = ['bool', 'int', 'uint', 'double', 'string', 'bytes', 'timestamp'
   type,
   type,
 ]);
-const ACROSS = ['int', 'uint', 'double'].flatMap((one, _, all) =>
+const CROSS_TYPE = ['int', 'uint', 'double'].flatMap((one, _, all) =>
   all.filter((other) => other !== one).map((other) => [one, other]),
 );
 
@@ -77,7 +78,7 @@ const comparisons = Object.entries({
     return Number.isNaN(a) || Number.isNaN(b) ? new Failure('NaN values cannot be ordered') : NO_OVERLOAD;
   };
   return declare(
-    Object.fromEntries([...ORDERED, ...ACROSS].map(([one, other]) => [`${name}(${one}, ${other}): bool`, call])),
+    Object.fromEntries([...ORDERED, ...CROSS_TYPE].map(([one, other]) => [`${name}(${one}, ${other}): bool`, call])),
   );
 });
 
@@ -91,5 +92,5 @@ const membership = declare({
   '@in(A, map(A, B)): bool': (key: Value, map: MapValue) => map.get(key) !== undefined,
 });
 
-/** Operators. Those that do not look at all their operands (`&&`, `||`, `?:`) have only their types here. */
-export const operators: readonly Overload[] = [...numbers, ...joined, ...comparisons, ...membership];
+/** The operators that evaluate all their operands. `&&`, `||` and `?:` are in evaluate/call.ts. */
+export const operators: readonly Overload[] = [...numbers, ...concatenationAndTime, ...comparisons, ...membership];

@@ -1,5 +1,13 @@
+// Upstream: cel-go, common/stdlib/standard.go.
 import { ownValue } from '@wherry/formats';
-import { clockIn, formatDuration, formatTimestamp, parseDuration, parseTimestamp, timestamp } from '../values/time.ts';
+import {
+  formatDuration,
+  formatTimestamp,
+  localTimeIn,
+  parseDuration,
+  parseTimestamp,
+  timestamp,
+} from '../values/time.ts';
 import {
   type Duration,
   Failure,
@@ -18,14 +26,15 @@ const UINT_MAX = 2n ** 64n - 1n;
 
 const identity = (value: Value): Value => value;
 const size = (value: Value): Value => BigInt(sizeOf(value));
-const cannot = (from: string, to: string): Failure => new Failure(`type conversion error from '${from}' to '${to}'`);
+const conversionError = (from: string, to: string): Failure =>
+  new Failure(`type conversion error from '${from}' to '${to}'`);
 
 const intFrom = (value: bigint): Value =>
   value > INT_MAX || value < -INT_MAX - 1n ? new Failure('integer overflow') : value;
 const uintFrom = (value: bigint): Value =>
   value > UINT_MAX || value < 0n ? new Failure('unsigned integer overflow') : new Uint(value);
 
-/** As Go writes a double where it shows it: short, with an exponent for the very large and small. */
+/** As Go's `%g`: the shortest form, with an exponent for very large and very small values. */
 export function formatDouble(value: number): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
   const size = Math.abs(value);
@@ -44,7 +53,9 @@ const conversions = declare({
   'int(double): int': (value: number) =>
     Math.abs(value) < 2 ** 63 ? BigInt(Math.trunc(value)) : new Failure('integer overflow'),
   'int(string): int': (text: string) =>
-    /^[+-]?\d+$/.test(text) ? fitting(intFrom(BigInt(text.replace('+', ''))), 'int') : cannot('string', 'int'),
+    /^[+-]?\d+$/.test(text)
+      ? orConversionError(intFrom(BigInt(text.replace('+', ''))), 'int')
+      : conversionError('string', 'int'),
   'int(timestamp): int': ({ nanos }: Timestamp) => (nanos - (((nanos % SECOND) + SECOND) % SECOND)) / SECOND,
   'int(duration): int': ({ nanos }: Duration) => nanos,
   'uint(uint): uint': identity,
@@ -52,16 +63,16 @@ const conversions = declare({
   'uint(double): uint': (value: number) =>
     value > -1 && value < 2 ** 64 ? new Uint(BigInt(Math.trunc(value))) : new Failure('unsigned integer overflow'),
   'uint(string): uint': (text: string) =>
-    /^\d+$/.test(text) ? fitting(uintFrom(BigInt(text)), 'uint') : cannot('string', 'uint'),
+    /^\d+$/.test(text) ? orConversionError(uintFrom(BigInt(text)), 'uint') : conversionError('string', 'uint'),
   'double(double): double': identity,
   'double(int): double': (value: bigint) => Number(value),
   'double(uint): double': (value: Uint) => Number(value.value),
   'double(string): double': (text: string) =>
     /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$|^[+-]?inf(inity)?$|^nan$/i.test(text)
-      ? doubleOf(text)
-      : cannot('string', 'double'),
+      ? parseDouble(text)
+      : conversionError('string', 'double'),
   'bool(bool): bool': identity,
-  'bool(string): bool': (text: string) => ownValue(BOOLS, text) ?? cannot('string', 'bool'),
+  'bool(string): bool': (text: string) => ownValue(BOOLS, text) ?? conversionError('string', 'bool'),
   'string(string): string': identity,
   'string(bool): string': String,
   'string(int): string': String,
@@ -79,18 +90,20 @@ const conversions = declare({
   'bytes(bytes): bytes': identity,
   'bytes(string): bytes': (text: string) => new TextEncoder().encode(text),
   'duration(duration): duration': identity,
-  'duration(string): duration': (text: string) => parseDuration(text) ?? cannot('string', 'google.protobuf.Duration'),
+  'duration(string): duration': (text: string) =>
+    parseDuration(text) ?? conversionError('string', 'google.protobuf.Duration'),
   'timestamp(timestamp): timestamp': identity,
   'timestamp(int): timestamp': (seconds: bigint) => timestamp(seconds * SECOND),
   'timestamp(string): timestamp': (text: string) =>
-    parseTimestamp(text) ?? cannot('string', 'google.protobuf.Timestamp'),
+    parseTimestamp(text) ?? conversionError('string', 'google.protobuf.Timestamp'),
   'dyn(A): dyn': identity,
   'type(A): type(A)': (value: Value) => new TypeValue(typeNameOf(value)),
 });
 
-const fitting = (value: Value, to: string): Value => (value instanceof Failure ? cannot('string', to) : value);
+const orConversionError = (value: Value, to: string): Value =>
+  value instanceof Failure ? conversionError('string', to) : value;
 
-function doubleOf(text: string): number {
+function parseDouble(text: string): number {
   if (/nan/i.test(text)) return Number.NaN;
   return /inf/i.test(text) ? (text.startsWith('-') ? -Infinity : Infinity) : Number(text);
 }
@@ -104,36 +117,41 @@ const sizes = declare(
   ),
 );
 
-type Clock = Exclude<ReturnType<typeof clockIn>, Failure>;
-const startOfYear = (clock: Clock): number => Date.UTC(clock.getUTCFullYear(), 0, 1);
+type LocalTime = Exclude<ReturnType<typeof localTimeIn>, Failure>;
+const startOfYear = (local: LocalTime): number => Date.UTC(local.getUTCFullYear(), 0, 1);
 
-const FIELDS: Readonly<Record<string, (clock: Clock) => number>> = {
-  getFullYear: (clock) => clock.getUTCFullYear(),
-  getMonth: (clock) => clock.getUTCMonth(),
-  getDayOfYear: (clock) => Math.floor((clock.getTime() - startOfYear(clock)) / 86_400_000),
-  getDayOfMonth: (clock) => clock.getUTCDate() - 1,
-  getDate: (clock) => clock.getUTCDate(),
-  getDayOfWeek: (clock) => clock.getUTCDay(),
-  getHours: (clock) => clock.getUTCHours(),
-  getMinutes: (clock) => clock.getUTCMinutes(),
-  getSeconds: (clock) => clock.getUTCSeconds(),
-  getMilliseconds: (clock) => clock.getUTCMilliseconds(),
+const FIELDS: Readonly<Record<string, (local: LocalTime) => number>> = {
+  getFullYear: (local) => local.getUTCFullYear(),
+  getMonth: (local) => local.getUTCMonth(),
+  getDayOfYear: (local) => Math.floor((local.getTime() - startOfYear(local)) / 86_400_000),
+  getDayOfMonth: (local) => local.getUTCDate() - 1,
+  getDate: (local) => local.getUTCDate(),
+  getDayOfWeek: (local) => local.getUTCDay(),
+  getHours: (local) => local.getUTCHours(),
+  getMinutes: (local) => local.getUTCMinutes(),
+  getSeconds: (local) => local.getUTCSeconds(),
+  getMilliseconds: (local) => local.getUTCMilliseconds(),
 };
 
-const clocks = Object.entries(FIELDS).flatMap(([name, field]) => {
-  const read = (moment: Timestamp, zone?: string): Value => {
-    const clock = clockIn(moment, zone);
-    return clock instanceof Failure ? clock : BigInt(field(clock));
+const timestampAccessors = Object.entries(FIELDS).flatMap(([name, field]) => {
+  const read = (time: Timestamp, zone?: string): Value => {
+    const local = localTimeIn(time, zone);
+    return local instanceof Failure ? local : BigInt(field(local));
   };
   return declare({ [`(timestamp).${name}(): int`]: read, [`(timestamp).${name}(string): int`]: read });
 });
 
-const spans = declare({
+const durationAccessors = declare({
   '(duration).getHours(): int': ({ nanos }: Duration) => nanos / (3600n * SECOND),
   '(duration).getMinutes(): int': ({ nanos }: Duration) => nanos / (60n * SECOND),
   '(duration).getSeconds(): int': ({ nanos }: Duration) => nanos / SECOND,
   '(duration).getMilliseconds(): int': ({ nanos }: Duration) => nanos / 1_000_000n,
 });
 
-/** Between types, sizes, and the fields of moments and spans. */
-export const conversionFunctions: readonly Overload[] = [...conversions, ...sizes, ...clocks, ...spans];
+/** Type conversions, `size`, and the accessors of timestamps and durations. */
+export const conversionFunctions: readonly Overload[] = [
+  ...conversions,
+  ...sizes,
+  ...timestampAccessors,
+  ...durationAccessors,
+];

@@ -19,21 +19,21 @@ import {
 } from '../types/type.ts';
 import type { Value } from '../values/value.ts';
 
-/** One way to call a function. Arguments are of the declared types when `call` sees them, and none of them is a failure. */
+/** One signature of a function. `call` receives arguments of the declared types, and never a Failure. */
 export interface Overload {
   readonly name: string;
-  /** Whether the first parameter stands before the dot. */
+  /** Whether the first parameter is the receiver: `receiver.name(…)`. */
   readonly member: boolean;
   readonly parameters: readonly Type[];
   readonly result: Type;
-  readonly call: (...given: readonly Value[]) => Value;
+  readonly call: (...args: readonly Value[]) => Value;
 }
 
-type Implementation = (...given: never[]) => Value;
+type Implementation = (...args: never[]) => Value;
 
 /**
- * Overloads from a table of signatures, so that a library reads like its documentation: `size(string): int` is a function,
- * `(string).size(): int` a method, and a single capital letter stands for any type, the same one wherever it is repeated.
+ * Declares overloads from a table of signatures. `size(string): int` is a function and `(string).size(): int` a method.
+ * A single capital letter is a type parameter.
  */
 export function declare(functions: Readonly<Record<string, Implementation>>): readonly Overload[] {
   return Object.entries(functions).map(([signature, call]) => ({
@@ -55,7 +55,7 @@ function readSignature(signature: string): Omit<Overload, 'call'> {
   };
 }
 
-const SIMPLE: Readonly<Record<string, Type>> = {
+const PRIMITIVES: Readonly<Record<string, Type>> = {
   bool: BOOL,
   int: INT,
   uint: UINT,
@@ -69,7 +69,7 @@ const SIMPLE: Readonly<Record<string, Type>> = {
 };
 
 function readType(text: string): Type {
-  const simple = SIMPLE[text];
+  const simple = PRIMITIVES[text];
   if (simple !== undefined) return simple;
   if (/^[A-Z]$/.test(text)) return parameter(text);
   const [, name, inner] = /^([^(]+)\((.+)\)$/.exec(text) ?? [undefined, text, undefined];
@@ -92,15 +92,15 @@ function readType(text: string): Type {
 function splitTypes(text: string): readonly string[] {
   const parts: string[] = [];
   let depth = 0;
-  let from = 0;
+  let start = 0;
   for (let at = 0; at <= text.length; at += 1) {
     const character = text[at];
     if (character === '(') depth += 1;
     if (character === ')') depth -= 1;
     if (character !== undefined && (character !== ',' || depth > 0)) continue;
-    const part = text.slice(from, at).trim();
+    const part = text.slice(start, at).trim();
     if (part !== '') parts.push(part);
-    from = at + 1;
+    start = at + 1;
   }
   return parts;
 }

@@ -1,4 +1,5 @@
-// What a format such as `%s has %.2f` asks for.
+// Parses a format string such as `%s has %.2f` into its clauses.
+// Upstream: cel-go, ext/formatting.go.
 import { Failure } from '../values/value.ts';
 
 export interface Clause {
@@ -6,66 +7,67 @@ export interface Clause {
   readonly precision: number | undefined;
 }
 
-/** What each clause can write, by the names of types, and how upstream says so. */
-const CLAUSES: Readonly<Record<string, { readonly takes: readonly string[]; readonly rule: string }>> = {
+/** For each clause: the names of the types that it accepts, and upstream's message for any other. */
+const CLAUSES: Readonly<Record<string, { readonly accepts: readonly string[]; readonly message: string }>> = {
   s: {
-    takes: [
+    accepts: [
       ...['string', 'bool', 'bytes', 'int', 'uint', 'double', 'map', 'list', 'type', 'null_type'],
       ...['google.protobuf.Duration', 'google.protobuf.Timestamp'],
     ],
-    rule: 'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps',
+    message:
+      'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps',
   },
-  d: { takes: ['int', 'uint'], rule: 'decimal clause can only be used on integers' },
-  f: { takes: ['double'], rule: 'fixed-point clause can only be used on doubles' },
-  e: { takes: ['double'], rule: 'scientific clause can only be used on doubles' },
-  b: { takes: ['int', 'uint', 'bool'], rule: 'only integers and bools can be formatted as binary' },
-  o: { takes: ['int', 'uint'], rule: 'octal clause can only be used on integers' },
+  d: { accepts: ['int', 'uint'], message: 'decimal clause can only be used on integers' },
+  f: { accepts: ['double'], message: 'fixed-point clause can only be used on doubles' },
+  e: { accepts: ['double'], message: 'scientific clause can only be used on doubles' },
+  b: { accepts: ['int', 'uint', 'bool'], message: 'only integers and bools can be formatted as binary' },
+  o: { accepts: ['int', 'uint'], message: 'octal clause can only be used on integers' },
   ...hexadecimal('x'),
   ...hexadecimal('X'),
 };
 
 function hexadecimal(letter: string): typeof CLAUSES {
-  const rule = 'only integers, byte buffers, and strings can be formatted as hex';
-  return { [letter]: { takes: ['int', 'uint', 'bytes', 'string'], rule } };
+  const message = 'only integers, byte buffers, and strings can be formatted as hex';
+  return { [letter]: { accepts: ['int', 'uint', 'bytes', 'string'], message } };
 }
 
-/** Why a clause cannot write a value. @param type the name of the value's type */
+/** The error if a clause does not accept a value. @param type the name of the value's type */
 export function clauseProblem({ letter }: Clause, type: string): Failure | undefined {
-  const { takes = [], rule = '' } = CLAUSES[letter] ?? {};
-  return takes.includes(type) ? undefined : new Failure(`${rule}, was given ${type}`);
+  const { accepts = [], message = '' } = CLAUSES[letter] ?? {};
+  return accepts.includes(type) ? undefined : new Failure(`${message}, was given ${type}`);
 }
 
 /**
- * Goes through a format, and stops at the first thing that is wrong.
- * @param count how many values there are
- * @param write what a clause makes of the value at a place
+ * Expands a format string, and stops at the first error.
+ * @param count the number of arguments
+ * @param write formats the argument at an index
  */
-export function fill(
+export function expandFormat(
   format: string,
   count: number,
-  write: (place: number, clause: Clause) => string | Failure,
+  write: (index: number, clause: Clause) => string | Failure,
 ): string | Failure {
   let text = '';
-  let place = 0;
-  let from = 0;
-  for (let at = format.indexOf('%'); at >= 0; at = format.indexOf('%', from)) {
-    text += format.slice(from, at);
+  let index = 0;
+  let start = 0;
+  for (let at = format.indexOf('%'); at >= 0; at = format.indexOf('%', start)) {
+    text += format.slice(start, at);
     if (at + 1 === format.length) return new Failure('unexpected end of string');
     if (format[at + 1] === '%') {
       text += '%';
-      from = at + 2;
+      start = at + 2;
       continue;
     }
-    if (place >= count) return new Failure(`index ${place} out of range`);
+    if (index >= count) return new Failure(`index ${index} out of range`);
     const read = readClause(format.slice(at + 1));
     if (read instanceof Failure) return new Failure(`could not parse formatting clause: ${read.message}`);
-    const written = write(place, read.clause);
+    const written = write(index, read.clause);
     if (written instanceof Failure) return new Failure(`error during formatting: ${written.message}`);
     text += written;
-    place += 1;
-    from = at + 1 + read.length;
+    index += 1;
+    start = at + 1 + read.length;
   }
-  return text + format.slice(from);
+  return text + format.slice(start);
 }
 
 function readClause(text: string): { readonly clause: Clause; readonly length: number } | Failure {
@@ -76,8 +78,8 @@ function readClause(text: string): { readonly clause: Clause; readonly length: n
     return new Failure('error while parsing precision: could not find end of precision specifier');
   }
   if (digits === '.') {
-    const why = 'strconv.Atoi: parsing "": invalid syntax';
-    return new Failure(`error while parsing precision: error while converting precision to integer: ${why}`);
+    const cause = 'strconv.Atoi: parsing "": invalid syntax';
+    return new Failure(`error while parsing precision: error while converting precision to integer: ${cause}`);
   }
   if (!Object.hasOwn(CLAUSES, letter)) return new Failure(`unrecognized formatting clause "${letter}"`);
   const precision = digits === undefined ? undefined : Number(digits.slice(1));

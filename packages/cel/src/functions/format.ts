@@ -1,3 +1,4 @@
+// Upstream: cel-go, ext/formatting.go.
 import { formatDuration, formatTimestamp } from '../values/time.ts';
 import {
   Duration,
@@ -12,19 +13,19 @@ import {
 } from '../values/value.ts';
 import { formatDouble } from './conversions.ts';
 import { declare, type Overload } from './declaration.ts';
-import { type Clause, clauseProblem, fill } from './format-clauses.ts';
-import { quote } from './text.ts';
+import { type Clause, clauseProblem, expandFormat } from './format-clauses.ts';
+import { quote } from './strings.ts';
 
 /** `"%s has %d".format([name, count])`, with upstream's clauses: s, d, f, e, b, x, X and o. */
 function format(text: string, values: ListValue): Value {
-  return fill(text, values.size, (place, clause) => {
-    const value = values.at(place);
+  return expandFormat(text, values.size, (index, clause) => {
+    const value = values.at(index);
     return clauseProblem(clause, typeNameOf(value)) ?? write(value, clause);
   });
 }
 
 function write(value: Value, { letter, precision = 6 }: Clause): string | Failure {
-  if (letter === 's') return show(value);
+  if (letter === 's') return formatValue(value);
   if (letter === 'f') return grouped(value as number, precision);
   if (letter === 'e') return scientific(value as number);
   if (typeof value === 'boolean') return value ? '1' : '0';
@@ -40,10 +41,10 @@ function hexadecimal(value: Value): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** The engine writes no more behind the point. */
+/** The most fraction digits that `toFixed` produces. */
 const DIGITS_MAX = 100;
 
-/** Upstream shows numbers as an English text would have them. */
+/** Upstream formats `%f` for the en-US locale, with thousands separators. */
 function grouped(value: number, precision: number): string {
   if (!Number.isFinite(value)) return new Intl.NumberFormat('en-US').format(value);
   const digits = Math.min(precision, DIGITS_MAX);
@@ -52,25 +53,25 @@ function grouped(value: number, precision: number): string {
   return fraction === undefined ? separated : `${separated}.${fraction}`;
 }
 
-const RAISED = [...'⁰¹²³⁴⁵⁶⁷⁸⁹'];
+const SUPERSCRIPTS = [...'⁰¹²³⁴⁵⁶⁷⁸⁹'];
 
-/** Always with six digits, whatever precision is asked for. */
+/** `%e` always has six fraction digits, whatever the precision. */
 function scientific(value: number): string {
   if (!Number.isFinite(value)) return grouped(value, 0);
   const [digits = '', exponent = ''] = value.toExponential(6).split('e');
-  const raised = exponent
+  const superscript = exponent
     .slice(1)
     .padStart(2, '0')
-    .replace(/\d/g, (digit) => RAISED[Number(digit)] as string);
-  return `${digits}×10${exponent.startsWith('-') ? '⁻' : ''}${raised}`;
+    .replace(/\d/g, (digit) => SUPERSCRIPTS[Number(digit)] as string);
+  return `${digits}×10${exponent.startsWith('-') ? '⁻' : ''}${superscript}`;
 }
 
-function show(value: Value): string | Failure {
-  return typeof value === 'string' ? value : (plain(value) ?? within(value));
+function formatValue(value: Value): string | Failure {
+  return typeof value === 'string' ? value : (formatScalar(value) ?? formatNested(value));
 }
 
-/** What looks the same inside lists and maps. */
-function plain(value: Value): string | undefined {
+/** Formats the scalars that have a plain form; undefined for other values. */
+function formatScalar(value: Value): string | undefined {
   if (value === null) return 'null';
   if (typeof value === 'boolean' || typeof value === 'bigint') return String(value);
   if (typeof value === 'number') return formatDouble(value);
@@ -81,27 +82,29 @@ function plain(value: Value): string | undefined {
   return value instanceof TypeValue ? value.name : undefined;
 }
 
-/** Inside lists and maps, values are written as expressions would write them. */
-function within(value: Value): string | Failure {
+/** Inside a list or map, a value is formatted as a CEL literal. */
+function formatNested(value: Value): string | Failure {
   if (typeof value === 'string') return quote(value);
   if (typeof value === 'number') return Number.isFinite(value) ? value.toFixed(6) : quote(formatDouble(value));
   if (value instanceof Uint8Array) return `b${quote(new TextDecoder().decode(value))}`;
   if (value instanceof Timestamp) return `timestamp(${quote(formatTimestamp(value))})`;
   if (value instanceof Duration) return `duration(${quote(formatDuration(value))})`;
-  if (value instanceof ListValue) return joined([...value].map(within), '[', ']');
+  if (value instanceof ListValue) return joined([...value].map(formatNested), '[', ']');
   if (value instanceof MapValue) {
-    const entries = [...value.keys()].map((key) => joined([within(key), within(value.get(key) as Value)], '', '', ':'));
+    const entries = [...value.keys()].map((key) =>
+      joined([formatNested(key), formatNested(value.get(key) as Value)], '', '', ':'),
+    );
     return joined(
       entries.sort((one, other) => (String(one) < String(other) ? -1 : 1)),
       '{',
       '}',
     );
   }
-  return plain(value) ?? new Failure(`no formatting function for ${typeNameOf(value)}`);
+  return formatScalar(value) ?? new Failure(`no formatting function for ${typeNameOf(value)}`);
 }
 
-function joined(parts: readonly (string | Failure)[], open: string, close: string, between = ', '): string | Failure {
-  return parts.find((part) => part instanceof Failure) ?? `${open}${parts.join(between)}${close}`;
+function joined(parts: readonly (string | Failure)[], open: string, close: string, separator = ', '): string | Failure {
+  return parts.find((part) => part instanceof Failure) ?? `${open}${parts.join(separator)}${close}`;
 }
 
 export const formatFunction: readonly Overload[] = declare({ '(string).format(list(dyn)): string': format });

@@ -1,6 +1,8 @@
-import { Collection } from '../values/collection.ts';
+// Upstream: k8s.io/apiserver/pkg/cel/library/lists.go; cel-go, ext/lists.go, ext/sets.go.
+
 import { compare, equal } from '../values/equality.ts';
 import { ArrayList, Duration, Failure, type ListValue, NO_OVERLOAD, Uint, type Value } from '../values/value.ts';
+import { ValueSet } from '../values/value-set.ts';
 import { operators } from './arithmetic.ts';
 import { declare, type Overload } from './declaration.ts';
 
@@ -40,12 +42,18 @@ function sum(type: string, zero: Value): (list: ListValue) => Value {
   };
 }
 
-const SUMMED: Readonly<Record<string, Value>> = { int: 0n, uint: new Uint(0n), double: 0, duration: new Duration(0n) };
+const SUM_ZEROS: Readonly<Record<string, Value>> = {
+  int: 0n,
+  uint: new Uint(0n),
+  double: 0,
+  duration: new Duration(0n),
+};
 const ORDERED = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 'string', 'bytes'];
 
-const indexOf = (list: ListValue, wanted: Value): Value => BigInt([...list].findIndex((value) => equal(value, wanted)));
-const lastIndexOf = (list: ListValue, wanted: Value): Value =>
-  BigInt([...list].findLastIndex((value) => equal(value, wanted)));
+const indexOf = (list: ListValue, element: Value): Value =>
+  BigInt([...list].findIndex((value) => equal(value, element)));
+const lastIndexOf = (list: ListValue, element: Value): Value =>
+  BigInt([...list].findLastIndex((value) => equal(value, element)));
 
 const kubernetesLists = [
   ...ORDERED.flatMap((type) =>
@@ -55,7 +63,9 @@ const kubernetesLists = [
       [`(list(${type})).max(): ${type}`]: extreme('max'),
     }),
   ),
-  ...Object.entries(SUMMED).flatMap(([type, zero]) => declare({ [`(list(${type})).sum(): ${type}`]: sum(type, zero) })),
+  ...Object.entries(SUM_ZEROS).flatMap(([type, zero]) =>
+    declare({ [`(list(${type})).sum(): ${type}`]: sum(type, zero) }),
+  ),
   ...declare({
     '(list(A)).indexOf(A): int': indexOf,
     '(list(A)).lastIndexOf(A): int': lastIndexOf,
@@ -72,8 +82,8 @@ function slice(list: ListValue, start: bigint, end: bigint): Value {
 
 function flatten(list: ListValue, depth: bigint): Value {
   if (depth < 0n) return new Failure('level must be non-negative');
-  const flat = (from: ListValue, left: bigint): Value[] =>
-    [...from].flatMap((value) => (isList(value) && left > 0n ? flat(value, left - 1n) : [value]));
+  const flat = (nested: ListValue, levels: bigint): Value[] =>
+    [...nested].flatMap((value) => (isList(value) && levels > 0n ? flat(value, levels - 1n) : [value]));
   return new ArrayList(flat(list, depth));
 }
 
@@ -88,14 +98,14 @@ function sortBy(list: ListValue, keys: ListValue): Value {
 }
 
 function distinct(list: ListValue): Value {
-  const seen = new Collection();
+  const seen = new ValueSet();
   return new ArrayList([...list].filter((value) => seen.add(value)));
 }
 
-/** A list that no expression could pay for is not made. */
+/** A longer list would exceed the cost limit, so it is not built. */
 const RANGE_MAX = 1_000_000n;
 
-const moreLists = [
+const listExtensions = [
   ...declare({
     '(list(A)).slice(int, int): list(A)': slice,
     '(list(dyn)).flatten(): list(dyn)': (list: ListValue) => flatten(list, 1n),
@@ -116,12 +126,12 @@ const moreLists = [
 ];
 
 function contains(list: ListValue, other: ListValue): boolean {
-  const values = new Collection(list);
+  const values = new ValueSet(list);
   return [...other].every((value) => values.has(value));
 }
 
 function intersects(list: ListValue, other: ListValue): boolean {
-  const values = new Collection(list);
+  const values = new ValueSet(list);
   return [...other].some((value) => values.has(value));
 }
 
@@ -132,4 +142,4 @@ const sets = declare({
   'sets.intersects(list(A), list(A)): bool': intersects,
 });
 
-export const listFunctions: readonly Overload[] = [...kubernetesLists, ...moreLists, ...sets];
+export const listFunctions: readonly Overload[] = [...kubernetesLists, ...listExtensions, ...sets];

@@ -1,3 +1,4 @@
+// Upstream: cel-go, cel/library.go.
 import { ArrayList, Failure, ListValue, MapValue, Optional, sizeOf, Uint, type Value } from '../values/value.ts';
 import { declare, type Overload } from './declaration.ts';
 
@@ -32,8 +33,8 @@ export const optionalFunctions: readonly Overload[] = declare({
   '(list(A)).last(): optional(A)': (list: ListValue) => wrap(list.size === 0 ? undefined : list.at(list.size - 1)),
 });
 
-/** Looked at by the checker only; evaluation finds elements itself. */
-export const accessors: readonly Overload[] = declare({
+/** Signatures for the type checker only. The evaluator implements these operators itself. */
+export const checkerOnlyOverloads: readonly Overload[] = declare({
   '_[_](list(A), int): A': () => null,
   '_[_](map(A, B), A): B': () => null,
   '_[_](optional(list(V)), int): optional(V)': () => null,

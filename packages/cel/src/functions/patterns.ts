@@ -1,20 +1,20 @@
-// Patterns of RE2, for expressions and schemas. No text makes one backtrack, which JavaScript's own cannot promise.
+// RE2 patterns, for CEL and for CRD schemas. A search takes linear time, whereas JavaScript's RegExp can backtrack.
 import { PATTERN_SIZE_MAX, patternSize } from '@wherry/api';
 import { RE2JS, RE2JSException, RE2Set } from 're2js';
 
-/** Characters of a text times instructions of a pattern, for one search: some seconds if all are active at once. */
+/** The limit on text length times pattern instructions for one search: a few seconds in the worst case. */
 export const SEARCH_STEPS_MAX = 200_000_000;
 
-/** What all compiled patterns may hold, in instructions of about 100 bytes; beyond it they are compiled anew. */
-const HELD_MAX = 1_000_000;
-/** A pattern's DFA grows with the texts that it has searched, up to the library's 8 MB. */
+/** The capacity of the pattern cache, in instructions of about 100 bytes. A full cache is cleared. */
+const CACHE_SIZE_MAX = 1_000_000;
+/** A pattern's DFA grows with the texts that it searches, up to the library's limit of 8 MB. */
 const DFA_SIZE_MAX = 80_000;
 
-const compiled = new Map<string, Pattern>();
-let held = 0;
+const cache = new Map<string, Pattern>();
+let cacheSize = 0;
 
 class Pattern {
-  /** Instructions, at most. */
+  /** An upper bound on the number of instructions. */
   readonly size: number;
   readonly #source: string;
   #program: RE2JS | undefined;
@@ -25,32 +25,32 @@ class Pattern {
     this.size = patternSize(source);
   }
 
-  /** Compiles when first asked. @throws RE2JSException if the source is no pattern */
+  /** Compiles on first use. @throws RE2JSException if the pattern is invalid */
   programFor(text: string): RE2JS {
     this.#program ??= RE2JS.compile(this.#source);
     const grown = Math.min(DFA_SIZE_MAX - this.#dfaSize, (text.length * (this.size + 50)) / 25);
     this.#dfaSize += grown;
-    held += grown;
+    cacheSize += grown;
     return this.#program;
   }
 }
 
-/** Do not keep the result: the memory of patterns is bounded here. */
+/** Do not keep the result: the cache bounds the memory of patterns only if it holds the last reference. */
 export function patternOf(source: string): Pattern {
-  if (held > HELD_MAX) {
-    compiled.clear();
-    held = 0;
+  if (cacheSize > CACHE_SIZE_MAX) {
+    cache.clear();
+    cacheSize = 0;
   }
-  let pattern = compiled.get(source);
+  let pattern = cache.get(source);
   if (pattern === undefined) {
     pattern = new Pattern(source);
-    compiled.set(source, pattern);
-    held += pattern.size + 50;
+    cache.set(source, pattern);
+    cacheSize += pattern.size + 50;
   }
   return pattern;
 }
 
-/** Why a text is no pattern or too large a one, in Go's words; undefined: it can be used. Only parses it. */
+/** Go's error message if a pattern is invalid or too large, else undefined. Parses without compiling. */
 export function patternProblem(source: string): string | undefined {
   try {
     if (patternSize(source) <= PATTERN_SIZE_MAX) new RE2Set().add(source);

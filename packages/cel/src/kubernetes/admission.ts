@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/cel/compile.go.
 import type { Compiled, Environment } from '../program/environment.ts';
 import {
   BOOL,
@@ -20,7 +21,7 @@ const LABELS = mapOf(STRING, STRING);
 const KIND = objectType('kubernetes.GroupVersionKind', { group: STRING, version: STRING, kind: STRING });
 const RESOURCE = objectType('kubernetes.GroupVersionResource', { group: STRING, version: STRING, resource: STRING });
 
-/** The variable `request`: an AdmissionRequest without its objects, which have variables of their own. */
+/** The variable `request`: an AdmissionRequest without its objects, which are separate variables. */
 const REQUEST = objectType('kubernetes.AdmissionRequest', {
   kind: KIND,
   resource: RESOURCE,
@@ -41,7 +42,7 @@ const REQUEST = objectType('kubernetes.AdmissionRequest', {
   options: DYN,
 });
 
-/** The variable `namespaceObject`: what of a Namespace may decide. */
+/** The variable `namespaceObject`: the fields of a Namespace that expressions may read. */
 const NAMESPACE = objectType('kubernetes.Namespace', {
   metadata: objectType('kubernetes.NamespaceMetadata', {
     name: STRING,
@@ -73,19 +74,19 @@ const NAMESPACE = objectType('kubernetes.Namespace', {
 });
 
 export interface AdmissionVariables {
-  /** Of `object` and `oldObject`; whatever they are if not said. */
+  /** The type of `object` and `oldObject`. @default dyn */
   readonly object?: Type;
   /** Declares `params`. */
   readonly params?: Type;
   /** Declares `authorizer`. */
   readonly authorizer?: boolean;
-  /** Declares `variables`, with what the names before this one were found to be. */
+  /** Declares `variables`, with the types of those that precede this expression. */
   readonly variables?: ReadonlyMap<string, Type> | undefined;
-  /** Adds what mutations are made of: `Object{…}`, `JSONPatch{…}` and `jsonpatch.escapeKey`. */
+  /** Declares what mutations need: `Object{…}`, `JSONPatch{…}` and `jsonpatch.escapeKey`. */
   readonly isMutation?: boolean;
 }
 
-/** Where expressions judge requests: admission policies, and conditions of webhooks. */
+/** The environment of admission policies and of webhooks' match conditions. */
 export function admissionEnvironment({
   object = DYN,
   params,
@@ -108,14 +109,14 @@ export function admissionEnvironment({
   );
 }
 
-/** A program of one of the types that are wanted there, or upstream's reason why there is none. */
-export function compileTo(environment: Environment, source: string, wanted: readonly Type[]): Compiled {
+/** Compiles an expression and checks that its type is one of `expected`. An empty list accepts any type. */
+export function compileTo(environment: Environment, source: string, expected: readonly Type[]): Compiled {
   const compiled = environment.compile(source);
   if ('refusal' in compiled) return compiled;
   const { type } = compiled.program;
-  if (wanted.length === 0 || wanted.some((one) => sameType(one, type))) return compiled;
-  const names = wanted.map(declaredName);
-  const what = names.length === 1 ? names[0] : `one of [${names.join(' ')}]`;
-  const issues = `must evaluate to ${what} but got ${declaredName(type)}`;
+  if (expected.length === 0 || expected.some((candidate) => sameType(candidate, type))) return compiled;
+  const names = expected.map(declaredName);
+  const description = names.length === 1 ? names[0] : `one of [${names.join(' ')}]`;
+  const issues = `must evaluate to ${description} but got ${declaredName(type)}`;
   return { refusal: issues, issues };
 }

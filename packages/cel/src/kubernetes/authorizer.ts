@@ -1,13 +1,14 @@
+// Upstream: k8s.io/apiserver/pkg/cel/library/authz.go.
 import { dns1123LabelProblems, dns1123SubdomainProblems } from '@wherry/api';
 import { declare, type Overload } from '../functions/declaration.ts';
 import { opaque, type Type } from '../types/type.ts';
 import { Failure, OpaqueValue, type Value } from '../values/value.ts';
 
-/** What an expression asks: may the user of the request, or another account, do this? What is left out is ''. */
+/** The attributes of an authorization check, for the request's user or a service account. Unset fields are ''. */
 export interface AuthorizationQuestion {
   readonly serviceAccount: { readonly namespace: string; readonly name: string } | undefined;
   readonly verb: string;
-  /** Of a question about a path; '' if it is about a resource. */
+  /** The path of a non-resource request; '' for a resource request. */
   readonly path: string;
   readonly group: string;
   readonly resource: string;
@@ -21,14 +22,14 @@ export interface AuthorizationQuestion {
 export interface AuthorizationAnswer {
   readonly allowed: boolean;
   readonly reason: string;
-  /** '' unless deciding failed. */
+  /** '' unless the authorizer failed. */
   readonly error: string;
 }
 
-/** Called when an expression gets as far as `check`, never before. */
-export type Authorize = (question: AuthorizationQuestion) => AuthorizationAnswer;
+/** Called only when an expression evaluates `check`. */
+export type Authorize = (attributes: AuthorizationQuestion) => AuthorizationAnswer;
 
-const NOTHING: AuthorizationQuestion = {
+const EMPTY_ATTRIBUTES: AuthorizationQuestion = {
   serviceAccount: undefined,
   verb: '',
   path: '',
@@ -46,32 +47,32 @@ const typeNamed = (name: string): Type => opaque(`kubernetes.authorization.${nam
 class CheckValue extends OpaqueValue {
   readonly type: Type;
   readonly authorize: Authorize;
-  readonly question: AuthorizationQuestion;
+  readonly attributes: AuthorizationQuestion;
 
-  constructor(name: string, authorize: Authorize, question: AuthorizationQuestion) {
+  constructor(name: string, authorize: Authorize, attributes: AuthorizationQuestion) {
     super();
     this.type = typeNamed(name);
     this.authorize = authorize;
-    this.question = question;
+    this.attributes = attributes;
   }
 
   override equals(other: OpaqueValue): boolean {
     return other === this;
   }
 
-  /** The next value, which knows more of the question. */
+  /** The next value of the builder chain, with more attributes set. */
   with(name: string, more: Partial<AuthorizationQuestion>): CheckValue {
-    return new CheckValue(name, this.authorize, { ...this.question, ...more });
+    return new CheckValue(name, this.authorize, { ...this.attributes, ...more });
   }
 }
 
 class DecisionValue extends OpaqueValue {
   readonly type = typeNamed('Decision');
-  readonly answer: AuthorizationAnswer;
+  readonly decision: AuthorizationAnswer;
 
-  constructor(answer: AuthorizationAnswer) {
+  constructor(decision: AuthorizationAnswer) {
     super();
-    this.answer = answer;
+    this.decision = decision;
   }
 
   override equals(other: OpaqueValue): boolean {
@@ -87,17 +88,17 @@ export const AUTHORIZER_TYPES: Readonly<Record<string, Type>> = {
 
 type RequestResource = Pick<AuthorizationQuestion, 'group' | 'resource' | 'subresource' | 'namespace' | 'name'>;
 
-/** `authorizer`, and the question about what the request itself is about. */
+/** The values of `authorizer` and `authorizer.requestResource`. */
 export function authorizerVariables(
   authorize: Authorize,
   requestResource: RequestResource,
 ): Readonly<Record<string, Value>> {
-  const authorizer = new CheckValue('Authorizer', authorize, NOTHING);
+  const authorizer = new CheckValue('Authorizer', authorize, EMPTY_ATTRIBUTES);
   return { authorizer, 'authorizer.requestResource': authorizer.with('ResourceCheck', requestResource) };
 }
 
-const check = ({ authorize, question }: CheckValue, verb: string): Value =>
-  new DecisionValue(authorize({ ...question, verb }));
+const check = ({ authorize, attributes }: CheckValue, verb: string): Value =>
+  new DecisionValue(authorize({ ...attributes, verb }));
 const notBlank = (value: string, name: string, next: () => Value): Value =>
   value.trim() === '' ? new Failure(`${name} must not be empty`) : next();
 
@@ -107,10 +108,10 @@ function serviceAccount(authorizer: CheckValue, namespace: string, name: string)
   return authorizer.with('Authorizer', { serviceAccount: { namespace, name } });
 }
 
-/** What may be said about a resource, one thing at a time. */
+/** The builder methods of a ResourceCheck. */
 const RESOURCE_PARTS = ['subresource', 'namespace', 'name', 'fieldSelector', 'labelSelector'] as const;
 
-/** Registered in every environment, though few have an authorizer. */
+/** Declared in every environment, even one without an `authorizer` variable. */
 export const authorizerFunctions: readonly Overload[] = [
   ...declare({
     '(kubernetes.authorization.Authorizer).path(string): kubernetes.authorization.PathCheck': (
@@ -139,9 +140,9 @@ export const authorizerFunctions: readonly Overload[] = [
     ) => notBlank(resource, 'resource', () => group.with('ResourceCheck', { resource })),
     '(kubernetes.authorization.PathCheck).check(string): kubernetes.authorization.Decision': check,
     '(kubernetes.authorization.ResourceCheck).check(string): kubernetes.authorization.Decision': check,
-    '(kubernetes.authorization.Decision).allowed(): bool': ({ answer }: DecisionValue) => answer.allowed,
-    '(kubernetes.authorization.Decision).reason(): string': ({ answer }: DecisionValue) => answer.reason,
-    '(kubernetes.authorization.Decision).errored(): bool': ({ answer }: DecisionValue) => answer.error !== '',
-    '(kubernetes.authorization.Decision).error(): string': ({ answer }: DecisionValue) => answer.error,
+    '(kubernetes.authorization.Decision).allowed(): bool': ({ decision }: DecisionValue) => decision.allowed,
+    '(kubernetes.authorization.Decision).reason(): string': ({ decision }: DecisionValue) => decision.reason,
+    '(kubernetes.authorization.Decision).errored(): bool': ({ decision }: DecisionValue) => decision.error !== '',
+    '(kubernetes.authorization.Decision).error(): string': ({ decision }: DecisionValue) => decision.error,
   }),
 ];

@@ -11,7 +11,7 @@ const device = deviceValue('gpu.example.com', {
   capacity: { memory: { value: '40Gi' } },
 });
 
-describe('selectors of devices', () => {
+describe('device selectors', () => {
   it.each([
     'device.driver == "gpu.example.com" && device.attributes["gpu.example.com"].model == "a100"',
     'device.attributes["other.com"].driverVersion.isGreaterThan(semver("1.2.0"))',
@@ -33,7 +33,7 @@ describe('selectors of devices', () => {
     expect(compileDeviceSelector(source)).toMatchObject({ refusal });
   });
 
-  it('is not asked too much', () => {
+  it('rejects a selector above the cost limit', () => {
     const nested = (condition: string): string =>
       `device.attributes["a"].exists(x, device.attributes["a"].exists(y, device.attributes["a"].exists(z, ${condition})))`;
     expect(compileDeviceSelector(nested('x == y && y == z && x == z'))).toHaveProperty('program');

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/dynamic-resource-allocation/cel/compile.go.
 import { parseQuantity } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { estimateCost, type SizeMax } from '../cost/estimate.ts';
@@ -6,9 +7,9 @@ import { ANY, BOOL, mapOf, objectType, opaque, STRING, type Type, typeName } fro
 import { EntryMap, MapValue, type Value } from '../values/value.ts';
 import { kubernetesEnvironment } from './environment.ts';
 import { QuantityValue } from './quantities.ts';
-import { parseVersion } from './versions.ts';
+import { parseVersion } from './semver.ts';
 
-/** What one selector may cost for one device. */
+/** The cost limit of one selector for one device. */
 export const SELECTOR_COST_MAX = 1_000_000;
 
 const byDomain = (value: Type): Type => mapOf(STRING, mapOf(STRING, value));
@@ -27,7 +28,7 @@ const environment: Environment = kubernetesEnvironment(
 const DOMAIN_LENGTH_MAX = 63;
 const NAME_LENGTH_MAX = 32;
 const TEXT_LENGTH_MAX = 64;
-/** Attributes and capacities of one device. */
+/** The maximum number of attributes and capacities of one device. */
 const ENTRIES_MAX = 32;
 
 const SIZES: Readonly<Record<string, number>> = {
@@ -49,7 +50,7 @@ export type DeviceSelector =
   | { readonly refusal: string }
   | { readonly isTooComplex: true };
 
-/** The expression of a DeviceClass or ResourceClaim that chooses devices. */
+/** Compiles the CEL selector of a DeviceClass or ResourceClaim. */
 export function compileDeviceSelector(source: string): DeviceSelector {
   const compiled = environment.compile(source);
   if ('refusal' in compiled) return compiled;
@@ -60,7 +61,7 @@ export function compileDeviceSelector(source: string): DeviceSelector {
   return estimateCost(checked, deviceSizeMax).max > SELECTOR_COST_MAX ? { isTooComplex: true } : compiled;
 }
 
-/** An attribute or capacity as a ResourceSlice has it. */
+/** The attributes and capacities of a device in a ResourceSlice. */
 export interface DeviceFacts {
   readonly attributes?: Readonly<
     Record<
@@ -71,15 +72,17 @@ export interface DeviceFacts {
   readonly capacity?: Readonly<Record<string, { readonly value: string | number }>>;
 }
 
-/** The variable `device`. Names without a domain are the driver's own. */
+/** The variable `device`. A name without a domain belongs to the driver's domain. */
 export function deviceValue(driver: string, { attributes = {}, capacity = {} }: DeviceFacts): Value {
-  const facts = Object.entries(attributes).map(([name, fact]) => [name, attributeValue(fact)] as const);
+  const attributeValues = Object.entries(attributes).map(
+    ([name, attribute]) => [name, attributeValue(attribute)] as const,
+  );
   const amounts = Object.entries(capacity).map(
     ([name, { value }]) => [name, new QuantityValue(parseQuantity(value))] as const,
   );
   return new EntryMap([
     ['driver', driver],
-    ['attributes', new DomainMap(driver, facts)],
+    ['attributes', new DomainMap(driver, attributeValues)],
     ['capacity', new DomainMap(driver, amounts)],
   ]);
 }
@@ -89,7 +92,7 @@ function attributeValue({ bool, int, string, version }: NonNullable<DeviceFacts[
   return int === undefined ? (bool ?? string ?? null) : BigInt(int);
 }
 
-/** A device has nothing in the domains that it does not know, which is no mistake of whoever asks. */
+/** Attributes or capacities by domain. An unknown domain is an empty map, not an error. */
 class DomainMap extends MapValue {
   readonly #domains = new Map<string, EntryMap>();
 

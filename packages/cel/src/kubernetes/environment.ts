@@ -1,23 +1,24 @@
+// Upstream: k8s.io/apiserver/pkg/cel/environment/base.go.
 import { operators } from '../functions/arithmetic.ts';
 import { conversionFunctions } from '../functions/conversions.ts';
 import { formatFunction } from '../functions/format.ts';
 import { listFunctions } from '../functions/lists.ts';
-import { accessors, optionalFunctions } from '../functions/optionals.ts';
-import { textFunctions } from '../functions/text.ts';
+import { checkerOnlyOverloads, optionalFunctions } from '../functions/optionals.ts';
+import { stringFunctions } from '../functions/strings.ts';
 import { Environment, type EnvironmentOptions, functionTable } from '../program/environment.ts';
 import type { Type } from '../types/type.ts';
 import { authorizerFunctions } from './authorizer.ts';
 import { formatFunctions } from './formats.ts';
 import { networkFunctions } from './network.ts';
 import { quantityFunctions } from './quantities.ts';
+import { versionFunctions } from './semver.ts';
 import { urlFunctions } from './urls.ts';
-import { versionFunctions } from './versions.ts';
 
 const functions = functionTable(
   operators,
-  accessors,
+  checkerOnlyOverloads,
   conversionFunctions,
-  textFunctions,
+  stringFunctions,
   formatFunction,
   listFunctions,
   optionalFunctions,
@@ -29,7 +30,7 @@ const functions = functionTable(
   versionFunctions,
 );
 
-/** Everything that Kubernetes v1.35 lets expressions use, with the variables of one place in its API. */
+/** An environment with all libraries of Kubernetes v1.35 and the given variables. */
 export const kubernetesEnvironment = (
   variables: Readonly<Record<string, Type>>,
   options: EnvironmentOptions = {},

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/cel/library/format.go.
 import {
   dns1035LabelProblems,
   dns1123LabelProblems,
@@ -29,7 +30,7 @@ class FormatValue extends OpaqueValue {
   }
 }
 
-/** A prefix may end in a dash, for more will follow. */
+/** A name prefix may end in a dash, because a suffix will follow. */
 const asPrefix =
   (problems: Problems): Problems =>
   (text) =>

@@ -13,8 +13,8 @@ function made(source: string): unknown {
   return 'value' in outcome ? toJson(outcome.value) : outcome.failure;
 }
 
-describe('what mutations make', () => {
-  it('objects, named after their fields', () => {
+describe('mutation expressions', () => {
+  it('construct objects whose type names follow their field paths', () => {
     const source = 'Object{spec: Object.spec{replicas: 1, ports: [Object.spec.ports{port: 80}], ?x: optional.none()}}';
     expect(made(source)).toEqual({ spec: { replicas: 1, ports: [{ port: 80 }] } });
     expect(() => made('Object{spec: Object.wrong{a: 1}}')).toThrow(
@@ -29,7 +29,7 @@ describe('what mutations make', () => {
     ]);
   });
 
-  /** As the official kube-apiserver refuses them. */
+  /** The errors are the official kube-apiserver's. */
   it.each([
     ['1', 'must evaluate to Object but got int'],
     ['Object.spec{}', 'must evaluate to Object but got Object.spec'],

@@ -5,7 +5,7 @@ import type { Value } from '../values/value.ts';
 
 const TIME: Schema = { type: 'string', format: 'date-time' };
 
-/** Only times need to be told from texts. */
+/** Only the timestamps need a schema, to distinguish them from strings. */
 const TIMES = declareSchema({
   type: 'object',
   properties: {

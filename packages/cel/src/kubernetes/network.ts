@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/cel/library/ip.go; k8s.io/apiserver/pkg/cel/library/cidr.go.
 import ipaddr from 'ipaddr.js';
 import { declare, type Overload } from '../functions/declaration.ts';
 import { opaque } from '../types/type.ts';
@@ -53,9 +54,9 @@ class CidrValue extends OpaqueValue {
   }
 
   contains({ address }: IpValue): boolean {
-    const own = this.ip.address;
-    if (own instanceof ipaddr.IPv4) return address instanceof ipaddr.IPv4 && address.match(own, this.length);
-    return address instanceof ipaddr.IPv6 && address.match(own, this.length);
+    const network = this.ip.address;
+    if (network instanceof ipaddr.IPv4) return address instanceof ipaddr.IPv4 && address.match(network, this.length);
+    return address instanceof ipaddr.IPv6 && address.match(network, this.length);
   }
 
   masked(): CidrValue {
@@ -85,15 +86,15 @@ function ip(text: string): IpValue | Failure {
   return isMapped(address) ? new Failure(`IPv4-mapped IPv6 address ${quoted} is not allowed`) : new IpValue(address);
 }
 
-const CIDR_REFUSAL = 'network address parse error during conversion from string';
+const CIDR_ERROR = 'network address parse error during conversion from string';
 
 function cidr(text: string): CidrValue | Failure {
   const [, host = '', length = ''] = /^([^/%]+)\/(0|[1-9]\d{0,2})$/.exec(text) ?? [];
   const address = parseAddress(host);
   if (address === undefined || Number(length) > address.toByteArray().length * 8)
-    return new Failure(`${CIDR_REFUSAL}: ${CIDR_REFUSAL}`);
+    return new Failure(`${CIDR_ERROR}: ${CIDR_ERROR}`);
   if (isMapped(address))
-    return new Failure(`${CIDR_REFUSAL}: IPv4-mapped IPv6 address ${JSON.stringify(text)} is not allowed`);
+    return new Failure(`${CIDR_ERROR}: IPv4-mapped IPv6 address ${JSON.stringify(text)} is not allowed`);
   return new CidrValue(new IpValue(address), Number(length));
 }
 

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/cel/library/quantity.go.
 import { parseQuantity, type Quantity } from '@wherry/api';
 import { declare, type Overload } from '../functions/declaration.ts';
 import { opaque } from '../types/type.ts';

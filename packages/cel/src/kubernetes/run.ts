@@ -1,11 +1,14 @@
+// Evaluates the expressions of an admission policy or webhook within a shared cost budget.
+// Upstream: k8s.io/apiserver/pkg/admission/plugin/cel/condition.go;
+// k8s.io/apiserver/pkg/admission/plugin/cel/composition.go.
 import type { Compiled } from '../program/environment.ts';
 import { Failure, MapValue, type Value } from '../values/value.ts';
 
-/** What the expressions of one policy may cost together, and what the conditions before them may, in upstream's units. */
+/** The runtime cost budgets for all expressions of one policy, and for its match conditions. */
 export const POLICY_BUDGET = 10_000_000;
 export const CONDITIONS_BUDGET = POLICY_BUDGET / 4;
 
-/** An expression with its text, which messages repeat, or why it could not be compiled. */
+/** A compiled expression or its compile error, with the source that messages quote. */
 export interface Expression {
   readonly source: string;
   readonly compiled: Compiled;
@@ -13,18 +16,18 @@ export interface Expression {
 
 export type Result = { readonly value: Value } | { readonly failure: string };
 
-/** What is left for the expressions that follow. */
+/** The cost that the remaining expressions may still incur. */
 export class Budget {
-  #left: number;
+  #remaining: number;
 
   constructor(units: number) {
-    this.#left = units;
+    this.#remaining = units;
   }
 
   /** @throws OutOfBudget */
   spend(units: number): void {
-    this.#left -= units;
-    if (this.#left < 0) throw new OutOfBudget();
+    this.#remaining -= units;
+    if (this.#remaining < 0) throw new OutOfBudget();
   }
 }
 
@@ -50,10 +53,10 @@ export interface Condition extends Expression {
   readonly name: string;
 }
 
-/** Whether a request is one that a policy or webhook wants to see; `failure` when that cannot be told. */
+/** Whether a request matches the conditions of a policy or webhook; `failure` if they could not be evaluated. */
 export type Match = { readonly matches: boolean } | { readonly failure: string };
 
-/** One condition that does not hold is enough, whatever became of the others. */
+/** One false condition means no match, even if others fail. */
 export function matchAll(conditions: readonly Condition[], variables: Variables): Match {
   const budget = new Budget(CONDITIONS_BUDGET);
   const failures = new Set<string>();
@@ -72,14 +75,14 @@ export function matchAll(conditions: readonly Condition[], variables: Variables)
   return { failure: rest.length === 0 ? first : `[${[first, ...rest].join(', ')}]` };
 }
 
-/** The variable `variables`: each of its expressions is evaluated when it is first asked for, and once. */
+/** The variable `variables`. Each entry is evaluated on first use, and only once. */
 export class LazyVariables extends MapValue {
   readonly #expressions: ReadonlyMap<string, Expression>;
   readonly #variables: Variables;
   readonly #budget: Budget;
   readonly #values = new Map<string, Value>();
 
-  /** @param others the variables that these expressions see, beside one another */
+  /** @param others the other variables that these expressions can use */
   constructor(expressions: ReadonlyMap<string, Expression>, others: Variables, budget: Budget) {
     super();
     this.#expressions = expressions;
@@ -111,10 +114,10 @@ export class LazyVariables extends MapValue {
   }
 
   #evaluate(name: string, { compiled }: Expression): Value {
-    const why = `composited variable ${JSON.stringify(name)} fails to`;
-    if ('refusal' in compiled) return new Failure(`${why} compile: ${compiled.refusal}`);
+    const prefix = `composited variable ${JSON.stringify(name)} fails to`;
+    if ('refusal' in compiled) return new Failure(`${prefix} compile: ${compiled.refusal}`);
     const outcome = compiled.program.evaluate(this.#variables);
     this.#budget.spend(outcome.cost);
-    return 'value' in outcome ? outcome.value : new Failure(`${why} evaluate: ${outcome.failure}`);
+    return 'value' in outcome ? outcome.value : new Failure(`${prefix} evaluate: ${outcome.failure}`);
   }
 }

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/cel/library/urls.go.
 import { declare, type Overload } from '../functions/declaration.ts';
 import { opaque } from '../types/type.ts';
 import { ArrayList, EntryMap, Failure, OpaqueValue, type Value } from '../values/value.ts';
@@ -26,26 +27,27 @@ class UrlValue extends OpaqueValue {
 }
 
 /**
- * An absolute URL or path, as Go's `url.ParseRequestURI` takes them and JavaScript's `URL` does not: without a scheme, and with
- * every part as it was written.
+ * Parses an absolute URL or path as Go's `url.ParseRequestURI` does. JavaScript's `URL` needs a scheme and normalizes
+ * the parts, so it cannot be used.
  *
- * @returns what is wrong, or the parts
+ * @returns the parts, or an error message
  */
 export function parseUrl(text: string): Parts | string {
-  const refused = `parse ${JSON.stringify(text)}: `;
-  if (text === '') return `${refused}empty url`;
+  const errorPrefix = `parse ${JSON.stringify(text)}: `;
+  if (text === '') return `${errorPrefix}empty url`;
   if (/\p{Cc}/u.test(text.replace(/[\u0080-\u009f]/g, '')))
-    return `${refused}net/url: invalid control character in URL`;
+    return `${errorPrefix}net/url: invalid control character in URL`;
   const [, scheme = '', rest = ''] = /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):)?(.*)$/s.exec(text) ?? [];
-  if (!rest.startsWith('/') && (scheme === '' || rest === '')) return `${refused}invalid URI for request`;
+  if (!rest.startsWith('/') && (scheme === '' || rest === '')) return `${errorPrefix}invalid URI for request`;
   const [, authority, path = '', query = ''] = /^(?:\/\/([^/?#]*))?([^?#]*)(?:\?([^#]*))?/.exec(rest) ?? [];
   const host = scheme === '' ? '' : (authority ?? '').replace(/^.*@/, '');
   const port = /:([^:\]]*)$/.exec(host)?.[1];
-  if (port !== undefined && /\D/.test(port)) return `${refused}invalid port ${JSON.stringify(`:${port}`)} after host`;
+  if (port !== undefined && /\D/.test(port))
+    return `${errorPrefix}invalid port ${JSON.stringify(`:${port}`)} after host`;
   if (/[ <>"]/.test(host))
-    return `${refused}invalid character ${JSON.stringify(/[ <>"]/.exec(host)?.[0])} in host name`;
-  const wrongEscape = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(path)?.[0];
-  if (wrongEscape !== undefined) return `${refused}invalid URL escape ${JSON.stringify(wrongEscape)}`;
+    return `${errorPrefix}invalid character ${JSON.stringify(/[ <>"]/.exec(host)?.[0])} in host name`;
+  const invalidEscape = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(path)?.[0];
+  if (invalidEscape !== undefined) return `${errorPrefix}invalid URL escape ${JSON.stringify(invalidEscape)}`;
   return {
     scheme: scheme.toLowerCase(),
     host,
@@ -61,11 +63,11 @@ function url(text: string): Value {
     : new UrlValue(text, parts);
 }
 
-/** As it was written if that can stand in a URL; escaped anew if not. */
+/** The path as written if it is validly escaped, else escaped again. */
 const escapedPath = (path: string): string =>
   /^[\w.~!$&'()*+,;=:@/[\]%-]*$/.test(path) ? path : encodeURI(decodeURIComponent(path));
 
-function queryOf({ parts }: UrlValue): Value {
+function parseQuery({ parts }: UrlValue): Value {
   const values = new Map<string, string[]>();
   for (const [key, value] of new URLSearchParams(parts.query)) values.set(key, [...(values.get(key) ?? []), value]);
   return new EntryMap([...values].map(([key, all]) => [key, new ArrayList(all)] as const));
@@ -80,5 +82,5 @@ export const urlFunctions: readonly Overload[] = declare({
     parts.host.replace(/:\d*$/, '').replace(/^\[(.*)\]$/, '$1'),
   '(kubernetes.URL).getPort(): string': ({ parts }: UrlValue) => /:(\d*)$/.exec(parts.host)?.[1] ?? '',
   '(kubernetes.URL).getEscapedPath(): string': ({ parts }: UrlValue) => escapedPath(parts.path),
-  '(kubernetes.URL).getQuery(): map(string, list(string))': queryOf,
+  '(kubernetes.URL).getQuery(): map(string, list(string))': parseQuery,
 });

@@ -1,3 +1,4 @@
+// Upstream: cel-go, cel/env.go, cel/program.go.
 import { type Checked, check, type Declarations } from '../check/checker.ts';
 import { checkLiterals } from '../check/literals.ts';
 import { walkSurcharge } from '../cost/surcharge.ts';
@@ -25,29 +26,32 @@ import {
 } from '../types/type.ts';
 import { Failure, TypeValue, type Value } from '../values/value.ts';
 
-/** What a compiled expression came to: a value, or why there is none; and what it cost either way. */
+/** The result of an evaluation: a value or an error, and the cost in either case. */
 export type Outcome =
   | { readonly value: Value; readonly cost: number }
   | { readonly failure: string; readonly cost: number; readonly costExceeded: boolean };
 
 export interface Program {
   readonly type: Type;
-  /** The checked expression, for estimates of its cost. */
+  /** The checked expression, for cost estimation. */
   readonly checked: Checked;
-  /** @param costMax upstream's units, about 50 ns each */
+  /** @param costMax the cost limit, in units of about 50 ns */
   readonly evaluate: (variables: Readonly<Record<string, Value>>, costMax?: number) => Outcome;
 }
 
-/** Why there is no program, in upstream's words. */
-export interface Refused {
+/** A compile error, with upstream's message. */
+export interface CompileError {
   readonly refusal: string;
-  /** What the checker found. Undefined: nothing, but a constant cannot be converted, which upstream calls an internal error. */
+  /**
+   * The parser's or checker's issues. Undefined if constant folding failed, which upstream reports as an internal
+   * error.
+   */
   readonly issues?: string;
 }
 
-export type Compiled = { readonly program: Program } | Refused;
+export type Compiled = { readonly program: Program } | CompileError;
 
-/** What one evaluation may cost, in upstream's units: about a tenth of a second. */
+/** The cost limit of one evaluation: about a tenth of a second. */
 export const PER_CALL_LIMIT = 1_000_000;
 
 const TYPE_NAMES: ReadonlyMap<string, Type> = new Map<string, Type>([
@@ -62,15 +66,15 @@ const TYPE_NAMES: ReadonlyMap<string, Type> = new Map<string, Type>([
 const TYPE_VALUES = Object.fromEntries([...TYPE_NAMES.keys()].map((name) => [name, new TypeValue(name)]));
 
 export interface EnvironmentOptions {
-  /** Types that literals like `Object{…}` can make, by their names. */
+  /** Resolves the type name of an object literal such as `Object{…}`. */
   readonly objects?: Declarations['objects'];
-  /** Beside those that are always there. */
+  /** Additional functions. */
   readonly functions?: readonly Overload[];
-  /** Whether there is `cel.bind(name, value, result)`. @default false */
+  /** Enables `cel.bind(name, value, result)`. @default false */
   readonly bind?: boolean;
 }
 
-/** Functions and variables that expressions may use. Making one is cheap; compile once and evaluate often. */
+/** The functions and variables that expressions may use. Creating one is cheap; compile once and evaluate often. */
 export class Environment {
   readonly #declarations: Declarations;
   readonly #bind: boolean;
@@ -88,10 +92,10 @@ export class Environment {
 
   compile(source: string): Compiled {
     const parsed = parse(source, this.#bind);
-    if ('issues' in parsed) return refused(source, parsed.issues);
+    if ('issues' in parsed) return compileError(source, parsed.issues);
     const checked = check(parsed.expression, this.#declarations);
     const issues = checked.issues.length > 0 ? checked.issues : checkLiterals(checked);
-    if (issues.length > 0) return refused(source, issues);
+    if (issues.length > 0) return compileError(source, issues);
     const failure = constantFailure(checked);
     if (failure !== undefined) return { refusal: `program instantiation failed: ${failure}` };
     const step = new Planner(checked).plan(parsed.expression);
@@ -100,12 +104,12 @@ export class Environment {
   }
 }
 
-function refused(source: string, found: readonly Issue[]): Refused {
+function compileError(source: string, found: readonly Issue[]): CompileError {
   const issues = formatIssues(source, found);
   return { refusal: `compilation failed: ${issues}`, issues };
 }
 
-/** Overloads by the names of their functions. */
+/** Overloads by function name. */
 export type FunctionTable = ReadonlyMap<string, readonly Overload[]>;
 
 export const functionTable = (...libraries: readonly (readonly Overload[])[]): FunctionTable =>
@@ -115,13 +119,13 @@ function evaluate(step: Step, variables: Readonly<Record<string, Value>>, costMa
   const frame = new Frame({ ...TYPE_VALUES, ...variables }, costMax);
   try {
     const value = step(frame);
-    // The caller may turn it into JSON.
+    // The caller may convert the result to JSON, which walks all of it.
     if (typeof value === 'object') frame.charge(walkSurcharge([value]));
     return value instanceof Failure
       ? { failure: value.message, cost: frame.cost, costExceeded: false }
       : { value, cost: frame.cost };
   } catch (error) {
-    // A text longer than the engine can hold costs more than anybody may spend; it throws before it takes memory.
+    // V8 throws a RangeError before it allocates a string beyond its maximum length, which would exceed any cost limit.
     const exceeded = error instanceof RangeError ? new CostExceeded() : error;
     if (!(exceeded instanceof CostExceeded)) throw error;
     return { failure: exceeded.message, cost: frame.cost, costExceeded: true };

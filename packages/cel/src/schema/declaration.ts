@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/cel/common/schemas.go, SchemaDeclType.
 import {
   BOOL,
   BYTES,
@@ -14,7 +15,7 @@ import {
 } from '../types/type.ts';
 import { escapeProperty } from './escaping.ts';
 
-/** What expressions need of a CustomResourceDefinition's schema. */
+/** The parts of a CRD's schema that determine CEL types and sizes. */
 export interface Schema {
   readonly type?: string;
   readonly format?: string;
@@ -35,17 +36,17 @@ export interface Schema {
   readonly 'x-kubernetes-list-map-keys'?: readonly string[];
 }
 
-/** A schema as expressions see it. */
+/** The CEL type of a schema, with its size bounds. Upstream calls it DeclType. */
 export interface Declaration {
   readonly type: Type;
   readonly schema: Schema;
-  /** How many characters, bytes, items or entries there can be in one request; 0 for what has no length. */
+  /** The most characters, bytes, items or entries that fit into one request; 0 for a type without a size. */
   readonly sizeMax: number;
-  /** The fewest bytes that a value takes in JSON. */
+  /** The minimum size of a value in JSON, in bytes. */
   readonly jsonSizeMin: number;
-  /** Of objects, by the names that expressions use. */
+  /** An object's fields, by escaped name. */
   readonly fields: ReadonlyMap<string, Field>;
-  /** Of lists and maps. */
+  /** The elements of a list or the values of a map. */
   readonly element: Declaration | undefined;
 }
 
@@ -57,13 +58,13 @@ export interface Field {
 const REQUEST_SIZE_MAX = 3 * 1024 * 1024;
 
 /**
- * How long the value at a path from a variable can be, for estimates of costs; undefined where the schema ends. Every variable
- * is taken for one of this schema, as upstream does.
+ * The maximum size of the value at a path from a variable, for cost estimation; undefined outside the schema. As
+ * upstream, every variable is assumed to have this schema.
  */
 export function sizeMaxAt(root: Declaration, path: readonly string[]): number | undefined {
   let current: Declaration | undefined = root;
   for (const part of path.slice(1)) {
-    // Keys are texts of no known length, which upstream counts as none.
+    // Keys have no declared length, which upstream counts as 0.
     if (part === '@keys') return current?.type.kind === 'map' ? 0 : undefined;
     const isInside = part === '@items' || part === '@values';
     current = isInside ? current?.element : current?.fields.get(part)?.declaration;
@@ -72,10 +73,10 @@ export function sizeMaxAt(root: Declaration, path: readonly string[]): number | 
 }
 
 /**
- * Declares a schema; undefined if expressions must not see it, as what has no type.
+ * Derives the CEL type of a schema; undefined if expressions cannot access it, such as one without a type.
  *
- * @param name of the object types, as messages show them
- * @param isResource whether this is the root of a resource, whose name and kind can be read without being declared
+ * @param name the name of the object type in messages
+ * @param isResource whether this is the root of a resource, whose apiVersion, kind and name are always accessible
  */
 export function declareSchema(
   schema: Schema,
@@ -99,7 +100,7 @@ export function declareSchema(
         ? declareMap(schema, schema.additionalProperties, name, declare)
         : declareObject(isResource ? withMetadata(schema) : schema, name, declare);
     case 'string':
-      return declareText(schema, declare);
+      return declareString(schema, declare);
     case 'boolean':
       return declare({ type: BOOL, jsonSizeMin: 4 });
     case 'number':
@@ -140,33 +141,33 @@ function declareObject(schema: Schema, name: string, declare: Declare): Declarat
     if (declaration === undefined) continue;
     const escaped = escapeProperty(property);
     if (escaped !== undefined) fields.set(escaped, { property, declaration });
-    const isAlwaysThere = schema.required?.includes(property) === true && inner.default === undefined;
-    if (isAlwaysThere) jsonSizeMin += property.length + declaration.jsonSizeMin + 4;
+    const isAlwaysPresent = schema.required?.includes(property) === true && inner.default === undefined;
+    if (isAlwaysPresent) jsonSizeMin += property.length + declaration.jsonSizeMin + 4;
   }
   const types = new Map([...fields].map(([field, { declaration }]) => [field, declaration.type] as const));
   return declare({ type: objectType(name, types), schema, fields, jsonSizeMin });
 }
 
-const TEXT: Schema = { type: 'string' };
+const STRING_SCHEMA: Schema = { type: 'string' };
 
-/** Where a schema says nothing of the names of objects, it is as if it did. */
+/** Adds apiVersion, kind, metadata.name and metadata.generateName, unless the schema declares them all. */
 function withMetadata(schema: Schema): Schema {
   const { kind, apiVersion, metadata } = schema.properties ?? {};
   const names = [metadata?.properties?.['name'], metadata?.properties?.['generateName']];
   if ([kind, apiVersion, ...names].every((property) => property?.type === 'string')) return schema;
-  const named: Schema = { type: 'object', properties: { name: TEXT, generateName: TEXT } };
+  const named: Schema = { type: 'object', properties: { name: STRING_SCHEMA, generateName: STRING_SCHEMA } };
   return {
     ...schema,
     type: 'object',
-    properties: { ...schema.properties, kind: TEXT, apiVersion: TEXT, metadata: named },
+    properties: { ...schema.properties, kind: STRING_SCHEMA, apiVersion: STRING_SCHEMA, metadata: named },
   };
 }
 
-function declareText({ format, maxLength, enum: choices }: Schema, declare: Declare): Declaration {
-  const most = REQUEST_SIZE_MAX - 2;
+function declareString({ format, maxLength, enum: choices }: Schema, declare: Declare): Declaration {
+  const lengthMax = REQUEST_SIZE_MAX - 2;
   switch (format) {
     case 'byte':
-      return declare({ type: BYTES, sizeMax: Math.max(0, Number(maxLength ?? most)), jsonSizeMin: 2 });
+      return declare({ type: BYTES, sizeMax: Math.max(0, Number(maxLength ?? lengthMax)), jsonSizeMin: 2 });
     case 'duration':
       return declare({ type: DURATION, sizeMax: 32, jsonSizeMin: 3 });
     case 'date':
@@ -175,8 +176,8 @@ function declareText({ format, maxLength, enum: choices }: Schema, declare: Decl
       return declare({ type: TIMESTAMP, sizeMax: 32, jsonSizeMin: 21 });
     default: {
       const texts = choices?.filter((choice) => typeof choice === 'string') ?? [];
-      const longest = texts.length === 0 ? most : Math.max(...texts.map((text) => text.length));
-      // The schema counts characters, requests are measured in bytes: a character has up to four.
+      const longest = texts.length === 0 ? lengthMax : Math.max(...texts.map((text) => text.length));
+      // `maxLength` counts characters and sizes count bytes, up to four per character.
       return declare({
         type: STRING,
         sizeMax: maxLength === undefined ? longest : Math.max(0, Number(maxLength)) * 4,

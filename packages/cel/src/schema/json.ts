@@ -1,3 +1,4 @@
+// Upstream: k8s.io/apiserver/pkg/cel/common/valuesunstructured.go, UnstructuredToVal.
 import { isInt64, isJsonNumber } from '@wherry/formats';
 import { equal } from '../values/equality.ts';
 import { parseDuration, parseTimestamp } from '../values/time.ts';
@@ -8,9 +9,9 @@ import { escapeProperty } from './escaping.ts';
 type JsonObject = Readonly<Record<string, unknown>>;
 
 /**
- * JSON as a value of expressions. Objects and lists are converted where an expression looks into them, and not before.
+ * Converts JSON to a CEL value. The contents of objects and lists are converted lazily, on access.
  *
- * @param declaration without one, everything is what JSON says it is, and whole numbers are ints
+ * @param declaration without one, values keep their JSON types, and integers become ints
  */
 export function fromJson(json: unknown, declaration?: Declaration): Value {
   if (declaration !== undefined) return fromDeclared(json, declaration);
@@ -50,15 +51,15 @@ function fromDeclared(json: unknown, declaration: Declaration): Value {
       return fromJson(json);
     default:
       return typeof json === 'string'
-        ? fromText(json, schema.format)
+        ? fromString(json, schema.format)
         : new Failure(`invalid data, expected string, got ${typeof json}`);
   }
 }
 
-const expected = (what: string, type: string): Failure =>
-  new Failure(`invalid data, expected ${what} for the provided schema with type=${type}`);
+const expected = (description: string, type: string): Failure =>
+  new Failure(`invalid data, expected ${description} for the provided schema with type=${type}`);
 
-function fromText(text: string, format: string | undefined): Value {
+function fromString(text: string, format: string | undefined): Value {
   switch (format) {
     case 'duration':
       return parseDuration(text) ?? new Failure(`Invalid duration ${text}`);
@@ -109,7 +110,7 @@ class JsonList extends ListValue {
   }
 }
 
-/** A set, or a map in a list: the order does not count, and adding replaces what has the same key. */
+/** A list of type set or map: equality ignores order, and concatenation replaces items with the same key. */
 class KeyedList extends ListValue {
   readonly #values: ListValue;
   readonly #keyOf: (value: Value) => string;
@@ -130,28 +131,28 @@ class KeyedList extends ListValue {
 
   override equals(other: ListValue): boolean {
     if (other.size !== this.size) return false;
-    const own = new Map([...this].map((value) => [this.#keyOf(value), value]));
+    const byKey = new Map([...this].map((value) => [this.#keyOf(value), value]));
     for (const value of other) {
-      const mine = own.get(this.#keyOf(value));
-      if (mine === undefined || !equal(mine, value)) return false;
+      const match = byKey.get(this.#keyOf(value));
+      if (match === undefined || !equal(match, value)) return false;
     }
     return true;
   }
 
   override concat(other: ListValue): ListValue {
     const values = [...this];
-    const places = new Map(values.map((value, place) => [this.#keyOf(value), place]));
+    const indexes = new Map(values.map((value, index) => [this.#keyOf(value), index]));
     for (const value of other) {
       const key = this.#keyOf(value);
-      const place = places.get(key);
-      if (place === undefined) places.set(key, values.push(value) - 1);
-      else values[place] = value;
+      const index = indexes.get(key);
+      if (index === undefined) indexes.set(key, values.push(value) - 1);
+      else values[index] = value;
     }
     return new KeyedList(new ArrayList(values), this.#keyOf);
   }
 }
 
-/** Elements of sets and keys are scalars. */
+/** Set elements and list map keys are scalars. */
 const scalarKey = (value: Value): string => `${typeof value}:${String(value)}`;
 
 class JsonMap extends MapValue {

@@ -78,7 +78,7 @@ describe('objects of a schema', () => {
     expect(outcome(source)).toBe(refusal);
   });
 
-  it('shows nothing of what has no type', () => {
+  it('hide a property without a type', () => {
     expect(declareSchema({ 'x-kubernetes-preserve-unknown-fields': true })).toBeUndefined();
     expect(declareSchema({ type: 'array', items: {} })).toBeUndefined();
   });

@@ -17,15 +17,15 @@ export class NotJson extends Error {
   override readonly name: string = 'NotJson';
 }
 
-/** An object is not named after the field that it is for. */
+/** The type name of an object literal does not match its field path. */
 export class Misnamed extends NotJson {
   override readonly name = 'Misnamed';
 }
 
 /**
- * A value that an expression made, as JSON.
+ * Converts a CEL value to JSON.
  *
- * @param path of the field that it is for, from `Object` on: objects must be named after it
+ * @param path the value's field path, starting with `Object`, which object literals must have as their type name
  * @throws NotJson
  */
 export function toJson(value: Value, path = ''): unknown {
@@ -39,13 +39,13 @@ export function toJson(value: Value, path = ''): unknown {
   if (value instanceof ListValue) return [...value].map((element) => toJson(element, path));
   if (value instanceof MapValue) return mapToJson(value, path);
   if (value instanceof Optional && value.value !== undefined) return toJson(value.value, path);
-  const what =
+  const typeName =
     value instanceof TypeValue
       ? 'type'
       : value instanceof OpaqueValue && 'name' in value.type
         ? value.type.name
         : 'optional';
-  throw new NotJson(`type conversion not supported for '${what}'`);
+  throw new NotJson(`type conversion not supported for '${typeName}'`);
 }
 
 function mapToJson(map: MapValue, path: string): Record<string, unknown> {
@@ -55,11 +55,11 @@ function mapToJson(map: MapValue, path: string): Record<string, unknown> {
       `unexpected type name ${JSON.stringify(map.typeName)}, expected ${JSON.stringify(path)}, which matches field name path from root Object type`,
     );
   }
-  // What a patch adds may be an object of any place.
-  const within = (name: string): string => (map.typeName === 'JSONPatch' ? '' : `${map.typeName}.${name}`);
+  // The value of a JSON Patch operation may be an object of any type.
+  const fieldPath = (name: string): string => (map.typeName === 'JSONPatch' ? '' : `${map.typeName}.${name}`);
   const entries = [...map.keys()].map((key) => {
     const name = String(key instanceof Uint ? key.value : key);
-    return [name, toJson(map.get(key) as Value, isObject ? within(name) : path)] as const;
+    return [name, toJson(map.get(key) as Value, isObject ? fieldPath(name) : path)] as const;
   });
   return Object.fromEntries(entries);
 }

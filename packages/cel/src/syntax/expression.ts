@@ -1,7 +1,15 @@
 import type { Value } from '../values/value.ts';
 
-/** An expression after its macros were unfolded, as upstream's checker and cost rules see it. `offset` points into the source. */
-export type Expression = Literal | Identifier | Select | Call | ListLiteral | MapLiteral | ObjectLiteral | Fold;
+/** The syntax tree after macro expansion, in the shape of cel-go's. `offset` is a position in the source. */
+export type Expression =
+  | Literal
+  | Identifier
+  | Select
+  | Call
+  | ListLiteral
+  | MapLiteral
+  | ObjectLiteral
+  | Comprehension;
 
 export interface Literal {
   readonly kind: 'literal';
@@ -24,7 +32,7 @@ export interface Select {
   readonly presence: boolean;
 }
 
-/** Functions, methods and operators; operators have names such as `_+_`. */
+/** A call of a function, method or operator. Operators have names such as `_+_`. */
 export interface Call {
   readonly kind: 'call';
   readonly offset: number;
@@ -57,25 +65,28 @@ export interface ObjectLiteral {
   }[];
 }
 
-/** A loop over `range` that ends when `condition` is false: what all, exists, map and the others unfold to. */
-export interface Fold {
-  readonly kind: 'fold';
+/**
+ * A comprehension: a loop over `range` that stops when `condition` is false. Macros such as `all` and `map` expand to
+ * it.
+ */
+export interface Comprehension {
+  readonly kind: 'comprehension';
   readonly offset: number;
   readonly range: Expression;
-  /** The element; with two variables the index or key first, then the value. */
+  /** The iteration variables: the element, or the index or key and then the value. */
   readonly variables: readonly string[];
-  /** The name under which condition, step and result see what was gathered. */
-  readonly gathered: string;
+  /** The name of the accumulator in `condition`, `step` and `result`. */
+  readonly accumulator: string;
   readonly start: Expression;
   readonly condition: Expression;
   readonly step: Expression;
   readonly result: Expression;
 }
 
-/** What macros call their gathered value; no source can write it. */
-export const GATHERED = '@result';
+/** The accumulator of macros. It is not a valid identifier, so it cannot collide with a variable. */
+export const ACCUMULATOR = '@result';
 
-/** `a.b.c` as one name, if an expression is only that. */
+/** The dotted name `a.b.c`, if the expression consists only of selections on an identifier. */
 export function qualifiedName(expression: Expression): string | undefined {
   if (expression.kind === 'identifier') return expression.name;
   if (expression.kind !== 'select' || expression.presence) return undefined;
@@ -83,7 +94,7 @@ export function qualifiedName(expression: Expression): string | undefined {
   return prefix === undefined ? undefined : `${prefix}.${expression.field}`;
 }
 
-/** Every expression within one, itself first. */
+/** All subexpressions in pre-order, starting with the expression itself. */
 export function* walk(expression: Expression): Generator<Expression> {
   yield expression;
   for (const child of children(expression)) yield* walk(child);
@@ -104,7 +115,7 @@ function children(expression: Expression): readonly Expression[] {
       return expression.entries.flatMap((entry) => [entry.key, entry.value]);
     case 'object':
       return expression.fields.map((field) => field.value);
-    case 'fold':
+    case 'comprehension':
       return [expression.range, expression.start, expression.condition, expression.step, expression.result];
   }
 }

@@ -1,10 +1,12 @@
-/** Something wrong with an expression, and where. */
+// Upstream: cel-go, common/error.go.
+
+/** A parse or type error, with its offset in the source. */
 export interface Issue {
   readonly message: string;
   readonly offset: number;
 }
 
-/** All issues in the order of the text, each with the line it is in and a mark below: what clients of upstream read. */
+/** Formats issues as upstream does: in source order, each with its source line and a caret below. */
 export function formatIssues(source: string, issues: readonly Issue[]): string {
   return issues
     .map((issue) => ({ issue, ...position(source, issue.offset) }))
@@ -19,7 +21,7 @@ export function formatIssues(source: string, issues: readonly Issue[]): string {
     .join('\n');
 }
 
-/** Upstream takes all beyond ASCII for wide, and marks it with wide signs. */
+/** Upstream treats every non-ASCII character as wide, and underlines it with full-width marks. */
 function isWide(character: string): boolean {
   return character > '\u007f';
 }

@@ -1,26 +1,24 @@
+// Upstream: cel-go, parser/unescape.go.
 import { Uint, type Value } from '../values/value.ts';
 import type { Token } from './tokens.ts';
 
 const INT_MAX = 2n ** 63n - 1n;
 const UINT_MAX = 2n ** 64n - 1n;
 
-/** What a literal's text means, or upstream's complaint about it. */
-export function literalValue(
-  token: Token,
-  negative: boolean,
-): { readonly value: Value } | { readonly refusal: string } {
+/** The value of a literal token, or upstream's error message. */
+export function literalValue(token: Token, negative: boolean): { readonly value: Value } | { readonly error: string } {
   switch (token.kind) {
     case 'int': {
       const value = negative ? -BigInt(token.text) : BigInt(token.text);
-      return value > INT_MAX || value < -INT_MAX - 1n ? { refusal: 'invalid int literal' } : { value };
+      return value > INT_MAX || value < -INT_MAX - 1n ? { error: 'invalid int literal' } : { value };
     }
     case 'uint': {
       const value = BigInt(token.text.slice(0, -1));
-      return value > UINT_MAX ? { refusal: 'invalid uint literal' } : { value: new Uint(value) };
+      return value > UINT_MAX ? { error: 'invalid uint literal' } : { value: new Uint(value) };
     }
     case 'double': {
       const value = Number(token.text);
-      return Number.isFinite(value) ? { value: negative ? -value : value } : { refusal: 'invalid double literal' };
+      return Number.isFinite(value) ? { value: negative ? -value : value } : { error: 'invalid double literal' };
     }
     case 'string':
       return { value: unquote(token.text) };
@@ -54,15 +52,15 @@ function unquote(text: string): string {
 
 const codePoint = (value: number): string => (value > 0x10ffff ? '�' : String.fromCodePoint(value));
 
-/** In bytes, \x and octal escapes are single bytes, everything else is UTF-8. */
+/** In a bytes literal, \x and octal escapes are single bytes; everything else is UTF-8. */
 function unquoteBytes(text: string): Uint8Array {
   const { content, raw } = body(text);
   const encoder = new TextEncoder();
   if (raw || !content.includes('\\')) return encoder.encode(content);
   const bytes: number[] = [];
-  let done = 0;
+  let consumed = 0;
   for (const match of content.matchAll(ESCAPE)) {
-    bytes.push(...encoder.encode(content.slice(done, match.index)));
+    bytes.push(...encoder.encode(content.slice(consumed, match.index)));
     const [whole, hex, short, long, octal, named] = match;
     if (hex !== undefined) bytes.push(Number.parseInt(hex, 16));
     else if (octal !== undefined) bytes.push(Number.parseInt(octal, 8));
@@ -74,8 +72,8 @@ function unquoteBytes(text: string): Uint8Array {
         ),
       );
     }
-    done = match.index + whole.length;
+    consumed = match.index + whole.length;
   }
-  bytes.push(...encoder.encode(content.slice(done)));
+  bytes.push(...encoder.encode(content.slice(consumed)));
   return Uint8Array.from(bytes);
 }

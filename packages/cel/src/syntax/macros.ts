@@ -1,36 +1,44 @@
-import { type Call, type Expression, type Fold, GATHERED, type Identifier, type Literal } from './expression.ts';
+// Upstream: cel-go, parser/macro.go, ext/comprehensions.go.
+import {
+  ACCUMULATOR,
+  type Call,
+  type Comprehension,
+  type Expression,
+  type Identifier,
+  type Literal,
+} from './expression.ts';
 import type { Issue } from './issue.ts';
 
 /**
- * What a call to a macro stands for, or what is wrong with it; undefined if it is no macro. The unfolded parts all carry the
- * position of the call, and are what upstream unfolds to: checks, costs and messages depend on it.
+ * Expands a macro call, or returns its error; undefined if the call is no macro. The expansion equals upstream's,
+ * because type errors and costs depend on it, and all its nodes have the offset of the call.
  */
-export function unfoldMacro(call: Call, bind: boolean): Expression | Issue | undefined {
-  const { target, arguments: given, name, offset } = call;
+export function expandMacro(call: Call, bind: boolean): Expression | Issue | undefined {
+  const { target, arguments: args, name, offset } = call;
   if (target === undefined)
-    return name === 'has' && given.length === 1 ? presence(given[0] as Expression, offset) : undefined;
-  if (bind && name === 'bind' && given.length === 3 && target.kind === 'identifier' && target.name === 'cel') {
+    return name === 'has' && args.length === 1 ? presence(args[0] as Expression, offset) : undefined;
+  if (bind && name === 'bind' && args.length === 3 && target.kind === 'identifier' && target.name === 'cel') {
     return binding(call);
   }
-  const macro = MACROS.get(`${name}/${given.length}`);
+  const macro = MACROS.get(`${name}/${args.length}`);
   if (macro === undefined) return undefined;
-  const names = given.slice(0, macro.variables);
-  const wrong = names.find((argument) => argument.kind !== 'identifier' || argument.name.startsWith('.'));
-  if (wrong !== undefined) return { message: macro.refusal, offset: wrong.offset };
+  const names = args.slice(0, macro.variables);
+  const invalid = names.find((argument) => argument.kind !== 'identifier' || argument.name.startsWith('.'));
+  if (invalid !== undefined) return { message: macro.invalidVariable, offset: invalid.offset };
   const variables = names.map((argument) => (argument as Identifier).name);
   if (variables.length === 2 && variables[0] === variables[1]) {
     return { message: `duplicate variable name: ${variables[1]}`, offset: (names[1] as Expression).offset };
   }
-  const taken = variables.indexOf('__result__');
-  if (taken >= 0)
+  const reservedIndex = variables.indexOf('__result__');
+  if (reservedIndex >= 0)
     return {
       message: 'iteration variable overwrites accumulator variable',
-      offset: (names[taken] as Expression).offset,
+      offset: (names[reservedIndex] as Expression).offset,
     };
-  return macro.unfold({ target, variables, rest: given.slice(macro.variables), offset });
+  return macro.expand({ target, variables, rest: args.slice(macro.variables), offset });
 }
 
-interface Use {
+interface MacroCall {
   readonly target: Expression;
   readonly variables: readonly string[];
   readonly rest: readonly Expression[];
@@ -39,8 +47,8 @@ interface Use {
 
 interface Macro {
   readonly variables: number;
-  readonly refusal: string;
-  readonly unfold: (use: Use) => Expression;
+  readonly invalidVariable: string;
+  readonly expand: (macroCall: MacroCall) => Expression;
 }
 
 function presence(argument: Expression, offset: number): Expression | Issue {
@@ -51,13 +59,13 @@ function presence(argument: Expression, offset: number): Expression | Issue {
 }
 
 const literal = (value: Literal['value'], offset: number): Literal => ({ kind: 'literal', offset, value });
-const gathered = (offset: number): Identifier => ({ kind: 'identifier', offset, name: GATHERED });
-const call = (name: string, offset: number, ...given: readonly Expression[]): Call => ({
+const accumulator = (offset: number): Identifier => ({ kind: 'identifier', offset, name: ACCUMULATOR });
+const call = (name: string, offset: number, ...args: readonly Expression[]): Call => ({
   kind: 'call',
   offset,
   name,
   target: undefined,
-  arguments: given,
+  arguments: args,
 });
 const listOf = (offset: number, ...values: readonly Expression[]): Expression => ({
   kind: 'list',
@@ -65,108 +73,117 @@ const listOf = (offset: number, ...values: readonly Expression[]): Expression =>
   elements: values.map((value) => ({ value, optional: false })),
 });
 
-type Steps = Pick<Fold, 'start' | 'step'> & Partial<Pick<Fold, 'condition' | 'result'>>;
+type Steps = Pick<Comprehension, 'start' | 'step'> & Partial<Pick<Comprehension, 'condition' | 'result'>>;
 
-const fold = ({ target, variables, offset }: Use, steps: Steps): Fold => ({
-  kind: 'fold',
+const comprehension = ({ target, variables, offset }: MacroCall, steps: Steps): Comprehension => ({
+  kind: 'comprehension',
   offset,
   range: target,
   variables,
-  gathered: GATHERED,
+  accumulator: ACCUMULATOR,
   condition: literal(true, offset),
-  result: gathered(offset),
+  result: accumulator(offset),
   ...steps,
 });
 
-const all = (use: Use): Expression =>
-  fold(use, {
-    start: literal(true, use.offset),
-    condition: call('@not_strictly_false', use.offset, gathered(use.offset)),
-    step: call('_&&_', use.offset, gathered(use.offset), use.rest[0] as Expression),
+const all = (macroCall: MacroCall): Expression =>
+  comprehension(macroCall, {
+    start: literal(true, macroCall.offset),
+    condition: call('@not_strictly_false', macroCall.offset, accumulator(macroCall.offset)),
+    step: call('_&&_', macroCall.offset, accumulator(macroCall.offset), macroCall.rest[0] as Expression),
   });
 
-const exists = (use: Use): Expression =>
-  fold(use, {
-    start: literal(false, use.offset),
-    condition: call('@not_strictly_false', use.offset, call('!_', use.offset, gathered(use.offset))),
-    step: call('_||_', use.offset, gathered(use.offset), use.rest[0] as Expression),
+const exists = (macroCall: MacroCall): Expression =>
+  comprehension(macroCall, {
+    start: literal(false, macroCall.offset),
+    condition: call(
+      '@not_strictly_false',
+      macroCall.offset,
+      call('!_', macroCall.offset, accumulator(macroCall.offset)),
+    ),
+    step: call('_||_', macroCall.offset, accumulator(macroCall.offset), macroCall.rest[0] as Expression),
   });
 
-const existsOne = (use: Use): Expression => {
-  const { offset, rest } = use;
-  const more = call('_+_', offset, gathered(offset), literal(1n, offset));
-  return fold(use, {
+const existsOne = (macroCall: MacroCall): Expression => {
+  const { offset, rest } = macroCall;
+  const more = call('_+_', offset, accumulator(offset), literal(1n, offset));
+  return comprehension(macroCall, {
     start: literal(0n, offset),
-    step: call('_?_:_', offset, rest[0] as Expression, more, gathered(offset)),
-    result: call('_==_', offset, gathered(offset), literal(1n, offset)),
+    step: call('_?_:_', offset, rest[0] as Expression, more, accumulator(offset)),
+    result: call('_==_', offset, accumulator(offset), literal(1n, offset)),
   });
 };
 
-/** The last argument is what to gather; one before it says from which elements. */
-function gather(
+/** A macro that collects values: the last argument is the transform, and an optional one before it the filter. */
+function collecting(
   start: (offset: number) => Expression,
-  add: (offset: number, what: Expression) => Expression,
-): Macro['unfold'] {
-  return (use) => {
-    const { offset, rest } = use;
+  add: (offset: number, transform: Expression) => Expression,
+): Macro['expand'] {
+  return (macroCall) => {
+    const { offset, rest } = macroCall;
     const step = add(offset, rest.at(-1) as Expression);
-    const filtered = rest.length === 1 ? step : call('_?_:_', offset, rest[0] as Expression, step, gathered(offset));
-    return fold(use, { start: start(offset), step: filtered });
+    const filtered = rest.length === 1 ? step : call('_?_:_', offset, rest[0] as Expression, step, accumulator(offset));
+    return comprehension(macroCall, { start: start(offset), step: filtered });
   };
 }
 
-const map = gather(
+const map = collecting(
   (offset) => listOf(offset),
-  (offset, what) => call('_+_', offset, gathered(offset), listOf(offset, what)),
+  (offset, transform) => call('_+_', offset, accumulator(offset), listOf(offset, transform)),
 );
 
-const filter = (use: Use): Expression =>
+const filter = (macroCall: MacroCall): Expression =>
   map({
-    ...use,
-    rest: [use.rest[0] as Expression, { kind: 'identifier', offset: use.offset, name: use.variables[0] as string }],
+    ...macroCall,
+    rest: [
+      macroCall.rest[0] as Expression,
+      { kind: 'identifier', offset: macroCall.offset, name: macroCall.variables[0] as string },
+    ],
   });
 
 const emptyMap = (offset: number): Expression => ({ kind: 'map', offset, entries: [] });
 
-const transformMap = (use: Use): Expression =>
-  gather(emptyMap, (offset, what) =>
+const transformMap = (macroCall: MacroCall): Expression =>
+  collecting(emptyMap, (offset, transform) =>
     call(
       'cel.@mapInsert',
       offset,
-      gathered(offset),
-      { kind: 'identifier', offset, name: use.variables[0] as string },
-      what,
+      accumulator(offset),
+      { kind: 'identifier', offset, name: macroCall.variables[0] as string },
+      transform,
     ),
-  )(use);
+  )(macroCall);
 
-const transformMapEntry = gather(emptyMap, (offset, what) => call('cel.@mapInsert', offset, gathered(offset), what));
+const transformMapEntry = collecting(emptyMap, (offset, transform) =>
+  call('cel.@mapInsert', offset, accumulator(offset), transform),
+);
 
-/** A loop over nothing, which gives a value a name. */
-const named = (variable: string, value: Expression, result: Expression, offset: number): Fold => ({
-  kind: 'fold',
+/** A comprehension over an empty list, which binds a name to a value. */
+const bindName = (variable: string, value: Expression, result: Expression, offset: number): Comprehension => ({
+  kind: 'comprehension',
   offset,
   range: listOf(offset),
   variables: ['#unused'],
-  gathered: variable,
+  accumulator: variable,
   start: value,
   condition: literal(false, offset),
   step: { kind: 'identifier', offset, name: variable },
   result,
 });
 
-function binding({ arguments: given, offset }: Call): Expression | Issue {
-  const [variable, value, result] = given as [Expression, Expression, Expression];
+function binding({ arguments: args, offset }: Call): Expression | Issue {
+  const [variable, value, result] = args as [Expression, Expression, Expression];
   if (variable.kind !== 'identifier') {
     return { message: 'cel.bind() variable names must be simple identifiers', offset: variable.offset };
   }
-  return named(variable.name, value, result, offset);
+  return bindName(variable.name, value, result, offset);
 }
 
-/** `value.optMap(x, f(x))`. */
-function optional(wrapped: boolean): Macro['unfold'] {
+/** `value.optMap(x, f(x))` and `value.optFlatMap(x, f(x))`. */
+function optional(wrapped: boolean): Macro['expand'] {
   return ({ target, variables, rest, offset }) => {
     const method = (name: string): Call => ({ kind: 'call', offset, name, target, arguments: [] });
-    const mapped = named(variables[0] as string, method('value'), rest[0] as Expression, offset);
+    const mapped = bindName(variables[0] as string, method('value'), rest[0] as Expression, offset);
     const present = wrapped ? call('optional.of', offset, mapped) : mapped;
     return call('_?_:_', offset, method('hasValue'), present, call('optional.none', offset));
   };
@@ -177,23 +194,26 @@ const IDENTIFIER = 'argument is not an identifier';
 const OPTIONAL_NAME = 'optMap() variable name must be a simple identifier';
 
 const MACROS: ReadonlyMap<string, Macro> = new Map<string, Macro>([
-  ['all/2', { variables: 1, refusal: SIMPLE_NAME, unfold: all }],
-  ['exists/2', { variables: 1, refusal: SIMPLE_NAME, unfold: exists }],
-  ['exists_one/2', { variables: 1, refusal: SIMPLE_NAME, unfold: existsOne }],
-  ['existsOne/2', { variables: 1, refusal: SIMPLE_NAME, unfold: existsOne }],
-  ['map/2', { variables: 1, refusal: IDENTIFIER, unfold: map }],
-  ['map/3', { variables: 1, refusal: IDENTIFIER, unfold: map }],
-  ['filter/2', { variables: 1, refusal: IDENTIFIER, unfold: filter }],
-  ['all/3', { variables: 2, refusal: SIMPLE_NAME, unfold: all }],
-  ['exists/3', { variables: 2, refusal: SIMPLE_NAME, unfold: exists }],
-  ['exists_one/3', { variables: 2, refusal: SIMPLE_NAME, unfold: existsOne }],
-  ['existsOne/3', { variables: 2, refusal: SIMPLE_NAME, unfold: existsOne }],
-  ['transformList/3', { variables: 2, refusal: SIMPLE_NAME, unfold: map }],
-  ['transformList/4', { variables: 2, refusal: SIMPLE_NAME, unfold: map }],
-  ['transformMap/3', { variables: 2, refusal: SIMPLE_NAME, unfold: transformMap }],
-  ['transformMap/4', { variables: 2, refusal: SIMPLE_NAME, unfold: transformMap }],
-  ['transformMapEntry/3', { variables: 2, refusal: SIMPLE_NAME, unfold: transformMapEntry }],
-  ['transformMapEntry/4', { variables: 2, refusal: SIMPLE_NAME, unfold: transformMapEntry }],
-  ['optMap/2', { variables: 1, refusal: OPTIONAL_NAME, unfold: optional(true) }],
-  ['optFlatMap/2', { variables: 1, refusal: OPTIONAL_NAME.replace('optMap', 'optFlatMap'), unfold: optional(false) }],
+  ['all/2', { variables: 1, invalidVariable: SIMPLE_NAME, expand: all }],
+  ['exists/2', { variables: 1, invalidVariable: SIMPLE_NAME, expand: exists }],
+  ['exists_one/2', { variables: 1, invalidVariable: SIMPLE_NAME, expand: existsOne }],
+  ['existsOne/2', { variables: 1, invalidVariable: SIMPLE_NAME, expand: existsOne }],
+  ['map/2', { variables: 1, invalidVariable: IDENTIFIER, expand: map }],
+  ['map/3', { variables: 1, invalidVariable: IDENTIFIER, expand: map }],
+  ['filter/2', { variables: 1, invalidVariable: IDENTIFIER, expand: filter }],
+  ['all/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: all }],
+  ['exists/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: exists }],
+  ['exists_one/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: existsOne }],
+  ['existsOne/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: existsOne }],
+  ['transformList/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: map }],
+  ['transformList/4', { variables: 2, invalidVariable: SIMPLE_NAME, expand: map }],
+  ['transformMap/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: transformMap }],
+  ['transformMap/4', { variables: 2, invalidVariable: SIMPLE_NAME, expand: transformMap }],
+  ['transformMapEntry/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: transformMapEntry }],
+  ['transformMapEntry/4', { variables: 2, invalidVariable: SIMPLE_NAME, expand: transformMapEntry }],
+  ['optMap/2', { variables: 1, invalidVariable: OPTIONAL_NAME, expand: optional(true) }],
+  [
+    'optFlatMap/2',
+    { variables: 1, invalidVariable: OPTIONAL_NAME.replace('optMap', 'optFlatMap'), expand: optional(false) },
+  ],
 ]);

@@ -1,10 +1,12 @@
+// A recursive descent parser that reproduces the error messages of upstream's ANTLR parser.
+// Upstream: cel-go, parser/parser.go.
 import type { Call, Expression, ListLiteral, MapLiteral, ObjectLiteral } from './expression.ts';
 import type { Issue } from './issue.ts';
 import { literalValue } from './literals.ts';
-import { unfoldMacro } from './macros.ts';
+import { expandMacro } from './macros.ts';
 import { type Token, tokenize } from './tokens.ts';
 
-/** Upstream's limits: what is longer or nested deeper is refused before it costs anything. */
+/** Upstream's limits on the length and nesting of a source. */
 const SOURCE_LENGTH_MAX = 100_000;
 const DEPTH_MAX = 250;
 
@@ -16,7 +18,7 @@ const OPERAND_START =
 
 export type Parsed = { readonly expression: Expression } | { readonly issues: readonly Issue[] };
 
-/** Reads a source and unfolds its macros. @param bind whether there is `cel.bind` */
+/** Parses a source and expands its macros. @param bind enables `cel.bind` */
 export function parse(source: string, bind: boolean): Parsed {
   const length = [...source].length;
   if (length > SOURCE_LENGTH_MAX) {
@@ -28,18 +30,18 @@ export function parse(source: string, bind: boolean): Parsed {
   }
   const { tokens, issues } = tokenize(source);
   const parser = new Parser(tokens, [...issues], bind);
-  const expression = parser.whole();
+  const expression = parser.parseSource();
   return expression === undefined || parser.issues.length > 0 ? { issues: parser.issues } : { expression };
 }
 
-/** Ends the reading: what follows a syntax error would only be misunderstood. */
+/** Aborts parsing at the first syntax error, because later errors would only be its consequences. */
 class SyntaxStop extends Error {}
 
 class Parser {
   readonly #tokens: readonly Token[];
   readonly issues: Issue[];
   readonly #bind: boolean;
-  #at = 0;
+  #position = 0;
   #depth = 0;
 
   constructor(tokens: readonly Token[], issues: Issue[], bind: boolean) {
@@ -48,11 +50,11 @@ class Parser {
     this.issues = issues;
   }
 
-  whole(): Expression | undefined {
+  parseSource(): Expression | undefined {
     try {
       const expression = this.#expression();
       if (this.#next.kind === 'end') return expression;
-      return this.#wrong('<EOF>', ({ kind }) => kind === 'end');
+      return this.#unexpected('<EOF>', ({ kind }) => kind === 'end');
     } catch (error) {
       if (error instanceof SyntaxStop) return undefined;
       throw error;
@@ -60,7 +62,7 @@ class Parser {
   }
 
   get #next(): Token {
-    return this.#tokens[this.#at] as Token;
+    return this.#tokens[this.#position] as Token;
   }
 
   #stop(message: string, offset = this.#next.offset): never {
@@ -68,32 +70,32 @@ class Parser {
     throw new SyntaxStop();
   }
 
-  #taken(...symbols: readonly string[]): Token | undefined {
+  #accept(...symbols: readonly string[]): Token | undefined {
     const token = this.#next;
     if (token.kind !== 'symbol' || !symbols.includes(token.text)) return undefined;
-    this.#at += 1;
+    this.#position += 1;
     return token;
   }
 
   #expect(symbol: string): Token {
-    const token = this.#taken(symbol);
+    const token = this.#accept(symbol);
     if (token !== undefined) return token;
     const couldFollow = symbol === ':' ? startsOperand(this.#next) : this.#next.kind === 'end';
     if (couldFollow) return this.#stop(`missing '${symbol}' at '${this.#next.text}'`);
-    return this.#wrong(`'${symbol}'`, isSymbol(symbol));
+    return this.#unexpected(`'${symbol}'`, isSymbol(symbol));
   }
 
-  /** Between the elements of a literal, and after the last. */
+  /** Expects a comma, or the closing bracket of a literal. */
   #separate(close: string): void {
-    if (this.#taken(',') === undefined && !isSymbol(close)(this.#next))
-      this.#wrong(`{'${close}', ','}`, isSymbol(close, ','));
+    if (this.#accept(',') === undefined && !isSymbol(close)(this.#next))
+      this.#unexpected(`{'${close}', ','}`, isSymbol(close, ','));
   }
 
-  /** As upstream tells it: the next token is extraneous if all were well without it. */
-  #wrong(expected: string, isExpected: (token: Token) => boolean): never {
-    const after = this.#tokens[this.#at + 1];
-    const what = after !== undefined && isExpected(after) ? 'extraneous' : 'mismatched';
-    return this.#stop(`${what} input '${this.#next.text}' expecting ${expected}`);
+  /** As ANTLR: the next token is "extraneous" if the one after it is expected, else "mismatched". */
+  #unexpected(expected: string, isExpected: (token: Token) => boolean): never {
+    const after = this.#tokens[this.#position + 1];
+    const problem = after !== undefined && isExpected(after) ? 'extraneous' : 'mismatched';
+    return this.#stop(`${problem} input '${this.#next.text}' expecting ${expected}`);
   }
 
   #expression(): Expression {
@@ -103,12 +105,12 @@ class Parser {
       throw new SyntaxStop();
     }
     const condition = this.#logical('||');
-    const question = this.#taken('?');
+    const question = this.#accept('?');
     let result = condition;
     if (question !== undefined) {
-      const yes = this.#logical('||');
+      const ifTrue = this.#logical('||');
       this.#expect(':');
-      result = call('_?_:_', question.offset, [condition, yes, this.#expression()]);
+      result = call('_?_:_', question.offset, [condition, ifTrue, this.#expression()]);
     }
     this.#depth -= 1;
     return result;
@@ -118,7 +120,7 @@ class Parser {
     const part = (): Expression => (symbol === '||' ? this.#logical('&&') : this.#relation());
     const terms = [part()];
     const offsets: number[] = [];
-    for (let operator = this.#taken(symbol); operator !== undefined; operator = this.#taken(symbol)) {
+    for (let operator = this.#accept(symbol); operator !== undefined; operator = this.#accept(symbol)) {
       offsets.push(operator.offset);
       terms.push(part());
     }
@@ -133,19 +135,19 @@ class Parser {
 
   #leftToRight(symbols: readonly string[], operand: () => Expression): Expression {
     let left = operand();
-    for (let operator = this.#taken(...symbols); operator !== undefined; operator = this.#taken(...symbols)) {
+    for (let operator = this.#accept(...symbols); operator !== undefined; operator = this.#accept(...symbols)) {
       left = call(operator.text === 'in' ? '@in' : `_${operator.text}_`, operator.offset, [left, operand()]);
     }
     return left;
   }
 
   #unary(): Expression {
-    const first = this.#taken('!', '-');
+    const first = this.#accept('!', '-');
     if (first === undefined) return this.#member(this.#primary());
     const isNumber = this.#next.kind === 'int' || this.#next.kind === 'double';
     if (first.text === '-' && isNumber) return this.#member(this.#literal(first));
     let count = 1;
-    while (this.#taken(first.text) !== undefined) count += 1;
+    while (this.#accept(first.text) !== undefined) count += 1;
     const operand = this.#member(this.#primary());
     return count % 2 === 0 ? operand : call(first.text === '!' ? '!_' : '-_', first.offset, [operand]);
   }
@@ -153,14 +155,14 @@ class Parser {
   #member(start: Expression): Expression {
     let result = start;
     for (;;) {
-      const dot = this.#taken('.');
+      const dot = this.#accept('.');
       if (dot !== undefined) {
         result = this.#selection(result, dot);
         continue;
       }
-      const bracket = this.#taken('[');
+      const bracket = this.#accept('[');
       if (bracket === undefined) return result;
-      const optional = this.#taken('?') !== undefined;
+      const optional = this.#accept('?') !== undefined;
       const index = this.#expression();
       this.#expect(']');
       result = call(optional ? '_[?_]' : '_[_]', bracket.offset, [result, index]);
@@ -168,32 +170,32 @@ class Parser {
   }
 
   #selection(operand: Expression, dot: Token): Expression {
-    const optional = this.#taken('?') !== undefined;
+    const optional = this.#accept('?') !== undefined;
     const name = this.#next;
     if (name.kind !== 'identifier') {
       return this.#stop(
         name.kind === 'end' ? "no viable alternative at input '.'" : `no viable alternative at input '.${name.text}'`,
       );
     }
-    this.#at += 1;
-    const open = optional ? undefined : this.#taken('(');
+    this.#position += 1;
+    const open = optional ? undefined : this.#accept('(');
     if (open !== undefined) return this.#call(name, open, operand);
     if (!optional) return { kind: 'select', offset: dot.offset, operand, field: name.text, presence: false };
     return call('_?._', dot.offset, [operand, { kind: 'literal', offset: name.offset, value: name.text }]);
   }
 
   #call(name: Token, open: Token, target: Expression | undefined): Expression {
-    const given: Expression[] = [];
-    if (this.#taken(')') === undefined) {
-      do given.push(this.#expression());
-      while (this.#taken(',') !== undefined);
+    const args: Expression[] = [];
+    if (this.#accept(')') === undefined) {
+      do args.push(this.#expression());
+      while (this.#accept(',') !== undefined);
       this.#expect(')');
     }
-    const plain: Call = { kind: 'call', offset: open.offset, name: name.text, target, arguments: given };
-    const unfolded = unfoldMacro(plain, this.#bind);
-    if (unfolded === undefined) return plain;
-    if ('kind' in unfolded) return unfolded;
-    this.issues.push(unfolded);
+    const plain: Call = { kind: 'call', offset: open.offset, name: name.text, target, arguments: args };
+    const expanded = expandMacro(plain, this.#bind);
+    if (expanded === undefined) return plain;
+    if ('kind' in expanded) return expanded;
+    this.issues.push(expanded);
     return plain;
   }
 
@@ -201,10 +203,10 @@ class Parser {
     const token = this.#next;
     if (token.kind === 'identifier') return this.#name('');
     if (token.kind !== 'symbol' || ['true', 'false', 'null'].includes(token.text)) return this.#literal(undefined);
-    if (this.#taken('.') !== undefined) return this.#name('.');
-    if (this.#taken('[') !== undefined) return this.#list(token.offset);
-    if (this.#taken('{') !== undefined) return this.#map(token.offset);
-    if (this.#taken('(') === undefined) return this.#literal(undefined);
+    if (this.#accept('.') !== undefined) return this.#name('.');
+    if (this.#accept('[') !== undefined) return this.#list(token.offset);
+    if (this.#accept('{') !== undefined) return this.#map(token.offset);
+    if (this.#accept('(') === undefined) return this.#literal(undefined);
     const inner = this.#expression();
     this.#expect(')');
     return inner;
@@ -214,30 +216,30 @@ class Parser {
     const token = this.#next;
     const isWord = token.kind === 'symbol' && ['true', 'false', 'null'].includes(token.text);
     if (token.kind === 'end' || token.kind === 'identifier' || (token.kind === 'symbol' && !isWord)) {
-      return this.#wrong(OPERAND_START, startsOperand);
+      return this.#unexpected(OPERAND_START, startsOperand);
     }
-    this.#at += 1;
+    this.#position += 1;
     const offset = minus?.offset ?? token.offset;
     const read = literalValue(token, minus !== undefined);
     if ('value' in read) return { kind: 'literal', offset, value: read.value };
-    this.issues.push({ message: read.refusal, offset });
+    this.issues.push({ message: read.error, offset });
     return { kind: 'literal', offset, value: null };
   }
 
   #name(leadingDot: string): Expression {
     const token = this.#next;
     if (token.kind !== 'identifier') return this.#stop(`no viable alternative at input '.${token.text}'`);
-    this.#at += 1;
+    this.#position += 1;
     if (RESERVED.has(token.text))
       this.issues.push({ message: `reserved identifier: ${token.text}`, offset: token.offset });
-    const open = this.#taken('(');
+    const open = this.#accept('(');
     if (open !== undefined) return this.#call(token, open, undefined);
     return this.#object(token) ?? { kind: 'identifier', offset: token.offset, name: leadingDot + token.text };
   }
 
-  /** `a.b.C{…}`: a name is only known to be a type's when the brace is reached. */
+  /** Parses `a.b.C{…}`. It needs lookahead, because only the brace shows that the name is a type. */
   #object(first: Token): ObjectLiteral | undefined {
-    let at = this.#at;
+    let at = this.#position;
     let typeName = first.text;
     while (this.#tokens[at]?.text === '.' && this.#tokens[at + 1]?.kind === 'identifier') {
       typeName += `.${this.#tokens[at + 1]?.text}`;
@@ -245,14 +247,14 @@ class Parser {
     }
     const brace = this.#tokens[at];
     if (brace?.kind !== 'symbol' || brace.text !== '{') return undefined;
-    this.#at = at + 1;
+    this.#position = at + 1;
     const fields: ObjectLiteral['fields'][number][] = [];
-    while (this.#taken('}') === undefined) {
-      const optional = this.#taken('?') !== undefined;
+    while (this.#accept('}') === undefined) {
+      const optional = this.#accept('?') !== undefined;
       const name = this.#next;
       if (name.kind !== 'identifier')
         return this.#stop(`mismatched input '${name.text}' expecting {'}', ',', '?', IDENTIFIER}`);
-      this.#at += 1;
+      this.#position += 1;
       const colon = this.#expect(':');
       fields.push({ offset: colon.offset, name: name.text, value: this.#expression(), optional });
       this.#separate('}');
@@ -262,9 +264,9 @@ class Parser {
 
   #list(offset: number): ListLiteral {
     const elements: ListLiteral['elements'][number][] = [];
-    while (this.#taken(']') === undefined) {
+    while (this.#accept(']') === undefined) {
       if (this.#next.kind === 'end') this.#expect(']');
-      const optional = this.#taken('?') !== undefined;
+      const optional = this.#accept('?') !== undefined;
       elements.push({ value: this.#expression(), optional });
       this.#separate(']');
     }
@@ -273,9 +275,9 @@ class Parser {
 
   #map(offset: number): MapLiteral {
     const entries: MapLiteral['entries'][number][] = [];
-    while (this.#taken('}') === undefined) {
+    while (this.#accept('}') === undefined) {
       if (this.#next.kind === 'end') this.#expect('}');
-      const optional = this.#taken('?') !== undefined;
+      const optional = this.#accept('?') !== undefined;
       const key = this.#expression();
       this.#expect(':');
       entries.push({ key, value: this.#expression(), optional });
@@ -293,15 +295,15 @@ const startsSymbolically = isSymbol('[', '{', '(', '.', '-', '!', 'true', 'false
 const startsOperand = (token: Token): boolean =>
   token.kind === 'symbol' ? startsSymbolically(token) : token.kind !== 'end';
 
-const call = (name: string, offset: number, given: readonly Expression[]): Call => ({
+const call = (name: string, offset: number, args: readonly Expression[]): Call => ({
   kind: 'call',
   offset,
   name,
   target: undefined,
-  arguments: given,
+  arguments: args,
 });
 
-/** Long chains of && and || become a balanced tree, which cost estimates and the stack notice. */
+/** Builds a balanced tree from a chain of `&&` or `||`, as upstream does, which keeps the recursion shallow. */
 function balance(
   name: string,
   terms: readonly Expression[],

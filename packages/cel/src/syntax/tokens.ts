@@ -1,6 +1,6 @@
 import type { Issue } from './issue.ts';
 
-/** A piece of source. Keywords and operators are symbols; `text` is what stands in the source. */
+/** Keywords and operators have the kind 'symbol'. `text` is the token's source text. */
 export interface Token {
   readonly kind: 'identifier' | 'int' | 'uint' | 'double' | 'string' | 'bytes' | 'symbol' | 'end';
   readonly text: string;
@@ -9,7 +9,7 @@ export interface Token {
 
 const KEYWORDS = new Set(['true', 'false', 'null', 'in']);
 
-const BLANK = /(?:[\t \r\n\f]+|\/\/[^\n]*)+/y;
+const WHITESPACE = /(?:[\t \r\n\f]+|\/\/[^\n]*)+/y;
 const TOKEN_PATTERNS: readonly (readonly [Token['kind'], RegExp])[] = [
   ['double', /\d+\.\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+|\.\d+(?:[eE][+-]?\d+)?/y],
   ['uint', /(?:0x[0-9a-fA-F]+|\d+)[uU]/y],
@@ -32,11 +32,11 @@ function quoted(prefix: string): RegExp {
   return new RegExp(`${prefix}(?:${plain.join('|')}|[rR](?:${raw.join('|')}))`, 'y');
 }
 
-/** Cuts a source into tokens; the last is the end. What is no token is told and left out, as upstream does. */
+/** Splits a source into tokens, the last of kind 'end'. As upstream, unrecognized input is reported and skipped. */
 export function tokenize(source: string): { readonly tokens: readonly Token[]; readonly issues: readonly Issue[] } {
   const tokens: Token[] = [];
   const issues: Issue[] = [];
-  let offset = skipBlank(source, 0);
+  let offset = skipWhitespace(source, 0);
   while (offset < source.length) {
     const token = tokenAt(source, offset);
     if (token === undefined) {
@@ -53,7 +53,7 @@ export function tokenize(source: string): { readonly tokens: readonly Token[]; r
       tokens.push(token);
       offset += token.text.length;
     }
-    offset = skipBlank(source, offset);
+    offset = skipWhitespace(source, offset);
   }
   tokens.push({ kind: 'end', text: '<EOF>', offset: source.length });
   return { tokens, issues };
@@ -69,7 +69,7 @@ function tokenAt(source: string, offset: number): Token | undefined {
   return undefined;
 }
 
-/** Upstream's lexer reports what it had read when no token could come of it any more. */
+/** The length of the unrecognized input. Upstream's lexer reports all that it consumed before it failed. */
 function unknownLength(source: string, offset: number): number {
   const character = source[offset] as string;
   if (character === '=' || character === '&' || character === '|') return Math.min(2, source.length - offset);
@@ -82,7 +82,7 @@ function unknownLength(source: string, offset: number): number {
   return source.length - offset;
 }
 
-function skipBlank(source: string, offset: number): number {
-  BLANK.lastIndex = offset;
-  return offset + (BLANK.exec(source)?.[0].length ?? 0);
+function skipWhitespace(source: string, offset: number): number {
+  WHITESPACE.lastIndex = offset;
+  return offset + (WHITESPACE.exec(source)?.[0].length ?? 0);
 }

@@ -1,11 +1,12 @@
+// Upstream: cel-go, checker/types.go, isAssignable.
 import { DYN, formatType, isDynamic, parametersOf, sameType, type Type, withParameters } from './type.ts';
 
-/** What is known so far of the type parameters of one expression. */
+/** The substitutions found so far for the type parameters of one expression. */
 export interface Bindings {
   get(name: string): Type | undefined;
 }
 
-/** Whether values of `from` fit where `to` is expected; if so, `bindings` gets what that takes. */
+/** Whether the types `from` are assignable to `to`. If so, adds the substitutions that this needs to `bindings`. */
 export function assign(bindings: Map<string, Type>, to: readonly Type[], from: readonly Type[]): boolean {
   if (to.length !== from.length) return false;
   const added = new Map<string, Type>();
@@ -13,17 +14,17 @@ export function assign(bindings: Map<string, Type>, to: readonly Type[], from: r
     get: (name) => added.get(name) ?? bindings.get(name),
     set: (name, type) => void added.set(name, type),
   };
-  if (!to.every((type, at) => fits(attempt, type, from[at] as Type))) return false;
+  if (!to.every((type, at) => isAssignable(attempt, type, from[at] as Type))) return false;
   for (const [name, type] of added) bindings.set(name, type);
   return true;
 }
 
-/** Bindings with those of one assignment on top, which are dropped if it fails. */
+/** Bindings plus the tentative ones of one assignment, which are discarded if it fails. */
 interface Attempt extends Bindings {
   set(name: string, type: Type): void;
 }
 
-/** Whether a type has more parts than `countMax`: `{x: x}` doubles the type of `x`. */
+/** Whether a type has more than `countMax` nodes. Types can grow exponentially: `{x: x}` doubles that of `x`. */
 export function hasMoreParts(bindings: Bindings, type: Type, countMax: number): boolean {
   const pending = [type];
   for (let count = 0; count < countMax; count += 1) {
@@ -35,7 +36,7 @@ export function hasMoreParts(bindings: Bindings, type: Type, countMax: number): 
   return pending.length > 0;
 }
 
-/** A type with its bound parameters put in; unbound ones become dyn on request. */
+/** Substitutes the bound type parameters. Unbound ones become dyn if `unboundIsDyn`. */
 export function substitute(bindings: Bindings, type: Type, unboundIsDyn: boolean): Type {
   if (type.kind === 'parameter') {
     const bound = bindings.get(type.name);
@@ -51,15 +52,15 @@ export function substitute(bindings: Bindings, type: Type, unboundIsDyn: boolean
       );
 }
 
-/** The more general of two types that fit each other. */
+/** The more general of two mutually assignable types. */
 export const mostGeneral = (one: Type, other: Type): Type => (isAtMostAsSpecific(one, other) ? one : other);
 
-function fits(bindings: Attempt, to: Type, from: Type): boolean {
+function isAssignable(bindings: Attempt, to: Type, from: Type): boolean {
   if (from.kind === 'parameter') {
-    const known = bindParameter(bindings, from, to);
-    if (known !== 'other') return known === 'fits';
+    const outcome = bindParameter(bindings, from, to);
+    if (outcome !== 'recursive') return outcome === 'assignable';
   }
-  if (to.kind === 'parameter') return bindParameter(bindings, to, from) === 'fits';
+  if (to.kind === 'parameter') return bindParameter(bindings, to, from) === 'assignable';
   if (isDynamic(to) || isDynamic(from)) return true;
   if (to.kind === 'null' || from.kind === 'null') return isNullable(to) && isNullable(from);
   if (to.kind !== from.kind) return false;
@@ -67,35 +68,37 @@ function fits(bindings: Attempt, to: Type, from: Type): boolean {
   if ('name' in to && to.name !== (from as { readonly name: string }).name) return false;
   const inner = parametersOf(to);
   const fromInner = parametersOf(from);
-  return inner.length === fromInner.length && inner.every((type, at) => fits(bindings, type, fromInner[at] as Type));
+  return (
+    inner.length === fromInner.length && inner.every((type, at) => isAssignable(bindings, type, fromInner[at] as Type))
+  );
 }
 
 function bindParameter(
   bindings: Attempt,
   parameter: Type & { kind: 'parameter' },
   type: Type,
-): 'fits' | 'refused' | 'other' {
-  if (sameType(parameter, type)) return 'fits';
+): 'assignable' | 'unassignable' | 'recursive' {
+  if (sameType(parameter, type)) return 'assignable';
   const bound = bindings.get(parameter.name);
   if (bound !== undefined) {
-    if (sameType(bound, type)) return 'fits';
-    if (!fits(bindings, type, bound)) return 'refused';
+    if (sameType(bound, type)) return 'assignable';
+    if (!isAssignable(bindings, type, bound)) return 'unassignable';
     const general = mostGeneral(type, bound);
-    if (!mentions(bindings, parameter, general)) bindings.set(parameter.name, general);
-    return 'fits';
+    if (!occursIn(bindings, parameter, general)) bindings.set(parameter.name, general);
+    return 'assignable';
   }
-  if (mentions(bindings, parameter, type)) return 'other';
+  if (occursIn(bindings, parameter, type)) return 'recursive';
   bindings.set(parameter.name, type);
-  return 'fits';
+  return 'assignable';
 }
 
-function mentions(bindings: Bindings, parameter: Type & { kind: 'parameter' }, type: Type): boolean {
+function occursIn(bindings: Bindings, parameter: Type & { kind: 'parameter' }, type: Type): boolean {
   if (type.kind === 'parameter') {
     if (type.name === parameter.name) return true;
     const bound = bindings.get(type.name);
-    return bound !== undefined && mentions(bindings, parameter, bound);
+    return bound !== undefined && occursIn(bindings, parameter, bound);
   }
-  return parametersOf(type).some((inner) => mentions(bindings, parameter, inner));
+  return parametersOf(type).some((inner) => occursIn(bindings, parameter, inner));
 }
 
 const isNullable = (type: Type): boolean => ['null', 'object', 'opaque', 'timestamp', 'duration'].includes(type.kind);

@@ -1,4 +1,4 @@
-/** What the checker knows of a value. Objects carry their fields, so no registry of type names is needed. */
+/** A static type. An object type carries its fields, so there is no registry of type names. */
 export type Type =
   | { readonly kind: SimpleKind }
   | { readonly kind: 'list'; readonly element: Type }
@@ -32,9 +32,9 @@ export const NULL: Type = { kind: 'null' };
 export const TIMESTAMP: Type = { kind: 'timestamp' };
 export const DURATION: Type = { kind: 'duration' };
 export const DYN: Type = { kind: 'dyn' };
-/** As dyn, but said of what has types that only its maker knows. */
+/** google.protobuf.Any. It is checked like dyn. */
 export const ANY: Type = { kind: 'any' };
-/** The type of what was refused: it fits everywhere, so that one mistake is told once. */
+/** The type of an expression with an error. It is assignable to anything, so that an error is reported only once. */
 export const ERROR: Type = { kind: 'error' };
 
 export const listOf = (element: Type): Type => ({ kind: 'list', element });
@@ -49,7 +49,7 @@ export const objectType = (name: string, fields: Readonly<Record<string, Type>> 
   fields: fields instanceof Map ? fields : new Map(Object.entries(fields)),
 });
 
-/** The types inside a type, in upstream's order. */
+/** A type's parameters, in upstream's order. */
 export function parametersOf(type: Type): readonly Type[] {
   switch (type.kind) {
     case 'list':
@@ -65,7 +65,7 @@ export function parametersOf(type: Type): readonly Type[] {
   }
 }
 
-/** The same type around other inner types. */
+/** The same type with other parameters. */
 export function withParameters(type: Type, inner: readonly Type[]): Type {
   const [first = DYN, second = DYN] = inner;
   switch (type.kind) {
@@ -96,7 +96,7 @@ export function sameType(one: Type, other: Type): boolean {
   return inner.length === otherInner.length && inner.every((type, at) => sameType(type, otherInner[at] as Type));
 }
 
-/** A type as upstream's messages write it. */
+/** A type as the checker's messages print it. */
 export function formatType(type: Type): string {
   switch (type.kind) {
     case 'error':
@@ -112,13 +112,13 @@ export function formatType(type: Type): string {
   }
 }
 
-/** A type in full, with the names of the language itself: what "but got …" says. */
+/** A type with its parameters and CEL's own type names, as "must evaluate to … but got …" prints it. */
 export function declaredName(type: Type): string {
   const inner = type.kind === 'type' ? [] : parametersOf(type);
   return inner.length === 0 ? typeName(type) : `${typeName(type)}(${inner.map(declaredName).join(', ')})`;
 }
 
-/** A type as the language itself names it: what `type(x)` is. */
+/** A type's name in CEL: the result of `type(x)`. */
 export function typeName(type: Type): string {
   switch (type.kind) {
     case 'null':

@@ -10,7 +10,7 @@ import {
   type Value,
 } from './value.ts';
 
-/** Equality of the language: numbers by their value whatever their type, everything else only within a type. */
+/** CEL equality: numbers compare by value across int, uint and double; other values only within their type. */
 export function equal(one: Value, other: Value): boolean {
   if (one === other) return true;
   if (one === null || other === null) return false;
@@ -36,7 +36,7 @@ export function equal(one: Value, other: Value): boolean {
   return one instanceof OpaqueValue && other instanceof OpaqueValue && one.equals(other);
 }
 
-/** Less than 0, 0 or more than 0; undefined for values that have no order, or none between them. */
+/** Negative, zero or positive; undefined if the values are not comparable. */
 export function compare(one: Value, other: Value): number | undefined {
   const number = numeric(one);
   const otherNumber = numeric(other);
@@ -44,7 +44,7 @@ export function compare(one: Value, other: Value): number | undefined {
     if (Number.isNaN(number) || Number.isNaN(otherNumber)) return undefined;
     return order(number, otherNumber);
   }
-  if (typeof one === 'string' && typeof other === 'string') return compareText(one, other);
+  if (typeof one === 'string' && typeof other === 'string') return compareStrings(one, other);
   if (typeof one === 'boolean' && typeof other === 'boolean') return Number(one) - Number(other);
   if (one instanceof Uint8Array && other instanceof Uint8Array) return compareBytes(one, other);
   if (one instanceof Timestamp && other instanceof Timestamp) return order(one.nanos, other.nanos);
@@ -59,8 +59,11 @@ function numeric(value: Value): number | bigint | undefined {
   return value instanceof Uint ? value.value : undefined;
 }
 
-/** By code points, which is the order of the UTF-8 bytes; JavaScript's own order differs beyond the first plane. */
-function compareText(one: string, other: string): number {
+/**
+ * Compares by code point, as Go's UTF-8 bytes do. JavaScript's UTF-16 order differs beyond the Basic Multilingual
+ * Plane.
+ */
+function compareStrings(one: string, other: string): number {
   const length = Math.min(one.length, other.length);
   for (let at = 0; at < length; at += 1) {
     const unit = one.charCodeAt(at);

@@ -1,7 +1,7 @@
 import { DURATION, parametersOf, TIMESTAMP, type Type } from '../types/type.ts';
 
 /**
- * A value of the language. Whole numbers are bigint, numbers are doubles. A failure is a value too, since `false && failure` is
+ * A CEL value. An int is a bigint, a double a number. An error (`Failure`) is a value too, because `false && error` is
  * false.
  */
 export type Value =
@@ -39,10 +39,10 @@ export class Uint {
   }
 }
 
-/** A moment, in nanoseconds since 1970. */
+/** An instant, in nanoseconds since the Unix epoch. */
 export class Timestamp {
   readonly nanos: bigint;
-  /** How far east of Greenwich it was told; only texts show it. */
+  /** The UTC offset that it was parsed with. It only affects formatting. */
   readonly offsetMinutes: number;
   readonly type = TIMESTAMP;
 
@@ -61,7 +61,7 @@ export class Duration {
   }
 }
 
-/** What `type(x)` answers. */
+/** The result of `type(x)`. */
 export class TypeValue {
   readonly name: string;
 
@@ -79,26 +79,26 @@ export class Optional {
   }
 }
 
-/** Values that only functions can look into: URLs, quantities, addresses, authorizers. */
+/** A value that only library functions can inspect: a URL, quantity, IP address or authorizer. */
 export abstract class OpaqueValue {
   abstract readonly type: Type;
   abstract equals(other: OpaqueValue): boolean;
 
-  /** What `size` and costs take it for. */
+  /** The size for `size()` and for costs. */
   get size(): number {
     return 1;
   }
 }
 
-/** Lists may convert their elements when asked for them, so that a rule pays for what it reads. */
+/** A list may convert its elements on access, so that an expression pays only for those it reads. */
 export abstract class ListValue implements Iterable<Value> {
   abstract readonly size: number;
   abstract at(index: number): Value;
 
-  /** How this list compares, if not element by element: sets and maps in lists do not. */
+  /** Overrides element-wise equality, for lists of type set or map. */
   equals?(other: ListValue): boolean;
 
-  /** What `this + other` is, if not one after the other. */
+  /** Overrides concatenation (`+`), for lists of type set or map. */
   concat?(other: ListValue): ListValue;
 
   *[Symbol.iterator](): Iterator<Value> {
@@ -128,13 +128,13 @@ export abstract class MapValue {
   abstract get(key: Value): Value | undefined;
   abstract keys(): Iterable<Value>;
 
-  /** The name of the type, if this is an object and not a map. */
+  /** The type name, if this is an object and not a map. */
   get typeName(): string | undefined {
     return undefined;
   }
 }
 
-/** A map made by an expression. */
+/** A map that an expression constructs. */
 export class EntryMap extends MapValue {
   readonly #entries = new Map<unknown, { readonly key: Value; readonly value: Value }>();
 
@@ -155,7 +155,7 @@ export class EntryMap extends MapValue {
     for (const { key } of this.#entries.values()) yield key;
   }
 
-  /** Adds an entry in place; only for a map that nobody has seen yet. */
+  /** Adds an entry in place, while the map is still being built. Returns false if the key exists. */
   insert(key: Value, value: Value): boolean {
     const at = mapKey(key);
     if (this.#entries.has(at)) return false;
@@ -164,13 +164,13 @@ export class EntryMap extends MapValue {
   }
 }
 
-/** Numbers of different types are one key when they are equal. */
+/** Equal numbers are one key, whatever their types. */
 function mapKey(key: Value): unknown {
   if (key instanceof Uint) return key.value;
   return typeof key === 'number' && Number.isInteger(key) ? BigInt(key) : key;
 }
 
-/** The name of a value's type, as `type(x)` and messages have it. */
+/** The name of a value's type, as in `type(x)` and in messages. */
 export function typeNameOf(value: Value): string {
   switch (typeof value) {
     case 'boolean':
@@ -196,14 +196,14 @@ export function typeNameOf(value: Value): string {
   return 'error';
 }
 
-/** How long a value is to `size` and to costs: characters, bytes, elements, entries; one for all else. */
+/** The size for `size()` and for costs: code points, bytes, elements or entries; 1 for any other value. */
 export function sizeOf(value: Value): number {
   if (typeof value === 'string') return characters(value);
   if (value instanceof ListValue || value instanceof MapValue || value instanceof OpaqueValue) return value.size;
   return value instanceof Uint8Array ? value.length : 1;
 }
 
-/** Characters, not UTF-16 units. */
+/** The number of code points, not of UTF-16 units. */
 export function characters(text: string): number {
   let count = text.length;
   for (let at = 0; at < text.length; at += 1) {
@@ -216,7 +216,7 @@ export function characters(text: string): number {
   return count;
 }
 
-/** Whether a value can be what a declared type says. Of lists only the first element is asked, as upstream does. */
+/** Whether a value has a declared type. As upstream, only the first element of a list is inspected. */
 export function isOfType(value: Value, type: Type): boolean {
   switch (type.kind) {
     case 'dyn':

@@ -9,7 +9,7 @@ import type {
   ValidatingWebhookConfiguration,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
+import { createErrors, row, updateErrors } from '../testing/validation-cases.ts';
 import {
   validatingAdmissionPolicyBindingStrategy,
   validatingAdmissionPolicyStrategy,
@@ -130,17 +130,17 @@ describe('a webhook', () => {
       ['matchConditions[0].expression: Required value', 'matchConditions[0].name: Required value'],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    const found = createRefusals(validatingWebhookStrategy, configuration(change));
-    expect(found.map((text) => text.replace(/^webhooks\[0\]\./, ''))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    const found = createErrors(validatingWebhookStrategy, configuration(change));
+    expect(found.map((text) => text.replace(/^webhooks\[0\]\./, ''))).toEqual(expectedErrors);
   });
 
-  it('has a name of its own, unless it never had', () => {
+  it('needs a unique name, unless the old object had duplicates', () => {
     const twice = configuration({}, {});
     const refusal = 'webhooks[1].name: Duplicate value: "a.hook.example"';
-    expect(createRefusals(validatingWebhookStrategy, twice)).toEqual([refusal]);
-    expect(updateRefusals(validatingWebhookStrategy, configuration({}), twice)).toEqual([refusal]);
-    expect(updateRefusals(validatingWebhookStrategy, twice, configuration({}, {}, {}))).toEqual([]);
+    expect(createErrors(validatingWebhookStrategy, twice)).toEqual([refusal]);
+    expect(updateErrors(validatingWebhookStrategy, configuration({}), twice)).toEqual([refusal]);
+    expect(updateErrors(validatingWebhookStrategy, twice, configuration({}, {}, {}))).toEqual([]);
     expect(row(validatingWebhookStrategy, twice)).toMatchObject({ Webhooks: 2 });
   });
 });
@@ -231,8 +231,8 @@ describe('an admission policy', () => {
       ],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(validatingAdmissionPolicyStrategy, policy(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(validatingAdmissionPolicyStrategy, policy(change))).toEqual(expectedErrors);
   });
 });
 
@@ -244,13 +244,13 @@ describe('the binding of a policy', () => {
     spec,
   });
 
-  it('names its policy and what follows', () => {
-    expect(createRefusals(validatingAdmissionPolicyBindingStrategy, binding({}))).toEqual([
+  it('needs a policy name and validation actions', () => {
+    expect(createErrors(validatingAdmissionPolicyBindingStrategy, binding({}))).toEqual([
       'spec.policyName: Required value',
       'spec.validationActions: Required value: at least one validation action is required',
     ]);
     const both = binding({ policyName: 'p', validationActions: ['Deny', 'Warn', 'Warn'] });
-    expect(createRefusals(validatingAdmissionPolicyBindingStrategy, both)).toEqual([
+    expect(createErrors(validatingAdmissionPolicyBindingStrategy, both)).toEqual([
       'spec.validationActions[2]: Duplicate value: "Warn"',
       'spec.validationActions: Invalid value: ["Deny","Warn","Warn"]: must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)',
     ]);
@@ -272,9 +272,9 @@ describe('the binding of a policy', () => {
         'spec.paramRef.selector: Forbidden: name and selector are mutually exclusive',
       ],
     ],
-  ])('with parameters %j', (paramRef, refusals) => {
+  ])('with parameters %j', (paramRef, expectedErrors) => {
     const object = binding({ policyName: 'p', validationActions: ['Deny'], paramRef });
-    expect(createRefusals(validatingAdmissionPolicyBindingStrategy, object)).toEqual(refusals);
+    expect(createErrors(validatingAdmissionPolicyBindingStrategy, object)).toEqual(expectedErrors);
     const shown = paramRef.name === undefined ? '<unset>' : '*/n';
     expect(row(validatingAdmissionPolicyBindingStrategy, object)).toMatchObject({ ParamRef: shown });
   });

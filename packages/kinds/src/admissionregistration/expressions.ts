@@ -1,5 +1,5 @@
-// Expressions of admission policies and webhooks are compiled when they are written, so that a client learns at once what is
-// wrong with them.
+// Compiles the CEL expressions of admission policies and webhooks on write, so that errors reach their author at once.
+// Upstream: pkg/apis/admissionregistration/validation/validation.go, validateCELCondition.
 import {
   type AuditAnnotation,
   internalFieldError,
@@ -8,9 +8,9 @@ import {
   type Variable,
 } from '@wherry/api';
 import { admissionEnvironment, BOOL, compileTo, DYN, type Environment, NULL, STRING, type Type } from '@wherry/cel';
-import { type Findings, invalid } from '../validation/errors.ts';
+import { type ErrorList, invalid } from '../validation/errors.ts';
 
-/** The types of a policy's variables, as far as they are known. */
+/** The types of the policy's variables that are compiled so far. */
 export type VariableTypes = ReadonlyMap<string, Type>;
 
 export interface PolicyExpressions {
@@ -18,18 +18,18 @@ export interface PolicyExpressions {
   readonly variables: VariableTypes | undefined;
 }
 
-/** Adds what is wrong with an expression; `wanted` empty takes any type. @returns the type it comes to */
-function checkExpression(
-  findings: Findings,
+/** Returns the expression's type, or dyn after an error. An empty `expected` accepts any type. */
+function validateExpression(
+  errors: ErrorList,
   environment: Environment,
   source: string,
-  wanted: readonly Type[],
+  expected: readonly Type[],
   path: string,
 ): Type {
-  const compiled = compileTo(environment, source, wanted);
+  const compiled = compileTo(environment, source, expected);
   if ('program' in compiled) return compiled.program.type;
   const { refusal, issues } = compiled;
-  findings.push(issues === undefined ? internalFieldError(path, refusal) : invalid(path, source, refusal));
+  errors.push(issues === undefined ? internalFieldError(path, refusal) : invalid(path, source, refusal));
   return DYN;
 }
 
@@ -37,61 +37,61 @@ function policyEnvironment({ hasParams, variables }: PolicyExpressions, authoriz
   return admissionEnvironment({ ...(hasParams ? { params: DYN } : {}), authorizer, variables });
 }
 
-/** A variable sees those before it. */
-export function checkVariableExpression(
-  findings: Findings,
+/** A variable can refer to the variables before it. */
+export function validateVariableExpression(
+  errors: ErrorList,
   { expression }: Variable,
   context: PolicyExpressions,
   path: string,
 ): Type {
-  return checkExpression(findings, policyEnvironment(context, true), expression, [], path);
+  return validateExpression(errors, policyEnvironment(context, true), expression, [], path);
 }
 
-export function checkValidationExpression(
-  findings: Findings,
+export function validateValidationExpression(
+  errors: ErrorList,
   { expression }: Validation,
   context: PolicyExpressions,
   path: string,
 ): void {
-  checkExpression(findings, policyEnvironment(context, true), expression, [BOOL], path);
+  validateExpression(errors, policyEnvironment(context, true), expression, [BOOL], path);
 }
 
-export function checkMessageExpression(
-  findings: Findings,
+export function validateMessageExpression(
+  errors: ErrorList,
   messageExpression: string,
   context: PolicyExpressions,
   path: string,
 ): void {
-  checkExpression(findings, policyEnvironment(context, false), messageExpression, [STRING], path);
+  validateExpression(errors, policyEnvironment(context, false), messageExpression, [STRING], path);
 }
 
-export function checkAnnotationExpression(
-  findings: Findings,
+export function validateAnnotationExpression(
+  errors: ErrorList,
   { valueExpression }: AuditAnnotation,
   context: PolicyExpressions,
   path: string,
 ): void {
-  checkExpression(findings, policyEnvironment(context, true), valueExpression, [STRING, NULL], path);
+  validateExpression(errors, policyEnvironment(context, true), valueExpression, [STRING, NULL], path);
 }
 
-export function checkMutationExpression(
-  findings: Findings,
+export function validateMutationExpression(
+  errors: ErrorList,
   expression: string,
-  made: Type,
+  resultType: Type,
   { hasParams, variables }: PolicyExpressions,
   path: string,
 ): void {
-  const known = { ...(hasParams ? { params: DYN } : {}), authorizer: true, variables };
-  checkExpression(findings, admissionEnvironment({ ...known, isMutation: true }), expression, [made], path);
+  const declared = { ...(hasParams ? { params: DYN } : {}), authorizer: true, variables };
+  validateExpression(errors, admissionEnvironment({ ...declared, isMutation: true }), expression, [resultType], path);
 }
 
-/** Conditions come before a policy's variables. */
-export function checkConditionExpression(
-  findings: Findings,
+/** Match conditions are evaluated before a policy's variables, and cannot refer to them. */
+export function validateConditionExpression(
+  errors: ErrorList,
   { expression }: MatchCondition,
   hasParams: boolean,
   path: string,
 ): void {
   const environment = admissionEnvironment({ ...(hasParams ? { params: DYN } : {}), authorizer: true });
-  checkExpression(findings, environment, expression, [BOOL], path);
+  validateExpression(errors, environment, expression, [BOOL], path);
 }

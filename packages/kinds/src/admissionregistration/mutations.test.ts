@@ -1,6 +1,6 @@
 import type { MutatingAdmissionPolicy, Mutation } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { createRefusals } from '../testing/validation-cases.ts';
+import { createErrors } from '../testing/validation-cases.ts';
 import { mutatingAdmissionPolicyStrategy } from './webhooks.ts';
 
 const policy = (mutations: readonly Mutation[]): MutatingAdmissionPolicy => ({
@@ -22,9 +22,9 @@ const apply = (expression: string): Mutation => ({
 });
 const patch = (expression: string): Mutation => ({ patchType: 'JSONPatch', jsonPatch: { expression } });
 
-/** As the official kube-apiserver refuses them. */
-it('a mutation makes what its type says', () => {
-  const found = createRefusals(
+/** The errors are the official kube-apiserver's. */
+it('a mutation’s expression must have the type of its patchType', () => {
+  const found = createErrors(
     mutatingAdmissionPolicyStrategy,
     policy([
       apply('Object{spec: Object.spec{replicas: 1}}'),

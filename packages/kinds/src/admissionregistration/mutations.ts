@@ -1,37 +1,38 @@
+// Upstream: pkg/apis/admissionregistration/validation/validation.go, validateMutation.
 import type { Mutation } from '@wherry/api';
 import { APPLY_CONFIGURATION, JSON_PATCHES } from '@wherry/cel';
-import { checkRequired, checkSupported } from '../validation/common.ts';
-import { type Findings, invalid, required } from '../validation/errors.ts';
-import { checkMutationExpression, type PolicyExpressions } from './expressions.ts';
+import { validateRequired, validateSupported } from '../validation/common.ts';
+import { type ErrorList, invalid, required } from '../validation/errors.ts';
+import { type PolicyExpressions, validateMutationExpression } from './expressions.ts';
 
-/** Each way to change an object has a field of its own, and an expression that makes something else. */
-const ways = {
-  ApplyConfiguration: { field: 'applyConfiguration', made: APPLY_CONFIGURATION },
-  JSONPatch: { field: 'jsonPatch', made: JSON_PATCHES },
+/** For each patch type: the field that holds its expression, and the type of the expression's result. */
+const patchFields = {
+  ApplyConfiguration: { field: 'applyConfiguration', resultType: APPLY_CONFIGURATION },
+  JSONPatch: { field: 'jsonPatch', resultType: JSON_PATCHES },
 } as const;
-const patchTypes = Object.keys(ways);
+const patchTypes = Object.keys(patchFields);
 
-export function checkMutations(findings: Findings, mutations: readonly Mutation[], context: PolicyExpressions): void {
+export function validateMutations(errors: ErrorList, mutations: readonly Mutation[], context: PolicyExpressions): void {
   for (const [index, mutation] of mutations.entries())
-    checkMutation(findings, mutation, context, `spec.mutations[${index}]`);
+    validateMutation(errors, mutation, context, `spec.mutations[${index}]`);
 }
 
-function checkMutation(findings: Findings, mutation: Mutation, context: PolicyExpressions, path: string): void {
+function validateMutation(errors: ErrorList, mutation: Mutation, context: PolicyExpressions, path: string): void {
   const { patchType } = mutation;
-  if (!checkRequired(findings, patchType, `${path}.patchType`)) return;
-  checkSupported(findings, patchType, patchTypes, `${path}.patchType`);
-  // What is missing is told before what is too much.
-  const ordered = Object.entries(ways).sort(([type]) => (type === patchType ? -1 : 1));
-  for (const [type, { field, made }] of ordered) {
+  if (!validateRequired(errors, patchType, `${path}.patchType`)) return;
+  validateSupported(errors, patchType, patchTypes, `${path}.patchType`);
+  // Upstream reports the missing field before the superfluous one.
+  const ordered = Object.entries(patchFields).sort(([type]) => (type === patchType ? -1 : 1));
+  for (const [type, { field, resultType }] of ordered) {
     const at = `${path}.${field}`;
-    const stated = mutation[field];
+    const patch = mutation[field];
     if (type !== patchType) {
-      if (stated === undefined || !patchTypes.includes(patchType)) continue;
-      findings.push(invalid(at, `{${field}}`, `must not be specified when patchType is ${patchType}`));
-    } else if (stated === undefined) {
-      findings.push(required(at, `must be specified when patchType is ${patchType}`));
-    } else if (checkRequired(findings, (stated.expression ?? '').trim(), `${at}.expression`)) {
-      checkMutationExpression(findings, stated.expression ?? '', made, context, `${at}.expression`);
+      if (patch === undefined || !patchTypes.includes(patchType)) continue;
+      errors.push(invalid(at, `{${field}}`, `must not be specified when patchType is ${patchType}`));
+    } else if (patch === undefined) {
+      errors.push(required(at, `must be specified when patchType is ${patchType}`));
+    } else if (validateRequired(errors, (patch.expression ?? '').trim(), `${at}.expression`)) {
+      validateMutationExpression(errors, patch.expression ?? '', resultType, context, `${at}.expression`);
     }
   }
 }

@@ -1,4 +1,5 @@
-// What admission policies and their bindings may say.
+// Validation of admission policies and their bindings.
+// Upstream: pkg/apis/admissionregistration/validation/validation.go, ValidateValidatingAdmissionPolicy.
 import type {
   AuditAnnotation,
   MatchResources,
@@ -12,27 +13,27 @@ import type {
 } from '@wherry/api';
 import { isIdentifier, type Type } from '@wherry/cel';
 import {
-  checkDnsSubdomain,
-  checkLabelSelector,
-  checkName,
-  checkOneOf,
-  checkQualifiedName,
-  checkRequired,
-  checkSupported,
+  validateDnsSubdomain,
+  validateLabelSelector,
+  validateOneOf,
+  validateQualifiedName,
+  validateRequired,
+  validateSupported,
+  validateWith,
 } from '../validation/common.ts';
-import { duplicate, type Findings, forbidden, invalid, required } from '../validation/errors.ts';
+import { duplicate, type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
 import { dns1035Label, dns1123Subdomain, pathSegment } from '../validation/names.ts';
 import {
-  checkAnnotationExpression,
-  checkMessageExpression,
-  checkValidationExpression,
-  checkVariableExpression,
   type PolicyExpressions,
   type VariableTypes,
+  validateAnnotationExpression,
+  validateMessageExpression,
+  validateValidationExpression,
+  validateVariableExpression,
 } from './expressions.ts';
-import { checkMatchConditions, checkMatchResources } from './match-rules.ts';
+import { validateMatchConditions, validateMatchResources } from './match-rules.ts';
 
-/** What validating and mutating policies have in common. */
+/** The fields that validating and mutating policies share. */
 interface PolicySpec
   extends Pick<
     ValidatingAdmissionPolicySpec,
@@ -46,176 +47,176 @@ const annotationLengthMax = 5 * 1024;
 const lineBreak = /[\n\r]/;
 const exclusive = 'name and selector are mutually exclusive';
 
-export function checkValidatingPolicy(findings: Findings, policy: ValidatingAdmissionPolicy): void {
+export function validateValidatingPolicy(errors: ErrorList, policy: ValidatingAdmissionPolicy): void {
   const spec = policy.spec ?? {};
-  const variables = checkPolicy(findings, spec);
+  const variables = validatePolicy(errors, spec);
   const context = { hasParams: spec.paramKind !== undefined, variables };
   const validations = spec.validations ?? [];
   const annotations = spec.auditAnnotations ?? [];
   if (validations.length + annotations.length === 0) {
     const detail = 'validations or auditAnnotations must contain at least one item';
-    findings.push(required('spec.validations', detail), required('spec.auditAnnotations', detail));
+    errors.push(required('spec.validations', detail), required('spec.auditAnnotations', detail));
   }
   for (const [index, each] of validations.entries()) {
-    checkValidation(findings, each, context, `spec.validations[${index}]`);
+    validateValidation(errors, each, context, `spec.validations[${index}]`);
   }
-  checkAnnotations(findings, annotations, context, policy.metadata?.name ?? '');
+  validateAnnotations(errors, annotations, context, policy.metadata?.name ?? '');
 }
 
 /**
- * @param operations those that it may be for. @default all
- * @returns the types of its variables, for the expressions that use them; nothing if it has none
+ * @param operations the operations that the policy may match; all if undefined
+ * @returns the types of the policy's variables; undefined if it has none
  */
-export function checkPolicy(
-  findings: Findings,
+export function validatePolicy(
+  errors: ErrorList,
   spec: PolicySpec,
   operations?: readonly string[],
 ): VariableTypes | undefined {
-  checkSupported(findings, spec.failurePolicy, ['Fail', 'Ignore'], 'spec.failurePolicy');
-  if (spec.paramKind !== undefined) checkParamKind(findings, spec.paramKind);
-  checkConstraints(findings, spec.matchConstraints);
+  validateSupported(errors, spec.failurePolicy, ['Fail', 'Ignore'], 'spec.failurePolicy');
+  if (spec.paramKind !== undefined) validateParamKind(errors, spec.paramKind);
+  validateConstraints(errors, spec.matchConstraints);
   if (operations !== undefined) {
     for (const operation of (spec.matchConstraints?.resourceRules ?? []).flatMap((rule) => rule.operations ?? [])) {
-      checkSupported(findings, operation, operations, 'spec.matchConstraints.resourceRules.operations');
+      validateSupported(errors, operation, operations, 'spec.matchConstraints.resourceRules.operations');
     }
   }
   const hasParams = spec.paramKind !== undefined;
-  checkMatchConditions(findings, spec.matchConditions, 'spec.matchConditions', hasParams);
+  validateMatchConditions(errors, spec.matchConditions, 'spec.matchConditions', hasParams);
   const variables = new Map<string, Type>();
   for (const [index, variable] of (spec.variables ?? []).entries()) {
-    const type = checkVariable(findings, variable, { hasParams, variables }, `spec.variables[${index}]`);
+    const type = validateVariable(errors, variable, { hasParams, variables }, `spec.variables[${index}]`);
     if (type !== undefined) variables.set(variable.name, type);
   }
   return spec.variables?.length ? variables : undefined;
 }
 
-export function checkPolicyBinding(findings: Findings, spec: ValidatingAdmissionPolicyBindingSpec): void {
-  checkBinding(findings, spec);
+export function validatePolicyBinding(errors: ErrorList, spec: ValidatingAdmissionPolicyBindingSpec): void {
+  validateBinding(errors, spec);
   const path = 'spec.validationActions';
   const chosen = spec.validationActions ?? [];
   for (const [index, action] of chosen.entries()) {
-    checkSupported(findings, action, actions, `${path}[${index}]`);
-    if (chosen.indexOf(action) < index) findings.push(duplicate(`${path}[${index}]`, action));
+    validateSupported(errors, action, actions, `${path}[${index}]`);
+    if (chosen.indexOf(action) < index) errors.push(duplicate(`${path}[${index}]`, action));
   }
   if (chosen.includes('Deny') && chosen.includes('Warn')) {
     const detail =
       'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)';
-    findings.push(invalid(path, chosen, detail));
+    errors.push(invalid(path, chosen, detail));
   }
-  if (chosen.length === 0) findings.push(required(path, 'at least one validation action is required'));
+  if (chosen.length === 0) errors.push(required(path, 'at least one validation action is required'));
 }
 
-export function checkBinding(
-  findings: Findings,
+export function validateBinding(
+  errors: ErrorList,
   spec: Pick<ValidatingAdmissionPolicyBindingSpec, 'matchResources' | 'paramRef' | 'policyName'>,
 ): void {
-  if (checkRequired(findings, spec.policyName, 'spec.policyName')) {
-    checkDnsSubdomain(findings, spec.policyName ?? '', 'spec.policyName');
+  if (validateRequired(errors, spec.policyName, 'spec.policyName')) {
+    validateDnsSubdomain(errors, spec.policyName ?? '', 'spec.policyName');
   }
-  if (spec.paramRef !== undefined) checkParamRef(findings, spec.paramRef, 'spec.paramRef');
-  if (spec.matchResources !== undefined) checkMatchResources(findings, spec.matchResources, 'spec.matchResources');
+  if (spec.paramRef !== undefined) validateParamRef(errors, spec.paramRef, 'spec.paramRef');
+  if (spec.matchResources !== undefined) validateMatchResources(errors, spec.matchResources, 'spec.matchResources');
 }
 
-function checkConstraints(findings: Findings, constraints: MatchResources | undefined): void {
+function validateConstraints(errors: ErrorList, constraints: MatchResources | undefined): void {
   const path = 'spec.matchConstraints';
   if (constraints === undefined) {
-    findings.push(required(path, ''));
+    errors.push(required(path));
     return;
   }
-  checkMatchResources(findings, constraints, path);
-  // Without a rule nobody knows the types that expressions speak of.
-  if ((constraints.resourceRules ?? []).length === 0) findings.push(required(`${path}.resourceRules`, ''));
+  validateMatchResources(errors, constraints, path);
+  // Type checking takes the expressions' types from these rules, so at least one is required.
+  if ((constraints.resourceRules ?? []).length === 0) errors.push(required(`${path}.resourceRules`));
 }
 
-function checkParamKind(findings: Findings, { apiVersion = '', kind = '' }: ParamKind): void {
+function validateParamKind(errors: ErrorList, { apiVersion = '', kind = '' }: ParamKind): void {
   const at = 'spec.paramKind.apiVersion';
   const parts = apiVersion.split('/');
-  if (apiVersion === '') findings.push(required(at, ''));
-  else if (parts.length > 2) findings.push(invalid(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
+  if (apiVersion === '') errors.push(required(at));
+  else if (parts.length > 2) errors.push(invalid(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
   else {
     const [version = '', group = ''] = parts.toReversed();
     const groupMessages = group === '' ? [] : dns1123Subdomain(group);
-    if (groupMessages.length > 0) findings.push(invalid(at, group, groupMessages.join(',')));
+    if (groupMessages.length > 0) errors.push(invalid(at, group, groupMessages.join(',')));
     const versionMessages = dns1035Label(version);
-    if (version === '') findings.push(invalid(at, apiVersion, 'version must be specified'));
-    else if (versionMessages.length > 0) findings.push(invalid(at, version, versionMessages.join(',')));
+    if (version === '') errors.push(invalid(at, apiVersion, 'version must be specified'));
+    else if (versionMessages.length > 0) errors.push(invalid(at, version, versionMessages.join(',')));
   }
-  if (!checkRequired(findings, kind, 'spec.paramKind.kind')) return;
+  if (!validateRequired(errors, kind, 'spec.paramKind.kind')) return;
   const messages = dns1035Label(kind.toLowerCase());
   if (messages.length === 0) return;
   const detail = `may have mixed case, but should otherwise match: ${messages.join(',')}`;
-  findings.push(invalid('spec.paramKind.kind', kind, detail));
+  errors.push(invalid('spec.paramKind.kind', kind, detail));
 }
 
-function checkParamRef(findings: Findings, reference: ParamRef, path: string): void {
+function validateParamRef(errors: ErrorList, reference: ParamRef, path: string): void {
   const { name = '', parameterNotFoundAction, selector } = reference;
   if (name !== '') {
-    checkName(findings, pathSegment, name, `${path}.name`);
-    if (selector !== undefined) findings.push(forbidden(`${path}.name`, exclusive));
+    validateWith(errors, pathSegment, name, `${path}.name`);
+    if (selector !== undefined) errors.push(forbidden(`${path}.name`, exclusive));
   }
-  checkLabelSelector(findings, selector, `${path}.selector`);
-  if (selector !== undefined && name !== '') findings.push(forbidden(`${path}.selector`, exclusive));
+  validateLabelSelector(errors, selector, `${path}.selector`);
+  if (selector !== undefined && name !== '') errors.push(forbidden(`${path}.selector`, exclusive));
   if (selector === undefined && name === '') {
-    findings.push(required(path, 'one of name or selector must be specified'));
+    errors.push(required(path, 'one of name or selector must be specified'));
   }
-  checkOneOf(findings, parameterNotFoundAction, ['Deny', 'Allow'], `${path}.parameterNotFoundAction`);
+  validateOneOf(errors, parameterNotFoundAction, ['Deny', 'Allow'], `${path}.parameterNotFoundAction`);
 }
 
-/** @returns its type, unless it has no expression: then others do not see it */
-function checkVariable(
-  findings: Findings,
+/** Returns the variable's type; undefined if it has no expression, so that it is not declared. */
+function validateVariable(
+  errors: ErrorList,
   variable: Variable,
   context: PolicyExpressions,
   path: string,
 ): Type | undefined {
   const { expression, name } = variable;
-  if (name.trim() === '') findings.push(required(`${path}.name`, 'name is not specified'));
-  else if (!isIdentifier(name)) findings.push(invalid(`${path}.name`, name, 'must be a valid CEL identifier'));
+  if (name.trim() === '') errors.push(required(`${path}.name`, 'name is not specified'));
+  else if (!isIdentifier(name)) errors.push(invalid(`${path}.name`, name, 'must be a valid CEL identifier'));
   const at = `${path}.expression`;
-  if (!checkRequired(findings, expression.trim(), at, 'expression is not specified')) return undefined;
-  return checkVariableExpression(findings, variable, context, at);
+  if (!validateRequired(errors, expression.trim(), at, 'expression is not specified')) return undefined;
+  return validateVariableExpression(errors, variable, context, at);
 }
 
-function checkValidation(findings: Findings, validation: Validation, context: PolicyExpressions, path: string): void {
+function validateValidation(errors: ErrorList, validation: Validation, context: PolicyExpressions, path: string): void {
   const { expression, message = '', messageExpression = '', reason } = validation;
-  if (checkRequired(findings, expression.trim(), `${path}.expression`, 'expression is not specified')) {
-    checkValidationExpression(findings, validation, context, `${path}.expression`);
+  if (validateRequired(errors, expression.trim(), `${path}.expression`, 'expression is not specified')) {
+    validateValidationExpression(errors, validation, context, `${path}.expression`);
   }
   if (messageExpression.trim() !== '') {
-    checkMessageExpression(findings, messageExpression, context, `${path}.messageExpression`);
+    validateMessageExpression(errors, messageExpression, context, `${path}.messageExpression`);
   } else if (messageExpression !== '') {
-    findings.push(invalid(`${path}.messageExpression`, messageExpression, 'must be non-empty if specified'));
+    errors.push(invalid(`${path}.messageExpression`, messageExpression, 'must be non-empty if specified'));
   }
   if (message !== '' && message.trim() === '') {
-    findings.push(invalid(`${path}.message`, message, 'must be non-empty if specified'));
+    errors.push(invalid(`${path}.message`, message, 'must be non-empty if specified'));
   } else if (lineBreak.test(message.trim())) {
-    findings.push(invalid(`${path}.message`, message, 'must not contain line breaks'));
+    errors.push(invalid(`${path}.message`, message, 'must not contain line breaks'));
   }
-  checkSupported(findings, reason, reasons, `${path}.reason`);
+  validateSupported(errors, reason, reasons, `${path}.reason`);
 }
 
-function checkAnnotations(
-  findings: Findings,
+function validateAnnotations(
+  errors: ErrorList,
   annotations: readonly AuditAnnotation[],
   context: PolicyExpressions,
   policyName: string,
 ): void {
   if (annotations.length > annotationsMax) {
     const detail = `must not have more than ${annotationsMax} auditAnnotations`;
-    findings.push(invalid('spec.auditAnnotations', annotations, detail));
+    errors.push(invalid('spec.auditAnnotations', annotations, detail));
   }
   const keys = new Set<string>();
   for (const [index, annotation] of annotations.entries()) {
     const { key, valueExpression } = annotation;
     const at = `spec.auditAnnotations[${index}]`;
-    if (policyName === '') findings.push(invalid(`${at}.key`, key, 'requires metadata.name be non-empty'));
-    else checkQualifiedName(findings, `${policyName}/${key}`, `${at}.key`);
+    if (policyName === '') errors.push(invalid(`${at}.key`, key, 'requires metadata.name be non-empty'));
+    else validateQualifiedName(errors, `${policyName}/${key}`, `${at}.key`);
     const length = valueExpression.trim().length;
-    if (length === 0) findings.push(required(`${at}.valueExpression`, 'valueExpression is not specified'));
+    if (length === 0) errors.push(required(`${at}.valueExpression`, 'valueExpression is not specified'));
     else if (length > annotationLengthMax) {
-      findings.push(required(`${at}.valueExpression`, `must not exceed ${annotationLengthMax} bytes in length`));
-    } else checkAnnotationExpression(findings, annotation, context, `${at}.valueExpression`);
-    if (keys.has(key)) findings.push(duplicate(`${at}.key`, key));
+      errors.push(required(`${at}.valueExpression`, `must not exceed ${annotationLengthMax} bytes in length`));
+    } else validateAnnotationExpression(errors, annotation, context, `${at}.valueExpression`);
+    if (keys.has(key)) errors.push(duplicate(`${at}.key`, key));
     keys.add(key);
   }
 }

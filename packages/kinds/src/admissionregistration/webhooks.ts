@@ -1,4 +1,5 @@
-// Webhook configurations and admission policies, as they are stored and shown.
+// The strategies of webhook configurations, admission policies and their bindings.
+// Upstream: pkg/apis/admissionregistration/validation/validation.go.
 import type {
   MutatingAdmissionPolicy,
   MutatingAdmissionPolicyBinding,
@@ -12,41 +13,45 @@ import type {
   ValidatingWebhookConfiguration,
 } from '@wherry/api';
 import { ageColumn, count, nameColumn, selectorText, text, unset } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import type { Column, Strategy } from '../strategy/strategy.ts';
-import { checkLabelSelector, checkOneOf, checkRequired, checkSupported } from '../validation/common.ts';
-import { duplicate, type Findings, invalid, required } from '../validation/errors.ts';
+import { validateLabelSelector, validateOneOf, validateRequired, validateSupported } from '../validation/common.ts';
+import { duplicate, type ErrorList, invalid, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
-import { checkReviewVersions, checkWebhookClient, knowsReviews } from '../validation/webhook-client-config.ts';
-import { checkMatchConditions, checkRule, matchPolicies } from './match-rules.ts';
-import { checkMutations } from './mutations.ts';
-import { checkBinding, checkPolicy, checkPolicyBinding, checkValidatingPolicy } from './policies.ts';
+import {
+  hasKnownReviewVersion,
+  validateReviewVersions,
+  validateWebhookClientConfig,
+} from '../validation/webhook-client-config.ts';
+import { matchPolicies, validateMatchConditions, validateRule } from './match-rules.ts';
+import { validateMutations } from './mutations.ts';
+import { validateBinding, validatePolicy, validatePolicyBinding, validateValidatingPolicy } from './policies.ts';
 
 type Webhook = MutatingWebhook | ValidatingWebhook;
 
 const timeoutSecondsMax = 30;
 const reinvocationPolicies = ['IfNeeded', 'Never'];
-/** What is deleted cannot be changed. */
-const changing = ['*', 'CONNECT', 'CREATE', 'UPDATE'];
-const harmless = ['None', 'NoneOnDryRun'];
+/** A mutating policy cannot match DELETE, which has no object to mutate. */
+const mutableOperations = ['*', 'CONNECT', 'CREATE', 'UPDATE'];
+const noSideEffects = ['None', 'NoneOnDryRun'];
 const sideEffects = ['None', 'NoneOnDryRun', 'Some', 'Unknown'];
-const allRules: YoungRules = { noSideEffects: true, knownReviews: true, uniqueNames: true };
+const allRules: RatchetedRules = { noSideEffects: true, knownReviews: true, uniqueNames: true };
 
 export const mutatingWebhookStrategy = webhookStrategy<MutatingWebhookConfiguration>();
 export const validatingWebhookStrategy = webhookStrategy<ValidatingWebhookConfiguration>();
 
-export const validatingAdmissionPolicyStrategy = strategyOf<ValidatingAdmissionPolicy>({
+export const validatingAdmissionPolicyStrategy = defineStrategy<ValidatingAdmissionPolicy>({
   validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
-  check: checkValidatingPolicy,
+  validateObject: validateValidatingPolicy,
   statusKeepsMetadata: true,
-  checkStatus: (findings, { status }) => {
+  validateStatus: (errors, { status }) => {
     for (const [index, warning] of (status?.typeChecking?.expressionWarnings ?? []).entries()) {
       const at = `status.typeChecking.expressionWarnings[${index}]`;
-      checkRequired(findings, warning.warning, `${at}.warning`);
-      checkRequired(findings, warning.fieldRef.trim(), `${at}.fieldRef`);
+      validateRequired(errors, warning.warning, `${at}.warning`);
+      validateRequired(errors, warning.fieldRef.trim(), `${at}.fieldRef`);
     }
   },
   columns: [
@@ -57,30 +62,30 @@ export const validatingAdmissionPolicyStrategy = strategyOf<ValidatingAdmissionP
   ],
 });
 
-export const validatingAdmissionPolicyBindingStrategy = strategyOf<ValidatingAdmissionPolicyBinding>({
+export const validatingAdmissionPolicyBindingStrategy = defineStrategy<ValidatingAdmissionPolicyBinding>({
   validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
-  check: (findings, { spec }) => checkPolicyBinding(findings, spec ?? {}),
+  validateObject: (errors, { spec }) => validatePolicyBinding(errors, spec ?? {}),
   columns: bindingColumns<ValidatingAdmissionPolicyBinding>(),
 });
 
-export const mutatingAdmissionPolicyStrategy = strategyOf<MutatingAdmissionPolicy>({
+export const mutatingAdmissionPolicyStrategy = defineStrategy<MutatingAdmissionPolicy>({
   validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
-  check: (findings, { spec = {} }) => {
-    const variables = checkPolicy(findings, spec, changing);
+  validateObject: (errors, { spec = {} }) => {
+    const variables = validatePolicy(errors, spec, mutableOperations);
     if ((spec.mutations ?? []).length === 0) {
-      findings.push(required('spec.mutations', 'mutations must contain at least one item'));
+      errors.push(required('spec.mutations', 'mutations must contain at least one item'));
     }
-    checkMutations(findings, spec.mutations ?? [], {
+    validateMutations(errors, spec.mutations ?? [], {
       hasParams: spec.paramKind !== undefined,
       variables: variables ?? new Map(),
     });
-    checkOneOf(findings, spec.reinvocationPolicy, reinvocationPolicies, 'spec.reinvocationPolicy');
+    validateOneOf(errors, spec.reinvocationPolicy, reinvocationPolicies, 'spec.reinvocationPolicy');
   },
   columns: [
     nameColumn,
@@ -90,23 +95,24 @@ export const mutatingAdmissionPolicyStrategy = strategyOf<MutatingAdmissionPolic
   ],
 });
 
-export const mutatingAdmissionPolicyBindingStrategy = strategyOf<MutatingAdmissionPolicyBinding>({
+export const mutatingAdmissionPolicyBindingStrategy = defineStrategy<MutatingAdmissionPolicyBinding>({
   validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
-  check: (findings, { spec }) => checkBinding(findings, spec ?? {}),
+  validateObject: (errors, { spec }) => validateBinding(errors, spec ?? {}),
   columns: bindingColumns<MutatingAdmissionPolicyBinding>(),
 });
 
 function webhookStrategy<T extends MutatingWebhookConfiguration | ValidatingWebhookConfiguration>(): Strategy<T> {
-  return strategyOf<T>({
+  return defineStrategy<T>({
     validateName: asPrefix(dns1123Subdomain),
     allowUnqualifiedFinalizers: true,
     generation: true,
     allowUnconditionalUpdate: false,
-    checkCreate: (findings, { webhooks }) => checkWebhooks(findings, webhooks ?? [], allRules),
-    checkUpdate: (findings, next, old) => checkWebhooks(findings, next.webhooks ?? [], rulesKept(old.webhooks ?? [])),
+    validateCreate: (errors, { webhooks }) => validateWebhooks(errors, webhooks ?? [], allRules),
+    validateChange: (errors, next, old) =>
+      validateWebhooks(errors, next.webhooks ?? [], rulesSatisfiedBy(old.webhooks ?? [])),
     columns: [nameColumn, count('Webhooks', ({ webhooks }) => (webhooks ?? []).length), ageColumn],
   });
 }
@@ -122,62 +128,64 @@ function bindingColumns<
   ];
 }
 
-/** Rules younger than the kind: what has been stored against them may stay as it is. */
-interface YoungRules {
+/** Rules that were added after v1beta1. An update is exempt from each rule that the old object violates. */
+interface RatchetedRules {
   readonly noSideEffects: boolean;
   readonly knownReviews: boolean;
   readonly uniqueNames: boolean;
 }
 
-function rulesKept(webhooks: readonly Webhook[]): YoungRules {
+function rulesSatisfiedBy(webhooks: readonly Webhook[]): RatchetedRules {
   return {
-    noSideEffects: webhooks.every(({ sideEffects }) => harmless.includes(sideEffects)),
-    knownReviews: webhooks.every(({ admissionReviewVersions: versions }) => !versions.length || knowsReviews(versions)),
+    noSideEffects: webhooks.every(({ sideEffects }) => noSideEffects.includes(sideEffects)),
+    knownReviews: webhooks.every(
+      ({ admissionReviewVersions: versions }) => !versions.length || hasKnownReviewVersion(versions),
+    ),
     uniqueNames: new Set(webhooks.map(({ name }) => name)).size === webhooks.length,
   };
 }
 
-function checkWebhooks(findings: Findings, webhooks: readonly Webhook[], rules: YoungRules): void {
+function validateWebhooks(errors: ErrorList, webhooks: readonly Webhook[], rules: RatchetedRules): void {
   const names = new Set<string>();
   for (const [index, webhook] of webhooks.entries()) {
     const at = `webhooks[${index}]`;
-    checkWebhook(findings, webhook, at, rules.noSideEffects ? harmless : sideEffects);
+    validateWebhook(errors, webhook, at, rules.noSideEffects ? noSideEffects : sideEffects);
     const versions = webhook.admissionReviewVersions;
-    checkReviewVersions(findings, versions, `${at}.admissionReviewVersions`, rules.knownReviews);
-    if (rules.uniqueNames && names.has(webhook.name)) findings.push(duplicate(`${at}.name`, webhook.name));
+    validateReviewVersions(errors, versions, `${at}.admissionReviewVersions`, rules.knownReviews);
+    if (rules.uniqueNames && names.has(webhook.name)) errors.push(duplicate(`${at}.name`, webhook.name));
     if (webhook.name !== '') names.add(webhook.name);
   }
 }
 
-function checkWebhook(findings: Findings, webhook: Webhook, path: string, allowedEffects: readonly string[]): void {
-  checkQualifiedDomain(findings, webhook.name, `${path}.name`);
-  for (const [index, rule] of (webhook.rules ?? []).entries()) checkRule(findings, rule, `${path}.rules[${index}]`);
-  checkSupported(findings, webhook.failurePolicy, ['Fail', 'Ignore'], `${path}.failurePolicy`);
-  checkSupported(findings, webhook.matchPolicy, matchPolicies, `${path}.matchPolicy`);
+function validateWebhook(errors: ErrorList, webhook: Webhook, path: string, allowedEffects: readonly string[]): void {
+  validateQualifiedDomain(errors, webhook.name, `${path}.name`);
+  for (const [index, rule] of (webhook.rules ?? []).entries()) validateRule(errors, rule, `${path}.rules[${index}]`);
+  validateSupported(errors, webhook.failurePolicy, ['Fail', 'Ignore'], `${path}.failurePolicy`);
+  validateSupported(errors, webhook.matchPolicy, matchPolicies, `${path}.matchPolicy`);
   if (webhook.sideEffects === undefined) {
-    findings.push(required(`${path}.sideEffects`, `must specify one of ${allowedEffects.join(', ')}`));
+    errors.push(required(`${path}.sideEffects`, `must specify one of ${allowedEffects.join(', ')}`));
   }
-  checkSupported(findings, webhook.sideEffects, allowedEffects, `${path}.sideEffects`);
+  validateSupported(errors, webhook.sideEffects, allowedEffects, `${path}.sideEffects`);
   const seconds = webhook.timeoutSeconds;
   if (seconds !== undefined && (seconds < 1 || seconds > timeoutSecondsMax)) {
     const detail = `the timeout value must be between 1 and ${timeoutSecondsMax} seconds`;
-    findings.push(invalid(`${path}.timeoutSeconds`, seconds, detail));
+    errors.push(invalid(`${path}.timeoutSeconds`, seconds, detail));
   }
-  checkLabelSelector(findings, webhook.namespaceSelector, `${path}.namespaceSelector`);
-  checkLabelSelector(findings, webhook.objectSelector, `${path}.objectSelector`);
+  validateLabelSelector(errors, webhook.namespaceSelector, `${path}.namespaceSelector`);
+  validateLabelSelector(errors, webhook.objectSelector, `${path}.objectSelector`);
   if ('reinvocationPolicy' in webhook) {
-    checkSupported(findings, webhook.reinvocationPolicy, reinvocationPolicies, `${path}.reinvocationPolicy`);
+    validateSupported(errors, webhook.reinvocationPolicy, reinvocationPolicies, `${path}.reinvocationPolicy`);
   }
-  checkWebhookClient(findings, webhook.clientConfig, `${path}.clientConfig`);
-  checkMatchConditions(findings, webhook.matchConditions, `${path}.matchConditions`);
+  validateWebhookClientConfig(errors, webhook.clientConfig, `${path}.clientConfig`);
+  validateMatchConditions(errors, webhook.matchConditions, `${path}.matchConditions`);
 }
 
-function checkQualifiedDomain(findings: Findings, name: string, path: string): void {
-  if (!checkRequired(findings, name, path)) return;
+function validateQualifiedDomain(errors: ErrorList, name: string, path: string): void {
+  if (!validateRequired(errors, name, path)) return;
   const messages = dns1123Subdomain(name);
-  if (messages.length > 0) findings.push(invalid(path, name, messages.join(',')));
+  if (messages.length > 0) errors.push(invalid(path, name, messages.join(',')));
   else if (name.split('.').length < 3) {
-    findings.push(invalid(path, name, 'should be a domain with at least three segments separated by dots'));
+    errors.push(invalid(path, name, 'should be a domain with at least three segments separated by dots'));
   }
 }
 

@@ -1,24 +1,25 @@
+// Upstream: pkg/registry/apps/daemonset/strategy.go; pkg/apis/apps/validation/validation.go, ValidateDaemonSet.
 import type { ControllerRevision, DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy, ObjectMeta } from '@wherry/api';
 import { controllerOf, parseGroupVersion } from '@wherry/api';
 import { templateWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, labelsText, nameColumn, none, podColumns, selectorText, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import {
-  checkAtMostAllPercent,
-  checkCountOrPercent,
-  checkImmutable,
-  checkLabelSelector,
-  checkNonNegative,
-  checkNotDecremented,
   countOrPercentNumber,
   isEmptySelector,
+  validateAtMostAllPercent,
+  validateCountOrPercent,
+  validateImmutable,
+  validateLabelSelector,
+  validateNonNegative,
+  validateNotDecremented,
 } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
-import { type Findings, invalid, notSupported, required } from '../validation/errors.ts';
+import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
-import { checkSelectorFixed, checkWorkloadTemplate } from './workload.ts';
+import { validateSelectorImmutable, validateWorkloadTemplate } from './workload.ts';
 
-/** Counts changes of the template; older tools compare it with the label of the same name on pods. */
+/** Counts changes of the template. Older tools compare it with a label on the pods. */
 export const templateGenerationAnnotation = 'deprecated.daemonset.template.generation';
 
 const counters = [
@@ -33,23 +34,23 @@ const counters = [
   'collisionCount',
 ] as const;
 
-export const daemonSetStrategy = strategyOf<DaemonSet>({
+export const daemonSetStrategy = defineStrategy<DaemonSet>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
-  checksOnUpdate: 'changes first',
+  validationOnUpdate: 'change first',
   prepareForCreate: (set) => withTemplateGeneration(set, Math.max(1, templateGeneration(set.metadata))),
   prepareForUpdate: (next, old) => {
     const changed = !semanticEqual(next.spec?.template, old.spec?.template);
     return withTemplateGeneration(next, templateGeneration(old.metadata) + (changed ? 1 : 0));
   },
-  check: (findings, set) => {
-    if (set.spec === undefined) findings.push(required('spec.selector', ''));
-    else checkDaemonSetSpec(findings, set.spec);
+  validateObject: (errors, set) => {
+    if (set.spec === undefined) errors.push(required('spec.selector'));
+    else validateDaemonSetSpec(errors, set.spec);
   },
-  checkUpdate: (findings, next, old) => checkSelectorFixed(findings, next.spec, old.spec),
-  checkStatus: (findings, next, old) => {
-    for (const counter of counters) checkNonNegative(findings, next.status?.[counter], `status.${counter}`);
-    checkNotDecremented(findings, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');
+  validateChange: (errors, next, old) => validateSelectorImmutable(errors, next.spec, old.spec),
+  validateStatus: (errors, next, old) => {
+    for (const counter of counters) validateNonNegative(errors, next.status?.[counter], `status.${counter}`);
+    validateNotDecremented(errors, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');
   },
   warnings: (next, old) => templateWarnings(next, old, next.spec?.template, 'spec.template'),
   columns: [
@@ -68,19 +69,19 @@ export const daemonSetStrategy = strategyOf<DaemonSet>({
   ],
 });
 
-export const controllerRevisionStrategy = strategyOf<ControllerRevision>({
+export const controllerRevisionStrategy = defineStrategy<ControllerRevision>({
   validateName: asPrefix(dns1123Subdomain),
-  checkCreate: (findings, revision) => {
-    if (revision.data === undefined || revision.data === null) findings.push(required('data', 'data is mandatory'));
+  validateCreate: (errors, revision) => {
+    if (revision.data === undefined || revision.data === null) errors.push(required('data', 'data is mandatory'));
     else if (typeof revision.data !== 'object' || Array.isArray(revision.data)) {
-      findings.push(required('data', 'data must be a valid JSON object'));
+      errors.push(required('data', 'data must be a valid JSON object'));
     }
   },
-  check: (findings, { revision }) => {
-    checkNonNegative(findings, revision, 'revision');
+  validateObject: (errors, { revision }) => {
+    validateNonNegative(errors, revision, 'revision');
   },
-  checkUpdate: (findings, next, old) => {
-    checkImmutable(findings, next.data, old.data, 'data');
+  validateChange: (errors, next, old) => {
+    validateImmutable(errors, next.data, old.data, 'data');
   },
   columns: [
     nameColumn,
@@ -105,39 +106,39 @@ function withTemplateGeneration(set: DaemonSet, generation: number): DaemonSet {
   return { ...set, metadata: { ...set.metadata, annotations } };
 }
 
-function checkDaemonSetSpec(findings: Findings, spec: DaemonSetSpec): void {
-  checkLabelSelector(findings, spec.selector, 'spec.selector');
+function validateDaemonSetSpec(errors: ErrorList, spec: DaemonSetSpec): void {
+  validateLabelSelector(errors, spec.selector, 'spec.selector');
   if (spec.selector !== undefined && isEmptySelector(spec.selector)) {
-    findings.push(invalid('spec.selector', spec.selector, 'empty selector is invalid for daemonset'));
+    errors.push(invalid('spec.selector', spec.selector, 'empty selector is invalid for daemonset'));
   }
-  checkWorkloadTemplate(findings, spec.template, spec.selector, 'DaemonSet');
-  checkNonNegative(findings, spec.minReadySeconds, 'spec.minReadySeconds');
-  checkUpdateStrategy(findings, spec.updateStrategy ?? {});
-  checkNonNegative(findings, spec.revisionHistoryLimit, 'spec.revisionHistoryLimit');
+  validateWorkloadTemplate(errors, spec.template, spec.selector, 'DaemonSet');
+  validateNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
+  validateUpdateStrategy(errors, spec.updateStrategy ?? {});
+  validateNonNegative(errors, spec.revisionHistoryLimit, 'spec.revisionHistoryLimit');
 }
 
-function checkUpdateStrategy(findings: Findings, strategy: DaemonSetUpdateStrategy): void {
+function validateUpdateStrategy(errors: ErrorList, strategy: DaemonSetUpdateStrategy): void {
   const { rollingUpdate, type } = strategy;
   if (type === 'OnDelete') return;
   if (type !== 'RollingUpdate') {
-    findings.push(notSupported('spec.updateStrategy', strategy, ['RollingUpdate', 'OnDelete']));
+    errors.push(notSupported('spec.updateStrategy', strategy, ['RollingUpdate', 'OnDelete']));
     return;
   }
   const path = 'spec.updateStrategy.rollingUpdate';
   if (rollingUpdate === undefined) {
-    findings.push(required(path, ''));
+    errors.push(required(path));
     return;
   }
   const { maxSurge, maxUnavailable } = rollingUpdate;
-  checkCountOrPercent(findings, maxUnavailable, `${path}.maxUnavailable`);
-  checkCountOrPercent(findings, maxSurge, `${path}.maxSurge`);
-  checkAtMostAllPercent(findings, maxUnavailable, `${path}.maxUnavailable`);
-  checkAtMostAllPercent(findings, maxSurge, `${path}.maxSurge`);
+  validateCountOrPercent(errors, maxUnavailable, `${path}.maxUnavailable`);
+  validateCountOrPercent(errors, maxSurge, `${path}.maxSurge`);
+  validateAtMostAllPercent(errors, maxUnavailable, `${path}.maxUnavailable`);
+  validateAtMostAllPercent(errors, maxSurge, `${path}.maxSurge`);
   const hasUnavailable = countOrPercentNumber(maxUnavailable) !== 0;
   const hasSurge = countOrPercentNumber(maxSurge) !== 0;
   if (hasUnavailable && hasSurge) {
-    findings.push(invalid(`${path}.maxSurge`, maxSurge, 'may not be set when maxUnavailable is non-zero'));
+    errors.push(invalid(`${path}.maxSurge`, maxSurge, 'may not be set when maxUnavailable is non-zero'));
   } else if (!hasUnavailable && !hasSurge) {
-    findings.push(required(`${path}.maxUnavailable`, 'cannot be 0 when maxSurge is 0'));
+    errors.push(required(`${path}.maxUnavailable`, 'cannot be 0 when maxSurge is 0'));
   }
 }

@@ -1,42 +1,43 @@
+// Upstream: pkg/registry/apps/deployment/strategy.go; pkg/apis/apps/validation/validation.go, ValidateDeployment.
 import type { Deployment, DeploymentSpec, DeploymentStrategy, ReplicaSet } from '@wherry/api';
 import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import {
-  checkAtMostAllPercent,
-  checkCountOrPercent,
-  checkNonNegative,
-  checkNotDecremented,
   countOrPercentNumber,
+  validateAtMostAllPercent,
+  validateCountOrPercent,
+  validateNonNegative,
+  validateNotDecremented,
 } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
-import { checkReplicaCounts } from '../validation/replica-status.ts';
-import { checkSelectorFixed, checkWorkloadSelector, checkWorkloadTemplate } from './workload.ts';
+import { validateReplicaCounts } from '../validation/replica-status.ts';
+import { validateSelectorImmutable, validateWorkloadSelector, validateWorkloadTemplate } from './workload.ts';
 
-export const deploymentStrategy = strategyOf<Deployment>({
+export const deploymentStrategy = defineStrategy<Deployment>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
-  check: (findings, deployment) => {
-    if (deployment.spec !== undefined) checkDeploymentSpec(findings, deployment.spec);
-    else findings.push(required('spec.selector', ''));
+  validateObject: (errors, deployment) => {
+    if (deployment.spec !== undefined) validateDeploymentSpec(errors, deployment.spec);
+    else errors.push(required('spec.selector'));
   },
-  checkUpdate: (findings, next, old) => checkSelectorFixed(findings, next.spec, old.spec),
-  // Annotations steer a rollout as much as the specification does, and so count as a change of it.
+  validateChange: (errors, next, old) => validateSelectorImmutable(errors, next.spec, old.spec),
+  // Annotations are copied to the ReplicaSets, so changing them increments the generation too.
   prepareForUpdate: (next, old) => {
     if (semanticEqual(next.metadata?.annotations, old.metadata?.annotations, 'annotations')) return next;
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
-  // A status is not the way to relabel a Deployment.
+  // A status update cannot change labels.
   prepareForStatus: (next, old) => {
     const { labels: _labels, ...metadata } = next.metadata ?? {};
     const labels = old.metadata?.labels;
     return { ...next, metadata: labels === undefined ? metadata : { ...metadata, labels } };
   },
-  checkStatus: (findings, next, old) => {
-    checkReplicaCounts(findings, next.status ?? {}, 'Deployment');
-    checkNotDecremented(findings, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');
+  validateStatus: (errors, next, old) => {
+    validateReplicaCounts(errors, next.status ?? {}, 'Deployment');
+    validateNotDecremented(errors, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');
   },
   warnings: (next, old) => workloadWarnings(next, old, next.spec?.template),
   columns: [
@@ -52,18 +53,18 @@ export const deploymentStrategy = strategyOf<Deployment>({
   ],
 });
 
-export const replicaSetStrategy = strategyOf<ReplicaSet>({
+export const replicaSetStrategy = defineStrategy<ReplicaSet>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
-  check: (findings, set) => {
+  validateObject: (errors, set) => {
     const { spec } = set;
-    checkNonNegative(findings, spec?.replicas, 'spec.replicas');
-    checkNonNegative(findings, spec?.minReadySeconds, 'spec.minReadySeconds');
-    checkWorkloadSelector(findings, spec?.selector, 'deployment');
-    checkWorkloadTemplate(findings, spec?.template, spec?.selector, 'ReplicaSet');
+    validateNonNegative(errors, spec?.replicas, 'spec.replicas');
+    validateNonNegative(errors, spec?.minReadySeconds, 'spec.minReadySeconds');
+    validateWorkloadSelector(errors, spec?.selector, 'deployment');
+    validateWorkloadTemplate(errors, spec?.template, spec?.selector, 'ReplicaSet');
   },
-  checkUpdate: (findings, next, old) => checkSelectorFixed(findings, next.spec, old.spec),
-  checkStatus: (findings, next) => checkReplicaCounts(findings, next.status ?? {}, 'ReplicaSet'),
+  validateChange: (errors, next, old) => validateSelectorImmutable(errors, next.spec, old.spec),
+  validateStatus: (errors, next) => validateReplicaCounts(errors, next.status ?? {}, 'ReplicaSet'),
   warnings: (next, old) => workloadWarnings(next, old, next.spec?.template),
   fieldSelectors: { 'status.replicas': (set) => String(set.status?.replicas ?? 0) },
   columns: [
@@ -79,43 +80,43 @@ export const replicaSetStrategy = strategyOf<ReplicaSet>({
   ],
 });
 
-function checkDeploymentSpec(findings: Findings, spec: DeploymentSpec): void {
-  checkNonNegative(findings, spec.replicas, 'spec.replicas');
-  checkWorkloadSelector(findings, spec.selector, 'deployment');
-  checkWorkloadTemplate(findings, spec.template, spec.selector, 'ReplicaSet');
-  checkStrategy(findings, spec.strategy ?? {});
-  checkNonNegative(findings, spec.minReadySeconds, 'spec.minReadySeconds');
-  checkNonNegative(findings, spec.revisionHistoryLimit, 'spec.revisionHistoryLimit');
+function validateDeploymentSpec(errors: ErrorList, spec: DeploymentSpec): void {
+  validateNonNegative(errors, spec.replicas, 'spec.replicas');
+  validateWorkloadSelector(errors, spec.selector, 'deployment');
+  validateWorkloadTemplate(errors, spec.template, spec.selector, 'ReplicaSet');
+  validateStrategy(errors, spec.strategy ?? {});
+  validateNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
+  validateNonNegative(errors, spec.revisionHistoryLimit, 'spec.revisionHistoryLimit');
   const deadline = spec.progressDeadlineSeconds;
   if (deadline === undefined) return;
-  checkNonNegative(findings, deadline, 'spec.progressDeadlineSeconds');
+  validateNonNegative(errors, deadline, 'spec.progressDeadlineSeconds');
   if (deadline <= (spec.minReadySeconds ?? 0)) {
-    findings.push(invalid('spec.progressDeadlineSeconds', deadline, 'must be greater than minReadySeconds'));
+    errors.push(invalid('spec.progressDeadlineSeconds', deadline, 'must be greater than minReadySeconds'));
   }
 }
 
-function checkStrategy(findings: Findings, strategy: DeploymentStrategy): void {
+function validateStrategy(errors: ErrorList, strategy: DeploymentStrategy): void {
   const { rollingUpdate, type } = strategy;
   const path = 'spec.strategy.rollingUpdate';
   if (type === 'Recreate') {
     if (rollingUpdate !== undefined) {
-      findings.push(forbidden(path, "may not be specified when strategy `type` is 'Recreate'"));
+      errors.push(forbidden(path, "may not be specified when strategy `type` is 'Recreate'"));
     }
     return;
   }
   if (type !== 'RollingUpdate') {
-    findings.push(notSupported('spec.strategy', strategy, ['Recreate', 'RollingUpdate']));
+    errors.push(notSupported('spec.strategy', strategy, ['Recreate', 'RollingUpdate']));
     return;
   }
   if (rollingUpdate === undefined) {
-    findings.push(required(path, 'this should be defaulted and never be nil'));
+    errors.push(required(path, 'this should be defaulted and never be nil'));
     return;
   }
   const { maxSurge, maxUnavailable } = rollingUpdate;
-  checkCountOrPercent(findings, maxUnavailable, `${path}.maxUnavailable`);
-  checkCountOrPercent(findings, maxSurge, `${path}.maxSurge`);
+  validateCountOrPercent(errors, maxUnavailable, `${path}.maxUnavailable`);
+  validateCountOrPercent(errors, maxSurge, `${path}.maxSurge`);
   if (countOrPercentNumber(maxUnavailable) === 0 && countOrPercentNumber(maxSurge) === 0) {
-    findings.push(invalid(`${path}.maxUnavailable`, maxUnavailable, 'may not be 0 when `maxSurge` is 0'));
+    errors.push(invalid(`${path}.maxUnavailable`, maxUnavailable, 'may not be 0 when `maxSurge` is 0'));
   }
-  checkAtMostAllPercent(findings, maxUnavailable, `${path}.maxUnavailable`);
+  validateAtMostAllPercent(errors, maxUnavailable, `${path}.maxUnavailable`);
 }

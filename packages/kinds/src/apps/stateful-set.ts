@@ -1,25 +1,26 @@
+// Upstream: pkg/apis/apps/validation/validation.go, ValidateStatefulSet.
 import type { PodTemplateSpec, StatefulSet, StatefulSetSpec, StatefulSetUpdateStrategy } from '@wherry/api';
 import { templateWarnings } from '../core/pod/warnings.ts';
-import { checkClaimSpec } from '../core/volume/claim-spec.ts';
+import { validateClaimSpec } from '../core/volume/claim-spec.ts';
 import { claimWarnings } from '../core/volume/warnings.ts';
 import { ageColumn, nameColumn, podColumns, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import {
-  checkAtMostAllPercent,
-  checkCountOrPercent,
-  checkDnsLabel,
-  checkNonNegative,
-  checkNotDecremented,
-  checkSupported,
   countOrPercentNumber,
+  validateAtMostAllPercent,
+  validateCountOrPercent,
+  validateDnsLabel,
+  validateNonNegative,
+  validateNotDecremented,
+  validateSupported,
 } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
-import { type Findings, forbidden, invalid, required } from '../validation/errors.ts';
+import { type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Label } from '../validation/names.ts';
-import { checkReplicaCounts } from '../validation/replica-status.ts';
-import { checkWorkloadSelector, checkWorkloadTemplate } from './workload.ts';
+import { validateReplicaCounts } from '../validation/replica-status.ts';
+import { validateWorkloadSelector, validateWorkloadTemplate } from './workload.ts';
 
-const changeable = [
+const mutableFields = [
   'replicas',
   'ordinals',
   'template',
@@ -30,21 +31,21 @@ const changeable = [
 ] as const;
 const retentionPolicies = ['Retain', 'Delete'];
 
-export const statefulSetStrategy = strategyOf<StatefulSet>({
-  // Pods are named after the set and its hostnames after the pods.
+export const statefulSetStrategy = defineStrategy<StatefulSet>({
+  // The name becomes part of the pods' hostnames, so it must be a DNS label.
   validateName: asPrefix(dns1123Label),
   generation: true,
-  checkCreate: (findings, { spec }) => checkStatefulSetSpec(findings, spec, true),
-  checkUpdate: (findings, next, old) => {
-    checkStatefulSetSpec(findings, next.spec, false);
-    if (semanticEqual(fixedPart(next.spec), fixedPart(old.spec))) return;
-    const names = changeable.map((field) => `'${field}'`);
+  validateCreate: (errors, { spec }) => validateStatefulSetSpec(errors, spec, true),
+  validateChange: (errors, next, old) => {
+    validateStatefulSetSpec(errors, next.spec, false);
+    if (semanticEqual(immutableFields(next.spec), immutableFields(old.spec))) return;
+    const names = mutableFields.map((field) => `'${field}'`);
     const list = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-    findings.push(forbidden('spec', `updates to statefulset spec for fields other than ${list} are forbidden`));
+    errors.push(forbidden('spec', `updates to statefulset spec for fields other than ${list} are forbidden`));
   },
-  checkStatus: (findings, next, old) => {
-    checkReplicaCounts(findings, next.status ?? {}, 'StatefulSet');
-    checkNotDecremented(findings, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');
+  validateStatus: (errors, next, old) => {
+    validateReplicaCounts(errors, next.status ?? {}, 'StatefulSet');
+    validateNotDecremented(errors, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');
   },
   warnings: statefulSetWarnings,
   columns: [
@@ -56,80 +57,80 @@ export const statefulSetStrategy = strategyOf<StatefulSet>({
 });
 
 function statefulSetWarnings(next: StatefulSet, old: StatefulSet | undefined): readonly string[] {
-  const ofTemplate = templateWarnings(next, old, next.spec?.template, 'spec.template');
-  if (old !== undefined && next.metadata?.generation === old.metadata?.generation) return ofTemplate;
+  const forTemplate = templateWarnings(next, old, next.spec?.template, 'spec.template');
+  if (old !== undefined && next.metadata?.generation === old.metadata?.generation) return forTemplate;
   const claims = next.spec?.volumeClaimTemplates ?? [];
-  const ofClaims = claims.flatMap(({ spec }, index) => claimWarnings(spec, `spec.volumeClaimTemplates[${index}]`));
-  if ((next.spec?.revisionHistoryLimit ?? 0) >= 0) return [...ofTemplate, ...ofClaims];
+  const forClaims = claims.flatMap(({ spec }, index) => claimWarnings(spec, `spec.volumeClaimTemplates[${index}]`));
+  if ((next.spec?.revisionHistoryLimit ?? 0) >= 0) return [...forTemplate, ...forClaims];
   const detail = 'a negative value retains all historical revisions; a value >= 0 is recommended';
-  return [...ofTemplate, ...ofClaims, `spec.revisionHistoryLimit: ${detail}`];
+  return [...forTemplate, ...forClaims, `spec.revisionHistoryLimit: ${detail}`];
 }
 
-/** @param isNew what can never change is not looked at again: it may be older than the rule */
-function checkStatefulSetSpec(findings: Findings, spec: StatefulSetSpec | undefined, isNew: boolean): void {
+/** @param isNew immutable fields are validated only on create, because a stored value may predate the rule */
+function validateStatefulSetSpec(errors: ErrorList, spec: StatefulSetSpec | undefined, isNew: boolean): void {
   if (spec === undefined) {
-    findings.push(required('spec.selector', ''));
+    errors.push(required('spec.selector'));
     return;
   }
   const management = spec.podManagementPolicy;
-  if (!management) findings.push(required('spec.podManagementPolicy', ''));
+  if (!management) errors.push(required('spec.podManagementPolicy'));
   else if (management !== 'OrderedReady' && management !== 'Parallel') {
-    findings.push(invalid('spec.podManagementPolicy', management, "must be 'OrderedReady' or 'Parallel'"));
+    errors.push(invalid('spec.podManagementPolicy', management, "must be 'OrderedReady' or 'Parallel'"));
   }
-  checkUpdateStrategy(findings, spec.updateStrategy ?? {});
+  validateUpdateStrategy(errors, spec.updateStrategy ?? {});
   const retention = spec.persistentVolumeClaimRetentionPolicy;
   const path = 'spec.persistentVolumeClaimRetentionPolicy';
-  checkSupported(findings, retention?.whenDeleted, retentionPolicies, `${path}.whenDeleted`);
-  checkSupported(findings, retention?.whenScaled, retentionPolicies, `${path}.whenScaled`);
+  validateSupported(errors, retention?.whenDeleted, retentionPolicies, `${path}.whenDeleted`);
+  validateSupported(errors, retention?.whenScaled, retentionPolicies, `${path}.whenScaled`);
   for (const [index, claim] of (isNew ? (spec.volumeClaimTemplates ?? []) : []).entries()) {
-    checkClaimSpec(findings, claim.spec ?? {}, `spec.volumeClaimTemplates[${index}].spec`);
+    validateClaimSpec(errors, claim.spec ?? {}, `spec.volumeClaimTemplates[${index}].spec`);
   }
-  checkNonNegative(findings, spec.replicas, 'spec.replicas');
-  checkNonNegative(findings, spec.minReadySeconds, 'spec.minReadySeconds');
-  checkNonNegative(findings, spec.ordinals?.start, 'spec.ordinals.start');
-  if (isNew && spec.serviceName) checkDnsLabel(findings, spec.serviceName, 'spec.serviceName');
-  checkWorkloadSelector(findings, spec.selector, 'statefulset');
-  checkWorkloadTemplate(findings, templateOfPods(spec), spec.selector, 'StatefulSet');
+  validateNonNegative(errors, spec.replicas, 'spec.replicas');
+  validateNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
+  validateNonNegative(errors, spec.ordinals?.start, 'spec.ordinals.start');
+  if (isNew && spec.serviceName) validateDnsLabel(errors, spec.serviceName, 'spec.serviceName');
+  validateWorkloadSelector(errors, spec.selector, 'statefulset');
+  validateWorkloadTemplate(errors, effectiveTemplate(spec), spec.selector, 'StatefulSet');
 }
 
 /**
- * The template as the controller completes it for each pod: with the claims as volumes, and without the names that it
- * replaces.
+ * The template as the controller completes it for a pod: with the claims as volumes, and without the hostname and
+ * subdomain that it overwrites.
  */
-function templateOfPods({ template, volumeClaimTemplates = [] }: StatefulSetSpec): PodTemplateSpec | undefined {
+function effectiveTemplate({ template, volumeClaimTemplates = [] }: StatefulSetSpec): PodTemplateSpec | undefined {
   if (template?.spec === undefined) return template;
   const { hostname: _hostname, subdomain: _subdomain, volumes = [], ...rest } = template.spec;
   const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''));
   const claims = [...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
-  const own = volumes.filter(({ name }) => !names.has(name));
-  return { ...template, spec: { ...rest, volumes: [...claims, ...own] } };
+  const others = volumes.filter(({ name }) => !names.has(name));
+  return { ...template, spec: { ...rest, volumes: [...claims, ...others] } };
 }
 
-function checkUpdateStrategy(findings: Findings, strategy: StatefulSetUpdateStrategy): void {
+function validateUpdateStrategy(errors: ErrorList, strategy: StatefulSetUpdateStrategy): void {
   const { rollingUpdate, type } = strategy;
   const path = 'spec.updateStrategy';
   if (!type) {
-    findings.push(required(path, ''));
+    errors.push(required(path));
   } else if (type === 'OnDelete') {
     if (rollingUpdate !== undefined) {
       const detail = "only allowed for updateStrategy 'RollingUpdate'";
-      findings.push(invalid(`${path}.rollingUpdate`, rollingUpdate, detail));
+      errors.push(invalid(`${path}.rollingUpdate`, rollingUpdate, detail));
     }
   } else if (type === 'RollingUpdate') {
-    checkNonNegative(findings, rollingUpdate?.partition, `${path}.rollingUpdate.partition`);
+    validateNonNegative(errors, rollingUpdate?.partition, `${path}.rollingUpdate.partition`);
     const max = rollingUpdate?.maxUnavailable;
     if (max === undefined) return;
     const at = `${path}.rollingUpdate.maxUnavailable`;
-    checkCountOrPercent(findings, max, at);
-    if (countOrPercentNumber(max) === 0) findings.push(invalid(at, max, 'cannot be 0'));
-    checkAtMostAllPercent(findings, max, at);
+    validateCountOrPercent(errors, max, at);
+    if (countOrPercentNumber(max) === 0) errors.push(invalid(at, max, 'cannot be 0'));
+    validateAtMostAllPercent(errors, max, at);
   } else {
-    findings.push(invalid(path, strategy, "must be 'RollingUpdate' or 'OnDelete'"));
+    errors.push(invalid(path, strategy, "must be 'RollingUpdate' or 'OnDelete'"));
   }
 }
 
-function fixedPart(spec: StatefulSetSpec | undefined): object {
-  const entries = Object.entries(spec ?? {}).filter(([field]) => !changeable.some((name) => name === field));
+function immutableFields(spec: StatefulSetSpec | undefined): object {
+  const entries = Object.entries(spec ?? {}).filter(([field]) => !mutableFields.some((name) => name === field));
   const claims = spec?.volumeClaimTemplates?.map(({ kind: _kind, apiVersion: _version, ...claim }) => claim);
   return { ...Object.fromEntries(entries), ...(claims === undefined ? {} : { volumeClaimTemplates: claims }) };
 }

@@ -1,4 +1,5 @@
-// What Deployments, ReplicaSets, StatefulSets and DaemonSets have in common: a selector and pods made from a template.
+// The selector and pod template that Deployments, ReplicaSets, StatefulSets and DaemonSets share.
+// Upstream: pkg/apis/apps/validation/validation.go, ValidatePodTemplateSpecForReplicaSet.
 import {
   compileLabelSelector,
   type LabelFilter,
@@ -7,50 +8,53 @@ import {
   labelsMatch,
   type PodTemplateSpec,
 } from '@wherry/api';
-import { checkPodTemplate } from '../core/pod/validation.ts';
-import { checkImmutable, checkLabelSelector, isEmptySelector } from '../validation/common.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { validatePodTemplate } from '../core/pod/validation.ts';
+import { isEmptySelector, validateImmutable, validateLabelSelector } from '../validation/common.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 
-/** `owner` as upstream calls it in the message: ReplicaSets speak of deployments. */
-export function checkWorkloadSelector(findings: Findings, selector: LabelSelector | undefined, owner: string): void {
+/** `owner` is the kind in upstream's message, which says "deployment" for a ReplicaSet too. */
+export function validateWorkloadSelector(errors: ErrorList, selector: LabelSelector | undefined, owner: string): void {
   if (selector === undefined) {
-    findings.push(required('spec.selector', ''));
+    errors.push(required('spec.selector'));
     return;
   }
-  checkLabelSelector(findings, selector, 'spec.selector');
+  validateLabelSelector(errors, selector, 'spec.selector');
   if (isEmptySelector(selector)) {
-    findings.push(invalid('spec.selector', selector, `empty selector is invalid for ${owner}`));
+    errors.push(invalid('spec.selector', selector, `empty selector is invalid for ${owner}`));
   }
 }
 
-/** What upstream adds to a selector that cannot be read; only a DaemonSet's template is looked at all the same. */
-const unreadable = { ReplicaSet: 'invalid label selector', StatefulSet: '', DaemonSet: undefined } as const;
+/**
+ * The extra error for an invalid selector, which ends validation. A DaemonSet has none, and its template is still
+ * validated.
+ */
+const invalidSelectorDetails = { ReplicaSet: 'invalid label selector', StatefulSet: '', DaemonSet: undefined } as const;
 
-/** `kind` stands in the message about deadlines; a Deployment's pods belong to its ReplicaSets. */
-export function checkWorkloadTemplate(
-  findings: Findings,
+/** `kind` appears in the error about `activeDeadlineSeconds`; upstream says "ReplicaSet" for a Deployment too. */
+export function validateWorkloadTemplate(
+  errors: ErrorList,
   template: PodTemplateSpec | undefined,
   selector: LabelSelector | undefined,
-  kind: keyof typeof unreadable,
+  kind: keyof typeof invalidSelectorDetails,
 ): void {
-  const detail = unreadable[kind];
+  const detail = invalidSelectorDetails[kind];
   if (detail !== undefined && readSelector(selector) === undefined) {
-    findings.push(invalid('spec.selector', selector, detail));
+    errors.push(invalid('spec.selector', selector, detail));
     return;
   }
-  checkTemplateLabels(findings, template, selector, 'spec');
-  checkPodTemplate(findings, template, 'spec.template');
+  validateTemplateLabels(errors, template, selector, 'spec');
+  validatePodTemplate(errors, template, 'spec.template');
   const policy = template?.spec?.restartPolicy;
-  if (policy !== 'Always') findings.push(notSupported('spec.template.spec.restartPolicy', policy ?? '', ['Always']));
+  if (policy !== 'Always') errors.push(notSupported('spec.template.spec.restartPolicy', policy ?? '', ['Always']));
   if (template?.spec?.activeDeadlineSeconds !== undefined) {
     const detail = `activeDeadlineSeconds in ${kind} is not Supported`;
-    findings.push(forbidden('spec.template.spec.activeDeadlineSeconds', detail));
+    errors.push(forbidden('spec.template.spec.activeDeadlineSeconds', detail));
   }
 }
 
-/** `path` is that of the spec that holds both. */
-export function checkTemplateLabels(
-  findings: Findings,
+/** The selector must match the template's labels. `path` is that of the spec with both. */
+export function validateTemplateLabels(
+  errors: ErrorList,
   template: PodTemplateSpec | undefined,
   selector: LabelSelector | undefined,
   path: string,
@@ -59,19 +63,19 @@ export function checkTemplateLabels(
   const labels = template?.metadata?.labels;
   if (filter === undefined || labelsMatch(filter, labels)) return;
   const detail = '`selector` does not match template `labels`';
-  findings.push(invalid(`${path}.template.metadata.labels`, labels, detail));
+  errors.push(invalid(`${path}.template.metadata.labels`, labels, detail));
 }
 
-export function checkSelectorFixed(
-  findings: Findings,
+export function validateSelectorImmutable(
+  errors: ErrorList,
   next: { readonly selector?: LabelSelector } | undefined,
   old: { readonly selector?: LabelSelector } | undefined,
 ): void {
-  checkImmutable(findings, next?.selector, old?.selector, 'spec.selector');
+  validateImmutable(errors, next?.selector, old?.selector, 'spec.selector');
 }
 
-/** Undefined for a selector that cannot be read, which is reported as such; a missing one selects nothing. */
+/** Undefined for an invalid selector, which the caller reports. A missing selector matches nothing. */
 export function readSelector(selector: LabelSelector | undefined): LabelFilter | undefined {
-  const isGood = selector === undefined || labelSelectorErrors(selector, '').length === 0;
-  return isGood ? compileLabelSelector(selector) : undefined;
+  const isValid = selector === undefined || labelSelectorErrors(selector, '').length === 0;
+  return isValid ? compileLabelSelector(selector) : undefined;
 }

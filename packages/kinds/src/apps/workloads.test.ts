@@ -12,11 +12,11 @@ import type {
 import { describe, expect, it } from 'vitest';
 import {
   created,
-  createRefusals,
+  createErrors,
   row,
-  subresourceRefusals,
+  subresourceErrors,
   testContext,
-  updateRefusals,
+  updateErrors,
 } from '../testing/validation-cases.ts';
 import { controllerRevisionStrategy, daemonSetStrategy } from './daemon-set.ts';
 import { deploymentStrategy, replicaSetStrategy } from './deployment.ts';
@@ -50,7 +50,7 @@ describe('a Deployment', () => {
     expect(deploymentStrategy.prepareForUpdate(old, old, testContext).metadata?.generation).toBe(3);
   });
 
-  it('warns of names that are no hostnames, once', () => {
+  it('warns on create of a name that is not a DNS label', () => {
     const dotted = { ...deployment(), metadata: { ...metadata, name: 'a.b' } };
     expect(deploymentStrategy.warnings?.(dotted, undefined)).toEqual([
       'metadata.name: this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is recommended: [must not contain dots]',
@@ -103,19 +103,19 @@ describe('a Deployment', () => {
       ['spec.progressDeadlineSeconds: Invalid value: 600: must be greater than minReadySeconds'],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(deploymentStrategy, deployment(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(deploymentStrategy, deployment(change))).toEqual(expectedErrors);
   });
 
   const old = created(deploymentStrategy, deployment());
 
-  it('keeps its selector', () => {
+  it('has an immutable selector', () => {
     expect(
-      updateRefusals(deploymentStrategy, old, deployment({ selector: otherSelector, template: otherTemplate })),
+      updateErrors(deploymentStrategy, old, deployment({ selector: otherSelector, template: otherTemplate })),
     ).toEqual([immutableSelector]);
   });
 
-  it('is not relabelled through its status, whose counts agree', () => {
+  it('keeps its labels on a status update, and validates the counts', () => {
     const next = {
       ...old,
       metadata: { ...old.metadata, labels: { a: 'b' } },
@@ -123,12 +123,12 @@ describe('a Deployment', () => {
     };
     const ready = deploymentStrategy.subresources?.['status']?.prepareForUpdate(next, old, testContext);
     expect(ready?.metadata?.labels).toBeUndefined();
-    expect(subresourceRefusals(deploymentStrategy, 'status', old, next)).toEqual([
+    expect(subresourceErrors(deploymentStrategy, 'status', old, next)).toEqual([
       'status.readyReplicas: Invalid value: 2: cannot be greater than status.replicas',
     ]);
   });
 
-  it('is shown with its pods', () => {
+  it('prints its Table row', () => {
     const status = { readyReplicas: 1, updatedReplicas: 2, availableReplicas: 1 };
     expect(row(deploymentStrategy, { ...deployment({ replicas: 3 }), status })).toMatchObject({
       Ready: '1/3',
@@ -150,16 +150,16 @@ describe('a ReplicaSet', () => {
   });
   const good = set({ replicas: 2, selector, template });
 
-  it('needs a selector that finds its pods, and keeps it', () => {
-    expect(createRefusals(replicaSetStrategy, good)).toEqual([]);
-    expect(createRefusals(replicaSetStrategy, set({ selector: otherSelector, template }))).toEqual([mismatch]);
+  it('needs an immutable selector that matches its template', () => {
+    expect(createErrors(replicaSetStrategy, good)).toEqual([]);
+    expect(createErrors(replicaSetStrategy, set({ selector: otherSelector, template }))).toEqual([mismatch]);
     const old = created(replicaSetStrategy, good);
-    expect(updateRefusals(replicaSetStrategy, old, set({ selector: otherSelector, template: otherTemplate }))).toEqual([
+    expect(updateErrors(replicaSetStrategy, old, set({ selector: otherSelector, template: otherTemplate }))).toEqual([
       immutableSelector,
     ]);
   });
 
-  it('counts its pods', () => {
+  it('validates the replica counts of its status', () => {
     const object = { ...good, status: { replicas: 2, readyReplicas: 1 } };
     expect(row(replicaSetStrategy, object)).toMatchObject({ Desired: 2, Current: 2, Ready: 1, Selector: 'app=web' });
     expect(replicaSetStrategy.fieldSelectors?.['status.replicas']?.(object)).toBe('2');
@@ -173,18 +173,18 @@ describe('a StatefulSet', () => {
     metadata,
     spec: { serviceName: 'web', selector, template, ...change },
   });
-  it('mounts its claims, and names no pod of its own', () => {
+  it('may mount its claim templates, and ignores the template’s hostname', () => {
     const data = { metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: {} } };
     const claim = { ...data, spec: { ...data.spec, resources: { requests: { storage: '1Gi' } } } };
     const mounting = withPod({
       containers: [{ name: 'c', image: 'i', volumeMounts: [{ name: 'data', mountPath: '/data' }] }],
       subdomain: 'Replaced',
     });
-    expect(createRefusals(statefulSetStrategy, set({ template: mounting, volumeClaimTemplates: [claim] }))).toEqual([]);
-    expect(createRefusals(statefulSetStrategy, set({ template: mounting, volumeClaimTemplates: [data] }))).toEqual([
+    expect(createErrors(statefulSetStrategy, set({ template: mounting, volumeClaimTemplates: [claim] }))).toEqual([]);
+    expect(createErrors(statefulSetStrategy, set({ template: mounting, volumeClaimTemplates: [data] }))).toEqual([
       'spec.volumeClaimTemplates[0].spec.resources[storage]: Required value',
     ]);
-    expect(createRefusals(statefulSetStrategy, set({ template: mounting }))).toEqual([
+    expect(createErrors(statefulSetStrategy, set({ template: mounting }))).toEqual([
       'spec.template.spec.containers[0].volumeMounts[0].name: Not found: "data"',
     ]);
   });
@@ -210,21 +210,21 @@ describe('a StatefulSet', () => {
       ['spec.updateStrategy.rollingUpdate.partition: Invalid value: -1: must be greater than or equal to 0'],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(statefulSetStrategy, set(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(statefulSetStrategy, set(change))).toEqual(expectedErrors);
   });
 
-  it('changes only what can be changed', () => {
+  it('allows updates of its mutable fields only', () => {
     const old = created(statefulSetStrategy, set());
-    expect(
-      updateRefusals(statefulSetStrategy, old, set({ replicas: 3, template: withPod({ hostname: 'h' }) })),
-    ).toEqual([]);
-    expect(updateRefusals(statefulSetStrategy, old, set({ serviceName: 'other' }))).toEqual([
+    expect(updateErrors(statefulSetStrategy, old, set({ replicas: 3, template: withPod({ hostname: 'h' }) }))).toEqual(
+      [],
+    );
+    expect(updateErrors(statefulSetStrategy, old, set({ serviceName: 'other' }))).toEqual([
       "spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden",
     ]);
   });
 
-  it('is shown with its pods', () => {
+  it('prints its Table row', () => {
     expect(
       row(statefulSetStrategy, { ...set({ replicas: 2 }), status: { replicas: 2, readyReplicas: 1 } }),
     ).toMatchObject({
@@ -261,8 +261,8 @@ describe('a DaemonSet', () => {
       [`${at}.maxUnavailable: Required value: cannot be 0 when maxSurge is 0`],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(daemonSetStrategy, set(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(daemonSetStrategy, set(change))).toEqual(expectedErrors);
   });
 
   it('counts the changes of its template', () => {
@@ -280,14 +280,14 @@ describe('a DaemonSet', () => {
     expect(generationOf(next)).toBe('2');
   });
 
-  it('keeps its selector', () => {
+  it('has an immutable selector', () => {
     const old = created(daemonSetStrategy, set());
-    expect(updateRefusals(daemonSetStrategy, old, set({ selector: otherSelector, template: otherTemplate }))).toEqual([
+    expect(updateErrors(daemonSetStrategy, old, set({ selector: otherSelector, template: otherTemplate }))).toEqual([
       immutableSelector,
     ]);
   });
 
-  it('is shown with its nodes', () => {
+  it('prints its Table row', () => {
     const status = { currentNumberScheduled: 2, desiredNumberScheduled: 3, numberMisscheduled: 0, numberReady: 1 };
     const object = set({ template: withPod({ nodeSelector: { disk: 'ssd' } }) });
     expect(row(daemonSetStrategy, { ...object, status })).toMatchObject({
@@ -313,17 +313,17 @@ describe('a ControllerRevision', () => {
     revision: 2,
   };
 
-  it('keeps its data and counts on', () => {
-    expect(createRefusals(controllerRevisionStrategy, revision)).toEqual([]);
-    expect(createRefusals(controllerRevisionStrategy, { ...revision, revision: -1 })).toEqual([
+  it('has immutable data and a mutable revision', () => {
+    expect(createErrors(controllerRevisionStrategy, revision)).toEqual([]);
+    expect(createErrors(controllerRevisionStrategy, { ...revision, revision: -1 })).toEqual([
       'revision: Invalid value: -1: must be greater than or equal to 0',
     ]);
-    expect(updateRefusals(controllerRevisionStrategy, revision, { ...revision, data: { a: 2 } })).toEqual([
+    expect(updateErrors(controllerRevisionStrategy, revision, { ...revision, data: { a: 2 } })).toEqual([
       'data: Invalid value: {"a":2}: field is immutable',
     ]);
   });
 
-  it('names its owner', () => {
+  it('prints its controller', () => {
     expect(row(controllerRevisionStrategy, revision)).toMatchObject({ Controller: 'daemonset.apps/d', Revision: 2 });
   });
 });

@@ -1,6 +1,6 @@
 import type { HorizontalPodAutoscaler, HorizontalPodAutoscalerSpec, MetricSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
+import { createErrors, row, updateErrors } from '../testing/validation-cases.ts';
 import { autoscalerStrategy } from './strategy.ts';
 
 const cpu: MetricSpec = {
@@ -93,13 +93,13 @@ describe('an autoscaler', () => {
       ['spec.behavior.scaleDown.policies[0].value: Invalid value: 0: must be greater than zero'],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(autoscalerStrategy, autoscaler(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(autoscalerStrategy, autoscaler(change))).toEqual(expectedErrors);
   });
 
-  it('that is at nothing may stay there', () => {
+  it('may keep minReplicas 0 on update', () => {
     const resting = autoscaler({ minReplicas: 0, metrics: [queue] });
-    expect(updateRefusals(autoscalerStrategy, resting, { ...resting, metadata: { name: 'web' } })).toEqual([]);
+    expect(updateErrors(autoscalerStrategy, resting, { ...resting, metadata: { name: 'web' } })).toEqual([]);
   });
 
   it('is shown with its metrics', () => {

@@ -1,9 +1,9 @@
 import type { Scale } from '@wherry/api';
 import { ageColumn, count, nameColumn } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 
-/** Nothing stores a Scale: it is how objects with replicas look under `/scale`. */
-export const scaleStrategy = strategyOf<Scale>({
+/** A Scale is never stored: it is the view of another object at its `/scale` subresource. */
+export const scaleStrategy = defineStrategy<Scale>({
   columns: [
     nameColumn,
     count('Desired', ({ spec }) => spec?.replicas),

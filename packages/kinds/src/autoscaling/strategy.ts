@@ -1,27 +1,29 @@
+// Upstream: pkg/registry/autoscaling/horizontalpodautoscaler/strategy.go; pkg/printers/internalversion/printers.go,
+// formatHPAMetrics.
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus } from '@wherry/api';
 import { ageColumn, nameColumn, none, shortList, text, unset } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
-import { checkNonNegative } from '../validation/common.ts';
+import { defineStrategy } from '../strategy/define.ts';
+import { validateNonNegative } from '../validation/common.ts';
 import { required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
-import { checkAutoscaler } from './validation.ts';
+import { validateAutoscaler } from './validation.ts';
 
 const unknown = '<unknown>';
 const shownMax = 2;
 
-/** Sees autoscaling/v2 objects only; v1 is converted before. */
-export const autoscalerStrategy = strategyOf<HorizontalPodAutoscaler>({
+/** Receives autoscaling/v2 objects only; v1 is converted first. */
+export const autoscalerStrategy = defineStrategy<HorizontalPodAutoscaler>({
   validateName: asPrefix(dns1123Subdomain),
-  checkCreate: (findings, autoscaler) => {
-    if (autoscaler.spec === undefined) findings.push(required('spec.maxReplicas', ''));
-    else checkAutoscaler(findings, autoscaler.spec, 1);
+  validateCreate: (errors, autoscaler) => {
+    if (autoscaler.spec === undefined) errors.push(required('spec.maxReplicas'));
+    else validateAutoscaler(errors, autoscaler.spec, 1);
   },
-  checkUpdate: (findings, next, old) => {
-    if (next.spec !== undefined) checkAutoscaler(findings, next.spec, old.spec?.minReplicas === 0 ? 0 : 1);
+  validateChange: (errors, next, old) => {
+    if (next.spec !== undefined) validateAutoscaler(errors, next.spec, old.spec?.minReplicas === 0 ? 0 : 1);
   },
-  checkStatus: (findings, next) => {
-    checkNonNegative(findings, next.status?.currentReplicas, 'status.currentReplicas');
-    checkNonNegative(findings, next.status?.desiredReplicas, 'status.desiredReplicas');
+  validateStatus: (errors, next) => {
+    validateNonNegative(errors, next.status?.currentReplicas, 'status.currentReplicas');
+    validateNonNegative(errors, next.status?.desiredReplicas, 'status.desiredReplicas');
   },
   columns: [
     nameColumn,
@@ -39,7 +41,7 @@ function metricsText(autoscaler: HorizontalPodAutoscaler): string {
   if (metrics.length === 0) return none;
   const current = autoscaler.status?.currentMetrics ?? [];
   const texts = metrics.map((metric, index) => metricText(metric, current[index]));
-  return shortList(texts, shownMax, texts.length, ', ');
+  return shortList(texts, shownMax, ', ');
 }
 
 function metricText(metric: MetricSpec, status: MetricStatus | undefined): string {
@@ -51,9 +53,9 @@ function metricText(metric: MetricSpec, status: MetricStatus | undefined): strin
     case 'Pods':
       return `${status?.pods?.current.averageValue ?? unknown}/${metric.pods?.target.averageValue ?? ''}`;
     case 'Resource':
-      return `${metric.resource?.name}: ${shareText(metric.resource?.target, status?.resource?.current)}`;
+      return `${metric.resource?.name}: ${utilizationText(metric.resource?.target, status?.resource?.current)}`;
     case 'ContainerResource': {
-      const share = shareText(metric.containerResource?.target, status?.containerResource?.current);
+      const share = utilizationText(metric.containerResource?.target, status?.containerResource?.current);
       return `${metric.containerResource?.name}: ${share}`;
     }
     default:
@@ -72,7 +74,7 @@ function valueText(target: Amounts | undefined, current: Amounts | undefined): s
   return `${current?.value ?? unknown}/${target?.value ?? ''}`;
 }
 
-function shareText(target: Amounts | undefined, current: Amounts | undefined): string {
+function utilizationText(target: Amounts | undefined, current: Amounts | undefined): string {
   if (target?.averageValue !== undefined) return `${current?.averageValue ?? unknown}/${target.averageValue}`;
   return `${percent(current?.averageUtilization, unknown)}/${percent(target?.averageUtilization, '<auto>')}`;
 }

@@ -1,6 +1,6 @@
 import type { CronJob, CronJobSpec, Job, JobSpec, JobStatus, PodTemplateSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, row, subresourceRefusals, updateRefusals } from '../testing/validation-cases.ts';
+import { created, createErrors, row, subresourceErrors, updateErrors } from '../testing/validation-cases.ts';
 import { cronJobStrategy } from './cron-job.ts';
 import { jobStrategy } from './job.ts';
 
@@ -29,7 +29,7 @@ describe('creating a Job', () => {
     expect(created(jobStrategy, labelled).metadata?.labels).toEqual({ a: 'b' });
   });
 
-  it('gives it a selector of its own, and its pods the labels for it', () => {
+  it('generates a selector and the template labels for it', () => {
     const { spec } = created(jobStrategy, job());
     expect(spec?.selector).toEqual({ matchLabels: { 'batch.kubernetes.io/controller-uid': 'uid-1' } });
     expect(spec?.template.metadata?.labels).toEqual({
@@ -116,8 +116,8 @@ describe('creating a Job', () => {
       ['spec.managedBy: Invalid value: "me": must be a domain-prefixed path (such as "acme.io/foo")'],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(jobStrategy, job(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(jobStrategy, job(change))).toEqual(expectedErrors);
   });
 });
 
@@ -128,17 +128,17 @@ describe('updating a Job', () => {
     spec: { ...of.spec, template, ...of.spec, ...change },
   });
 
-  it('may change how many work at once, and when it gives up', () => {
+  it('may change its parallelism and limits', () => {
     expect(
-      updateRefusals(jobStrategy, old, changed({ parallelism: 3, activeDeadlineSeconds: 5, suspend: true })),
+      updateErrors(jobStrategy, old, changed({ parallelism: 3, activeDeadlineSeconds: 5, suspend: true })),
     ).toEqual([]);
   });
 
-  it('keeps what it does', () => {
-    expect(updateRefusals(jobStrategy, old, changed({ completions: 3 }))).toEqual([
+  it('has an immutable template', () => {
+    expect(updateErrors(jobStrategy, old, changed({ completions: 3 }))).toEqual([
       'spec.completions: Invalid value: 3: field is immutable',
     ]);
-    const [refusal] = updateRefusals(
+    const [refusal] = updateErrors(
       jobStrategy,
       old,
       changed({ template: { ...withPod({ nodeSelector: { a: 'b' } }), ...labelsOf(old) } }),
@@ -146,18 +146,18 @@ describe('updating a Job', () => {
     expect(refusal).toMatch(/^spec.template: Invalid value: .*: field is immutable$/);
   });
 
-  it('grows by indexes and workers together', () => {
+  it('may change completions only with parallelism, if Indexed', () => {
     const indexed = created(jobStrategy, job({ completionMode: 'Indexed', completions: 2, parallelism: 2 }));
-    expect(updateRefusals(jobStrategy, indexed, changed({ completions: 3, parallelism: 3 }, indexed))).toEqual([]);
-    expect(updateRefusals(jobStrategy, indexed, changed({ completions: 3 }, indexed))).toEqual([
+    expect(updateErrors(jobStrategy, indexed, changed({ completions: 3, parallelism: 3 }, indexed))).toEqual([]);
+    expect(updateErrors(jobStrategy, indexed, changed({ completions: 3 }, indexed))).toEqual([
       'spec.completions: Invalid value: 3: can only be modified in tandem with spec.parallelism',
     ]);
   });
 
-  it('may still choose its nodes before it starts', () => {
+  it('may change scheduling directives before it starts', () => {
     const suspended = created(jobStrategy, job({ suspend: true }));
     const next = changed({ template: { ...withPod({ nodeSelector: { a: 'b' } }), ...labelsOf(suspended) } }, suspended);
-    expect(updateRefusals(jobStrategy, suspended, next)).toEqual([]);
+    expect(updateErrors(jobStrategy, suspended, next)).toEqual([]);
   });
 });
 
@@ -205,8 +205,8 @@ describe('the status of a Job', () => {
     ],
   ];
   const old = created(jobStrategy, job());
-  it.each(cases)('with %s', (_name, status, refusals) => {
-    expect(subresourceRefusals(jobStrategy, 'status', old, { ...old, status })).toEqual(refusals);
+  it.each(cases)('with %s', (_name, status, expectedErrors) => {
+    expect(subresourceErrors(jobStrategy, 'status', old, { ...old, status })).toEqual(expectedErrors);
   });
 
   it('gets a new start time when the Job is resumed, and only then', () => {
@@ -215,8 +215,8 @@ describe('the status of a Job', () => {
       ...old,
       status: { startTime: '2026-01-02T00:00:00Z', conditions: [{ type: 'Suspended', status }] },
     });
-    expect(subresourceRefusals(jobStrategy, 'status', suspended, started('False'))).toEqual([]);
-    expect(subresourceRefusals(jobStrategy, 'status', suspended, started('True'))).toEqual([
+    expect(subresourceErrors(jobStrategy, 'status', suspended, started('False'))).toEqual([]);
+    expect(subresourceErrors(jobStrategy, 'status', suspended, started('True'))).toEqual([
       'status.startTime: Required value: startTime cannot be removed for unsuspended job',
     ]);
   });
@@ -224,13 +224,13 @@ describe('the status of a Job', () => {
   it('needs no start time to complete a suspended Job of zero completions', () => {
     const empty = created(jobStrategy, job({ suspend: true, completions: 0 }));
     const status = { completionTime: now, conditions: good };
-    expect(subresourceRefusals(jobStrategy, 'status', empty, { ...empty, status })).toEqual([]);
+    expect(subresourceErrors(jobStrategy, 'status', empty, { ...empty, status })).toEqual([]);
   });
 
-  it('takes nothing back', () => {
+  it('cannot revert terminal conditions or decrease counters', () => {
     const done = { ...old, status: { ...end, conditions: good, succeeded: 2, failed: 1 } };
     const next = { ...old, status: { ...end, completionTime: '2026-01-01T00:00:01Z', conditions: [], succeeded: 1 } };
-    expect(subresourceRefusals(jobStrategy, 'status', done, next)).toEqual([
+    expect(subresourceErrors(jobStrategy, 'status', done, next)).toEqual([
       'status.completionTime: Invalid value: "2026-01-01T00:00:01Z": cannot set completionTime when there is no Complete=True condition',
       `${refused} cannot disable the terminal Complete=True condition`,
       'status.failed: Invalid value: 0: cannot decrease the failed counter',
@@ -240,10 +240,10 @@ describe('the status of a Job', () => {
     ]);
   });
 
-  it('counts no index as both done and failed', () => {
+  it('cannot have an index both completed and failed', () => {
     const indexed = created(jobStrategy, job({ completionMode: 'Indexed', completions: 9, backoffLimitPerIndex: 1 }));
     const next = { ...indexed, status: { completedIndexes: '0-3,7', failedIndexes: '5,7' } };
-    expect(subresourceRefusals(jobStrategy, 'status', indexed, next)).toEqual([
+    expect(subresourceErrors(jobStrategy, 'status', indexed, next)).toEqual([
       'status.failedIndexes: Invalid value: "5,7": failedIndexes and completedIndexes overlap at index: 7',
     ]);
   });
@@ -311,26 +311,26 @@ describe('a CronJob', () => {
       ['spec.jobTemplate.spec.selector: Invalid value: {"matchLabels":{"a":"b"}}: `selector` will be auto-generated'],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(cronJobStrategy, cronJob(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(cronJobStrategy, cronJob(change))).toEqual(expectedErrors);
   });
 
-  it('has a name with room for the minute', () => {
+  it('limits its name to 52 characters', () => {
     const name = 'n'.repeat(53);
-    expect(createRefusals(cronJobStrategy, cronJob({}, name))).toEqual([
+    expect(createErrors(cronJobStrategy, cronJob({}, name))).toEqual([
       `metadata.name: Invalid value: "${name}": must be no more than 52 characters`,
     ]);
-    expect(updateRefusals(cronJobStrategy, cronJob({}, name), cronJob({ suspend: true }, name))).toEqual([]);
+    expect(updateErrors(cronJobStrategy, cronJob({}, name), cronJob({ suspend: true }, name))).toEqual([]);
   });
 
-  it('may keep the zone in its schedule, but no new one may have it', () => {
+  it('may keep TZ in its schedule, but not add it', () => {
     const zoned = { schedule: 'TZ=UTC 0 3 * * *' };
     const refusal = (detail: string): string => `spec.schedule: Invalid value: "${zoned.schedule}": ${detail}`;
-    expect(createRefusals(cronJobStrategy, cronJob(zoned))).toEqual([
+    expect(createErrors(cronJobStrategy, cronJob(zoned))).toEqual([
       refusal('cannot use TZ or CRON_TZ in schedule, use timeZone field instead'),
     ]);
-    expect(updateRefusals(cronJobStrategy, cronJob(zoned), cronJob({ ...zoned, suspend: true }))).toEqual([]);
-    expect(updateRefusals(cronJobStrategy, cronJob(zoned), cronJob({ ...zoned, timeZone: 'Etc/UTC' }))).toEqual([
+    expect(updateErrors(cronJobStrategy, cronJob(zoned), cronJob({ ...zoned, suspend: true }))).toEqual([]);
+    expect(updateErrors(cronJobStrategy, cronJob(zoned), cronJob({ ...zoned, timeZone: 'Etc/UTC' }))).toEqual([
       refusal('cannot use both timeZone field and TZ or CRON_TZ in schedule'),
     ]);
   });

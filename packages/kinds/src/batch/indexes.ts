@@ -1,6 +1,7 @@
-// Lists of indexes as Jobs write them: `1,3-5`, in order.
+// A Job's index lists: ascending intervals such as `1,3-5`.
+// Upstream: pkg/apis/batch/validation/validation.go, validateIndexesFormat.
 
-/** How many indexes `1,3-5` names, or what is wrong with the text. */
+/** The number of indexes in the list, or an error message. */
 export function countIndexes(text: string, completions: number): number | string {
   if (text === '') return 0;
   let total = 0;
@@ -24,7 +25,7 @@ export function countIndexes(text: string, completions: number): number | string
   return total;
 }
 
-/** The first index that both lists name. Parts that cannot be read are reported elsewhere. */
+/** The first index that is in both lists. Malformed intervals are skipped, and reported elsewhere. */
 export function firstSharedIndex(left: string, right: string): number | undefined {
   const others = intervals(right);
   for (const [low, high] of intervals(left)) {

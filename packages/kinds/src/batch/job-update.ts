@@ -1,9 +1,10 @@
+// Upstream: pkg/apis/batch/validation/validation.go, ValidateJobSpecUpdate.
 import { isConditionTrue, type Job, type JobSpec, type PodTemplateSpec } from '@wherry/api';
-import { checkImmutable } from '../validation/common.ts';
+import { validateImmutable } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
-import { type Findings, invalid } from '../validation/errors.ts';
+import { type ErrorList, invalid } from '../validation/errors.ts';
 
-const fixedFields = [
+const immutableFields = [
   'completionMode',
   'podFailurePolicy',
   'backoffLimitPerIndex',
@@ -11,46 +12,49 @@ const fixedFields = [
   'successPolicy',
 ] as const;
 
-/** A Job is a piece of work, not a wish: what its pods do is settled when it is made. */
-export function checkJobUpdate(findings: Findings, next: Job, old: Job): void {
+/** A Job's selector and template are immutable, and so are `immutableFields`. */
+export function validateJobUpdate(errors: ErrorList, next: Job, old: Job): void {
   if (next.spec === undefined || old.spec === undefined) return;
-  checkCompletions(findings, next.spec, old.spec);
-  checkImmutable(findings, next.spec.selector, old.spec.selector, 'spec.selector');
-  checkImmutable(findings, templateToCompare(next.spec, old), old.spec.template, 'spec.template');
-  for (const field of fixedFields) checkImmutable(findings, next.spec[field], old.spec[field], `spec.${field}`);
+  validateCompletions(errors, next.spec, old.spec);
+  validateImmutable(errors, next.spec.selector, old.spec.selector, 'spec.selector');
+  validateImmutable(errors, templateToCompare(next.spec, old), old.spec.template, 'spec.template');
+  for (const field of immutableFields) validateImmutable(errors, next.spec[field], old.spec[field], `spec.${field}`);
 }
 
-/** Indexed Jobs scale: indexes and workers together. */
-function checkCompletions(findings: Findings, next: JobSpec, old: JobSpec): void {
+/** Only an Indexed Job may change `completions`, and only together with `parallelism`. */
+function validateCompletions(errors: ErrorList, next: JobSpec, old: JobSpec): void {
   if (next.completions === old.completions) return;
   if (next.completionMode !== 'Indexed') {
-    checkImmutable(findings, next.completions, old.completions, 'spec.completions');
+    validateImmutable(errors, next.completions, old.completions, 'spec.completions');
   } else if (next.completions === undefined || next.completions !== next.parallelism) {
     const detail = 'can only be modified in tandem with spec.parallelism';
-    findings.push(invalid('spec.completions', next.completions, detail));
+    errors.push(invalid('spec.completions', next.completions, detail));
   }
 }
 
-/** While a Job is suspended and has never started, where its pods may run can still change. */
+/**
+ * The new template, with its scheduling directives reset to the old values if they may change: while the Job is
+ * suspended and has never started.
+ */
 function templateToCompare(next: JobSpec, old: Job): PodTemplateSpec {
   const { template } = next;
   const before = old.spec?.template;
-  const isOpen =
+  const mayChangeScheduling =
     old.spec?.suspend === true &&
     old.status?.startTime === undefined &&
     !isConditionTrue(old.status?.conditions, 'Complete');
-  if (!isOpen || before === undefined || semanticEqual(template, before)) return template;
+  if (!mayChangeScheduling || before === undefined || semanticEqual(template, before)) return template;
   const {
     affinity,
     nodeSelector: _selector,
     schedulingGates: _gates,
     tolerations: _tolerations,
-    ...fixed
+    ...immutable
   } = template.spec ?? { containers: [] };
-  const was = before.spec ?? { containers: [] };
+  const oldSpec = before.spec ?? { containers: [] };
   const { nodeAffinity: _nodeAffinity, ...podAffinity } = affinity ?? {};
-  const wasNodeAffinity = was.affinity?.nodeAffinity;
-  const merged = wasNodeAffinity === undefined ? podAffinity : { ...podAffinity, nodeAffinity: wasNodeAffinity };
+  const oldNodeAffinity = oldSpec.affinity?.nodeAffinity;
+  const merged = oldNodeAffinity === undefined ? podAffinity : { ...podAffinity, nodeAffinity: oldNodeAffinity };
   const { annotations: _annotations, labels: _labels, ...metadata } = template.metadata ?? {};
   return {
     ...template,
@@ -60,11 +64,11 @@ function templateToCompare(next: JobSpec, old: Job): PodTemplateSpec {
       ...(before.metadata?.labels === undefined ? {} : { labels: before.metadata.labels }),
     },
     spec: {
-      ...fixed,
-      ...(was.nodeSelector === undefined ? {} : { nodeSelector: was.nodeSelector }),
-      ...(was.schedulingGates === undefined ? {} : { schedulingGates: was.schedulingGates }),
-      ...(was.tolerations === undefined ? {} : { tolerations: was.tolerations }),
-      ...(was.affinity === undefined && Object.keys(merged).length === 0 ? {} : { affinity: merged }),
+      ...immutable,
+      ...(oldSpec.nodeSelector === undefined ? {} : { nodeSelector: oldSpec.nodeSelector }),
+      ...(oldSpec.schedulingGates === undefined ? {} : { schedulingGates: oldSpec.schedulingGates }),
+      ...(oldSpec.tolerations === undefined ? {} : { tolerations: oldSpec.tolerations }),
+      ...(oldSpec.affinity === undefined && Object.keys(merged).length === 0 ? {} : { affinity: merged }),
     },
   };
 }

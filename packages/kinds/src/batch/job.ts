@@ -1,30 +1,31 @@
+// Upstream: pkg/registry/batch/job/strategy.go; pkg/apis/batch/validation/validation.go, ValidateJob.
 import { isConditionTrue, type Job, type JobSpec, labelsMatch } from '@wherry/api';
 import { humanDuration } from '@wherry/formats';
-import { checkTemplateLabels, readSelector } from '../apps/workload.ts';
+import { readSelector, validateTemplateLabels } from '../apps/workload.ts';
 import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
-import { checkLabelSelector } from '../validation/common.ts';
-import { type Findings, invalid, required } from '../validation/errors.ts';
+import { defineStrategy } from '../strategy/define.ts';
+import { validateLabelSelector } from '../validation/common.ts';
+import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Label, dns1123Subdomain } from '../validation/names.ts';
-import { checkJobSpec } from './job-spec.ts';
-import { checkJobStatus } from './job-status.ts';
-import { checkJobUpdate } from './job-update.ts';
+import { validateJobSpec } from './job-spec.ts';
+import { validateJobStatus } from './job-status.ts';
+import { validateJobUpdate } from './job-update.ts';
 
 const uidLabels = ['controller-uid', 'batch.kubernetes.io/controller-uid'] as const;
 const nameLabels = ['job-name', 'batch.kubernetes.io/job-name'] as const;
 
-export const jobStrategy = strategyOf<Job>({
+export const jobStrategy = defineStrategy<Job>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
   defaultDeletion: 'orphan',
   prepareForCreate: withGeneratedSelector,
-  check: (findings, job) => {
-    if (job.spec === undefined) findings.push(required('spec.template', ''));
-    else checkJob(findings, job, job.spec);
+  validateObject: (errors, job) => {
+    if (job.spec === undefined) errors.push(required('spec.template'));
+    else validateJob(errors, job, job.spec);
   },
-  checkUpdate: checkJobUpdate,
-  checkStatus: checkJobStatus,
+  validateChange: validateJobUpdate,
+  validateStatus: validateJobStatus,
   warnings: (next, old) => workloadWarnings(next, old, next.spec?.template),
   fieldSelectors: { 'status.successful': (job) => String(job.status?.succeeded ?? 0) },
   columns: [
@@ -41,8 +42,8 @@ export const jobStrategy = strategyOf<Job>({
 });
 
 /**
- * A Job finds its pods by its uid, so that no two Jobs ever share any. Labels that the user has set to something
- * else are left alone and refused by validation.
+ * Generates a selector on the Job's uid, so that two Jobs never select the same pods. A generated label that the user
+ * has set to another value is kept, and fails validation.
  */
 function withGeneratedSelector(job: Job): Job {
   const { metadata, spec } = job;
@@ -54,7 +55,8 @@ function withGeneratedSelector(job: Job): Job {
   for (const label of uidLabels) generated[label] = uid;
   const { template } = spec;
   const labels = { ...generated, ...template.metadata?.labels };
-  // Labels that defaulting has taken from the template are the template's: what is added to them is the Job's too.
+  // Defaulting gives a Job without labels the template's own map, as upstream does, so it gets the generated labels
+  // too.
   const sharesLabels = metadata?.labels === template.metadata?.labels;
   const matchLabels = { 'batch.kubernetes.io/controller-uid': uid, ...spec.selector?.matchLabels };
   return {
@@ -68,33 +70,33 @@ function withGeneratedSelector(job: Job): Job {
   };
 }
 
-function checkJob(findings: Findings, job: Job, spec: JobSpec): void {
-  checkGenerated(findings, job, spec);
-  checkJobSpec(findings, spec, 'spec');
-  if (spec.selector === undefined) findings.push(required('spec.selector', ''));
-  else checkLabelSelector(findings, spec.selector, 'spec.selector');
-  checkTemplateLabels(findings, spec.template, spec.selector, 'spec');
+function validateJob(errors: ErrorList, job: Job, spec: JobSpec): void {
+  validateGeneratedSelector(errors, job, spec);
+  validateJobSpec(errors, spec, 'spec');
+  if (spec.selector === undefined) errors.push(required('spec.selector'));
+  else validateLabelSelector(errors, spec.selector, 'spec.selector');
+  validateTemplateLabels(errors, spec.template, spec.selector, 'spec');
   if (spec.completionMode !== 'Indexed' || !spec.completions) return;
   const hostname = `${job.metadata?.name ?? ''}-${spec.completions - 1}`;
   if (dns1123Label(hostname).length > 0) {
     const detail = `will not able to create pod with invalid DNS label: ${hostname}`;
-    findings.push(invalid('metadata.name', job.metadata?.name, detail));
+    errors.push(invalid('metadata.name', job.metadata?.name, detail));
   }
 }
 
-function checkGenerated(findings: Findings, job: Job, spec: JobSpec): void {
+function validateGeneratedSelector(errors: ErrorList, job: Job, spec: JobSpec): void {
   if (spec.manualSelector === true || spec.selector === undefined) return;
   const uid = job.metadata?.uid ?? '';
   const name = job.metadata?.name ?? '';
-  if (uid === '') findings.push(required('metadata.uid', ''));
+  if (uid === '') errors.push(required('metadata.uid'));
   const labels = spec.template.metadata?.labels ?? {};
   const expected: Record<string, string> = {};
   const expectLabel = (label: string, value: string): void => {
     expected[label] = value;
     const actual = labels[label];
     const at = `spec.template.metadata.labels[${label}]`;
-    if (actual === undefined) findings.push(required(at, `must be '${value}'`));
-    else if (actual !== value) findings.push(invalid(at, labels, `must be '${value}'`));
+    if (actual === undefined) errors.push(required(at, `must be '${value}'`));
+    else if (actual !== value) errors.push(invalid(at, labels, `must be '${value}'`));
   };
   for (const [index, label] of uidLabels.entries()) {
     expectLabel(label, uid);
@@ -102,7 +104,7 @@ function checkGenerated(findings: Findings, job: Job, spec: JobSpec): void {
   }
   const filter = readSelector(spec.selector);
   if (filter !== undefined && !labelsMatch(filter, expected)) {
-    findings.push(invalid('spec.selector', spec.selector, '`selector` not auto-generated'));
+    errors.push(invalid('spec.selector', spec.selector, '`selector` not auto-generated'));
   }
 }
 

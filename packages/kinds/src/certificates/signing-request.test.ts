@@ -1,6 +1,6 @@
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, row, subresourceRefusals, testContext } from '../testing/validation-cases.ts';
+import { created, createErrors, row, subresourceErrors, testContext } from '../testing/validation-cases.ts';
 import { signingRequestStrategy } from './signing-request.ts';
 
 const pem = btoa('-----BEGIN CERTIFICATE REQUEST-----\nMIIB\n-----END CERTIFICATE REQUEST-----\n');
@@ -20,7 +20,7 @@ function withConditions(...conditions: readonly CertificateSigningRequestConditi
 }
 
 describe('a signing request', () => {
-  it('says who asks, whatever the client says', () => {
+  it('records the authenticated user, whatever the spec claims', () => {
     expect(
       created(signingRequestStrategy, request({ username: 'root', groups: ['system:masters'] })).spec,
     ).toMatchObject({
@@ -54,8 +54,8 @@ describe('a signing request', () => {
       ['spec.expirationSeconds: Invalid value: 10: may not specify a duration less than 600 seconds (10 minutes)'],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(signingRequestStrategy, request(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(signingRequestStrategy, request(change))).toEqual(expectedErrors);
   });
 
   it('keeps its spec', () => {
@@ -83,7 +83,7 @@ describe('a signing request', () => {
     });
   });
 
-  it('keeps its decision when the status is written, and the order', () => {
+  it('keeps its approval and the order of conditions on a status update', () => {
     const old = withConditions({ ...approved, ...times });
     const next = withConditions(other, { ...approved, reason: 'Theirs' });
     expect(prepared('status', old, next)?.conditions).toEqual([
@@ -155,11 +155,11 @@ describe('a signing request', () => {
       ['status.certificate: Invalid value: "<certificate data>": must contain at least one CERTIFICATE PEM block'],
     ],
   ];
-  it.each(writes)('%s, as %s may or may not have it', (_name, subresource, old, next, refusals) => {
-    expect(subresourceRefusals(signingRequestStrategy, subresource, old, next)).toEqual(refusals);
+  it.each(writes)('%s, as %s may or may not have it', (_name, subresource, old, next, expectedErrors) => {
+    expect(subresourceErrors(signingRequestStrategy, subresource, old, next)).toEqual(expectedErrors);
   });
 
-  it('is shown with its state, and found by its signer', () => {
+  it('prints its condition, and is selectable by signer', () => {
     const object = { ...created(signingRequestStrategy, request({ expirationSeconds: 3600 })) };
     expect(
       row(signingRequestStrategy, { ...object, status: { conditions: [approved], certificate: 'A' } }),

@@ -1,3 +1,4 @@
+// Upstream: pkg/registry/certificates/certificates/strategy.go; pkg/apis/certificates/validation/validation.go.
 import type {
   CertificateSigningRequest,
   CertificateSigningRequestCondition,
@@ -5,12 +6,12 @@ import type {
 } from '@wherry/api';
 import { humanDuration } from '@wherry/formats';
 import { age, nameColumn, none, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
-import { checkRequired, checkSupported } from '../validation/common.ts';
-import { duplicate, type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { validateRequired, validateSupported } from '../validation/common.ts';
+import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
-import { checkSignerName } from '../validation/signer-names.ts';
+import { validateSignerName } from '../validation/signer-names.ts';
 
 const LEGACY_SIGNER = 'kubernetes.io/legacy-unknown';
 const secondsMin = 600;
@@ -39,36 +40,36 @@ const usages = [
   'microsoft sgc',
   'netscape sgc',
 ];
-/** What an approver decides; who writes the status cannot touch it. */
-const decisions = ['Approved', 'Denied'];
-const trueOnly = [...decisions, 'Failed'];
+/** The conditions that only the approval subresource may set. */
+const approvalConditions = ['Approved', 'Denied'];
+const trueOnly = [...approvalConditions, 'Failed'];
 const emptySpec: CertificateSigningRequestSpec = { request: '', signerName: '' };
 
-export const signingRequestStrategy = strategyOf<CertificateSigningRequest>({
+export const signingRequestStrategy = defineStrategy<CertificateSigningRequest>({
   validateName: asPrefix(pathSegment),
   prepareForCreate: (request, context) => ({ ...request, spec: withRequestor(request.spec ?? emptySpec, context) }),
   prepareForUpdate: (next, old) => ({ ...next, spec: old.spec }),
-  checkCreate: (findings, request) => checkSpec(findings, request.spec ?? emptySpec),
+  validateCreate: (errors, request) => validateSpec(errors, request.spec ?? emptySpec),
   prepareForStatus: (next, old, context) =>
-    withTimes({ ...next, status: { ...next.status, conditions: withDecisionsOf(old, next) } }, old, context),
-  checkStatus: (findings, next, old) => {
-    checkConditions(findings, next, old);
-    for (const type of decisions) {
-      if (countOf(next, type) > countOf(old, type)) {
-        findings.push(forbidden('status.conditions', `updates may not add a condition of type "${type}"`));
+    withTimes({ ...next, status: { ...next.status, conditions: withOldApprovals(old, next) } }, old, context),
+  validateStatus: (errors, next, old) => {
+    validateConditions(errors, next, old);
+    for (const type of approvalConditions) {
+      if (countConditions(next, type) > countConditions(old, type)) {
+        errors.push(forbidden('status.conditions', `updates may not add a condition of type "${type}"`));
       }
     }
-    checkCertificate(findings, next.status?.certificate ?? '', old.status?.certificate ?? '');
+    validateCertificate(errors, next.status?.certificate ?? '', old.status?.certificate ?? '');
   },
   subresources: {
     approval: {
-      prepare: (next, old, context) =>
+      prepareForUpdate: (next, old, context) =>
         withTimes(
           { ...next, spec: old.spec, status: { ...old.status, conditions: next.status?.conditions ?? [] } },
           old,
           context,
         ),
-      check: checkConditions,
+      validateChange: validateConditions,
     },
   },
   fieldSelectors: { 'spec.signerName': (request) => request.spec.signerName },
@@ -84,7 +85,7 @@ export const signingRequestStrategy = strategyOf<CertificateSigningRequest>({
   ],
 });
 
-/** Who asks is what the server knows, never what the request says. */
+/** Replaces the user fields of the spec with the authenticated user. */
 function withRequestor(spec: CertificateSigningRequestSpec, { user }: StrategyContext): CertificateSigningRequestSpec {
   const { extra: _extra, groups: _groups, uid: _uid, username: _username, ...rest } = spec;
   return {
@@ -96,23 +97,24 @@ function withRequestor(spec: CertificateSigningRequestSpec, { user }: StrategyCo
   };
 }
 
-function withDecisionsOf(
+function withOldApprovals(
   old: CertificateSigningRequest,
   next: CertificateSigningRequest,
 ): readonly CertificateSigningRequestCondition[] {
   const conditions = next.status?.conditions ?? [];
   return conditions.map((condition) => {
-    const isDecision =
-      decisions.includes(condition.type) && countOf(old, condition.type) === countOf(next, condition.type);
-    return (isDecision && old.status?.conditions?.find(({ type }) => type === condition.type)) || condition;
+    const isApprovalCondition =
+      approvalConditions.includes(condition.type) &&
+      countConditions(old, condition.type) === countConditions(next, condition.type);
+    return (isApprovalCondition && old.status?.conditions?.find(({ type }) => type === condition.type)) || condition;
   });
 }
 
-function countOf({ status }: CertificateSigningRequest, type: string): number {
+function countConditions({ status }: CertificateSigningRequest, type: string): number {
   return (status?.conditions ?? []).filter((condition) => condition.type === type).length;
 }
 
-/** Times that the client leaves out: when a condition was written, and when it became what it is. */
+/** Fills in each condition's `lastUpdateTime` and `lastTransitionTime` where the client omits them. */
 function withTimes(
   next: CertificateSigningRequest,
   old: CertificateSigningRequest,
@@ -129,66 +131,66 @@ function withTimes(
   return { ...next, status: stamped.length === 0 ? status : { ...status, conditions: stamped } };
 }
 
-function checkSpec(findings: Findings, spec: CertificateSigningRequestSpec): void {
+function validateSpec(errors: ErrorList, spec: CertificateSigningRequestSpec): void {
   const problem = pemProblem(spec.request);
-  if (problem !== undefined) findings.push(invalid('spec.request', spec.request, problem));
-  const wanted = spec.usages ?? [];
-  if (wanted.length === 0) findings.push(required('spec.usages', ''));
-  for (const [index, usage] of wanted.entries()) {
+  if (problem !== undefined) errors.push(invalid('spec.request', spec.request, problem));
+  const requested = spec.usages ?? [];
+  if (requested.length === 0) errors.push(required('spec.usages'));
+  for (const [index, usage] of requested.entries()) {
     const at = `spec.usages[${index}]`;
-    if (!usages.includes(usage)) findings.push(notSupported(at, usage, usages.toSorted()));
-    if (wanted.indexOf(usage) < index) findings.push(duplicate(at, usage));
+    if (!usages.includes(usage)) errors.push(notSupported(at, usage, usages.toSorted()));
+    if (requested.indexOf(usage) < index) errors.push(duplicate(at, usage));
   }
   if (spec.signerName === LEGACY_SIGNER) {
     const detail = 'the legacy signerName is not allowed via this API version';
-    findings.push(invalid('spec.signerName', spec.signerName, detail));
+    errors.push(invalid('spec.signerName', spec.signerName, detail));
   } else {
-    checkSignerName(findings, spec.signerName, 'spec.signerName');
+    validateSignerName(errors, spec.signerName, 'spec.signerName');
   }
   const seconds = spec.expirationSeconds;
   if (seconds !== undefined && seconds < secondsMin) {
     const detail = 'may not specify a duration less than 600 seconds (10 minutes)';
-    findings.push(invalid('spec.expirationSeconds', seconds, detail));
+    errors.push(invalid('spec.expirationSeconds', seconds, detail));
   }
 }
 
-function checkConditions(findings: Findings, next: CertificateSigningRequest, old: CertificateSigningRequest): void {
+function validateConditions(errors: ErrorList, next: CertificateSigningRequest, old: CertificateSigningRequest): void {
   const conditions = next.status?.conditions ?? [];
   const seen = new Set<string>();
   for (const [index, { status, type }] of conditions.entries()) {
     const at = `status.conditions[${index}]`;
-    checkRequired(findings, type, `${at}.type`);
-    if (checkRequired(findings, status, `${at}.status`)) {
-      checkSupported(
-        findings,
+    validateRequired(errors, type, `${at}.type`);
+    if (validateRequired(errors, status, `${at}.status`)) {
+      validateSupported(
+        errors,
         status,
         trueOnly.includes(type) ? ['True'] : ['False', 'True', 'Unknown'],
         `${at}.status`,
       );
     }
-    if (decisions.includes(type) && decisions.some((other) => other !== type && seen.has(other))) {
-      findings.push(invalid('status.conditions', type, 'Approved and Denied conditions are mutually exclusive'));
+    if (approvalConditions.includes(type) && approvalConditions.some((other) => other !== type && seen.has(other))) {
+      errors.push(invalid('status.conditions', type, 'Approved and Denied conditions are mutually exclusive'));
     }
-    if (seen.has(type)) findings.push(duplicate(`${at}.type`, type));
+    if (seen.has(type)) errors.push(duplicate(`${at}.type`, type));
     seen.add(type);
   }
   for (const type of trueOnly) {
-    if (countOf(next, type) < countOf(old, type)) {
-      findings.push(forbidden('status.conditions', `updates may not remove a condition of type "${type}"`));
+    if (countConditions(next, type) < countConditions(old, type)) {
+      errors.push(forbidden('status.conditions', `updates may not remove a condition of type "${type}"`));
     }
   }
 }
 
-function checkCertificate(findings: Findings, next: string, old: string): void {
+function validateCertificate(errors: ErrorList, next: string, old: string): void {
   if (next === old) return;
   const problem = next === '' ? undefined : certificateProblem(decoded(next));
-  if (problem !== undefined) findings.push(invalid('status.certificate', '<certificate data>', problem));
+  if (problem !== undefined) errors.push(invalid('status.certificate', '<certificate data>', problem));
   if (old !== '') {
-    findings.push(forbidden('status.certificate', 'updates may not modify existing certificate content'));
+    errors.push(forbidden('status.certificate', 'updates may not modify existing certificate content'));
   }
 }
 
-/** Again only the envelopes. */
+/** Validates only the PEM structure, not the certificates in it. */
 function certificateProblem(text: string): string | undefined {
   const blocks = [...text.matchAll(/^-----BEGIN ([^-]+)-----\s([^-]*)-----END \1-----\s*$/gm)];
   const other = blocks.find(([, type]) => type !== 'CERTIFICATE');
@@ -197,13 +199,13 @@ function certificateProblem(text: string): string | undefined {
   return blocks.length === 0 ? 'must contain at least one CERTIFICATE PEM block' : undefined;
 }
 
-/** Only the envelope: what the request says inside is read by the signer, who can refuse it. */
+/** Validates only the PEM structure. The signer parses the request, and can reject it. */
 function pemProblem(encoded: string): string | undefined {
   const block = /^\s*-----BEGIN CERTIFICATE REQUEST-----[\sA-Za-z0-9+/=:,-]*-----END CERTIFICATE REQUEST-----\s*$/;
   return block.test(decoded(encoded)) ? undefined : 'PEM block type must be CERTIFICATE REQUEST';
 }
 
-/** What is not base64 holds no PEM block either; the schema check has its own words for it. */
+/** Returns '' for invalid base64, which decoding of the request reports. */
 function decoded(base64: string): string {
   try {
     return atob(base64);

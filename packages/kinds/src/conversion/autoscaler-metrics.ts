@@ -1,4 +1,5 @@
-// A metric as autoscaling/v1 writes it into an annotation: flat, with names of its own.
+// Converts metrics between autoscaling/v2 and the flat JSON that autoscaling/v1 keeps in annotations.
+// Upstream: pkg/apis/autoscaling/v1/conversion.go.
 import type { CrossVersionObjectReference, LabelSelector, MetricSpec, MetricStatus, MetricTarget } from '@wherry/api';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -8,7 +9,7 @@ export function writeMetric(metric: MetricSpec): Json {
   return {
     type,
     ...(object && {
-      object: present({
+      object: withoutUndefined({
         target: object.describedObject,
         metricName: object.metric.name,
         selector: object.metric.selector,
@@ -17,22 +18,22 @@ export function writeMetric(metric: MetricSpec): Json {
       }),
     }),
     ...(pods && {
-      pods: present({
+      pods: withoutUndefined({
         metricName: pods.metric.name,
         selector: pods.metric.selector,
         targetAverageValue: pods.target.averageValue,
       }),
     }),
-    ...(resource && { resource: present({ name: resource.name, ...writeShare(resource.target) }) }),
+    ...(resource && { resource: withoutUndefined({ name: resource.name, ...writeResourceTarget(resource.target) }) }),
     ...(containerResource && {
-      containerResource: present({
+      containerResource: withoutUndefined({
         name: containerResource.name,
         container: containerResource.container,
-        ...writeShare(containerResource.target),
+        ...writeResourceTarget(containerResource.target),
       }),
     }),
     ...(external && {
-      external: present({
+      external: withoutUndefined({
         metricName: external.metric.name,
         metricSelector: external.metric.selector,
         targetValue: external.target.value,
@@ -59,12 +60,12 @@ export function readMetric(json: Json): MetricSpec {
         target: target(undefined, pods['targetAverageValue'], undefined),
       },
     }),
-    ...(resource && { resource: { name: String(resource['name']), target: readShare(resource) } }),
+    ...(resource && { resource: { name: String(resource['name']), target: readResourceTarget(resource) } }),
     ...(containerResource && {
       containerResource: {
         name: String(containerResource['name']),
         container: String(containerResource['container']),
-        target: readShare(containerResource),
+        target: readResourceTarget(containerResource),
       },
     }),
     ...(external && {
@@ -81,7 +82,7 @@ export function writeMetricStatus(status: MetricStatus): Json {
   return {
     type,
     ...(object && {
-      object: present({
+      object: withoutUndefined({
         target: object.describedObject,
         metricName: object.metric.name,
         selector: object.metric.selector,
@@ -90,22 +91,22 @@ export function writeMetricStatus(status: MetricStatus): Json {
       }),
     }),
     ...(pods && {
-      pods: present({
+      pods: withoutUndefined({
         metricName: pods.metric.name,
         selector: pods.metric.selector,
         currentAverageValue: pods.current.averageValue,
       }),
     }),
-    ...(resource && { resource: present({ name: resource.name, ...writeCurrent(resource.current) }) }),
+    ...(resource && { resource: withoutUndefined({ name: resource.name, ...writeCurrent(resource.current) }) }),
     ...(containerResource && {
-      containerResource: present({
+      containerResource: withoutUndefined({
         name: containerResource.name,
         container: containerResource.container,
         ...writeCurrent(containerResource.current),
       }),
     }),
     ...(external && {
-      external: present({
+      external: withoutUndefined({
         metricName: external.metric.name,
         metricSelector: external.metric.selector,
         currentValue: external.current.value ?? '0',
@@ -155,11 +156,11 @@ interface Amounts {
   readonly averageUtilization?: number;
 }
 
-function writeShare({ averageUtilization, averageValue }: MetricTarget): Json {
+function writeResourceTarget({ averageUtilization, averageValue }: MetricTarget): Json {
   return { targetAverageUtilization: averageUtilization, targetAverageValue: averageValue };
 }
 
-function readShare(json: Json): MetricTarget {
+function readResourceTarget(json: Json): MetricTarget {
   return target(undefined, json['targetAverageValue'], json['targetAverageUtilization']);
 }
 
@@ -179,22 +180,22 @@ function amounts(value: unknown, averageValue: unknown, averageUtilization: unkn
   };
 }
 
-/** v1 does not name the type of a target: it is that of the value it gives. */
+/** v1 has no target type, so it is inferred from which value is set. */
 function target(value: unknown, averageValue: unknown, averageUtilization: unknown): MetricTarget {
-  const given = amounts(averageValue === undefined ? value : undefined, averageValue, averageUtilization);
+  const values = amounts(averageValue === undefined ? value : undefined, averageValue, averageUtilization);
   const type =
-    given.averageUtilization !== undefined
+    values.averageUtilization !== undefined
       ? 'Utilization'
-      : given.averageValue !== undefined
+      : values.averageValue !== undefined
         ? 'AverageValue'
         : 'Value';
-  return { type, ...given };
+  return { type, ...values };
 }
 
 function identifier(name: unknown, selector: unknown): { readonly name: string; readonly selector?: LabelSelector } {
   return { name: String(name ?? ''), ...(selector ? { selector: selector as LabelSelector } : {}) };
 }
 
-function present(json: Json): Json {
+function withoutUndefined(json: Json): Json {
   return Object.fromEntries(Object.entries(json).filter(([, value]) => value !== undefined));
 }

@@ -1,4 +1,5 @@
-// HorizontalPodAutoscalers: autoscaling/v1 knows one metric, the CPU; what v2 has beyond it travels in annotations.
+// HorizontalPodAutoscaler: autoscaling/v1 has only a CPU target, and keeps the other v2 fields in annotations.
+// Upstream: pkg/apis/autoscaling/v1/conversion.go.
 import type {
   HorizontalPodAutoscaler,
   HorizontalPodAutoscalerBehavior,
@@ -8,14 +9,14 @@ import type {
   MetricStatus,
   ObjectMeta,
 } from '@wherry/api';
-import { parseJson } from '@wherry/formats';
+import { isObject, parseJson } from '@wherry/formats';
 import { readMetric, readMetricStatus, writeMetric, writeMetricStatus } from './autoscaler-metrics.ts';
 
 const metricsAnnotation = 'autoscaling.alpha.kubernetes.io/metrics';
 const currentMetricsAnnotation = 'autoscaling.alpha.kubernetes.io/current-metrics';
 const conditionsAnnotation = 'autoscaling.alpha.kubernetes.io/conditions';
 const behaviorAnnotation = 'autoscaling.alpha.kubernetes.io/behavior';
-const carried = [metricsAnnotation, currentMetricsAnnotation, conditionsAnnotation, behaviorAnnotation];
+const roundTripAnnotations = [metricsAnnotation, currentMetricsAnnotation, conditionsAnnotation, behaviorAnnotation];
 
 const utilizationPercentDefault = 80;
 
@@ -30,7 +31,7 @@ export function autoscalerToV2(old: HorizontalPodAutoscalerV1): HorizontalPodAut
   return {
     apiVersion: 'autoscaling/v2',
     kind: 'HorizontalPodAutoscaler',
-    ...(old.metadata === undefined ? {} : { metadata: withoutCarried(old.metadata) }),
+    ...(old.metadata === undefined ? {} : { metadata: withoutRoundTripAnnotations(old.metadata) }),
     ...(old.spec === undefined
       ? {}
       : {
@@ -101,7 +102,7 @@ function statusToV2(
   const currentMetrics = [...others, ...cpu];
   return {
     ...rest,
-    // Only the older version says that there are none.
+    // v1 always has `currentReplicas`; v2 omits a zero.
     ...(currentReplicas ? { currentReplicas } : {}),
     ...(currentMetrics.length === 0 ? {} : { currentMetrics }),
     ...(conditions === undefined ? {} : { conditions }),
@@ -129,28 +130,24 @@ function withAnnotations(metadata: ObjectMeta, annotations: Readonly<Record<stri
   return { ...metadata, annotations: { ...metadata.annotations, ...annotations } };
 }
 
-function withoutCarried(metadata: ObjectMeta): ObjectMeta {
+function withoutRoundTripAnnotations(metadata: ObjectMeta): ObjectMeta {
   const { annotations, ...rest } = metadata;
   if (annotations === undefined) return metadata;
-  const kept = Object.entries(annotations).filter(([key]) => !carried.includes(key));
+  const kept = Object.entries(annotations).filter(([key]) => !roundTripAnnotations.includes(key));
   return kept.length === 0 ? rest : { ...rest, annotations: Object.fromEntries(kept) };
 }
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** Annotations are anybody's to write: what cannot be read is left out, as upstream leaves it out. */
+/** Users can write these annotations, so a malformed one is ignored, as upstream does. */
 function readList(text: string | undefined): Json[] | undefined {
   const value = readJson(text);
-  return Array.isArray(value) && value.every(isJson) ? value : undefined;
+  return Array.isArray(value) && value.every(isObject) ? value : undefined;
 }
 
 function readObject(text: string | undefined): Json | undefined {
   const value = readJson(text);
-  return isJson(value) ? value : undefined;
-}
-
-function isJson(value: unknown): value is Json {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  return isObject(value) ? value : undefined;
 }
 
 function readJson(text: string | undefined): unknown {

@@ -51,7 +51,7 @@ describe('autoscalers', () => {
     expect(convert(v2, stored, old)).toEqual(v1);
   });
 
-  it('aim for 80 % of the CPU when v1 names nothing', () => {
+  it('default to 80 % CPU when v1 has no target', () => {
     const { targetCPUUtilizationPercentage: _target, ...spec } = v1.spec ?? { scaleTargetRef, maxReplicas: 5 };
     const bare: HorizontalPodAutoscalerV1 = { ...v1, spec };
     expect(convert<HorizontalPodAutoscaler>(bare, old, stored).spec?.metrics).toMatchObject([
@@ -116,7 +116,7 @@ describe('autoscalers', () => {
     expect(back.status?.conditions).toEqual(v2.status?.conditions);
   });
 
-  it('ignore annotations that nobody can read', () => {
+  it('ignore malformed annotations', () => {
     const annotations = {
       'autoscaling.alpha.kubernetes.io/metrics': '{',
       'autoscaling.alpha.kubernetes.io/behavior': '[]',
@@ -158,7 +158,7 @@ describe('events', () => {
     expect(convert(core, coreEvents, newEvents)).toEqual(event);
   });
 
-  it('of the older kind keep their times and counts', () => {
+  it('of core/v1 keep their timestamps and counts', () => {
     const core: Event = {
       apiVersion: 'v1',
       kind: 'Event',
@@ -171,10 +171,10 @@ describe('events', () => {
     };
     const seen = convert<EventsV1Event>(core, coreEvents, newEvents);
     expect(seen).toMatchObject({ deprecatedCount: 3, deprecatedSource: { component: 'kubelet' } });
-    // The newer kind always has an eventTime, if only an empty one, and the older one always says who reports.
-    const nobody = { reportingComponent: '', reportingInstance: '' };
+    // events.k8s.io always has an eventTime, possibly null; core/v1 always has the reporting fields.
+    const noReporter = { reportingComponent: '', reportingInstance: '' };
     const back = convert(seen, newEvents, coreEvents);
-    expect(back).toEqual({ ...core, ...nobody, eventTime: null });
+    expect(back).toEqual({ ...core, ...noReporter, eventTime: null });
     expect(convert(back, coreEvents, newEvents)).toEqual(seen);
   });
 });

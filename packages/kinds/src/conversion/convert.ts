@@ -1,4 +1,4 @@
-// How objects of a kind pass from one version to another.
+// Conversion of built-in kinds between API versions.
 import {
   type ApiObject,
   type Event,
@@ -15,11 +15,11 @@ import { eventToCoreV1, eventToEventsV1 } from './event.ts';
 type Versioned = Pick<Resource, 'group' | 'version' | 'resource'>;
 type Convert = (object: ApiObject) => ApiObject;
 
-/** Makes objects of version `to` from those of version `from`; undefined where both versions are one. */
+/** The conversion from one version to another; undefined if they are the same. */
 export function converterBetween(from: Versioned, to: Versioned): Convert | undefined {
   if (from.group === to.group && from.version === to.version) return undefined;
   const apiVersion = groupVersion(to);
-  // Versions that upstream only promoted have the same fields, and only say so.
+  // Versions without an entry have the same fields, and differ only in `apiVersion`.
   return (
     conversions[`${groupVersion(from)}/${from.resource}>${apiVersion}`] ?? ((object) => ({ ...object, apiVersion }))
   );

@@ -1,5 +1,8 @@
-// resource.k8s.io/v1beta1 differs from v1 in two places: a request is flat there, and a device is one level deeper.
+// resource.k8s.io/v1beta1 differs from v1 in two ways: a request has no `exactly`, and a device has its fields in
+// `basic`.
+// Upstream: pkg/apis/resource/v1beta1/conversion.go.
 import type { ApiObject } from '@wherry/api';
+import { isObject } from '@wherry/formats';
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -17,7 +20,7 @@ const exactFields = [
 export function devicesToV1(object: ApiObject): ApiObject {
   return mapDevices(object, 'resource.k8s.io/v1', nestRequest, (device) => {
     const { basic, ...rest } = device;
-    return isJson(basic) ? { ...rest, ...basic } : device;
+    return isObject(basic) ? { ...rest, ...basic } : device;
   });
 }
 
@@ -34,17 +37,17 @@ function mapDevices(
   const converted = { ...object, apiVersion };
   switch (object.kind) {
     case 'ResourceClaim':
-      return at(converted, ['spec', 'devices', 'requests'], request);
+      return mapListAt(converted, ['spec', 'devices', 'requests'], request);
     case 'ResourceClaimTemplate':
-      return at(converted, ['spec', 'spec', 'devices', 'requests'], request);
+      return mapListAt(converted, ['spec', 'spec', 'devices', 'requests'], request);
     case 'ResourceSlice':
-      return at(converted, ['spec', 'devices'], device);
+      return mapListAt(converted, ['spec', 'devices'], device);
     default:
       return converted;
   }
 }
 
-/** What is empty is not said: v1beta1 has an empty class in each request for the first of several. */
+/** Empty strings are dropped: in v1beta1, a request with `firstAvailable` has an empty `deviceClassName`. */
 function nestRequest(request: Json): Json {
   const exactly = Object.entries(request).filter(([field, value]) => exactFields.includes(field) && value !== '');
   const rest = Object.fromEntries(Object.entries(request).filter(([field]) => !exactFields.includes(field)));
@@ -53,22 +56,18 @@ function nestRequest(request: Json): Json {
 
 function flattenRequest(request: Json): Json {
   const { exactly, ...rest } = request;
-  return { deviceClassName: '', ...rest, ...(isJson(exactly) ? exactly : {}) };
+  return { deviceClassName: '', ...rest, ...(isObject(exactly) ? exactly : {}) };
 }
 
-/** A copy of `json` with `map` applied to each entry of the list at `path`; the same object where there is none. */
-function at<T extends object>(json: T, path: readonly string[], map: (json: Json) => Json): T {
+/** A copy of `json` with `map` applied to each item of the list at `path`, if there is one. */
+function mapListAt<T extends object>(json: T, path: readonly string[], map: (json: Json) => Json): T {
   const [field, ...rest] = path;
   if (field === undefined) return json;
   const value: unknown = (json as Json)[field];
   if (rest.length === 0) {
     return Array.isArray(value)
-      ? { ...json, [field]: value.map((each: unknown) => (isJson(each) ? map(each) : each)) }
+      ? { ...json, [field]: value.map((each: unknown) => (isObject(each) ? map(each) : each)) }
       : json;
   }
-  return isJson(value) ? { ...json, [field]: at(value, rest, map) } : json;
-}
-
-function isJson(value: unknown): value is Json {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  return isObject(value) ? { ...json, [field]: mapListAt(value, rest, map) } : json;
 }

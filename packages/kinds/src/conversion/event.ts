@@ -1,4 +1,5 @@
-// Events: one kind under two groups, with other names for most of its fields.
+// Event is served in two groups, core/v1 and events.k8s.io/v1, with different field names.
+// Upstream: pkg/apis/events/v1/conversion.go.
 import type { Event, EventsV1Event } from '@wherry/api';
 
 /** core/v1 name → events.k8s.io/v1 name, where they differ. */
@@ -13,7 +14,7 @@ const newNames: Readonly<Record<string, string>> = {
 };
 const oldNames = Object.fromEntries(Object.entries(newNames).map(([old, next]) => [next, old]));
 
-/** Who reports may be empty in core/v1, and is absent then in the other group. */
+/** The reporting fields are empty strings in core/v1 when unset, and absent in events.k8s.io/v1. */
 export function eventToEventsV1(event: Event): EventsV1Event {
   const { reportingComponent, reportingInstance, ...rest } = event;
   const reporter = {

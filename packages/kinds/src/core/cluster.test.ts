@@ -3,11 +3,11 @@ import type { Namespace, Node } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import {
   created,
-  createRefusals,
+  createErrors,
   row,
-  subresourceRefusals,
+  subresourceErrors,
   testContext,
-  updateRefusals,
+  updateErrors,
 } from '../testing/validation-cases.ts';
 import { namespaceStrategy } from './namespace.ts';
 import { nodeStrategy } from './node.ts';
@@ -42,8 +42,8 @@ describe('a Namespace', () => {
     expect(namespaceStrategy.validateName?.('team-', true)).toEqual([]);
   });
 
-  it('refuses finalizers that belong to nobody', () => {
-    expect(createRefusals(namespaceStrategy, { ...namespace, spec: { finalizers: ['mine'] } })).toEqual([
+  it('rejects finalizers without a domain', () => {
+    expect(createErrors(namespaceStrategy, { ...namespace, spec: { finalizers: ['mine'] } })).toEqual([
       'spec.finalizers: Invalid value: "mine": name is neither a standard finalizer name nor is it fully qualified',
     ]);
   });
@@ -52,16 +52,16 @@ describe('a Namespace', () => {
     const old = created(namespaceStrategy, namespace);
     const next = namespaceStrategy.prepareForUpdate({ ...old, spec: {} }, old, testContext);
     expect(next.spec?.finalizers).toEqual(['kubernetes']);
-    expect(subresourceRefusals(namespaceStrategy, 'finalize', old, { ...old, spec: { finalizers: [] } })).toEqual([]);
+    expect(subresourceErrors(namespaceStrategy, 'finalize', old, { ...old, spec: { finalizers: [] } })).toEqual([]);
   });
 
   it('is terminating exactly while it is being deleted', () => {
     const old = created(namespaceStrategy, namespace);
-    expect(subresourceRefusals(namespaceStrategy, 'status', old, { ...old, status: { phase: 'Terminating' } })).toEqual(
-      ['status.Phase: Invalid value: "Terminating": may only be \'Active\' if `deletionTimestamp` is empty'],
-    );
+    expect(subresourceErrors(namespaceStrategy, 'status', old, { ...old, status: { phase: 'Terminating' } })).toEqual([
+      'status.Phase: Invalid value: "Terminating": may only be \'Active\' if `deletionTimestamp` is empty',
+    ]);
     const metadata = { ...old.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' };
-    expect(subresourceRefusals(namespaceStrategy, 'status', old, { ...old, metadata })).toEqual([
+    expect(subresourceErrors(namespaceStrategy, 'status', old, { ...old, metadata })).toEqual([
       'status.Phase: Invalid value: "Active": may only be \'Terminating\' if `deletionTimestamp` is not empty',
     ]);
   });
@@ -120,14 +120,14 @@ describe('a Node', () => {
       ],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(nodeStrategy, { ...node, ...change })).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(nodeStrategy, { ...node, ...change })).toEqual(expectedErrors);
   });
 
   it('keeps its pod CIDR and its provider', () => {
     const old = created(nodeStrategy, { ...node, spec: { podCIDR: '10.244.0.0/24', providerID: 'a://1' } });
     const next = { ...old, spec: { podCIDR: '10.244.1.0/24', podCIDRs: ['10.244.1.0/24'], providerID: 'a://2' } };
-    expect(updateRefusals(nodeStrategy, old, next)).toEqual([
+    expect(updateErrors(nodeStrategy, old, next)).toEqual([
       'spec.podCIDRs: Forbidden: node updates may not change podCIDR except from "" to valid',
       'spec.providerID: Forbidden: node updates may not change providerID except from "" to valid',
     ]);

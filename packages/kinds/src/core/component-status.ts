@@ -1,20 +1,21 @@
+// Upstream: pkg/printers/internalversion/printers.go, printComponentStatus.
 import type { ComponentStatus } from '@wherry/api';
 import { nameColumn, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 
-export const componentStatusStrategy = strategyOf<ComponentStatus>({
+export const componentStatusStrategy = defineStrategy<ComponentStatus>({
   columns: [
     nameColumn,
     text('Status', (component) => {
-      const status = healthy(component)?.status;
+      const status = healthyCondition(component)?.status;
       if (status === undefined) return 'Unknown';
       return status === 'True' ? 'Healthy' : 'Unhealthy';
     }),
-    text('Message', (component) => healthy(component)?.message ?? ''),
-    text('Error', (component) => healthy(component)?.error ?? ''),
+    text('Message', (component) => healthyCondition(component)?.message ?? ''),
+    text('Error', (component) => healthyCondition(component)?.error ?? ''),
   ],
 });
 
-function healthy(component: ComponentStatus): NonNullable<ComponentStatus['conditions']>[number] | undefined {
+function healthyCondition(component: ComponentStatus): NonNullable<ComponentStatus['conditions']>[number] | undefined {
   return (component.conditions ?? []).find((condition) => condition.type === 'Healthy');
 }

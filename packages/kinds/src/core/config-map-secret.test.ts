@@ -1,6 +1,6 @@
 import type { ConfigMap, Secret } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
+import { created, createErrors, row, updateErrors } from '../testing/validation-cases.ts';
 import { configMapStrategy, secretStrategy } from './config-map-secret.ts';
 
 const frozen = 'field is immutable when `immutable` is set';
@@ -30,16 +30,14 @@ describe('a ConfigMap', () => {
     ],
     ['more than a MiB', { data: { a: 'x'.repeat(1_048_577) } }, [': Too long: may not be more than 1048576 bytes']],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(configMapStrategy, configMap(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(configMapStrategy, configMap(change))).toEqual(expectedErrors);
   });
 
   it('stays as it is once it is immutable', () => {
     const old = created(configMapStrategy, configMap({ immutable: true, data: { a: '1' } }));
-    expect(updateRefusals(configMapStrategy, old, { ...old, data: { a: '2' } })).toEqual([
-      `data: Forbidden: ${frozen}`,
-    ]);
-    expect(updateRefusals(configMapStrategy, old, { ...old, immutable: false })).toEqual([
+    expect(updateErrors(configMapStrategy, old, { ...old, data: { a: '2' } })).toEqual([`data: Forbidden: ${frozen}`]);
+    expect(updateErrors(configMapStrategy, old, { ...old, immutable: false })).toEqual([
       `immutable: Forbidden: ${frozen}`,
     ]);
   });
@@ -81,19 +79,19 @@ describe('a Secret', () => {
       ['metadata.annotations[kubernetes.io/service-account.name]: Required value'],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(secretStrategy, secret(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(secretStrategy, secret(change))).toEqual(expectedErrors);
   });
 
-  it('keeps texts as data', () => {
+  it('moves stringData to data', () => {
     const result = created(secretStrategy, secret({ data: { a: 'AA==', b: 'AA==' }, stringData: { b: 'ü' } }));
     expect(result).toMatchObject({ type: 'Opaque', data: { a: 'AA==', b: 'w7w=' } });
     expect(result).not.toHaveProperty('stringData');
   });
 
-  it('cannot change its type, and keeps it when the client does not say', () => {
+  it('has an immutable type, which an update may omit', () => {
     const old = created(secretStrategy, secret({ type: 'Opaque' }));
-    expect(updateRefusals(secretStrategy, old, { ...old, type: 'other' })).toEqual([
+    expect(updateErrors(secretStrategy, old, { ...old, type: 'other' })).toEqual([
       'type: Invalid value: "other": field is immutable',
     ]);
   });

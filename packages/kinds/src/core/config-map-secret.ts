@@ -1,22 +1,22 @@
-// ConfigMaps and Secrets: named pieces of data, which can be frozen.
+// Upstream: pkg/apis/core/validation/validation.go, ValidateConfigMap, ValidateSecret.
 import type { ConfigMap, Secret } from '@wherry/api';
 import { jsonSyntaxProblem } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
-import { checkImmutable, checkName, type StringMap } from '../validation/common.ts';
+import { defineStrategy } from '../strategy/define.ts';
+import { type StringMap, validateImmutable, validateWith } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
-import { type Findings, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
+import { type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
 import { asPrefix, configMapKey, dns1123Subdomain } from '../validation/names.ts';
 
 const dataSizeBytesMax = 1024 * 1024;
-const frozen = 'field is immutable when `immutable` is set';
+const immutableMessage = 'field is immutable when `immutable` is set';
 const serviceAccountNameAnnotation = 'kubernetes.io/service-account.name';
 
-export const configMapStrategy = strategyOf<ConfigMap>({
+export const configMapStrategy = defineStrategy<ConfigMap>({
   validateName: asPrefix(dns1123Subdomain),
-  check: checkConfigMap,
-  checksOnUpdate: 'changes first',
-  checkUpdate: (findings, next, old) => checkFrozen(findings, next, old, ['data', 'binaryData']),
+  validateObject: validateConfigMap,
+  validationOnUpdate: 'change first',
+  validateChange: (errors, next, old) => validateImmutableData(errors, next, old, ['data', 'binaryData']),
   columns: [
     nameColumn,
     text('Data', (map) => Object.keys(map.data ?? {}).length + Object.keys(map.binaryData ?? {}).length),
@@ -24,15 +24,15 @@ export const configMapStrategy = strategyOf<ConfigMap>({
   ],
 });
 
-export const secretStrategy = strategyOf<Secret>({
+export const secretStrategy = defineStrategy<Secret>({
   validateName: asPrefix(dns1123Subdomain),
-  // Clients that do not know the type leave it alone.
+  // An update without a type keeps the old one.
   prepareForUpdate: (next, old) => (next.type || old.type === undefined ? next : { ...next, type: old.type }),
-  check: checkSecret,
-  checksOnUpdate: 'changes first',
-  checkUpdate: (findings, next, old) => {
-    checkImmutable(findings, next.type, old.type, 'type');
-    checkFrozen(findings, next, old, ['data']);
+  validateObject: validateSecret,
+  validationOnUpdate: 'change first',
+  validateChange: (errors, next, old) => {
+    validateImmutable(errors, next.type, old.type, 'type');
+    validateImmutableData(errors, next, old, ['data']);
   },
   warnings: certificateWarnings,
   fieldSelectors: { type: (secret) => secret.type ?? '' },
@@ -44,7 +44,7 @@ export const secretStrategy = strategyOf<Secret>({
   ],
 });
 
-/** A pair that no server could use is stored all the same. */
+/** A TLS Secret without PEM data gets a warning but is stored. */
 function certificateWarnings({ data = {}, type }: Secret): readonly string[] {
   if (type !== 'kubernetes.io/tls') return [];
   const hasPem = (key: string): boolean => /-----BEGIN [^\n]*-----/.test(atob(data[key] ?? ''));
@@ -52,69 +52,69 @@ function certificateWarnings({ data = {}, type }: Secret): readonly string[] {
   return hasPem('tls.key') ? [] : ['tls: failed to find any PEM data in key input'];
 }
 
-function checkConfigMap(findings: Findings, map: ConfigMap): void {
+function validateConfigMap(errors: ErrorList, map: ConfigMap): void {
   let sizeBytes = 0;
   for (const key in map.data) {
-    checkKey(findings, key, `data[${key}]`);
+    validateKey(errors, key, `data[${key}]`);
     if (map.binaryData !== undefined && Object.hasOwn(map.binaryData, key)) {
-      findings.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'));
+      errors.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'));
     }
     sizeBytes += sizeOfText(map.data[key] ?? '');
   }
   for (const key in map.binaryData) {
-    checkKey(findings, key, `binaryData[${key}]`);
+    validateKey(errors, key, `binaryData[${key}]`);
     sizeBytes += sizeOfBase64(map.binaryData[key] ?? '');
   }
-  if (sizeBytes > dataSizeBytesMax) findings.push(tooLong('', '', dataSizeBytesMax));
+  if (sizeBytes > dataSizeBytesMax) errors.push(tooLong('', dataSizeBytesMax));
 }
 
-function checkSecret(findings: Findings, secret: Secret): void {
+function validateSecret(errors: ErrorList, secret: Secret): void {
   const data = secret.data ?? {};
   let sizeBytes = 0;
   for (const key in data) {
-    checkKey(findings, key, `data[${key}]`);
+    validateKey(errors, key, `data[${key}]`);
     sizeBytes += sizeOfBase64(data[key] ?? '');
   }
-  if (sizeBytes > dataSizeBytesMax) findings.push(tooLong('data', '', dataSizeBytesMax));
-  checkSecretType(findings, secret, data);
+  if (sizeBytes > dataSizeBytesMax) errors.push(tooLong('data', dataSizeBytesMax));
+  validateSecretType(errors, secret, data);
 }
 
-function checkSecretType(findings: Findings, secret: Secret, data: StringMap): void {
-  const needs = (key: string): void => {
-    if (!Object.hasOwn(data, key)) findings.push(required(`data[${key}]`, ''));
+function validateSecretType(errors: ErrorList, secret: Secret, data: StringMap): void {
+  const requireKey = (key: string): void => {
+    if (!Object.hasOwn(data, key)) errors.push(required(`data[${key}]`));
   };
   switch (secret.type) {
     case 'kubernetes.io/service-account-token':
       if (!secret.metadata?.annotations?.[serviceAccountNameAnnotation]) {
-        findings.push(required(`metadata.annotations[${serviceAccountNameAnnotation}]`, ''));
+        errors.push(required(`metadata.annotations[${serviceAccountNameAnnotation}]`));
       }
       break;
     case 'kubernetes.io/dockercfg':
-      checkJsonEntry(findings, data, '.dockercfg');
+      validateJsonEntry(errors, data, '.dockercfg');
       break;
     case 'kubernetes.io/dockerconfigjson':
-      checkJsonEntry(findings, data, '.dockerconfigjson');
+      validateJsonEntry(errors, data, '.dockerconfigjson');
       break;
     case 'kubernetes.io/basic-auth':
       if (Object.hasOwn(data, 'username') || Object.hasOwn(data, 'password')) break;
-      needs('username');
-      needs('password');
+      requireKey('username');
+      requireKey('password');
       break;
     case 'kubernetes.io/ssh-auth':
-      if (!data['ssh-privatekey']) findings.push(required('data[ssh-privatekey]', ''));
+      if (!data['ssh-privatekey']) errors.push(required('data[ssh-privatekey]'));
       break;
     case 'kubernetes.io/tls':
-      needs('tls.crt');
-      needs('tls.key');
+      requireKey('tls.crt');
+      requireKey('tls.key');
       break;
     default:
   }
 }
 
-function checkJsonEntry(findings: Findings, data: StringMap, key: string): void {
+function validateJsonEntry(errors: ErrorList, data: StringMap, key: string): void {
   const value = data[key];
   if (value === undefined) {
-    findings.push(required(`data[${key}]`, ''));
+    errors.push(required(`data[${key}]`));
     return;
   }
   let json = '';
@@ -122,39 +122,39 @@ function checkJsonEntry(findings: Findings, data: StringMap, key: string): void 
     json = decodeBase64(value);
     const parsed: unknown = JSON.parse(json);
     if (typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)) return;
-    findings.push(invalid(`data[${key}]`, '<secret contents redacted>', 'must be a JSON object'));
+    errors.push(invalid(`data[${key}]`, '<secret contents redacted>', 'must be a JSON object'));
   } catch (error) {
-    // The parser's words are for the client, the contents are not.
+    // The error has the parser's message but never the Secret's contents.
     const detail = error instanceof SyntaxError ? (jsonSyntaxProblem(json) ?? '') : 'must be base64';
-    findings.push(invalid(`data[${key}]`, '<secret contents redacted>', detail));
+    errors.push(invalid(`data[${key}]`, '<secret contents redacted>', detail));
   }
 }
 
-interface Freezable {
+interface ImmutableData {
   readonly immutable?: boolean;
   readonly data?: StringMap;
   readonly binaryData?: StringMap;
 }
 
-function checkFrozen(
-  findings: Findings,
-  next: Freezable,
-  old: Freezable,
+function validateImmutableData(
+  errors: ErrorList,
+  next: ImmutableData,
+  old: ImmutableData,
   fields: readonly ('data' | 'binaryData')[],
 ): void {
   if (old.immutable !== true) return;
-  if (next.immutable !== true) findings.push(forbidden('immutable', frozen));
+  if (next.immutable !== true) errors.push(forbidden('immutable', immutableMessage));
   for (const field of fields) {
-    if (!semanticEqual(next[field], old[field], 'annotations')) findings.push(forbidden(field, frozen));
+    if (!semanticEqual(next[field], old[field], 'annotations')) errors.push(forbidden(field, immutableMessage));
   }
 }
 
-function checkKey(findings: Findings, key: string, path: string): void {
-  checkName(findings, configMapKey, key, path);
+function validateKey(errors: ErrorList, key: string, path: string): void {
+  validateWith(errors, configMapKey, key, path);
 }
 
 function sizeOfText(value: string): number {
-  // Exact sizes only matter near the limit; everything short is counted by its letters.
+  // The exact size only matters near the limit, so a short value is measured in characters.
   return value.length < 1024 ? value.length : new TextEncoder().encode(value).length;
 }
 
@@ -164,5 +164,5 @@ function sizeOfBase64(value: string): number {
 
 function decodeBase64(value: string): string {
   const binary = atob(value);
-  return new TextDecoder().decode(Uint8Array.from(binary, (letter) => letter.charCodeAt(0)));
+  return new TextDecoder().decode(Uint8Array.from(binary, (character) => character.charCodeAt(0)));
 }

@@ -1,26 +1,27 @@
+// Upstream: pkg/apis/core/validation/validation.go, ValidateEndpoints.
 import type { EndpointAddress, Endpoints } from '@wherry/api';
 import { formatHostPort } from '@wherry/formats';
 import { ageColumn, nameColumn, none, shortList, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkOneOf,
-  checkPortNumber,
-  checkQualifiedName,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateOneOf,
+  validatePortNumber,
+  validateQualifiedName,
 } from '../validation/common.ts';
-import { type Findings, required } from '../validation/errors.ts';
-import { checkIp, checkNonSpecialIp } from '../validation/ip.ts';
+import { type ErrorList, required } from '../validation/errors.ts';
+import { validateIp, validateNonSpecialIp } from '../validation/ip.ts';
 import { ipWarnings } from '../validation/ip-format.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 
 const protocols = ['SCTP', 'TCP', 'UDP'];
 const shownMax = 3;
 
-export const endpointsStrategy = strategyOf<Endpoints>({
+export const endpointsStrategy = defineStrategy<Endpoints>({
   validateName: asPrefix(dns1123Subdomain),
   allowCreateOnUpdate: true,
-  check: checkEndpoints,
+  validateObject: validateEndpoints,
   warnings: endpointsWarnings,
   columns: [nameColumn, text('Endpoints', endpointsText), ageColumn],
 });
@@ -33,33 +34,33 @@ function endpointsWarnings({ subsets }: Endpoints): readonly string[] {
   );
 }
 
-function checkEndpoints(findings: Findings, endpoints: Endpoints): void {
+function validateEndpoints(errors: ErrorList, endpoints: Endpoints): void {
   for (const [index, subset] of (endpoints.subsets ?? []).entries()) {
     const at = `subsets[${index}]`;
     const addresses = subset.addresses ?? [];
     const notReady = subset.notReadyAddresses ?? [];
     if (addresses.length + notReady.length === 0) {
-      findings.push(required(at, 'must specify `addresses` or `notReadyAddresses`'));
+      errors.push(required(at, 'must specify `addresses` or `notReadyAddresses`'));
     }
-    for (const [i, address] of addresses.entries()) checkAddress(findings, address, `${at}.addresses[${i}]`);
-    for (const [i, address] of notReady.entries()) checkAddress(findings, address, `${at}.notReadyAddresses[${i}]`);
+    for (const [i, address] of addresses.entries()) validateAddress(errors, address, `${at}.addresses[${i}]`);
+    for (const [i, address] of notReady.entries()) validateAddress(errors, address, `${at}.notReadyAddresses[${i}]`);
     const ports = subset.ports ?? [];
     for (const [i, port] of ports.entries()) {
       const portAt = `${at}.ports[${i}]`;
-      if (port.name) checkDnsLabel(findings, port.name, `${portAt}.name`);
-      else if (ports.length > 1) findings.push(required(`${portAt}.name`, ''));
-      checkPortNumber(findings, port.port, `${portAt}.port`);
-      checkOneOf(findings, port.protocol, protocols, `${portAt}.protocol`);
-      if (port.appProtocol !== undefined) checkQualifiedName(findings, port.appProtocol, `${portAt}.appProtocol`);
+      if (port.name) validateDnsLabel(errors, port.name, `${portAt}.name`);
+      else if (ports.length > 1) errors.push(required(`${portAt}.name`));
+      validatePortNumber(errors, port.port, `${portAt}.port`);
+      validateOneOf(errors, port.protocol, protocols, `${portAt}.protocol`);
+      if (port.appProtocol !== undefined) validateQualifiedName(errors, port.appProtocol, `${portAt}.appProtocol`);
     }
   }
 }
 
-function checkAddress(findings: Findings, address: EndpointAddress, path: string): void {
-  checkIp(findings, address.ip, `${path}.ip`);
-  if (address.hostname) checkDnsLabel(findings, address.hostname, `${path}.hostname`);
-  if (address.nodeName !== undefined) checkDnsSubdomain(findings, address.nodeName, `${path}.nodeName`);
-  checkNonSpecialIp(findings, address.ip, `${path}.ip`);
+function validateAddress(errors: ErrorList, address: EndpointAddress, path: string): void {
+  validateIp(errors, address.ip, `${path}.ip`);
+  if (address.hostname) validateDnsLabel(errors, address.hostname, `${path}.hostname`);
+  if (address.nodeName !== undefined) validateDnsSubdomain(errors, address.nodeName, `${path}.nodeName`);
+  validateNonSpecialIp(errors, address.ip, `${path}.ip`);
 }
 
 function endpointsText(endpoints: Endpoints): string {
@@ -69,5 +70,5 @@ function endpointsText(endpoints: Endpoints): string {
     if (ports.length === 0) return addresses.map(({ ip }) => ip);
     return ports.flatMap(({ port }) => addresses.map(({ ip }) => formatHostPort(ip, port)));
   });
-  return shortList(shown, shownMax, shown.length);
+  return shortList(shown, shownMax);
 }

@@ -1,9 +1,10 @@
+// Upstream: pkg/registry/core/event/strategy.go.
 import type { Event } from '@wherry/api';
 import { since } from '@wherry/formats';
 import { text, wide } from '../strategy/columns.ts';
-import { type Rules, strategyOf } from '../strategy/define.ts';
+import { defineStrategy, type StrategyOptions } from '../strategy/define.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
-import { checkEvent, checkStrictCreate, checkStrictUpdate } from './event-validation.ts';
+import { validateEvent, validateStrictCreate, validateStrictUpdate } from './event-validation.ts';
 
 type Involved = Event['involvedObject'];
 
@@ -13,7 +14,7 @@ function involved(field: keyof Involved): (event: Event) => string {
 
 const involvedFields = ['kind', 'namespace', 'name', 'uid', 'apiVersion', 'resourceVersion', 'fieldPath'] as const;
 
-/** Both versions' names for the same fields: involvedObject (core/v1) is regarding (events.k8s.io/v1). */
+/** The field selectors of both groups: `involvedObject` in core/v1 is `regarding` in events.k8s.io/v1. */
 const fieldSelectors: Record<string, (event: Event) => string> = {
   reason: (event) => event.reason ?? '',
   type: (event) => event.type ?? '',
@@ -26,9 +27,9 @@ for (const field of involvedFields) {
   fieldSelectors[`regarding.${field}`] = involved(field);
 }
 
-const rules: Rules<Event> = {
+const common: StrategyOptions<Event> = {
   allowCreateOnUpdate: true,
-  check: checkEvent,
+  validateObject: validateEvent,
   fieldSelectors,
   columns: [
     text('Last Seen', lastSeen),
@@ -44,18 +45,18 @@ const rules: Rules<Event> = {
   ],
 };
 
-/** Of core/v1, whose clients were never held to much. */
-export const eventStrategy = strategyOf<Event>({
-  ...rules,
+/** For core/v1, where validation stays lenient for old clients. */
+export const eventStrategy = defineStrategy<Event>({
+  ...common,
   validateName: asPrefix(pathSegment),
   allowUnqualifiedFinalizers: true,
 });
 
-/** Of events.k8s.io/v1: the same objects, with more rules. */
-export const strictEventStrategy = strategyOf<Event>({
-  ...rules,
-  checkCreate: checkStrictCreate,
-  checkUpdate: checkStrictUpdate,
+/** For events.k8s.io/v1: the same stored objects, with stricter validation. */
+export const strictEventStrategy = defineStrategy<Event>({
+  ...common,
+  validateCreate: validateStrictCreate,
+  validateChange: validateStrictUpdate,
 });
 
 function firstSeen(event: Event, nowMs: number): string {

@@ -1,7 +1,7 @@
 // ResourceQuotas and LimitRanges.
 import type { LimitRange, LimitRangeItem, ResourceQuota, ResourceQuotaSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
+import { created, createErrors, row, updateErrors } from '../testing/validation-cases.ts';
 import { limitRangeStrategy } from './limit-range.ts';
 import { resourceQuotaStrategy } from './resource-quota.ts';
 
@@ -62,18 +62,18 @@ describe('a ResourceQuota', () => {
       ],
     ],
   ];
-  it.each(cases)('with %s', (_name, spec, refusals) => {
-    expect(createRefusals(resourceQuotaStrategy, quota(spec))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, spec, expectedErrors) => {
+    expect(createErrors(resourceQuotaStrategy, quota(spec))).toEqual(expectedErrors);
   });
 
   it('keeps its scopes', () => {
     const old = created(resourceQuotaStrategy, quota({ hard: { pods: '1' }, scopes: ['BestEffort'] }));
-    expect(updateRefusals(resourceQuotaStrategy, old, quota({ hard: { pods: '1' }, scopes: ['Terminating'] }))).toEqual(
-      ['spec.scopes: Invalid value: ["Terminating"]: field is immutable'],
-    );
+    expect(updateErrors(resourceQuotaStrategy, old, quota({ hard: { pods: '1' }, scopes: ['Terminating'] }))).toEqual([
+      'spec.scopes: Invalid value: ["Terminating"]: field is immutable',
+    ]);
   });
 
-  it('shows what is used of what', () => {
+  it('prints used and hard amounts', () => {
     const object = quota({});
     const status = { hard: { pods: '3', 'limits.cpu': '2', cpu: '1' }, used: { pods: '1' } };
     expect(row(resourceQuotaStrategy, { ...object, status })).toMatchObject({
@@ -130,13 +130,13 @@ describe('a LimitRange', () => {
       ['spec.limits[0].type: Invalid value: "Thing": must be a standard limit type or fully qualified'],
     ],
   ];
-  it.each(cases)('with %s', (_name, item, refusals) => {
-    expect(createRefusals(limitRangeStrategy, limitRange(item))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, item, expectedErrors) => {
+    expect(createErrors(limitRangeStrategy, limitRange(item))).toEqual(expectedErrors);
   });
 
   it('has each type once', () => {
     const item: LimitRangeItem = { type: 'Pod', max: { cpu: '1' } };
-    expect(createRefusals(limitRangeStrategy, limitRange(item, item))).toEqual([
+    expect(createErrors(limitRangeStrategy, limitRange(item, item))).toEqual([
       'spec.limits[1].type: Duplicate value: "Pod"',
     ]);
   });

@@ -1,17 +1,18 @@
+// Upstream: pkg/registry/core/namespace/strategy.go; pkg/apis/core/validation/validation.go, ValidateNamespace.
 import type { Namespace } from '@wherry/api';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
-import { checkName } from '../validation/common.ts';
-import { type Findings, invalid } from '../validation/errors.ts';
+import { defineStrategy } from '../strategy/define.ts';
+import { validateWith } from '../validation/common.ts';
+import { type ErrorList, invalid } from '../validation/errors.ts';
 import { asPrefix, dns1123Label, qualifiedName } from '../validation/names.ts';
 
-/** The finalizer behind which everything in the namespace is deleted first. */
+/** Keeps a namespace until its contents are deleted. */
 export const namespaceFinalizer = 'kubernetes';
 export const namespaceNameLabel = 'kubernetes.io/metadata.name';
 
 const standardFinalizers = new Set([namespaceFinalizer, 'orphan', 'foregroundDeletion']);
 
-export const namespaceStrategy = strategyOf<Namespace>({
+export const namespaceStrategy = defineStrategy<Namespace>({
   validateName: asPrefix(dns1123Label),
   prepareForCreate: (namespace) => {
     const finalizers = namespace.spec?.finalizers ?? [];
@@ -29,27 +30,27 @@ export const namespaceStrategy = strategyOf<Namespace>({
     const finalizers = old.spec?.finalizers;
     return { ...withNameLabel(next), spec: finalizers === undefined ? spec : { ...spec, finalizers } };
   },
-  checkCreate: (findings, namespace) => {
-    for (const finalizer of namespace.spec?.finalizers ?? []) checkFinalizer(findings, finalizer, 'spec.finalizers');
+  validateCreate: (errors, namespace) => {
+    for (const finalizer of namespace.spec?.finalizers ?? []) validateFinalizer(errors, finalizer, 'spec.finalizers');
   },
-  checkStatus: (findings, next) => {
+  validateStatus: (errors, next) => {
     const phase = next.status?.phase;
-    const isGoing = next.metadata?.deletionTimestamp !== undefined;
-    if (!isGoing && phase !== 'Active') {
-      findings.push(invalid('status.Phase', phase, "may only be 'Active' if `deletionTimestamp` is empty"));
-    } else if (isGoing && phase !== 'Terminating') {
-      findings.push(invalid('status.Phase', phase, "may only be 'Terminating' if `deletionTimestamp` is not empty"));
+    const isTerminating = next.metadata?.deletionTimestamp !== undefined;
+    if (!isTerminating && phase !== 'Active') {
+      errors.push(invalid('status.Phase', phase, "may only be 'Active' if `deletionTimestamp` is empty"));
+    } else if (isTerminating && phase !== 'Terminating') {
+      errors.push(invalid('status.Phase', phase, "may only be 'Terminating' if `deletionTimestamp` is not empty"));
     }
   },
   subresources: {
     finalize: {
-      prepare: (next, old) => ({
+      prepareForUpdate: (next, old) => ({
         ...next,
         ...(old.status === undefined ? {} : { status: old.status }),
       }),
-      check: (findings, next) => {
+      validateChange: (errors, next) => {
         for (const [index, finalizer] of (next.spec?.finalizers ?? []).entries()) {
-          checkFinalizer(findings, finalizer, `spec.finalizers[${index}]`);
+          validateFinalizer(errors, finalizer, `spec.finalizers[${index}]`);
         }
       },
     },
@@ -58,7 +59,7 @@ export const namespaceStrategy = strategyOf<Namespace>({
   columns: [nameColumn, text('Status', (namespace) => namespace.status?.phase ?? ''), ageColumn],
 });
 
-/** Selectors over namespaces can always name one, because every namespace carries its name as a label. */
+/** Every namespace has its name as a label, so that a namespace selector can select it by name. */
 function withNameLabel(namespace: Namespace): Namespace {
   const name = namespace.metadata?.name;
   if (name === undefined || namespace.metadata?.labels?.[namespaceNameLabel] === name) return namespace;
@@ -66,10 +67,10 @@ function withNameLabel(namespace: Namespace): Namespace {
   return { ...namespace, metadata: { ...namespace.metadata, labels } };
 }
 
-function checkFinalizer(findings: Findings, finalizer: string, path: string): void {
-  checkName(findings, qualifiedName, finalizer, path);
+function validateFinalizer(errors: ErrorList, finalizer: string, path: string): void {
+  validateWith(errors, qualifiedName, finalizer, path);
   if (!finalizer.includes('/') && !standardFinalizers.has(finalizer)) {
     const detail = 'name is neither a standard finalizer name nor is it fully qualified';
-    findings.push(invalid(path, finalizer, detail));
+    errors.push(invalid(path, finalizer, detail));
   }
 }

@@ -1,31 +1,32 @@
+// Upstream: pkg/registry/core/node/strategy.go; pkg/apis/core/validation/validation.go, ValidateNode.
 import type { Node } from '@wherry/api';
 import { isIpv6, parseCidr } from '@wherry/formats';
 import { ageColumn, nameColumn, none, text, wide } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
-import { duplicate, type Findings, forbidden, internal, invalid } from '../validation/errors.ts';
-import { checkCidr } from '../validation/ip.ts';
+import { duplicate, type ErrorList, forbidden, internal, invalid } from '../validation/errors.ts';
+import { validateCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
-import { checkResourceQuantity } from '../validation/resource-names.ts';
-import { checkTaints } from './scheduling/constraints.ts';
+import { validateResourceQuantity } from '../validation/resource-names.ts';
+import { validateTaints } from './scheduling/constraints.ts';
 
 const rolePrefix = 'node-role.kubernetes.io/';
 const onlyOnce = 'except from "" to valid';
 
-export const nodeStrategy = strategyOf<Node>({
+export const nodeStrategy = defineStrategy<Node>({
   validateName: asPrefix(dns1123Subdomain),
-  // A kubelet registers with what it knows of itself, in one request.
+  // A kubelet registers its node with the status in the same request.
   acceptsStatus: 'on create',
   prepareForCreate: withoutDynamicConfiguration,
   prepareForUpdate: withoutDynamicConfiguration,
-  checkCreate: (findings, node) => {
-    checkTaints(findings, node.spec?.taints, 'metadata.taints');
-    checkNodeResources(findings, node);
-    checkPodCidrs(findings, node.spec?.podCIDRs ?? []);
+  validateCreate: (errors, node) => {
+    validateTaints(errors, node.spec?.taints, 'metadata.taints');
+    validateNodeResources(errors, node);
+    validatePodCidrs(errors, node.spec?.podCIDRs ?? []);
   },
-  checkUpdate: checkNodeUpdate,
-  checkStatus: checkNodeUpdate,
+  validateChange: validateNodeUpdate,
+  validateStatus: validateNodeUpdate,
   warnings: ({ spec }) => [
     ...(spec?.configSource === undefined ? [] : ['spec.configSource: the feature is no longer available']),
     ...(spec?.podCIDRs ?? []).flatMap((cidr, index) => cidrWarnings(cidr, `spec.podCIDRs[${index}]`)),
@@ -46,57 +47,57 @@ export const nodeStrategy = strategyOf<Node>({
   ],
 });
 
-/** Kubelets were once configured through objects; what is left of that is dropped. */
+/** Drops the fields of dynamic kubelet configuration, a removed feature. */
 function withoutDynamicConfiguration(node: Node): Node {
   const { configSource: _source, ...spec } = node.spec ?? {};
   const { config: _config, ...status } = node.status ?? {};
   return { ...node, spec, status };
 }
 
-function checkNodeResources(findings: Findings, node: Node): void {
+function validateNodeResources(errors: ErrorList, node: Node): void {
   for (const part of ['capacity', 'allocatable'] as const) {
     const resources = node.status?.[part];
     for (const name in resources) {
-      checkResourceQuantity(findings, name, resources[name] ?? '', `status.${part}.${name}`);
+      validateResourceQuantity(errors, name, resources[name] ?? '', `status.${part}.${name}`);
     }
   }
 }
 
-function checkPodCidrs(findings: Findings, cidrs: readonly string[]): void {
+function validatePodCidrs(errors: ErrorList, cidrs: readonly string[]): void {
   const path = 'spec.podCIDRs';
-  for (const [index, cidr] of cidrs.entries()) checkCidr(findings, cidr, `${path}[${index}]`);
+  for (const [index, cidr] of cidrs.entries()) validateCidr(errors, cidr, `${path}[${index}]`);
   if (cidrs.length < 2) return;
-  const bad = cidrs.findIndex((cidr) => parseCidr(cidr) === undefined);
-  if (bad !== -1) {
-    const detail = `invalid CIDR[${bad}]: <nil> (invalid CIDR address: ${cidrs[bad]})`;
-    findings.push(internal(path, `invalid PodCIDRs. failed to check with dual stack with error:${detail}`));
+  const invalidIndex = cidrs.findIndex((cidr) => parseCidr(cidr) === undefined);
+  if (invalidIndex !== -1) {
+    const detail = `invalid CIDR[${invalidIndex}]: <nil> (invalid CIDR address: ${cidrs[invalidIndex]})`;
+    errors.push(internal(path, `invalid PodCIDRs. failed to check with dual stack with error:${detail}`));
   }
   const isV6 = (cidr: string): boolean => isIpv6(cidr.slice(0, cidr.indexOf('/')));
-  if (bad !== -1 || cidrs.length > 2 || !cidrs.some(isV6) || cidrs.every(isV6)) {
-    findings.push(invalid(path, cidrs, 'may specify no more than one CIDR for each IP family'));
+  if (invalidIndex !== -1 || cidrs.length > 2 || !cidrs.some(isV6) || cidrs.every(isV6)) {
+    errors.push(invalid(path, cidrs, 'may specify no more than one CIDR for each IP family'));
   }
 }
 
-function checkNodeUpdate(findings: Findings, next: Node, old: Node): void {
-  checkNodeResources(findings, next);
+function validateNodeUpdate(errors: ErrorList, next: Node, old: Node): void {
+  validateNodeResources(errors, next);
   const addresses = new Set<string>();
   for (const [index, entry] of (next.status?.addresses ?? []).entries()) {
     const key = `${entry.type} ${entry.address}`;
-    if (addresses.has(key)) findings.push(duplicate(`status.addresses[${index}]`, entry));
+    if (addresses.has(key)) errors.push(duplicate(`status.addresses[${index}]`, entry));
     addresses.add(key);
   }
-  checkPodCidrs(findings, next.spec?.podCIDRs ?? []);
+  validatePodCidrs(errors, next.spec?.podCIDRs ?? []);
   const oldCidrs = old.spec?.podCIDRs ?? [];
   if (oldCidrs.length > 0 && !semanticEqual(next.spec?.podCIDRs, oldCidrs)) {
-    findings.push(forbidden('spec.podCIDRs', `node updates may not change podCIDR ${onlyOnce}`));
+    errors.push(forbidden('spec.podCIDRs', `node updates may not change podCIDR ${onlyOnce}`));
   }
   const oldProvider = old.spec?.providerID ?? '';
   if (oldProvider !== '' && next.spec?.providerID !== oldProvider) {
-    findings.push(forbidden('spec.providerID', `node updates may not change providerID ${onlyOnce}`));
+    errors.push(forbidden('spec.providerID', `node updates may not change providerID ${onlyOnce}`));
   }
-  checkTaints(findings, next.spec?.taints, 'metadata.taints');
+  validateTaints(errors, next.spec?.taints, 'metadata.taints');
   if ((next.spec?.externalID ?? '') !== (old.spec?.externalID ?? '')) {
-    findings.push(forbidden('spec.externalID', 'may not be updated'));
+    errors.push(forbidden('spec.externalID', 'may not be updated'));
   }
 }
 

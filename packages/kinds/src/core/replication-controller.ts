@@ -1,21 +1,22 @@
+// Upstream: pkg/apis/core/validation/validation.go, ValidateReplicationController, ValidatePodTemplate.
 import type { PodTemplate, ReplicationController, ReplicationControllerSpec } from '@wherry/api';
 import { labelSelectorMatches } from '@wherry/api';
 import { ageColumn, count, labelsText, nameColumn, podColumns, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
-import { checkNonNegative } from '../validation/common.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { defineStrategy } from '../strategy/define.ts';
+import { validateNonNegative } from '../validation/common.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
-import { checkReplicaCounts } from '../validation/replica-status.ts';
-import { checkPodTemplate } from './pod/validation.ts';
+import { validateReplicaCounts } from '../validation/replica-status.ts';
+import { validatePodTemplate } from './pod/validation.ts';
 import { templateWarnings, workloadWarnings } from './pod/warnings.ts';
 
-export const replicationControllerStrategy = strategyOf<ReplicationController>({
+export const replicationControllerStrategy = defineStrategy<ReplicationController>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
   allowCreateOnUpdate: true,
   defaultDeletion: 'orphan',
-  check: (findings, controller) => checkController(findings, controller.spec ?? {}),
-  checkStatus: (findings, next) => checkReplicaCounts(findings, next.status ?? { replicas: 0 }, 'ReplicaSet'),
+  validateObject: (errors, controller) => validateController(errors, controller.spec ?? {}),
+  validateStatus: (errors, next) => validateReplicaCounts(errors, next.status ?? { replicas: 0 }, 'ReplicaSet'),
   warnings: (next, old) => workloadWarnings(next, old, next.spec?.template),
   fieldSelectors: { 'status.replicas': (controller) => String(controller.status?.replicas ?? 0) },
   columns: [
@@ -31,11 +32,11 @@ export const replicationControllerStrategy = strategyOf<ReplicationController>({
   ],
 });
 
-export const podTemplateStrategy = strategyOf<PodTemplate>({
+export const podTemplateStrategy = defineStrategy<PodTemplate>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
   allowCreateOnUpdate: true,
-  check: (findings, template) => checkPodTemplate(findings, template.template, 'template'),
+  validateObject: (errors, template) => validatePodTemplate(errors, template.template, 'template'),
   warnings: (next, old) => templateWarnings(next, old, next.template, 'template'),
   columns: [
     nameColumn,
@@ -45,26 +46,26 @@ export const podTemplateStrategy = strategyOf<PodTemplate>({
   ],
 });
 
-function checkController(findings: Findings, spec: ReplicationControllerSpec): void {
+function validateController(errors: ErrorList, spec: ReplicationControllerSpec): void {
   const selector = spec.selector ?? {};
   const { template } = spec;
-  checkNonNegative(findings, spec.minReadySeconds, 'spec.minReadySeconds');
+  validateNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
   const isEmpty = Object.keys(selector).length === 0;
-  if (isEmpty) findings.push(required('spec.selector', ''));
-  checkNonNegative(findings, spec.replicas, 'spec.replicas');
+  if (isEmpty) errors.push(required('spec.selector'));
+  validateNonNegative(errors, spec.replicas, 'spec.replicas');
   if (template === undefined) {
-    findings.push(required('spec.template', ''));
+    errors.push(required('spec.template'));
     return;
   }
   const labels = template.metadata?.labels;
   if (!isEmpty && !labelSelectorMatches({ matchLabels: selector }, labels)) {
-    findings.push(invalid('spec.template.metadata.labels', labels, '`selector` does not match template `labels`'));
+    errors.push(invalid('spec.template.metadata.labels', labels, '`selector` does not match template `labels`'));
   }
-  checkPodTemplate(findings, template, 'spec.template');
+  validatePodTemplate(errors, template, 'spec.template');
   const policy = template.spec?.restartPolicy;
-  if (policy !== 'Always') findings.push(notSupported('spec.template.spec.restartPolicy', policy, ['Always']));
+  if (policy !== 'Always') errors.push(notSupported('spec.template.spec.restartPolicy', policy, ['Always']));
   if (template.spec?.activeDeadlineSeconds !== undefined) {
     const detail = 'activeDeadlineSeconds in ReplicationController is not Supported';
-    findings.push(forbidden('spec.template.spec.activeDeadlineSeconds', detail));
+    errors.push(forbidden('spec.template.spec.activeDeadlineSeconds', detail));
   }
 }

@@ -1,14 +1,15 @@
+// Upstream: pkg/apis/core/validation/validation.go, ValidateResourceQuota.
 import type { ResourceQuota, ResourceQuotaSpec } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import { fieldIsImmutable, type StringMap } from '../validation/common.ts';
-import { type Findings, invalid, required } from '../validation/errors.ts';
+import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import {
-  checkQuotaResourceName,
-  checkResourceQuantity,
   isStandardQuotaResource,
+  validateQuotaResourceName,
+  validateResourceQuantity,
 } from '../validation/resource-names.ts';
 
 const existsOnly =
@@ -21,7 +22,7 @@ const valuelessScopes = new Set([
   'CrossNamespacePodAffinity',
 ]);
 const scopes = new Set([...valuelessScopes, 'PriorityClass', 'VolumeAttributesClass']);
-const opposites = [
+const conflictingScopes = [
   ['BestEffort', 'NotBestEffort'],
   ['Terminating', 'NotTerminating'],
 ] as const;
@@ -35,16 +36,16 @@ const podResources = new Set([
   'limits.memory',
 ]);
 
-export const resourceQuotaStrategy = strategyOf<ResourceQuota>({
+export const resourceQuotaStrategy = defineStrategy<ResourceQuota>({
   validateName: asPrefix(dns1123Subdomain),
-  check: (findings, quota) => checkQuotaSpec(findings, quota.spec ?? {}),
-  checkUpdate: (findings, next, old) => {
+  validateObject: (errors, quota) => validateQuotaSpec(errors, quota.spec ?? {}),
+  validateChange: (errors, next, old) => {
     const list = (quota: ResourceQuota): string => [...new Set(quota.spec?.scopes ?? [])].sort().join();
-    if (list(next) !== list(old)) findings.push(invalid('spec.scopes', next.spec?.scopes, fieldIsImmutable));
+    if (list(next) !== list(old)) errors.push(invalid('spec.scopes', next.spec?.scopes, fieldIsImmutable));
   },
-  checkStatus: (findings, next) => {
-    checkAmounts(findings, next.status?.hard, 'status.hard');
-    checkAmounts(findings, next.status?.used, 'status.used');
+  validateStatus: (errors, next) => {
+    validateAmounts(errors, next.status?.hard, 'status.hard');
+    validateAmounts(errors, next.status?.used, 'status.used');
   },
   columns: [
     nameColumn,
@@ -54,61 +55,61 @@ export const resourceQuotaStrategy = strategyOf<ResourceQuota>({
   ],
 });
 
-function checkQuotaSpec(findings: Findings, spec: ResourceQuotaSpec): void {
-  checkAmounts(findings, spec.hard, 'spec.hard');
+function validateQuotaSpec(errors: ErrorList, spec: ResourceQuotaSpec): void {
+  validateAmounts(errors, spec.hard, 'spec.hard');
   const names = Object.keys(spec.hard ?? {}).sort();
   const listed = spec.scopes ?? [];
   for (const scope of listed) {
-    if (!scopes.has(scope)) findings.push(invalid('spec.scopes', listed, 'unsupported scope'));
-    if (names.some((name) => isStandardQuotaResource(name) && !suits(scope, name))) {
-      findings.push(invalid('spec.scopes', listed, 'unsupported scope applied to resource'));
+    if (!scopes.has(scope)) errors.push(invalid('spec.scopes', listed, 'unsupported scope'));
+    if (names.some((name) => isStandardQuotaResource(name) && !isScopeValidFor(scope, name))) {
+      errors.push(invalid('spec.scopes', listed, 'unsupported scope applied to resource'));
     }
   }
-  checkOpposites(findings, listed, listed, 'spec.scopes');
-  if (spec.scopeSelector !== undefined) checkScopeSelector(findings, spec, names);
+  validateScopeConflicts(errors, listed, listed, 'spec.scopes');
+  if (spec.scopeSelector !== undefined) validateScopeSelector(errors, spec, names);
 }
 
-function checkScopeSelector(findings: Findings, spec: ResourceQuotaSpec, names: readonly string[]): void {
+function validateScopeSelector(errors: ErrorList, spec: ResourceQuotaSpec, names: readonly string[]): void {
   const path = 'spec.scopeSelector.matchExpressions';
   const expressions = spec.scopeSelector?.matchExpressions ?? [];
   for (const { operator, scopeName, values = [] } of expressions) {
-    if (!scopes.has(scopeName)) findings.push(invalid(`${path}.scopeName`, scopeName, 'unsupported scope'));
-    if (names.some((name) => isStandardQuotaResource(name) && !suits(scopeName, name))) {
-      findings.push(invalid(path, spec.scopeSelector, 'unsupported scope applied to resource'));
+    if (!scopes.has(scopeName)) errors.push(invalid(`${path}.scopeName`, scopeName, 'unsupported scope'));
+    if (names.some((name) => isStandardQuotaResource(name) && !isScopeValidFor(scopeName, name))) {
+      errors.push(invalid(path, spec.scopeSelector, 'unsupported scope applied to resource'));
     }
     if (valuelessScopes.has(scopeName) && operator !== 'Exists') {
-      findings.push(invalid(`${path}.operator`, operator, existsOnly));
+      errors.push(invalid(`${path}.operator`, operator, existsOnly));
     }
     if (operator === 'In' || operator === 'NotIn') {
       if (values.length === 0) {
         const detail = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector";
-        findings.push(required(`${path}.values`, detail));
+        errors.push(required(`${path}.values`, detail));
       }
     } else if (operator === 'Exists' || operator === 'DoesNotExist') {
       if (values.length > 0) {
         const detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector";
-        findings.push(invalid(`${path}.values`, values, detail));
+        errors.push(invalid(`${path}.values`, values, detail));
       }
     } else {
-      findings.push(invalid(`${path}.operator`, operator, 'not a valid selector operator'));
+      errors.push(invalid(`${path}.operator`, operator, 'not a valid selector operator'));
     }
   }
-  checkOpposites(
-    findings,
+  validateScopeConflicts(
+    errors,
     expressions.map(({ scopeName }) => scopeName),
     spec.scopes,
     path,
   );
 }
 
-function checkOpposites(findings: Findings, used: readonly string[], value: unknown, path: string): void {
-  for (const pair of opposites) {
-    if (pair.every((scope) => used.includes(scope))) findings.push(invalid(path, value, 'conflicting scopes'));
+function validateScopeConflicts(errors: ErrorList, used: readonly string[], value: unknown, path: string): void {
+  for (const pair of conflictingScopes) {
+    if (pair.every((scope) => used.includes(scope))) errors.push(invalid(path, value, 'conflicting scopes'));
   }
 }
 
-/** Whether the scope says anything about the resource: all but one are about pods. */
-function suits(scope: string, name: string): boolean {
+/** Whether a scope can track a resource. All scopes but VolumeAttributesClass apply to pods. */
+function isScopeValidFor(scope: string, name: string): boolean {
   switch (scope) {
     case 'BestEffort':
       return name === 'pods';
@@ -125,10 +126,10 @@ function suits(scope: string, name: string): boolean {
   }
 }
 
-function checkAmounts(findings: Findings, amounts: StringMap | undefined, path: string): void {
+function validateAmounts(errors: ErrorList, amounts: StringMap | undefined, path: string): void {
   for (const name in amounts) {
-    checkQuotaResourceName(findings, name, `${path}[${name}]`);
-    checkResourceQuantity(findings, name, amounts[name] ?? '', `${path}[${name}]`);
+    validateQuotaResourceName(errors, name, `${path}[${name}]`);
+    validateResourceQuantity(errors, name, amounts[name] ?? '', `${path}[${name}]`);
   }
 }
 

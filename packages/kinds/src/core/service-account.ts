@@ -1,14 +1,15 @@
+// Upstream: pkg/registry/core/serviceaccount/strategy.go.
 import type { ServiceAccount } from '@wherry/api';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 
 const mountableAnnotation = 'kubernetes.io/enforce-mountable-secrets';
 
-export const serviceAccountStrategy = strategyOf<ServiceAccount>({
+export const serviceAccountStrategy = defineStrategy<ServiceAccount>({
   validateName: asPrefix(dns1123Subdomain),
-  prepareForCreate: withPlainReferences,
-  prepareForUpdate: withPlainReferences,
+  prepareForCreate: withSecretNamesOnly,
+  prepareForUpdate: withSecretNamesOnly,
   warnings: (account, old) => {
     const isNew = old?.metadata?.annotations?.[mountableAnnotation] === undefined;
     if (!isNew || account.metadata?.annotations?.[mountableAnnotation] === undefined) return [];
@@ -18,8 +19,8 @@ export const serviceAccountStrategy = strategyOf<ServiceAccount>({
   columns: [nameColumn, text('Secrets', ({ secrets = [] }) => secrets.length), ageColumn],
 });
 
-/** Of a reference to a Secret only the name means anything. */
-function withPlainReferences(account: ServiceAccount): ServiceAccount {
+/** Only the name of a Secret reference is kept. */
+function withSecretNamesOnly(account: ServiceAccount): ServiceAccount {
   if (account.secrets === undefined) return account;
   return { ...account, secrets: account.secrets.map(({ name }) => (name === undefined ? {} : { name })) };
 }

@@ -1,7 +1,7 @@
 // ServiceAccounts, Endpoints, Events, ReplicationControllers and PodTemplates.
 import type { EndpointSubset, Endpoints, Event, PodTemplate, ReplicationController, ServiceAccount } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { created, createRefusals, received, row, updateRefusals } from '../testing/validation-cases.ts';
+import { created, createErrors, received, row, updateErrors } from '../testing/validation-cases.ts';
 import { componentStatusStrategy } from './component-status.ts';
 import { endpointsStrategy } from './endpoints.ts';
 import { eventStrategy, strictEventStrategy } from './event.ts';
@@ -22,7 +22,7 @@ it('of a ServiceAccount’s secrets only the names are kept', () => {
   expect(Object.keys(row(serviceAccountStrategy, result))).toEqual(['Name', 'Secrets', 'Age']);
 });
 
-it('a ServiceAccount that restricts its secrets is told once', () => {
+it('a ServiceAccount gets a warning when enforce-mountable-secrets is added', () => {
   const plain: ServiceAccount = { apiVersion: 'v1', kind: 'ServiceAccount', metadata };
   const annotations = { 'kubernetes.io/enforce-mountable-secrets': 'true' };
   const account: ServiceAccount = { ...plain, metadata: { ...metadata, annotations } };
@@ -67,8 +67,8 @@ describe('Endpoints', () => {
     metadata,
     subsets,
   });
-  it.each(cases)('with %s', (_name, subset, refusals) => {
-    expect(createRefusals(endpointsStrategy, endpoints(subset))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, subset, expectedErrors) => {
+    expect(createErrors(endpointsStrategy, endpoints(subset))).toEqual(expectedErrors);
   });
 
   it('are shown up to three', () => {
@@ -95,10 +95,10 @@ describe('an Event', () => {
     source: { component: 'kubelet', host: 'node-1' },
   };
 
-  it('lives where its object lives', () => {
-    expect(createRefusals(eventStrategy, event)).toEqual([]);
-    expect(createRefusals(eventStrategy, { ...event, involvedObject: { kind: 'Node', name: 'n' } })).toEqual([]);
-    expect(createRefusals(eventStrategy, { ...event, involvedObject: { namespace: 'other' } })).toEqual([
+  it('is in the namespace of its object', () => {
+    expect(createErrors(eventStrategy, event)).toEqual([]);
+    expect(createErrors(eventStrategy, { ...event, involvedObject: { kind: 'Node', name: 'n' } })).toEqual([]);
+    expect(createErrors(eventStrategy, { ...event, involvedObject: { namespace: 'other' } })).toEqual([
       'involvedObject.namespace: Invalid value: "other": does not match event.namespace',
     ]);
   });
@@ -116,10 +116,10 @@ describe('an Event', () => {
     reportingInstance: 'controller-1',
   };
 
-  it('with an eventTime says who reports what', () => {
-    expect(createRefusals(eventStrategy, reported)).toEqual([]);
+  it('with an eventTime needs the reporting fields', () => {
+    expect(createErrors(eventStrategy, reported)).toEqual([]);
     const { action: _action, reportingComponent: _component, ...rest } = reported;
-    expect(createRefusals(eventStrategy, { ...rest, reportingInstance: 'x'.repeat(129) })).toEqual([
+    expect(createErrors(eventStrategy, { ...rest, reportingInstance: 'x'.repeat(129) })).toEqual([
       'reportingController: Required value',
       expect.stringMatching(/^reportingController: Invalid value: "": name part must be non-empty/),
       expect.stringMatching(/^reportingController: Invalid value: "": name part must consist of/),
@@ -128,9 +128,9 @@ describe('an Event', () => {
     ]);
   });
 
-  it('by the newer version has nothing of the older, and hardly changes', () => {
-    expect(createRefusals(strictEventStrategy, reported)).toEqual([]);
-    expect(createRefusals(strictEventStrategy, { ...event, type: 'Odd', series: { count: 1 } })).toEqual([
+  it('of events.k8s.io has no deprecated fields and is mostly immutable', () => {
+    expect(createErrors(strictEventStrategy, reported)).toEqual([]);
+    expect(createErrors(strictEventStrategy, { ...event, type: 'Odd', series: { count: 1 } })).toEqual([
       'series.count: Invalid value: "": should be at least 2',
       'series.lastObservedTime: Required value',
       'eventTime: Required value',
@@ -141,11 +141,11 @@ describe('an Event', () => {
       'source: Invalid value: "": needs to be unset',
     ]);
     const series = { count: 2, lastObservedTime: '2026-01-02T02:05:05.000000Z' };
-    expect(updateRefusals(strictEventStrategy, received(reported), { ...reported, series })).toEqual([]);
-    expect(updateRefusals(strictEventStrategy, received(reported), { ...reported, action: 'Other' })).toEqual([
+    expect(updateErrors(strictEventStrategy, received(reported), { ...reported, series })).toEqual([]);
+    expect(updateErrors(strictEventStrategy, received(reported), { ...reported, action: 'Other' })).toEqual([
       'action: Invalid value: "Other": field is immutable',
     ]);
-    expect(updateRefusals(eventStrategy, received(reported), { ...reported, action: 'Other' })).toEqual([]);
+    expect(updateErrors(eventStrategy, received(reported), { ...reported, action: 'Other' })).toEqual([]);
   });
 
   it('can be selected by its object under both names', () => {
@@ -184,8 +184,8 @@ describe('a ReplicationController', () => {
     ...(spec === undefined ? {} : { spec }),
   });
 
-  it('selects by the labels of its template when it does not say', () => {
-    expect(createRefusals(replicationControllerStrategy, controller({ template }))).toEqual([]);
+  it('defaults its selector to the labels of its template', () => {
+    expect(createErrors(replicationControllerStrategy, controller({ template }))).toEqual([]);
   });
 
   const cases: readonly (readonly [string, NonNullable<ReplicationController['spec']>, readonly string[]])[] = [
@@ -206,11 +206,11 @@ describe('a ReplicationController', () => {
       ['spec.template.spec.restartPolicy: Unsupported value: "Never": supported values: "Always"'],
     ],
   ];
-  it.each(cases)('with %s', (_name, spec, refusals) => {
-    expect(createRefusals(replicationControllerStrategy, controller(spec))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, spec, expectedErrors) => {
+    expect(createErrors(replicationControllerStrategy, controller(spec))).toEqual(expectedErrors);
   });
 
-  it('is shown with its pods', () => {
+  it('prints its Table row', () => {
     const object = { ...controller({ replicas: 3, selector: { a: 'b' }, template }), status: { replicas: 2 } };
     expect(row(replicationControllerStrategy, object)).toMatchObject({
       Desired: 3,
@@ -222,14 +222,14 @@ describe('a ReplicationController', () => {
     });
   });
 
-  it('has a template that can stand alone', () => {
+  it('validates a PodTemplate too', () => {
     const object: PodTemplate = { apiVersion: 'v1', kind: 'PodTemplate', metadata, template };
-    expect(createRefusals(podTemplateStrategy, object)).toEqual([]);
+    expect(createErrors(podTemplateStrategy, object)).toEqual([]);
     expect(row(podTemplateStrategy, object)).toMatchObject({ Containers: 'c', 'Pod Labels': 'app=a' });
   });
 });
 
-it('a component is healthy or not', () => {
+it('a ComponentStatus prints its health', () => {
   const conditions = [{ type: 'Healthy', status: 'True', message: 'ok' }];
   const component = { apiVersion: 'v1', kind: 'ComponentStatus', metadata: { name: 'scheduler' }, conditions };
   expect(row(componentStatusStrategy, component)).toMatchObject({ Status: 'Healthy', Message: 'ok' });

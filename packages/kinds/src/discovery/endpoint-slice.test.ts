@@ -1,6 +1,6 @@
 import type { EndpointSlice } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, testContext, updateRefusals } from '../testing/validation-cases.ts';
+import { createErrors, row, testContext, updateErrors } from '../testing/validation-cases.ts';
 import { endpointSliceStrategy } from './endpoint-slice.ts';
 
 function slice(change: Partial<EndpointSlice> = {}): EndpointSlice {
@@ -58,17 +58,17 @@ describe('an EndpointSlice', () => {
       ['endpoints[0].hints.forZones[1].name: Duplicate value: "a"'],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(endpointSliceStrategy, slice(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(endpointSliceStrategy, slice(change))).toEqual(expectedErrors);
   });
 
   it('keeps the type of its addresses', () => {
-    expect(updateRefusals(endpointSliceStrategy, slice(), slice({ addressType: 'FQDN', endpoints: [] }))).toEqual([
+    expect(updateErrors(endpointSliceStrategy, slice(), slice({ addressType: 'FQDN', endpoints: [] }))).toEqual([
       'addressType: Invalid value: "FQDN": field is immutable',
     ]);
   });
 
-  it('counts a change of its labels as one of its own', () => {
+  it('increments its generation when its labels change', () => {
     const old = slice();
     const next = { ...old, metadata: { ...old.metadata, labels: { 'kubernetes.io/service-name': 'web' } } };
     const generationOf = (object: EndpointSlice) =>

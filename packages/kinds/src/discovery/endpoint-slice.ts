@@ -1,21 +1,22 @@
+// Upstream: pkg/registry/discovery/endpointslice/strategy.go; pkg/apis/discovery/validation/validation.go.
 import type { EndpointSlice } from '@wherry/api';
 import { isIpv6 } from '@wherry/formats';
-import { ageColumn, nameColumn, text, unset } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { ageColumn, nameColumn, shortList, text, unset } from '../strategy/columns.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkImmutable,
-  checkName,
-  checkOneOf,
-  checkQualifiedName,
-  checkRequired,
-  checkSupported,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateImmutable,
+  validateOneOf,
+  validateQualifiedName,
+  validateRequired,
+  validateSupported,
+  validateWith,
 } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
-import { duplicate, type Findings, invalid, required, tooMany } from '../validation/errors.ts';
-import { checkIp, checkNonSpecialIp } from '../validation/ip.ts';
-import { formProblem, ipWarnings } from '../validation/ip-format.ts';
+import { duplicate, type ErrorList, invalid, required, tooMany } from '../validation/errors.ts';
+import { validateIp, validateNonSpecialIp } from '../validation/ip.ts';
+import { ipWarnings, nonCanonicalIpMessage } from '../validation/ip-format.ts';
 import { asPrefix, dns1123Subdomain, labelValue, type NameRule } from '../validation/names.ts';
 
 type SliceEndpoint = EndpointSlice['endpoints'][number];
@@ -29,21 +30,21 @@ const portsMax = 20_000;
 const hintsMax = 8;
 const shownMax = 3;
 
-export const endpointSliceStrategy = strategyOf<EndpointSlice>({
+export const endpointSliceStrategy = defineStrategy<EndpointSlice>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
   prepareForCreate: withoutTopology,
-  checkCreate: (findings, slice) => checkSlice(findings, slice),
+  validateCreate: (errors, slice) => validateSlice(errors, slice),
   warnings: sliceWarnings,
-  // Whom a slice belongs to is written in its labels, and so they count as a change of it.
-  prepareForUpdate: (wanted, old) => {
-    const next = semanticEqual(wanted.endpoints, old.endpoints) ? wanted : withoutTopology(wanted);
+  // A label names the slice's Service, so a change of labels increments the generation too.
+  prepareForUpdate: (updated, old) => {
+    const next = semanticEqual(updated.endpoints, old.endpoints) ? updated : withoutTopology(updated);
     if (semanticEqual(next.metadata?.labels, old.metadata?.labels, 'labels')) return next;
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
-  checkUpdate: (findings, next, old) => {
-    checkSlice(findings, next, old);
-    checkImmutable(findings, next.addressType, old.addressType, 'addressType');
+  validateChange: (errors, next, old) => {
+    validateSlice(errors, next, old);
+    validateImmutable(errors, next.addressType, old.addressType, 'addressType');
   },
   columns: [
     nameColumn,
@@ -54,7 +55,7 @@ export const endpointSliceStrategy = strategyOf<EndpointSlice>({
   ],
 });
 
-/** The older version's topology says nothing in v1: what counts of it has fields of its own. */
+/** `deprecatedTopology` cannot be written through v1, which has `zone` and `nodeName` instead. */
 function withoutTopology(slice: EndpointSlice): EndpointSlice {
   if (!slice.endpoints.some(({ deprecatedTopology }) => deprecatedTopology !== undefined)) return slice;
   return { ...slice, endpoints: slice.endpoints.map(({ deprecatedTopology: _topology, ...endpoint }) => endpoint) };
@@ -62,105 +63,103 @@ function withoutTopology(slice: EndpointSlice): EndpointSlice {
 
 function sliceWarnings({ addressType, endpoints, metadata }: EndpointSlice): readonly string[] {
   if (addressType === 'FQDN') return ['spec.addressType: FQDN endpoints are deprecated'];
-  // Its addresses are those of pods, many at a time.
+  // The controller's slices are large and hold pod IPs, which the pods' own warnings cover.
   if (metadata?.labels?.['endpointslice.kubernetes.io/managed-by'] === 'endpointslice-controller.k8s.io') return [];
   return (endpoints ?? []).flatMap(({ addresses }, index) =>
     (addresses ?? []).flatMap((address, at) => ipWarnings(address, `endpoints[${index}].addresses[${at}]`)),
   );
 }
 
-function checkSlice(findings: Findings, slice: EndpointSlice, old?: EndpointSlice): void {
-  checkOneOf(findings, slice.addressType, addressTypes, 'addressType');
+function validateSlice(errors: ErrorList, slice: EndpointSlice, old?: EndpointSlice): void {
+  validateOneOf(errors, slice.addressType, addressTypes, 'addressType');
   const ports = slice.ports ?? [];
-  if (ports.length > portsMax) findings.push(tooMany('ports', ports.length, portsMax));
-  else checkPorts(findings, ports);
+  if (ports.length > portsMax) errors.push(tooMany('ports', ports.length, portsMax));
+  else validatePorts(errors, ports);
   const endpoints = slice.endpoints ?? [];
-  // What was good enough for earlier rules stays so until it changes.
+  // Unchanged endpoints are not validated again, because they may predate a rule.
   if (old !== undefined && semanticEqual(endpoints, old.endpoints)) return;
-  if (endpoints.length > endpointsMax) findings.push(tooMany('endpoints', endpoints.length, endpointsMax));
+  if (endpoints.length > endpointsMax) errors.push(tooMany('endpoints', endpoints.length, endpointsMax));
   else {
     for (const [index, endpoint] of endpoints.entries()) {
-      checkEndpoint(findings, endpoint, slice.addressType, `endpoints[${index}]`);
+      validateEndpoint(errors, endpoint, slice.addressType, `endpoints[${index}]`);
     }
   }
 }
 
-function checkEndpoint(findings: Findings, endpoint: SliceEndpoint, type: string, path: string): void {
+function validateEndpoint(errors: ErrorList, endpoint: SliceEndpoint, type: string, path: string): void {
   const addresses = endpoint.addresses ?? [];
   const at = `${path}.addresses`;
-  if (addresses.length === 0) findings.push(required(at, 'must contain at least 1 address'));
-  else if (addresses.length > addressesMax) findings.push(tooMany(at, addresses.length, addressesMax));
-  for (const [index, address] of addresses.entries()) checkAddress(findings, address, type, `${at}[${index}]`);
-  if (endpoint.nodeName !== undefined) checkDnsSubdomain(findings, endpoint.nodeName, `${path}.nodeName`);
-  if (endpoint.hostname !== undefined) checkDnsLabel(findings, endpoint.hostname, `${path}.hostname`);
-  checkHints(findings, endpoint.hints?.forZones ?? [], labelValue, `${path}.hints.forZones`);
-  checkHints(findings, endpoint.hints?.forNodes ?? [], dns1123Subdomain, `${path}.hints.forNodes`);
+  if (addresses.length === 0) errors.push(required(at, 'must contain at least 1 address'));
+  else if (addresses.length > addressesMax) errors.push(tooMany(at, addresses.length, addressesMax));
+  for (const [index, address] of addresses.entries()) validateAddress(errors, address, type, `${at}[${index}]`);
+  if (endpoint.nodeName !== undefined) validateDnsSubdomain(errors, endpoint.nodeName, `${path}.nodeName`);
+  if (endpoint.hostname !== undefined) validateDnsLabel(errors, endpoint.hostname, `${path}.hostname`);
+  validateHints(errors, endpoint.hints?.forZones ?? [], labelValue, `${path}.hints.forZones`);
+  validateHints(errors, endpoint.hints?.forNodes ?? [], dns1123Subdomain, `${path}.hints.forNodes`);
 }
 
-function checkHints(
-  findings: Findings,
+function validateHints(
+  errors: ErrorList,
   hints: readonly { readonly name: string }[],
   rule: NameRule,
   path: string,
 ): void {
   if (hints.length > hintsMax) {
-    findings.push(tooMany(path, hints.length, hintsMax));
+    errors.push(tooMany(path, hints.length, hintsMax));
     return;
   }
   const names = new Set<string>();
   for (const [index, { name }] of hints.entries()) {
     const at = `${path}[${index}].name`;
-    if (names.has(name)) findings.push(duplicate(at, name));
+    if (names.has(name)) errors.push(duplicate(at, name));
     names.add(name);
-    checkName(findings, rule, name, at);
+    validateWith(errors, rule, name, at);
   }
 }
 
-function checkAddress(findings: Findings, address: string, type: string, path: string): void {
+function validateAddress(errors: ErrorList, address: string, type: string, path: string): void {
   if (type === 'FQDN') {
-    checkDomain(findings, address, path);
+    validateDomain(errors, address, path);
     return;
   }
   if (type !== 'IPv4' && type !== 'IPv6') return;
-  if (!checkIp(findings, address, path)) return;
-  const problem = type === 'IPv6' ? formProblem(address) : undefined;
+  if (!validateIp(errors, address, path)) return;
+  const problem = type === 'IPv6' ? nonCanonicalIpMessage(address) : undefined;
   if (problem !== undefined) {
-    findings.push(invalid(path, address, problem));
+    errors.push(invalid(path, address, problem));
     return;
   }
   if (isIpv6(address) !== (type === 'IPv6')) {
-    // Upstream leaves out which of them it is.
-    findings.push(invalid(path.replace(/\[\d+\]$/, ''), address, `must be an ${type} address`));
+    // Upstream omits the address's index from the path.
+    errors.push(invalid(path.replace(/\[\d+\]$/, ''), address, `must be an ${type} address`));
   }
-  checkNonSpecialIp(findings, address, path);
+  validateNonSpecialIp(errors, address, path);
 }
 
-/** A fully qualified name, with or without the dot that ends it. */
-function checkDomain(findings: Findings, address: string, path: string): void {
-  if (!checkRequired(findings, address, path)) return;
+/** A fully qualified domain name, with or without a trailing dot. */
+function validateDomain(errors: ErrorList, address: string, path: string): void {
+  if (!validateRequired(errors, address, path)) return;
   const name = address.endsWith('.') ? address.slice(0, -1) : address;
-  if (!checkDnsSubdomain(findings, name, path)) return;
+  if (!validateDnsSubdomain(errors, name, path)) return;
   if (!name.includes('.')) {
-    findings.push(invalid(path, name, 'should be a domain with at least two segments separated by dots'));
+    errors.push(invalid(path, name, 'should be a domain with at least two segments separated by dots'));
   }
 }
 
-function checkPorts(findings: Findings, ports: readonly SlicePort[]): void {
+function validatePorts(errors: ErrorList, ports: readonly SlicePort[]): void {
   const names = new Set<string>();
   for (const [index, port] of ports.entries()) {
     const at = `ports[${index}]`;
     const name = port.name ?? '';
-    if (name !== '') checkDnsLabel(findings, name, `${at}.name`);
-    if (names.has(name)) findings.push(duplicate(`${at}.name`, name));
+    if (name !== '') validateDnsLabel(errors, name, `${at}.name`);
+    if (names.has(name)) errors.push(duplicate(`${at}.name`, name));
     names.add(name);
-    if (port.protocol === undefined) findings.push(required(`${at}.protocol`, ''));
-    else checkSupported(findings, port.protocol, protocols, `${at}.protocol`);
-    if (port.appProtocol !== undefined) checkQualifiedName(findings, port.appProtocol, `${at}.appProtocol`);
+    if (port.protocol === undefined) errors.push(required(`${at}.protocol`));
+    else validateSupported(errors, port.protocol, protocols, `${at}.protocol`);
+    if (port.appProtocol !== undefined) validateQualifiedName(errors, port.appProtocol, `${at}.appProtocol`);
   }
 }
 
 function listText(entries: readonly string[]): string {
-  if (entries.length === 0) return unset;
-  const shown = entries.slice(0, shownMax).join(',');
-  return entries.length > shownMax ? `${shown} + ${entries.length - shownMax} more...` : shown;
+  return entries.length === 0 ? unset : shortList(entries, shownMax);
 }

@@ -1,14 +1,16 @@
+// The FlowSchemas and PriorityLevelConfigurations that the API server creates and maintains.
+// Upstream: k8s.io/apiserver/pkg/apis/flowcontrol/bootstrap/default.go.
 import type { FlowSchema, PriorityLevelConfiguration } from '@wherry/api';
 
 type Rule = NonNullable<NonNullable<FlowSchema['spec']>['rules']>[number];
 type Subject = Rule['subjects'][number];
 
-/** Whether the API server keeps an object's spec as it should be. */
+/** Whether the API server resets the object's spec to the default. */
 export const AUTO_UPDATE = 'apf.kubernetes.io/autoupdate-spec';
 const API_VERSION = 'flowcontrol.apiserver.k8s.io/v1';
 const metadata = (name: string) => ({ name, annotations: { [AUTO_UPDATE]: 'true' } });
 
-/** @param queues undefined: what finds no seat is refused */
+/** @param queues undefined rejects requests that find no free seat */
 function limited(name: string, shares: number, lendablePercent: number, queues?: number): PriorityLevelConfiguration {
   const handSize = name === 'leader-election' ? 4 : 6;
   return {
@@ -36,10 +38,10 @@ const exemptLevel: PriorityLevelConfiguration = {
   spec: { type: 'Exempt', exempt: { nominalConcurrencyShares: 0, lendablePercent: 0 } },
 };
 
-/** Upstream's; without them no server would know what to do with a request. */
+/** Mandatory objects cannot be changed: they guarantee that every request is classified. */
 export const mandatoryLevels: readonly PriorityLevelConfiguration[] = [exemptLevel, limited('catch-all', 5, 0)];
 
-/** Upstream's suggestion; whoever changes one and says so in its annotation keeps the change. */
+/** Suggested objects keep an administrator's changes if their {@link AUTO_UPDATE} annotation is false. */
 export const suggestedLevels: readonly PriorityLevelConfiguration[] = [
   limited('system', 30, 33, 64),
   limited('node-high', 40, 25, 64),
@@ -51,14 +53,14 @@ export const suggestedLevels: readonly PriorityLevelConfiguration[] = [
 
 const group = (name: string): Subject => ({ kind: 'Group', group: { name } });
 const user = (name: string): Subject => ({ kind: 'User', user: { name } });
-const everybody = [group('system:unauthenticated'), group('system:authenticated')];
+const allUsers = [group('system:unauthenticated'), group('system:authenticated')];
 const nodes = [group('system:nodes')];
 const systemAccounts: Subject = {
   kind: 'ServiceAccount',
   serviceAccount: { name: '*', namespace: 'kube-system' },
 };
 
-const anything: Omit<Rule, 'subjects'> = {
+const allRequests: Omit<Rule, 'subjects'> = {
   resourceRules: [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'], clusterScope: true, namespaces: ['*'] }],
   nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }],
 };
@@ -90,13 +92,13 @@ function schema(
 }
 
 export const mandatorySchemas: readonly FlowSchema[] = [
-  schema('exempt', 'exempt', 1, undefined, { subjects: [group('system:masters')], ...anything }),
-  schema('catch-all', 'catch-all', 10_000, 'ByUser', { subjects: everybody, ...anything }),
+  schema('exempt', 'exempt', 1, undefined, { subjects: [group('system:masters')], ...allRequests }),
+  schema('catch-all', 'catch-all', 10_000, 'ByUser', { subjects: allUsers, ...allRequests }),
 ];
 
 export const suggestedSchemas: readonly FlowSchema[] = [
   schema('probes', 'exempt', 2, undefined, {
-    subjects: everybody,
+    subjects: allUsers,
     nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/healthz', '/readyz', '/livez'] }],
   }),
   schema('system-leader-election', 'leader-election', 100, 'ByUser', {
@@ -116,22 +118,22 @@ export const suggestedSchemas: readonly FlowSchema[] = [
       leases(['*']),
     ],
   }),
-  schema('system-nodes', 'system', 500, 'ByUser', { subjects: nodes, ...anything }),
+  schema('system-nodes', 'system', 500, 'ByUser', { subjects: nodes, ...allRequests }),
   schema('kube-controller-manager', 'workload-high', 800, 'ByNamespace', {
     subjects: [user('system:kube-controller-manager')],
-    ...anything,
+    ...allRequests,
   }),
   schema('kube-scheduler', 'workload-high', 800, 'ByNamespace', {
     subjects: [user('system:kube-scheduler')],
-    ...anything,
+    ...allRequests,
   }),
   schema('kube-system-service-accounts', 'workload-high', 900, 'ByNamespace', {
     subjects: [systemAccounts],
-    ...anything,
+    ...allRequests,
   }),
   schema('service-accounts', 'workload-low', 9_000, 'ByUser', {
     subjects: [group('system:serviceaccounts')],
-    ...anything,
+    ...allRequests,
   }),
-  schema('global-default', 'global-default', 9_900, 'ByUser', { subjects: everybody, ...anything }),
+  schema('global-default', 'global-default', 9_900, 'ByUser', { subjects: allUsers, ...allRequests }),
 ];

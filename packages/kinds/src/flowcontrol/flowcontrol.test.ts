@@ -5,7 +5,7 @@ import type {
   PriorityLevelConfigurationSpec,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row } from '../testing/validation-cases.ts';
+import { createErrors, row } from '../testing/validation-cases.ts';
 import { mandatoryLevels, mandatorySchemas, suggestedLevels, suggestedSchemas } from './bootstrap-objects.ts';
 import { flowSchemaStrategy, priorityLevelStrategy } from './strategy.ts';
 
@@ -63,8 +63,8 @@ describe('a FlowSchema', () => {
         'spec.rules[0].nonResourceRules[0].nonResourceURLs[1]: Invalid value: "/a*": wildcard can only do suffix matching',
       ],
     ],
-  ])('for %s', (_name, change, refusals) => {
-    expect(createRefusals(flowSchemaStrategy, schema(change))).toEqual(refusals);
+  ])('for %s', (_name, change, expectedErrors) => {
+    expect(createErrors(flowSchemaStrategy, schema(change))).toEqual(expectedErrors);
   });
 
   it('shows its level', () => {
@@ -110,23 +110,23 @@ describe('a PriorityLevelConfiguration', () => {
         `${at}.handSize: Invalid value: 6: required entropy bits of deckSize 4096 and handSize 6 should not be greater than 60`,
       ],
     ],
-  ])('with %s', (_name, spec, refusals) => {
-    expect(createRefusals(priorityLevelStrategy, level(spec))).toEqual(refusals);
+  ])('with %s', (_name, spec, expectedErrors) => {
+    expect(createErrors(priorityLevelStrategy, level(spec))).toEqual(expectedErrors);
   });
 });
 
-it('what the server starts with is good, and two of each stay as they are', () => {
+it('the bootstrap objects are valid, and the mandatory ones immutable', () => {
   for (const each of [...mandatorySchemas, ...suggestedSchemas]) {
-    expect(createRefusals(flowSchemaStrategy, each)).toEqual([]);
+    expect(createErrors(flowSchemaStrategy, each)).toEqual([]);
   }
   for (const each of [...mandatoryLevels, ...suggestedLevels]) {
-    expect(createRefusals(priorityLevelStrategy, each)).toEqual([]);
+    expect(createErrors(priorityLevelStrategy, each)).toEqual([]);
   }
   const changed = mandatorySchemas.map((each): FlowSchema => {
     const distinguisherMethod = { type: 'ByNamespace' };
     return { ...each, spec: { priorityLevelConfiguration: { name: 'x' }, ...each.spec, distinguisherMethod } };
   });
-  expect(changed.flatMap((each) => createRefusals(flowSchemaStrategy, each))).toEqual([
+  expect(changed.flatMap((each) => createErrors(flowSchemaStrategy, each))).toEqual([
     expect.stringContaining("spec of 'exempt' must equal the fixed value"),
     expect.stringContaining("spec of 'catch-all' must equal the fixed value"),
   ]);
@@ -136,5 +136,5 @@ it('what the server starts with is good, and two of each stay as they are', () =
     kind: 'PriorityLevelConfiguration',
     metadata: { name: 'exempt' },
   };
-  expect(createRefusals(priorityLevelStrategy, { ...exempt, spec: lent })).toEqual([]);
+  expect(createErrors(priorityLevelStrategy, { ...exempt, spec: lent })).toEqual([]);
 });

@@ -1,15 +1,17 @@
+// Upstream: pkg/registry/flowcontrol/flowschema/strategy.go;
+// pkg/registry/flowcontrol/prioritylevelconfiguration/strategy.go.
 import type { FlowSchema, PriorityLevelConfiguration } from '@wherry/api';
 import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
-import { checkConditionTypes, checkFlowSchema, checkPriorityLevel } from './validation.ts';
+import { validateConditionTypes, validateFlowSchema, validatePriorityLevel } from './validation.ts';
 
-export const flowSchemaStrategy = strategyOf<FlowSchema>({
+export const flowSchemaStrategy = defineStrategy<FlowSchema>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
-  check: (findings, { metadata, spec }) => checkFlowSchema(findings, spec, metadata?.name ?? ''),
+  validateObject: (errors, { metadata, spec }) => validateFlowSchema(errors, spec, metadata?.name ?? ''),
   statusKeepsMetadata: true,
-  checkStatus: (findings, { status }) => checkConditionTypes(findings, status?.conditions),
+  validateStatus: (errors, { status }) => validateConditionTypes(errors, status?.conditions),
   columns: [
     nameColumn,
     text('PriorityLevel', ({ spec }) => spec?.priorityLevelConfiguration.name ?? ''),
@@ -22,12 +24,12 @@ export const flowSchemaStrategy = strategyOf<FlowSchema>({
   ],
 });
 
-export const priorityLevelStrategy = strategyOf<PriorityLevelConfiguration>({
+export const priorityLevelStrategy = defineStrategy<PriorityLevelConfiguration>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
-  check: (findings, { metadata, spec }) => checkPriorityLevel(findings, spec, metadata?.name ?? ''),
+  validateObject: (errors, { metadata, spec }) => validatePriorityLevel(errors, spec, metadata?.name ?? ''),
   statusKeepsMetadata: true,
-  checkStatus: (findings, { status }) => checkConditionTypes(findings, status?.conditions),
+  validateStatus: (errors, { status }) => validateConditionTypes(errors, status?.conditions),
   columns: [
     nameColumn,
     text('Type', ({ spec }) => spec?.type ?? ''),

@@ -1,42 +1,43 @@
+// Upstream: pkg/apis/networking/validation/validation.go, ValidateIPAddress, ValidateServiceCIDR.
 import type { IPAddress, ServiceCIDR } from '@wherry/api';
 import { isIpv6, parseCidr, parseIp } from '@wherry/formats';
 import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
-import { checkName, checkRequired, fieldIsImmutable } from '../validation/common.ts';
+import { defineStrategy } from '../strategy/define.ts';
+import { fieldIsImmutable, validateRequired, validateWith } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
-import { type Findings, invalid, required } from '../validation/errors.ts';
-import { checkCidr } from '../validation/ip.ts';
-import { cidrFormProblem, formProblem } from '../validation/ip-format.ts';
+import { type ErrorList, invalid, required } from '../validation/errors.ts';
+import { validateCidr } from '../validation/ip.ts';
+import { nonCanonicalCidrMessage, nonCanonicalIpMessage } from '../validation/ip-format.ts';
 import { asPrefix, dns1123Subdomain, pathSegment } from '../validation/names.ts';
 
 const notAnAddress = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 
-export const ipAddressStrategy = strategyOf<IPAddress>({
-  // The name is the address.
+export const ipAddressStrategy = defineStrategy<IPAddress>({
+  // The name is the IP address, in canonical form.
   validateName: (name) => {
-    const problem = parseIp(name) === undefined ? notAnAddress : formProblem(name);
+    const problem = parseIp(name) === undefined ? notAnAddress : nonCanonicalIpMessage(name);
     return problem === undefined ? [] : [problem];
   },
-  check: (findings, { spec }) => {
+  validateObject: (errors, { spec }) => {
     const parent = spec?.parentRef;
     if (parent === undefined) {
-      findings.push(required('spec.parentRef', ''));
+      errors.push(required('spec.parentRef'));
       return;
     }
     for (const field of ['group', 'resource', 'name', 'namespace'] as const) {
       const at = `spec.parentRef.${field}`;
-      const isNeeded = field === 'resource' || field === 'name';
-      if (isNeeded && !checkRequired(findings, parent[field], at)) continue;
-      checkName(findings, pathSegment, parent[field] ?? '', at);
+      const isRequired = field === 'resource' || field === 'name';
+      if (isRequired && !validateRequired(errors, parent[field], at)) continue;
+      validateWith(errors, pathSegment, parent[field] ?? '', at);
     }
   },
-  checkUpdate: (findings, next, old) => {
+  validateChange: (errors, next, old) => {
     const { generateName } = next.metadata ?? {};
     if (generateName && parseIp(generateName) === undefined) {
-      findings.push(invalid('metadata.generateName', generateName, notAnAddress));
+      errors.push(invalid('metadata.generateName', generateName, notAnAddress));
     }
     if (!semanticEqual(next.spec?.parentRef, old.spec?.parentRef)) {
-      findings.push(invalid('spec.parentRef', next.spec?.parentRef, fieldIsImmutable));
+      errors.push(invalid('spec.parentRef', next.spec?.parentRef, fieldIsImmutable));
     }
   },
   columns: [
@@ -53,40 +54,40 @@ export const ipAddressStrategy = strategyOf<IPAddress>({
   ],
 });
 
-export const serviceCidrStrategy = strategyOf<ServiceCIDR>({
+export const serviceCidrStrategy = defineStrategy<ServiceCIDR>({
   validateName: asPrefix(dns1123Subdomain),
   acceptsStatus: 'always',
-  check: (findings, { spec }) => checkCidrs(findings, spec?.cidrs ?? []),
-  checksOnUpdate: 'changes only',
+  validateObject: (errors, { spec }) => validateCidrs(errors, spec?.cidrs ?? []),
+  validationOnUpdate: 'change only',
   statusKeepsMetadata: true,
-  // A second family may be added; nothing that addresses came from may go.
-  checkUpdate: (findings, next, old) => {
+  // A CIDR of the second family may be added. Existing ones are immutable, because IPs were allocated from them.
+  validateChange: (errors, next, old) => {
     const before = old.spec?.cidrs ?? [];
     const after = next.spec?.cidrs ?? [];
     const isAdded = before.length === 1 && after.length === 2;
     if (after.length !== before.length && !isAdded) {
-      findings.push(invalid('spec.cidrs', after, fieldIsImmutable));
+      errors.push(invalid('spec.cidrs', after, fieldIsImmutable));
       return;
     }
     for (const [index, cidr] of before.entries()) {
-      if (after[index] !== cidr) findings.push(invalid(`spec.cidrs[${index}]`, after[index], fieldIsImmutable));
+      if (after[index] !== cidr) errors.push(invalid(`spec.cidrs[${index}]`, after[index], fieldIsImmutable));
     }
-    if (isAdded) checkCidrs(findings, after);
+    if (isAdded) validateCidrs(errors, after);
   },
   columns: [nameColumn, text('CIDRs', ({ spec }) => (spec?.cidrs ?? []).join(',')), ageColumn],
 });
 
-function checkCidrs(findings: Findings, cidrs: readonly string[]): void {
-  if (cidrs.length === 0) findings.push(required('spec.cidrs', 'at least one CIDR required'));
-  if (cidrs.length > 2) findings.push(invalid('spec', cidrs, 'may only hold up to 2 values'));
+function validateCidrs(errors: ErrorList, cidrs: readonly string[]): void {
+  if (cidrs.length === 0) errors.push(required('spec.cidrs', 'at least one CIDR required'));
+  if (cidrs.length > 2) errors.push(invalid('spec', cidrs, 'may only hold up to 2 values'));
   for (const [index, cidr] of cidrs.entries()) {
     const at = `spec.cidrs[${index}]`;
-    const problem = checkCidr(findings, cidr, at) ? cidrFormProblem(cidr) : undefined;
-    if (problem !== undefined) findings.push(invalid(at, cidr, problem));
+    const problem = validateCidr(errors, cidr, at) ? nonCanonicalCidrMessage(cidr) : undefined;
+    if (problem !== undefined) errors.push(invalid(at, cidr, problem));
   }
   if (cidrs.length !== 2 || cidrs.some((cidr) => parseCidr(cidr) === undefined)) return;
   const [first, second] = cidrs.map((cidr) => isIpv6(cidr.split('/')[0] ?? ''));
   if (first !== second) return;
   const detail = 'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64';
-  findings.push(invalid('spec.cidrs', cidrs, detail));
+  errors.push(invalid('spec.cidrs', cidrs, detail));
 }

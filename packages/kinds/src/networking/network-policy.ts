@@ -1,20 +1,21 @@
+// Upstream: pkg/apis/networking/validation/validation.go, ValidateNetworkPolicySpec.
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '@wherry/api';
 import { parseCidr } from '@wherry/formats';
 import { ageColumn, nameColumn, selectorText, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
-import { checkLabelSelector, checkName, checkPortNumber, checkSupported } from '../validation/common.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
-import { isStrictSubset } from '../validation/ip.ts';
+import { defineStrategy } from '../strategy/define.ts';
+import { validateLabelSelector, validatePortNumber, validateSupported, validateWith } from '../validation/common.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { isStrictSubset, validateCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
 import { asPrefix, dns1123Subdomain, portName } from '../validation/names.ts';
 
 const protocols = ['TCP', 'UDP', 'SCTP'];
 const policyTypes = ['Ingress', 'Egress'];
 
-export const networkPolicyStrategy = strategyOf<NetworkPolicy>({
+export const networkPolicyStrategy = defineStrategy<NetworkPolicy>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
-  check: (findings, policy) => checkSpec(findings, policy.spec ?? {}),
+  validateObject: (errors, policy) => validateSpec(errors, policy.spec ?? {}),
   warnings: ({ spec }) => [
     ...(spec?.ingress ?? []).flatMap(({ from }, index) => blockWarnings(from, `spec.ingress[${index}].from`)),
     ...(spec?.egress ?? []).flatMap(({ to }, index) => blockWarnings(to, `spec.egress[${index}].to`)),
@@ -27,89 +28,84 @@ function blockWarnings(peers: readonly NetworkPolicyPeer[] | undefined, path: st
     const at = `${path}[${index}].ipBlock`;
     return [
       ...cidrWarnings(ipBlock?.cidr ?? '', `${at}.cidr`),
-      ...(ipBlock?.except ?? []).flatMap((except, place) => cidrWarnings(except, `${at}.except[${place}]`)),
+      ...(ipBlock?.except ?? []).flatMap((except, position) => cidrWarnings(except, `${at}.except[${position}]`)),
     ];
   });
 }
 
-function checkSpec(findings: Findings, spec: NetworkPolicySpec): void {
-  checkLabelSelector(findings, spec.podSelector, 'spec.podSelector');
+function validateSpec(errors: ErrorList, spec: NetworkPolicySpec): void {
+  validateLabelSelector(errors, spec.podSelector, 'spec.podSelector');
   for (const [index, rule] of (spec.ingress ?? []).entries()) {
-    checkRule(findings, rule.ports ?? [], rule.from ?? [], `spec.ingress[${index}]`, 'from');
+    validateRule(errors, rule.ports ?? [], rule.from ?? [], `spec.ingress[${index}]`, 'from');
   }
   for (const [index, rule] of (spec.egress ?? []).entries()) {
-    checkRule(findings, rule.ports ?? [], rule.to ?? [], `spec.egress[${index}]`, 'to');
+    validateRule(errors, rule.ports ?? [], rule.to ?? [], `spec.egress[${index}]`, 'to');
   }
   const types = spec.policyTypes ?? [];
   if (types.length > policyTypes.length) {
-    findings.push(invalid('spec.policyTypes', types, 'may not specify more than two policyTypes'));
+    errors.push(invalid('spec.policyTypes', types, 'may not specify more than two policyTypes'));
     return;
   }
   for (const [index, type] of types.entries()) {
-    if (!policyTypes.includes(type)) findings.push(notSupported(`spec.policyTypes[${index}]`, type, policyTypes));
+    if (!policyTypes.includes(type)) errors.push(notSupported(`spec.policyTypes[${index}]`, type, policyTypes));
   }
 }
 
-function checkRule(
-  findings: Findings,
+function validateRule(
+  errors: ErrorList,
   ports: readonly NetworkPolicyPort[],
   peers: readonly NetworkPolicyPeer[],
   path: string,
   peersField: string,
 ): void {
-  for (const [index, port] of ports.entries()) checkPort(findings, port, `${path}.ports[${index}]`);
-  for (const [index, peer] of peers.entries()) checkPeer(findings, peer, `${path}.${peersField}[${index}]`);
+  for (const [index, port] of ports.entries()) validatePort(errors, port, `${path}.ports[${index}]`);
+  for (const [index, peer] of peers.entries()) validatePeer(errors, peer, `${path}.${peersField}[${index}]`);
 }
 
-function checkPort(findings: Findings, { endPort, port, protocol }: NetworkPolicyPort, path: string): void {
-  checkSupported(findings, protocol, protocols, `${path}.protocol`);
+function validatePort(errors: ErrorList, { endPort, port, protocol }: NetworkPolicyPort, path: string): void {
+  validateSupported(errors, protocol, protocols, `${path}.protocol`);
   if (typeof port === 'number') {
-    checkPortNumber(findings, port, `${path}.port`);
+    validatePortNumber(errors, port, `${path}.port`);
     if (endPort === undefined) return;
     if (endPort < port) {
-      findings.push(invalid(`${path}.endPort`, port, 'must be greater than or equal to `port`'));
+      errors.push(invalid(`${path}.endPort`, port, 'must be greater than or equal to `port`'));
     }
-    checkPortNumber(findings, endPort, `${path}.endPort`);
+    validatePortNumber(errors, endPort, `${path}.endPort`);
   } else if (typeof port === 'string') {
     if (endPort !== undefined) {
-      findings.push(invalid(`${path}.endPort`, endPort, 'may not be specified when `port` is non-numeric'));
+      errors.push(invalid(`${path}.endPort`, endPort, 'may not be specified when `port` is non-numeric'));
     }
-    checkName(findings, portName, port, `${path}.port`);
+    validateWith(errors, portName, port, `${path}.port`);
   } else if (endPort !== undefined) {
-    findings.push(invalid(`${path}.endPort`, endPort, 'may not be specified when `port` is not specified'));
+    errors.push(invalid(`${path}.endPort`, endPort, 'may not be specified when `port` is not specified'));
   }
 }
 
-function checkPeer(findings: Findings, peer: NetworkPolicyPeer, path: string): void {
+function validatePeer(errors: ErrorList, peer: NetworkPolicyPeer, path: string): void {
   const { ipBlock, namespaceSelector, podSelector } = peer;
-  checkLabelSelector(findings, podSelector, `${path}.podSelector`);
-  checkLabelSelector(findings, namespaceSelector, `${path}.namespaceSelector`);
-  if (ipBlock !== undefined) checkBlock(findings, ipBlock, `${path}.ipBlock`);
+  validateLabelSelector(errors, podSelector, `${path}.podSelector`);
+  validateLabelSelector(errors, namespaceSelector, `${path}.namespaceSelector`);
+  if (ipBlock !== undefined) validateBlock(errors, ipBlock, `${path}.ipBlock`);
   const count = [podSelector, namespaceSelector, ipBlock].filter((part) => part !== undefined).length;
-  if (count === 0) findings.push(required(path, 'must specify a peer'));
+  if (count === 0) errors.push(required(path, 'must specify a peer'));
   else if (count > 1 && ipBlock !== undefined) {
-    findings.push(forbidden(path, 'may not specify both ipBlock and another peer'));
+    errors.push(forbidden(path, 'may not specify both ipBlock and another peer'));
   }
 }
 
-function checkBlock(findings: Findings, block: IPBlock, path: string): void {
+function validateBlock(errors: ErrorList, block: IPBlock, path: string): void {
   if (block.cidr === '') {
-    findings.push(required(`${path}.cidr`, ''));
+    errors.push(required(`${path}.cidr`));
     return;
   }
-  const detail = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
-  const whole = parseCidr(block.cidr);
-  if (whole === undefined) {
-    findings.push(invalid(`${path}.cidr`, block.cidr, detail));
-    return;
-  }
+  validateCidr(errors, block.cidr, `${path}.cidr`);
+  const cidr = parseCidr(block.cidr);
+  if (cidr === undefined) return;
   for (const [index, except] of (block.except ?? []).entries()) {
     const at = `${path}.except[${index}]`;
+    validateCidr(errors, except, at);
     const part = parseCidr(except);
-    if (part === undefined) {
-      findings.push(invalid(at, except, detail));
-      continue;
-    }
-    if (!isStrictSubset(whole, part)) findings.push(invalid(at, except, 'must be a strict subset of `cidr`'));
+    if (part === undefined || isStrictSubset(cidr, part)) continue;
+    errors.push(invalid(at, except, 'must be a strict subset of `cidr`'));
   }
 }

@@ -10,7 +10,7 @@ import type {
   ServiceCIDR,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
+import { createErrors, row, updateErrors } from '../testing/validation-cases.ts';
 import { ipAddressStrategy, serviceCidrStrategy } from './addresses.ts';
 import { ingressClassStrategy, ingressStrategy } from './ingress.ts';
 import { networkPolicyStrategy } from './network-policy.ts';
@@ -67,15 +67,15 @@ describe('an Ingress', () => {
       [`${path}.backend: Required value: port name or number is required`],
     ],
   ];
-  it.each(cases)('with %s', (_name, spec, refusals) => {
-    expect(createRefusals(ingressStrategy, ingress(spec))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, spec, expectedErrors) => {
+    expect(createErrors(ingressStrategy, ingress(spec))).toEqual(expectedErrors);
   });
 
   it('has one class, not two', () => {
     const object = (annotated: string) =>
       ingress({ ...withHost('a.b'), ingressClassName: 'x' }, { 'kubernetes.io/ingress.class': annotated });
-    expect(createRefusals(ingressStrategy, object('x'))).toEqual([]);
-    expect(createRefusals(ingressStrategy, object('y'))).toEqual([
+    expect(createErrors(ingressStrategy, object('x'))).toEqual([]);
+    expect(createErrors(ingressStrategy, object('y'))).toEqual([
       'annotations.kubernetes.io/ingress.class: Invalid value: "y": must match `ingressClassName` when both are specified',
     ]);
   });
@@ -117,17 +117,13 @@ describe('an IngressClass', () => {
       { controller: 'a.example/c', parameters: { ...parameters, namespace: 'd' } },
       ["spec.parameters.namespace: Forbidden: `parameters.scope` is set to 'Cluster'"],
     ],
-  ] satisfies readonly [IngressClassSpec, string[]][])('with %j', (spec, refusals) => {
-    expect(createRefusals(ingressClassStrategy, ingressClass(spec))).toEqual(refusals);
+  ] satisfies readonly [IngressClassSpec, string[]][])('with %j', (spec, expectedErrors) => {
+    expect(createErrors(ingressClassStrategy, ingressClass(spec))).toEqual(expectedErrors);
   });
 
   it('keeps its controller', () => {
     expect(
-      updateRefusals(
-        ingressClassStrategy,
-        ingressClass({ controller: 'a.b/c' }),
-        ingressClass({ controller: 'a.b/d' }),
-      ),
+      updateErrors(ingressClassStrategy, ingressClass({ controller: 'a.b/c' }), ingressClass({ controller: 'a.b/d' })),
     ).toEqual(['spec.controller: Invalid value: "a.b/d": field is immutable']);
     expect(row(ingressClassStrategy, ingressClass({ controller: 'a.b/c', parameters }))).toMatchObject({
       Controller: 'a.b/c',
@@ -186,18 +182,18 @@ describe('a NetworkPolicy', () => {
       ['spec.policyTypes[0]: Unsupported value: "Up": supported values: "Ingress", "Egress"'],
     ],
   ];
-  it.each(cases)('with %s', (_name, spec, refusals) => {
-    expect(createRefusals(networkPolicyStrategy, policy(spec))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, spec, expectedErrors) => {
+    expect(createErrors(networkPolicyStrategy, policy(spec))).toEqual(expectedErrors);
   });
 
-  it('is shown with its pods', () => {
+  it('prints its Table row', () => {
     expect(row(networkPolicyStrategy, policy(all))).toMatchObject({ 'Pod-Selector': '<none>' });
     const chosen = policy({ podSelector: { matchLabels: { a: 'b' } } });
     expect(row(networkPolicyStrategy, chosen)).toMatchObject({ 'Pod-Selector': 'a=b' });
   });
 });
 
-describe('addresses of Services', () => {
+describe('IPAddress and ServiceCIDR', () => {
   const address: IPAddress = {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'IPAddress',
@@ -211,21 +207,21 @@ describe('addresses of Services', () => {
     spec: { cidrs },
   });
 
-  it('belong to somebody', () => {
-    expect(createRefusals(ipAddressStrategy, address)).toEqual([]);
+  it('an IPAddress needs a parentRef', () => {
+    expect(createErrors(ipAddressStrategy, address)).toEqual([]);
     expect(ipAddressStrategy.validateName?.('x', false)).toHaveLength(1);
-    expect(createRefusals(ipAddressStrategy, { ...address, spec: { parentRef: { resource: '', name: 'n' } } })).toEqual(
-      ['spec.parentRef.resource: Required value'],
-    );
+    expect(createErrors(ipAddressStrategy, { ...address, spec: { parentRef: { resource: '', name: 'n' } } })).toEqual([
+      'spec.parentRef.resource: Required value',
+    ]);
     expect(row(ipAddressStrategy, address)).toMatchObject({ ParentRef: 'services/default/kubernetes' });
   });
 
-  it('come from ranges that only grow', () => {
-    expect(createRefusals(serviceCidrStrategy, range('10.96.0.0/16'))).toEqual([]);
-    expect(createRefusals(serviceCidrStrategy, range())).toEqual([
+  it('a ServiceCIDR may only gain a second CIDR', () => {
+    expect(createErrors(serviceCidrStrategy, range('10.96.0.0/16'))).toEqual([]);
+    expect(createErrors(serviceCidrStrategy, range())).toEqual([
       'spec.cidrs: Required value: at least one CIDR required',
     ]);
-    expect(updateRefusals(serviceCidrStrategy, range('10.96.0.0/16'), range('10.96.0.0/16', 'fd00::/112'))).toEqual([]);
-    expect(updateRefusals(serviceCidrStrategy, range('10.96.0.0/16'), range('10.97.0.0/16'))).toHaveLength(1);
+    expect(updateErrors(serviceCidrStrategy, range('10.96.0.0/16'), range('10.96.0.0/16', 'fd00::/112'))).toEqual([]);
+    expect(updateErrors(serviceCidrStrategy, range('10.96.0.0/16'), range('10.97.0.0/16'))).toHaveLength(1);
   });
 });

@@ -1,6 +1,6 @@
 import type { PodDisruptionBudget, PodDisruptionBudgetSpec } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, subresourceRefusals } from '../testing/validation-cases.ts';
+import { createErrors, row, subresourceErrors } from '../testing/validation-cases.ts';
 import { disruptionBudgetStrategy } from './disruption-budget.ts';
 
 function budget(spec: PodDisruptionBudgetSpec): PodDisruptionBudget {
@@ -37,14 +37,14 @@ describe('a PodDisruptionBudget', () => {
       ],
     ],
   ];
-  it.each(cases)('with %s', (_name, spec, refusals) => {
-    expect(createRefusals(disruptionBudgetStrategy, budget(spec))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, spec, expectedErrors) => {
+    expect(createErrors(disruptionBudgetStrategy, budget(spec))).toEqual(expectedErrors);
   });
 
-  it('counts from nothing up', () => {
+  it('rejects negative counters in its status', () => {
     const old = budget({ maxUnavailable: 1 });
     const status = { disruptionsAllowed: -1, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 };
-    expect(subresourceRefusals(disruptionBudgetStrategy, 'status', old, { ...old, status })).toEqual([
+    expect(subresourceErrors(disruptionBudgetStrategy, 'status', old, { ...old, status })).toEqual([
       'status.disruptionsAllowed: Invalid value: -1: must be greater than or equal to 0',
     ]);
   });

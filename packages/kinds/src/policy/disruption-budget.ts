@@ -1,45 +1,46 @@
+// Upstream: pkg/apis/policy/validation/validation.go.
 import type { PodDisruptionBudget } from '@wherry/api';
 import { ageColumn, count, nameColumn, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import {
-  checkAtMostAllPercent,
-  checkCountOrPercent,
-  checkLabelSelector,
-  checkNonNegative,
-  checkSupported,
+  validateAtMostAllPercent,
+  validateCountOrPercent,
+  validateLabelSelector,
+  validateNonNegative,
+  validateSupported,
 } from '../validation/common.ts';
-import { checkConditions } from '../validation/conditions.ts';
+import { validateConditions } from '../validation/conditions.ts';
 import { invalid } from '../validation/errors.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
 
 const counters = ['disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods'] as const;
 
-export const disruptionBudgetStrategy = strategyOf<PodDisruptionBudget>({
+export const disruptionBudgetStrategy = defineStrategy<PodDisruptionBudget>({
   validateName: asPrefix(pathSegment),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
-  check: (findings, { spec }) => {
+  validateObject: (errors, { spec }) => {
     if (spec === undefined) return;
     const { maxUnavailable, minAvailable } = spec;
     if (minAvailable !== undefined && maxUnavailable !== undefined) {
-      findings.push(invalid('spec', spec, 'minAvailable and maxUnavailable cannot be both set'));
+      errors.push(invalid('spec', spec, 'minAvailable and maxUnavailable cannot be both set'));
     }
-    checkCountOrPercent(findings, minAvailable, 'spec.minAvailable');
-    checkAtMostAllPercent(findings, minAvailable, 'spec.minAvailable');
-    checkCountOrPercent(findings, maxUnavailable, 'spec.maxUnavailable');
-    checkAtMostAllPercent(findings, maxUnavailable, 'spec.maxUnavailable');
-    checkLabelSelector(findings, spec.selector, 'spec.selector');
-    checkSupported(
-      findings,
+    validateCountOrPercent(errors, minAvailable, 'spec.minAvailable');
+    validateAtMostAllPercent(errors, minAvailable, 'spec.minAvailable');
+    validateCountOrPercent(errors, maxUnavailable, 'spec.maxUnavailable');
+    validateAtMostAllPercent(errors, maxUnavailable, 'spec.maxUnavailable');
+    validateLabelSelector(errors, spec.selector, 'spec.selector');
+    validateSupported(
+      errors,
       spec.unhealthyPodEvictionPolicy,
       ['AlwaysAllow', 'IfHealthyBudget'],
       'spec.unhealthyPodEvictionPolicy',
     );
   },
-  checkStatus: (findings, { status }) => {
-    checkConditions(findings, status?.conditions, 'status.conditions');
-    for (const counter of counters) checkNonNegative(findings, status?.[counter], `status.${counter}`);
+  validateStatus: (errors, { status }) => {
+    validateConditions(errors, status?.conditions, 'status.conditions');
+    for (const counter of counters) validateNonNegative(errors, status?.[counter], `status.${counter}`);
   },
   columns: [
     nameColumn,

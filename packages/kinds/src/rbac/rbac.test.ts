@@ -1,6 +1,6 @@
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, Subject } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, row, updateRefusals } from '../testing/validation-cases.ts';
+import { createErrors, row, updateErrors } from '../testing/validation-cases.ts';
 import { clusterRoleBindingStrategy, clusterRoleStrategy, roleBindingStrategy, roleStrategy } from './strategy.ts';
 
 const apiVersion = 'rbac.authorization.k8s.io/v1';
@@ -52,17 +52,17 @@ describe('a role', () => {
       ['rules[0].nonResourceURLs: Invalid value: ["/healthz"]: namespaced rules cannot apply to non-resource URLs'],
     ],
   ];
-  it.each(cases)('with %s', (_name, rule, refusals) => {
-    expect(createRefusals(roleStrategy, role(rule))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, rule, expectedErrors) => {
+    expect(createErrors(roleStrategy, role(rule))).toEqual(expectedErrors);
   });
 
   it('of the cluster may grant paths, but not with resources', () => {
     const urls = { verbs: ['get'], nonResourceURLs: ['/healthz'] };
-    expect(createRefusals(clusterRoleStrategy, clusterRole({ rules: [urls] }))).toEqual([]);
-    expect(createRefusals(clusterRoleStrategy, clusterRole({ rules: [{ ...urls, resources: ['pods'] }] }))).toEqual([
+    expect(createErrors(clusterRoleStrategy, clusterRole({ rules: [urls] }))).toEqual([]);
+    expect(createErrors(clusterRoleStrategy, clusterRole({ rules: [{ ...urls, resources: ['pods'] }] }))).toEqual([
       'rules[0].nonResourceURLs: Invalid value: ["/healthz"]: rules cannot apply to both regular resources and non-resource URLs',
     ]);
-    expect(createRefusals(clusterRoleStrategy, clusterRole({ aggregationRule: {} }))).toEqual([
+    expect(createErrors(clusterRoleStrategy, clusterRole({ aggregationRule: {} }))).toEqual([
       'aggregationRule.clusterRoleSelectors: Required value: at least one clusterRoleSelector required if aggregationRule is non-nil',
     ]);
   });
@@ -91,24 +91,24 @@ describe('a binding', () => {
       ['subjects[0].kind: Unsupported value: "Robot": supported values: "ServiceAccount", "User", "Group"'],
     ],
   ];
-  it.each(cases)('with %s', (_name, object, refusals) => {
-    expect(createRefusals(roleBindingStrategy, object)).toEqual(refusals);
+  it.each(cases)('with %s', (_name, object, expectedErrors) => {
+    expect(createErrors(roleBindingStrategy, object)).toEqual(expectedErrors);
   });
 
   it('keeps its role', () => {
-    expect(updateRefusals(roleBindingStrategy, binding({}), binding({ name: 'other' }))).toEqual([
+    expect(updateErrors(roleBindingStrategy, binding({}), binding({ name: 'other' }))).toEqual([
       'roleRef: Invalid value: {"apiGroup":"rbac.authorization.k8s.io","kind":"Role","name":"other"}: cannot change roleRef',
     ]);
   });
 
   it('of the cluster binds only roles of the cluster', () => {
     const object: ClusterRoleBinding = { ...binding({}), kind: 'ClusterRoleBinding', metadata: { name: 'b' } };
-    expect(createRefusals(clusterRoleBindingStrategy, object)).toEqual([
+    expect(createErrors(clusterRoleBindingStrategy, object)).toEqual([
       'roleRef.kind: Unsupported value: "Role": supported values: "ClusterRole"',
     ]);
   });
 
-  it('is shown with whom it binds', () => {
+  it('prints its subjects', () => {
     const subjects = [
       { kind: 'User', apiGroup, name: 'u' },
       { kind: 'Group', apiGroup, name: 'g' },

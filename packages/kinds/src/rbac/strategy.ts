@@ -1,30 +1,31 @@
+// Upstream: pkg/registry/rbac/role/strategy.go; pkg/registry/rbac/rolebinding/strategy.go.
 import type { ClusterRole, ClusterRoleBinding, Role, RoleBinding, Subject } from '@wherry/api';
 import { ageColumn, nameColumn, text, wide } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import type { Column } from '../strategy/strategy.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
-import { checkBinding, checkClusterRole, checkRoleRefFixed, checkRules } from './validation.ts';
+import { validateBinding, validateClusterRole, validateRoleRefImmutable, validateRules } from './validation.ts';
 
 const common = { validateName: asPrefix(pathSegment), allowCreateOnUpdate: true } as const;
 
-export const roleStrategy = strategyOf<Role>({
+export const roleStrategy = defineStrategy<Role>({
   ...common,
-  check: (findings, role) => checkRules(findings, role.rules, true),
+  validateObject: (errors, role) => validateRules(errors, role.rules, true),
 });
 
-export const clusterRoleStrategy = strategyOf<ClusterRole>({ ...common, check: checkClusterRole });
+export const clusterRoleStrategy = defineStrategy<ClusterRole>({ ...common, validateObject: validateClusterRole });
 
-export const roleBindingStrategy = strategyOf<RoleBinding>({
+export const roleBindingStrategy = defineStrategy<RoleBinding>({
   ...common,
-  check: (findings, binding) => checkBinding(findings, binding, ['Role', 'ClusterRole']),
-  checkUpdate: (findings, next, old) => checkRoleRefFixed(findings, next.roleRef, old.roleRef),
+  validateObject: (errors, binding) => validateBinding(errors, binding, ['Role', 'ClusterRole']),
+  validateChange: (errors, next, old) => validateRoleRefImmutable(errors, next.roleRef, old.roleRef),
   columns: bindingColumns(),
 });
 
-export const clusterRoleBindingStrategy = strategyOf<ClusterRoleBinding>({
+export const clusterRoleBindingStrategy = defineStrategy<ClusterRoleBinding>({
   ...common,
-  check: (findings, binding) => checkBinding(findings, binding, ['ClusterRole']),
-  checkUpdate: (findings, next, old) => checkRoleRefFixed(findings, next.roleRef, old.roleRef),
+  validateObject: (errors, binding) => validateBinding(errors, binding, ['ClusterRole']),
+  validateChange: (errors, next, old) => validateRoleRefImmutable(errors, next.roleRef, old.roleRef),
   columns: bindingColumns(),
 });
 
@@ -33,13 +34,13 @@ function bindingColumns<T extends RoleBinding | ClusterRoleBinding>(): readonly 
     nameColumn,
     text<T>('Role', ({ roleRef }) => `${roleRef.kind}/${roleRef.name}`),
     ageColumn,
-    wide(text<T>('Users', ({ subjects }) => namesOf(subjects, 'User'))),
-    wide(text<T>('Groups', ({ subjects }) => namesOf(subjects, 'Group'))),
-    wide(text<T>('ServiceAccounts', ({ subjects }) => namesOf(subjects, 'ServiceAccount'))),
+    wide(text<T>('Users', ({ subjects }) => subjectNames(subjects, 'User'))),
+    wide(text<T>('Groups', ({ subjects }) => subjectNames(subjects, 'Group'))),
+    wide(text<T>('ServiceAccounts', ({ subjects }) => subjectNames(subjects, 'ServiceAccount'))),
   ];
 }
 
-function namesOf(subjects: readonly Subject[] | undefined, kind: string): string {
+function subjectNames(subjects: readonly Subject[] | undefined, kind: string): string {
   return (subjects ?? [])
     .filter((subject) => subject.kind === kind)
     .map(({ name, namespace }) => (kind === 'ServiceAccount' && namespace ? `${namespace}/${name}` : name))

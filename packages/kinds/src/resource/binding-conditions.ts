@@ -1,6 +1,7 @@
-import { checkLabelName } from '../validation/common.ts';
-import { duplicate, type Findings, invalid } from '../validation/errors.ts';
-import { checkList } from './lists.ts';
+// Upstream: pkg/apis/resource/validation/validation.go, validateDeviceBindingParameters.
+import { validateQualifiedName } from '../validation/common.ts';
+import { duplicate, type ErrorList, invalid } from '../validation/errors.ts';
+import { validateList } from './lists.ts';
 
 const conditionsMax = 4;
 
@@ -9,30 +10,30 @@ interface BindingConditions {
   readonly bindingFailureConditions?: readonly string[];
 }
 
-/** What a device must report before its pod is bound, and what means that it never will: both or neither. */
-export function checkBindingConditions(findings: Findings, device: BindingConditions, path: string): void {
-  const { bindingConditions: good = [], bindingFailureConditions: bad = [] } = device;
-  const [goodPath, badPath] = [`${path}.bindingConditions`, `${path}.bindingFailureConditions`];
-  checkList(findings, good, conditionsMax, goodPath, checkLabelName);
-  checkList(findings, bad, conditionsMax, badPath, checkLabelName);
-  checkDuplicates(findings, good, goodPath);
-  for (const [index, condition] of bad.entries()) {
-    if (bad.indexOf(condition) < index) findings.push(duplicate(`${badPath}[${index}]`, condition));
-    if (good.includes(condition)) {
+/** A device has both `bindingConditions` and `bindingFailureConditions` or neither, and they do not overlap. */
+export function validateBindingConditions(errors: ErrorList, device: BindingConditions, path: string): void {
+  const { bindingConditions: conditions = [], bindingFailureConditions: failures = [] } = device;
+  const [conditionsPath, failuresPath] = [`${path}.bindingConditions`, `${path}.bindingFailureConditions`];
+  validateList(errors, conditions, conditionsMax, conditionsPath, validateQualifiedName);
+  validateList(errors, failures, conditionsMax, failuresPath, validateQualifiedName);
+  validateDuplicates(errors, conditions, conditionsPath);
+  for (const [index, condition] of failures.entries()) {
+    if (failures.indexOf(condition) < index) errors.push(duplicate(`${failuresPath}[${index}]`, condition));
+    if (conditions.includes(condition)) {
       const detail = 'bindingFailureConditions must not overlap with bindingConditions';
-      findings.push(invalid(`${badPath}[${index}]`, condition, detail));
+      errors.push(invalid(`${failuresPath}[${index}]`, condition, detail));
     }
   }
-  if (good.length === 0 && bad.length > 0) {
-    findings.push(invalid(goodPath, good, 'bindingConditions are required to use bindingFailureConditions'));
+  if (conditions.length === 0 && failures.length > 0) {
+    errors.push(invalid(conditionsPath, conditions, 'bindingConditions are required to use bindingFailureConditions'));
   }
-  if (bad.length === 0 && good.length > 0) {
-    findings.push(invalid(badPath, bad, 'bindingFailureConditions are required to use bindingConditions'));
+  if (failures.length === 0 && conditions.length > 0) {
+    errors.push(invalid(failuresPath, failures, 'bindingFailureConditions are required to use bindingConditions'));
   }
 }
 
-function checkDuplicates(findings: Findings, names: readonly string[], path: string): void {
+function validateDuplicates(errors: ErrorList, names: readonly string[], path: string): void {
   for (const [index, name] of names.entries()) {
-    if (names.indexOf(name) < index) findings.push(duplicate(`${path}[${index}]`, name));
+    if (names.indexOf(name) < index) errors.push(duplicate(`${path}[${index}]`, name));
   }
 }

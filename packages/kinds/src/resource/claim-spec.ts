@@ -1,4 +1,5 @@
-// What a claim asks for.
+// The spec of a ResourceClaim: requests, constraints and configuration.
+// Upstream: pkg/apis/resource/validation/validation.go, validateDeviceClaim.
 import type {
   DeviceClaim,
   DeviceClassConfiguration,
@@ -9,199 +10,204 @@ import type {
   ExactDeviceRequest,
 } from '@wherry/api';
 import { compileDeviceSelector } from '@wherry/cel';
-import { checkCsiDriverName } from '../core/volume/sources.ts';
+import { validateCsiDriverName } from '../core/volume/sources.ts';
 import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkLabelName,
-  checkName,
-  checkRequired,
-  checkSupported,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateQualifiedName,
+  validateRequired,
+  validateSupported,
+  validateWith,
 } from '../validation/common.ts';
-import { type Findings, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
 import { labelValue } from '../validation/names.ts';
-import { checkList, checkSet } from './lists.ts';
-import { checkFullAttributeName } from './names.ts';
+import { validateList, validateSet } from './lists.ts';
+import { validateFullAttributeName } from './names.ts';
 
 export const requestsMax = 32;
 export const configsMax = 32;
 const constraintsMax = 32;
-const alternativesMax = 8;
+const subrequestsMax = 8;
 const selectorsMax = 32;
 const expressionLengthMax = 10 * 1024;
 const parametersLengthMax = 10 * 1024;
 export const taintEffects = ['NoExecute', 'NoSchedule'];
 
-/** Names of requests; below those that leave a choice, the names of their alternatives. */
+/** Each request's name, with the names of its subrequests (`firstAvailable`). */
 export type RequestNames = ReadonlyMap<string, ReadonlySet<string>>;
 
-export function requestNamesOf(claim: DeviceClaim | undefined): RequestNames {
+export function collectRequestNames(claim: DeviceClaim | undefined): RequestNames {
   return new Map(
     (claim?.requests ?? []).map(({ name, firstAvailable = [] }) => [
       name,
-      new Set(firstAvailable.map((alternative) => alternative.name)),
+      new Set(firstAvailable.map((subrequest) => subrequest.name)),
     ]),
   );
 }
 
-export function checkDeviceClaim(findings: Findings, claim: DeviceClaim | undefined, path: string): void {
-  const names = requestNamesOf(claim);
-  checkSet(findings, claim?.requests, requestsMax, `${path}.requests`, checkRequest, ({ name }) => name, 'name');
-  checkList(findings, claim?.constraints, constraintsMax, `${path}.constraints`, (_findings, constraint, at) =>
-    checkConstraint(findings, constraint, names, at),
+export function validateDeviceClaim(errors: ErrorList, claim: DeviceClaim | undefined, path: string): void {
+  const names = collectRequestNames(claim);
+  validateSet(errors, claim?.requests, requestsMax, `${path}.requests`, validateRequest, ({ name }) => name, 'name');
+  validateList(errors, claim?.constraints, constraintsMax, `${path}.constraints`, (_errors, constraint, at) =>
+    validateConstraint(errors, constraint, names, at),
   );
-  checkList(findings, claim?.config, configsMax, `${path}.config`, (_findings, config, at) => {
-    checkRequestReferences(findings, config.requests, names, `${at}.requests`);
-    checkConfiguration(findings, config, at);
+  validateList(errors, claim?.config, configsMax, `${path}.config`, (_errors, config, at) => {
+    validateRequestReferences(errors, config.requests, names, `${at}.requests`);
+    validateConfiguration(errors, config, at);
   });
 }
 
-export function checkRequestReferences(
-  findings: Findings,
+export function validateRequestReferences(
+  errors: ErrorList,
   references: readonly string[] | undefined,
   names: RequestNames,
   path: string,
 ): void {
-  const check = (_findings: Findings, reference: string, at: string) =>
-    checkRequestReference(findings, reference, names, at);
-  checkSet(findings, references, requestsMax, path, check, (reference) => reference);
+  const validate = (_errors: ErrorList, reference: string, at: string) =>
+    validateRequestReference(errors, reference, names, at);
+  validateSet(errors, references, requestsMax, path, validate, (reference) => reference);
 }
 
-/** `request`, or `request/alternative`. */
-export function checkRequestReference(findings: Findings, reference: string, names: RequestNames, path: string): void {
+/** A reference is `request` or `request/subrequest`. */
+export function validateRequestReference(
+  errors: ErrorList,
+  reference: string,
+  names: RequestNames,
+  path: string,
+): void {
   const detail =
     "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'";
-  const [request = '', alternative, ...more] = reference.split('/');
+  const [request = '', subrequest, ...more] = reference.split('/');
   if (more.length > 0) {
-    findings.push(invalid(path, reference, detail));
+    errors.push(invalid(path, reference, detail));
     return;
   }
-  checkDnsLabel(findings, request, path);
-  if (alternative !== undefined) checkDnsLabel(findings, alternative, path);
-  const alternatives = names.get(request);
-  if (alternatives === undefined || (alternative !== undefined && !alternatives.has(alternative))) {
-    findings.push(invalid(path, reference, detail));
+  validateDnsLabel(errors, request, path);
+  if (subrequest !== undefined) validateDnsLabel(errors, subrequest, path);
+  const subrequests = names.get(request);
+  if (subrequests === undefined || (subrequest !== undefined && !subrequests.has(subrequest))) {
+    errors.push(invalid(path, reference, detail));
   }
 }
 
-export function checkSelectors(
-  findings: Findings,
+export function validateSelectors(
+  errors: ErrorList,
   selectors: readonly DeviceSelector[] | undefined,
   path: string,
 ): void {
-  checkList(findings, selectors, selectorsMax, path, (_findings, { cel }, at) => {
-    if (cel === undefined) findings.push(required(`${at}.cel`, ''));
+  validateList(errors, selectors, selectorsMax, path, (_errors, { cel }, at) => {
+    if (cel === undefined) errors.push(required(`${at}.cel`));
     else if (cel.expression.length > expressionLengthMax) {
-      findings.push(tooLong(`${at}.cel.expression`, '', expressionLengthMax));
-    } else checkSelector(findings, cel.expression, `${at}.cel.expression`);
+      errors.push(tooLong(`${at}.cel.expression`, expressionLengthMax));
+    } else validateSelector(errors, cel.expression, `${at}.cel.expression`);
   });
 }
 
-function checkSelector(findings: Findings, expression: string, path: string): void {
+function validateSelector(errors: ErrorList, expression: string, path: string): void {
   const selector = compileDeviceSelector(expression);
-  if ('refusal' in selector) findings.push(invalid(path, expression, selector.refusal));
-  if ('isTooComplex' in selector) findings.push(forbidden(path, 'too complex, exceeds cost limit'));
+  if ('refusal' in selector) errors.push(invalid(path, expression, selector.refusal));
+  if ('isTooComplex' in selector) errors.push(forbidden(path, 'too complex, exceeds cost limit'));
 }
 
-export function checkConfiguration(findings: Findings, { opaque }: DeviceClassConfiguration, path: string): void {
+export function validateConfiguration(errors: ErrorList, { opaque }: DeviceClassConfiguration, path: string): void {
   if (opaque === undefined) {
-    findings.push(required(`${path}.opaque`, ''));
+    errors.push(required(`${path}.opaque`));
     return;
   }
-  checkCsiDriverName(findings, opaque.driver, `${path}.opaque.driver`);
-  checkRawObject(findings, opaque.parameters, `${path}.opaque.parameters`, parametersLengthMax);
+  validateCsiDriverName(errors, opaque.driver, `${path}.opaque.driver`);
+  validateRawObject(errors, opaque.parameters, `${path}.opaque.parameters`, parametersLengthMax);
 }
 
-/** Whatever a driver understands, as long as it is a JSON object. */
-export function checkRawObject(findings: Findings, value: unknown, path: string, lengthMax: number): void {
-  if (value === undefined || value === null) findings.push(required(path, ''));
-  else if (JSON.stringify(value).length > lengthMax) findings.push(tooLong(path, '', lengthMax));
+/** Opaque driver data: any JSON object of limited length. */
+export function validateRawObject(errors: ErrorList, value: unknown, path: string, lengthMax: number): void {
+  if (value === undefined || value === null) errors.push(required(path));
+  else if (JSON.stringify(value).length > lengthMax) errors.push(tooLong(path, lengthMax));
   else if (typeof value !== 'object' || Array.isArray(value)) {
-    findings.push(invalid(path, '<value omitted>', 'must be a valid JSON object'));
+    errors.push(invalid(path, '<value omitted>', 'must be a valid JSON object'));
   }
 }
 
-export function checkTolerations(
-  findings: Findings,
+export function validateTolerations(
+  errors: ErrorList,
   tolerations: readonly DeviceToleration[] | undefined,
   path: string,
 ): void {
   for (const [index, toleration] of (tolerations ?? []).entries()) {
-    checkToleration(findings, toleration, `${path}[${index}]`);
+    validateToleration(errors, toleration, `${path}[${index}]`);
   }
 }
 
-function checkToleration(findings: Findings, toleration: DeviceToleration, path: string): void {
+function validateToleration(errors: ErrorList, toleration: DeviceToleration, path: string): void {
   const { effect, key = '', operator = '', value = '' } = toleration;
-  if (key !== '') checkLabelName(findings, key, `${path}.key`);
+  if (key !== '') validateQualifiedName(errors, key, `${path}.key`);
   switch (operator) {
     case 'Exists':
-      if (value !== '') findings.push(invalid(`${path}.value`, value, 'must be empty for operator `Exists`'));
+      if (value !== '') errors.push(invalid(`${path}.value`, value, 'must be empty for operator `Exists`'));
       break;
     case 'Equal':
-      checkName(findings, labelValue, value, `${path}.value`);
+      validateWith(errors, labelValue, value, `${path}.value`);
       break;
     default:
-      if (checkRequired(findings, operator, `${path}.operator`)) {
-        findings.push(notSupported(`${path}.operator`, operator, ['Equal', 'Exists']));
+      if (validateRequired(errors, operator, `${path}.operator`)) {
+        errors.push(notSupported(`${path}.operator`, operator, ['Equal', 'Exists']));
       }
   }
-  if (effect) checkSupported(findings, effect, taintEffects, `${path}.effect`);
+  if (effect) validateSupported(errors, effect, taintEffects, `${path}.effect`);
 }
 
-function checkRequest(findings: Findings, request: DeviceRequest, path: string): void {
-  checkDnsLabel(findings, request.name, `${path}.name`);
+function validateRequest(errors: ErrorList, request: DeviceRequest, path: string): void {
+  validateDnsLabel(errors, request.name, `${path}.name`);
   const { exactly, firstAvailable = [] } = request;
-  if (exactly !== undefined) checkAllocation(findings, exactly, `${path}.exactly`);
+  if (exactly !== undefined) validateAllocation(errors, exactly, `${path}.exactly`);
   if (firstAvailable.length > 0) {
-    const check: typeof checkRequest = (_findings, alternative, at) => {
-      checkDnsLabel(findings, alternative.name, `${at}.name`);
-      checkAllocation(findings, alternative as unknown as ExactDeviceRequest, at);
+    const validate: typeof validateRequest = (_errors, subrequest, at) => {
+      validateDnsLabel(errors, subrequest.name, `${at}.name`);
+      validateAllocation(errors, subrequest as unknown as ExactDeviceRequest, at);
     };
-    checkSet(
-      findings,
+    validateSet(
+      errors,
       firstAvailable as readonly DeviceRequest[],
-      alternativesMax,
+      subrequestsMax,
       `${path}.firstAvailable`,
-      check,
+      validate,
       ({ name }) => name,
       'name',
     );
   }
   const rule = 'exactly one of `exactly` or `firstAvailable` is required';
   if (exactly === undefined && firstAvailable.length === 0) {
-    findings.push(required(path, rule));
+    errors.push(required(path, rule));
   } else if (exactly !== undefined && firstAvailable.length > 0) {
-    findings.push(invalid(path, null, `${rule}, but multiple fields are set`));
+    errors.push(invalid(path, null, `${rule}, but multiple fields are set`));
   }
 }
 
-function checkAllocation(findings: Findings, request: ExactDeviceRequest, path: string): void {
+function validateAllocation(errors: ErrorList, request: ExactDeviceRequest, path: string): void {
   const { allocationMode = '', count = 0 } = request;
-  if (checkRequired(findings, request.deviceClassName, `${path}.deviceClassName`)) {
-    checkDnsSubdomain(findings, request.deviceClassName, `${path}.deviceClassName`);
+  if (validateRequired(errors, request.deviceClassName, `${path}.deviceClassName`)) {
+    validateDnsSubdomain(errors, request.deviceClassName, `${path}.deviceClassName`);
   }
-  checkSelectors(findings, request.selectors, `${path}.selectors`);
+  validateSelectors(errors, request.selectors, `${path}.selectors`);
   if (allocationMode === 'All') {
     const detail = "must not be specified when allocationMode is 'All'";
-    if (count !== 0) findings.push(invalid(`${path}.count`, count, detail));
+    if (count !== 0) errors.push(invalid(`${path}.count`, count, detail));
   } else if (allocationMode === 'ExactCount') {
-    if (count <= 0) findings.push(invalid(`${path}.count`, count, 'must be greater than zero'));
+    if (count <= 0) errors.push(invalid(`${path}.count`, count, 'must be greater than zero'));
   } else {
-    findings.push(notSupported(`${path}.allocationMode`, allocationMode, ['All', 'ExactCount']));
+    errors.push(notSupported(`${path}.allocationMode`, allocationMode, ['All', 'ExactCount']));
   }
-  checkTolerations(findings, request.tolerations, `${path}.tolerations`);
+  validateTolerations(errors, request.tolerations, `${path}.tolerations`);
 }
 
-function checkConstraint(findings: Findings, constraint: DeviceConstraint, names: RequestNames, path: string): void {
-  checkRequestReferences(findings, constraint.requests, names, `${path}.requests`);
+function validateConstraint(errors: ErrorList, constraint: DeviceConstraint, names: RequestNames, path: string): void {
+  validateRequestReferences(errors, constraint.requests, names, `${path}.requests`);
   const { distinctAttribute, matchAttribute } = constraint;
-  if (matchAttribute !== undefined) checkFullAttributeName(findings, matchAttribute, `${path}.matchAttribute`);
+  if (matchAttribute !== undefined) validateFullAttributeName(errors, matchAttribute, `${path}.matchAttribute`);
   else if (distinctAttribute !== undefined) {
-    checkFullAttributeName(findings, distinctAttribute, `${path}.distinctAttribute`);
+    validateFullAttributeName(errors, distinctAttribute, `${path}.distinctAttribute`);
   } else {
-    // Upstream's words, though there are none set.
+    // This is upstream's message, although no field is set.
     const rule = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set';
-    findings.push(required(path, rule));
+    errors.push(required(path, rule));
   }
 }

@@ -7,14 +7,7 @@ import type {
   ResourceSliceSpec,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import {
-  created,
-  createRefusals,
-  received,
-  row,
-  subresourceRefusals,
-  updateRefusals,
-} from '../testing/validation-cases.ts';
+import { created, createErrors, received, row, subresourceErrors, updateErrors } from '../testing/validation-cases.ts';
 import {
   deviceClassStrategy,
   deviceTaintRuleStrategy,
@@ -101,14 +94,14 @@ describe('a ResourceClaim', () => {
       ['spec.devices.requests: Too many: 33: must have at most 32 items'],
     ],
   ];
-  it.each(cases)('for %s', (_name, devices, refusals) => {
-    expect(createRefusals(resourceClaimStrategy, claim(devices))).toEqual(refusals);
+  it.each(cases)('for %s', (_name, devices, expectedErrors) => {
+    expect(createErrors(resourceClaimStrategy, claim(devices))).toEqual(expectedErrors);
   });
 
-  it('stays what it asked for', () => {
+  it('has an immutable spec', () => {
     const old = received(claim({ requests: [gpu] }));
-    expect(updateRefusals(resourceClaimStrategy, old, claim({ requests: [gpu] }))).toEqual([]);
-    expect(updateRefusals(resourceClaimStrategy, old, claim(undefined))[0]).toMatch(/^spec: .*field is immutable$/);
+    expect(updateErrors(resourceClaimStrategy, old, claim({ requests: [gpu] }))).toEqual([]);
+    expect(updateErrors(resourceClaimStrategy, old, claim(undefined))[0]).toMatch(/^spec: .*field is immutable$/);
   });
 
   const device = { driver: 'gpu.example.com', pool: 'node-1', device: 'gpu-0' };
@@ -135,20 +128,20 @@ describe('a ResourceClaim', () => {
       [`status.allocation.devices.results[0].request: Invalid value: "cpu": ${reference}`],
     ],
   ];
-  it.each(statuses)('has %s', (_name, status, refusals) => {
+  it.each(statuses)('has %s', (_name, status, expectedErrors) => {
     const old = received(claim({ requests: [gpu] }));
-    expect(subresourceRefusals(resourceClaimStrategy, 'status', old, { ...old, status })).toEqual(refusals);
+    expect(subresourceErrors(resourceClaimStrategy, 'status', old, { ...old, status })).toEqual(expectedErrors);
   });
 
-  it('keeps its device, and takes no more users when it is going', () => {
+  it('keeps its allocation, and gets no new consumers while it is being deleted', () => {
     const old = received(claim({ requests: [gpu] }, { allocation, reservedFor: [user] }));
     const moved = { devices: { results: [{ request: 'gpu', ...device, device: 'gpu-2' }] } };
-    expect(
-      subresourceRefusals(resourceClaimStrategy, 'status', old, { ...old, status: { allocation: moved } }),
-    ).toEqual([expect.stringMatching(/^status.allocation: .*field is immutable$/)]);
+    expect(subresourceErrors(resourceClaimStrategy, 'status', old, { ...old, status: { allocation: moved } })).toEqual([
+      expect.stringMatching(/^status.allocation: .*field is immutable$/),
+    ]);
     const going = { ...old, metadata: { ...old.metadata, deletionTimestamp: '2026-01-02T03:04:05Z' } };
     const status = { allocation, reservedFor: [user, { ...user, uid: 'u-2' }] };
-    expect(subresourceRefusals(resourceClaimStrategy, 'status', going, { ...going, status })).toEqual([
+    expect(subresourceErrors(resourceClaimStrategy, 'status', going, { ...going, status })).toEqual([
       'status.reservedFor: Forbidden: new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set',
     ]);
     expect(row(resourceClaimStrategy, going)).toMatchObject({ State: 'deleted,allocated,reserved' });
@@ -226,21 +219,21 @@ describe('a ResourceSlice', () => {
       ],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
     const slice = { apiVersion, kind: 'ResourceSlice', metadata: { name: 'x' }, spec: { ...good, ...change } };
-    expect(createRefusals(resourceSliceStrategy, slice)).toEqual(refusals);
+    expect(createErrors(resourceSliceStrategy, slice)).toEqual(expectedErrors);
   });
 });
 
-it('a DeviceClass stands for a resource that is nobody else’s', () => {
+it('a DeviceClass needs a valid extended resource name', () => {
   const deviceClass = (extendedResourceName: string): DeviceClass => ({
     apiVersion,
     kind: 'DeviceClass',
     metadata: { name: 'gpu' },
     spec: { selectors: [{ cel: { expression: 'true' } }], extendedResourceName },
   });
-  expect(createRefusals(deviceClassStrategy, deviceClass('example.com/gpu'))).toEqual([]);
-  expect(createRefusals(deviceClassStrategy, deviceClass('cpu'))).toEqual([
+  expect(createErrors(deviceClassStrategy, deviceClass('example.com/gpu'))).toEqual([]);
+  expect(createErrors(deviceClassStrategy, deviceClass('cpu'))).toEqual([
     'spec.extendedResourceName: Invalid value: "cpu": must be a valid extended resource name',
   ]);
 });
@@ -252,12 +245,12 @@ it('a taint of devices has a key, an effect and the time when it was added', () 
     metadata,
     spec: { deviceSelector: { driver: 'gpu.example.com', device }, taint },
   });
-  expect(createRefusals(deviceTaintRuleStrategy, rule({ key: 'worn', effect: 'NoSchedule' }))).toEqual([]);
+  expect(createErrors(deviceTaintRuleStrategy, rule({ key: 'worn', effect: 'NoSchedule' }))).toEqual([]);
   expect(created(deviceTaintRuleStrategy, rule({ key: 'worn', effect: 'NoExecute' })).spec.taint).toHaveProperty(
     'timeAdded',
     '2026-01-02T03:04:05Z',
   );
-  expect(createRefusals(deviceTaintRuleStrategy, rule({ key: 'worn', effect: 'Never' }, 'a.b'))).toEqual([
+  expect(createErrors(deviceTaintRuleStrategy, rule({ key: 'worn', effect: 'Never' }, 'a.b'))).toEqual([
     expect.stringContaining('spec.deviceSelector.device: Invalid value: "a.b": '),
     'spec.taint.effect: Unsupported value: "Never": supported values: "NoExecute", "NoSchedule"',
   ]);

@@ -1,40 +1,40 @@
-// Lists of device claims and slices have limits; one that is too long is refused unread.
-import { duplicate, type Findings, tooMany } from '../validation/errors.ts';
+// Lists with a maximum length. The items of a list that is too long are not validated.
+// Upstream: pkg/apis/resource/validation/validation.go, validateSlice, validateSet.
+import { duplicate, type ErrorList, tooMany } from '../validation/errors.ts';
 
-type Check<T> = (findings: Findings, item: T, path: string) => void;
+type Validator<T> = (errors: ErrorList, item: T, path: string) => void;
 
-export function checkList<T>(
-  findings: Findings,
+export function validateList<T>(
+  errors: ErrorList,
   items: readonly T[] | undefined,
   itemsMax: number,
   path: string,
-  check: Check<T>,
+  validate: Validator<T>,
 ): boolean {
   if (items === undefined) return true;
   if (items.length > itemsMax) {
-    findings.push(tooMany(path, items.length, itemsMax));
+    errors.push(tooMany(path, items.length, itemsMax));
     return false;
   }
-  for (const [index, item] of items.entries()) check(findings, item, `${path}[${index}]`);
+  for (const [index, item] of items.entries()) validate(errors, item, `${path}[${index}]`);
   return true;
 }
 
-/** As {@link checkList}, and no two items have the same key. @param keyField undefined: an item is its key */
-export function checkSet<T>(
-  findings: Findings,
+/** As {@link validateList}, with unique keys. `keyField` is undefined if an item is its own key. */
+export function validateSet<T>(
+  errors: ErrorList,
   items: readonly T[] | undefined,
   itemsMax: number,
   path: string,
-  check: Check<T>,
+  validate: Validator<T>,
   keyOf: (item: T) => string,
   keyField?: string,
 ): void {
-  if (!checkList(findings, items, itemsMax, path, check)) return;
+  if (!validateList(errors, items, itemsMax, path, validate)) return;
   const keys = new Set<string>();
   for (const [index, item] of (items ?? []).entries()) {
     const key = keyOf(item);
-    if (keys.has(key))
-      findings.push(duplicate(`${path}[${index}]${keyField === undefined ? '' : `.${keyField}`}`, key));
+    if (keys.has(key)) errors.push(duplicate(`${path}[${index}]${keyField === undefined ? '' : `.${keyField}`}`, key));
     keys.add(key);
   }
 }

@@ -1,66 +1,68 @@
-// resource.k8s.io: device classes, claims and slices, always in the form of v1.
+// The strategies of resource.k8s.io (dynamic resource allocation). They receive v1 objects.
+// Upstream: pkg/apis/resource/validation/validation.go.
 import type { DeviceClass, DeviceTaintRule, ResourceClaim, ResourceClaimTemplate, ResourceSlice } from '@wherry/api';
 import { since } from '@wherry/formats';
-import { checkTemplateMetadata } from '../core/volume/claim-spec.ts';
+import { validateTemplateMetadata } from '../core/volume/claim-spec.ts';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
-import { checkImmutable, checkQualifiedName } from '../validation/common.ts';
+import { validateImmutable } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { invalid } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
-import { checkConfiguration, checkDeviceClaim, checkSelectors, configsMax } from './claim-spec.ts';
-import { checkClaimStatus } from './claim-status.ts';
-import { checkList } from './lists.ts';
-import { checkSlice } from './slice.ts';
-import { checkTaint, checkTaintSelector, dated } from './taints.ts';
+import { isExtendedResource } from '../validation/resource-names.ts';
+import { configsMax, validateConfiguration, validateDeviceClaim, validateSelectors } from './claim-spec.ts';
+import { validateClaimStatus } from './claim-status.ts';
+import { validateList } from './lists.ts';
+import { validateSlice } from './slice.ts';
+import { validateTaint, validateTaintSelector, withTimeAdded } from './taints.ts';
 
 const nameRule = asPrefix(dns1123Subdomain);
 
-export const deviceClassStrategy = strategyOf<DeviceClass>({
+export const deviceClassStrategy = defineStrategy<DeviceClass>({
   validateName: nameRule,
   generation: true,
-  check: (findings, { spec }) => {
-    checkSelectors(findings, spec.selectors, 'spec.selectors');
-    checkList(findings, spec.config, configsMax, 'spec.config', checkConfiguration);
+  validateObject: (errors, { spec }) => {
+    validateSelectors(errors, spec.selectors, 'spec.selectors');
+    validateList(errors, spec.config, configsMax, 'spec.config', validateConfiguration);
     const name = spec.extendedResourceName;
     if (name !== undefined && !isExtendedResource(name)) {
-      findings.push(invalid('spec.extendedResourceName', name, 'must be a valid extended resource name'));
+      errors.push(invalid('spec.extendedResourceName', name, 'must be a valid extended resource name'));
     }
   },
   columns: [nameColumn, ageColumn],
 });
 
-export const resourceClaimStrategy = strategyOf<ResourceClaim>({
+export const resourceClaimStrategy = defineStrategy<ResourceClaim>({
   validateName: nameRule,
   statusKeepsMetadata: true,
-  check: (findings, { spec }) => checkDeviceClaim(findings, spec.devices, 'spec.devices'),
-  checkUpdate: (findings, next, old) => {
-    if (!semanticEqual(next.spec, old.spec)) findings.push(invalid('spec', next.spec, 'field is immutable'));
+  validateObject: (errors, { spec }) => validateDeviceClaim(errors, spec.devices, 'spec.devices'),
+  validateChange: (errors, next, old) => {
+    if (!semanticEqual(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
   },
-  checkStatus: checkClaimStatus,
+  validateStatus: validateClaimStatus,
   columns: [nameColumn, text('State', claimState), ageColumn],
 });
 
-export const resourceClaimTemplateStrategy = strategyOf<ResourceClaimTemplate>({
+export const resourceClaimTemplateStrategy = defineStrategy<ResourceClaimTemplate>({
   validateName: nameRule,
-  check: (findings, { spec }) => {
-    checkTemplateMetadata(findings, spec.metadata, 'spec.metadata');
-    checkDeviceClaim(findings, spec.spec.devices, 'spec.spec.devices');
+  validateObject: (errors, { spec }) => {
+    validateTemplateMetadata(errors, spec.metadata, 'spec.metadata');
+    validateDeviceClaim(errors, spec.spec.devices, 'spec.spec.devices');
   },
-  checkUpdate: (findings, next, old) => {
-    checkImmutable(findings, next.spec, old.spec, 'spec');
+  validateChange: (errors, next, old) => {
+    validateImmutable(errors, next.spec, old.spec, 'spec');
   },
   columns: [nameColumn, ageColumn],
 });
 
-export const resourceSliceStrategy = strategyOf<ResourceSlice>({
+export const resourceSliceStrategy = defineStrategy<ResourceSlice>({
   validateName: nameRule,
   generation: true,
   prepareForCreate: withTaintTimes,
   prepareForUpdate: (next, _old, context) => withTaintTimes(next, context),
-  checkCreate: (findings, { spec }) => checkSlice(findings, spec),
-  checkUpdate: (findings, next, old) => checkSlice(findings, next.spec, old.spec),
+  validateCreate: (errors, { spec }) => validateSlice(errors, spec),
+  validateChange: (errors, next, old) => validateSlice(errors, next.spec, old.spec),
   fieldSelectors: {
     'spec.nodeName': ({ spec }) => spec.nodeName ?? '',
     'spec.driver': ({ spec }) => spec.driver,
@@ -74,14 +76,14 @@ export const resourceSliceStrategy = strategyOf<ResourceSlice>({
   ],
 });
 
-export const deviceTaintRuleStrategy = strategyOf<DeviceTaintRule>({
+export const deviceTaintRuleStrategy = defineStrategy<DeviceTaintRule>({
   validateName: nameRule,
   generation: true,
   prepareForCreate: withTaintTime,
   prepareForUpdate: (next, _old, context) => withTaintTime(next, context),
-  check: (findings, { spec }) => {
-    checkTaintSelector(findings, spec.deviceSelector ?? {}, 'spec.deviceSelector');
-    checkTaint(findings, spec.taint, 'spec.taint');
+  validateObject: (errors, { spec }) => {
+    validateTaintSelector(errors, spec.deviceSelector ?? {}, 'spec.deviceSelector');
+    validateTaint(errors, spec.taint, 'spec.taint');
   },
   columns: [
     nameColumn,
@@ -94,21 +96,15 @@ export const deviceTaintRuleStrategy = strategyOf<DeviceTaintRule>({
 });
 
 function withTaintTime(rule: DeviceTaintRule, { now }: StrategyContext): DeviceTaintRule {
-  return { ...rule, spec: { ...rule.spec, taint: dated(rule.spec.taint, now) } };
+  return { ...rule, spec: { ...rule.spec, taint: withTimeAdded(rule.spec.taint, now) } };
 }
 
 function withTaintTimes(slice: ResourceSlice, { now }: StrategyContext): ResourceSlice {
   if (!slice.spec.devices?.some(({ taints }) => taints?.length)) return slice;
   const devices = slice.spec.devices.map((device) =>
-    device.taints?.length ? { ...device, taints: device.taints.map((taint) => dated(taint, now)) } : device,
+    device.taints?.length ? { ...device, taints: device.taints.map((taint) => withTimeAdded(taint, now)) } : device,
   );
   return { ...slice, spec: { ...slice.spec, devices } };
-}
-
-/** `example.com/gpu`: with a domain, which is not Kubernetes' own, and short enough for a quota's prefix. */
-function isExtendedResource(name: string): boolean {
-  if (!name.includes('/') || name.includes('kubernetes.io/') || name.startsWith('requests.')) return false;
-  return checkQualifiedName([], `requests.${name}`, '');
 }
 
 function claimState(claim: ResourceClaim): string {

@@ -1,28 +1,35 @@
+// Upstream: pkg/apis/resource/validation/validation.go, validateDeviceTaint.
 import type { DeviceTaint, DeviceTaintSelector } from '@wherry/api';
-import { checkCsiDriverName } from '../core/volume/sources.ts';
-import { checkDnsLabel, checkDnsSubdomain, checkLabelName, checkName, checkOneOf } from '../validation/common.ts';
-import type { Findings } from '../validation/errors.ts';
+import { validateCsiDriverName } from '../core/volume/sources.ts';
+import {
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateOneOf,
+  validateQualifiedName,
+  validateWith,
+} from '../validation/common.ts';
+import type { ErrorList } from '../validation/errors.ts';
 import { labelValue } from '../validation/names.ts';
-import { checkSelectors, taintEffects } from './claim-spec.ts';
-import { checkPoolName } from './names.ts';
+import { taintEffects, validateSelectors } from './claim-spec.ts';
+import { validatePoolName } from './names.ts';
 
-export function checkTaint(findings: Findings, taint: DeviceTaint, path: string): void {
-  checkLabelName(findings, taint.key, `${path}.key`);
-  if (taint.value) checkName(findings, labelValue, taint.value, `${path}.value`);
-  checkOneOf(findings, taint.effect, taintEffects, `${path}.effect`);
+export function validateTaint(errors: ErrorList, taint: DeviceTaint, path: string): void {
+  validateQualifiedName(errors, taint.key, `${path}.key`);
+  if (taint.value) validateWith(errors, labelValue, taint.value, `${path}.value`);
+  validateOneOf(errors, taint.effect, taintEffects, `${path}.effect`);
 }
 
-/** Which devices a taint is for: everything that is said must be true of them. */
-export function checkTaintSelector(findings: Findings, selector: DeviceTaintSelector, path: string): void {
+/** Validates the selector of a DeviceTaintRule. Each of its fields is optional. */
+export function validateTaintSelector(errors: ErrorList, selector: DeviceTaintSelector, path: string): void {
   const { device, deviceClassName, driver, pool, selectors } = selector;
-  if (deviceClassName !== undefined) checkDnsSubdomain(findings, deviceClassName, `${path}.deviceClassName`);
-  if (driver !== undefined) checkCsiDriverName(findings, driver, `${path}.driver`);
-  if (pool !== undefined) checkPoolName(findings, pool, `${path}.pool`);
-  if (device !== undefined) checkDnsLabel(findings, device, `${path}.device`);
-  checkSelectors(findings, selectors, `${path}.selectors`);
+  if (deviceClassName !== undefined) validateDnsSubdomain(errors, deviceClassName, `${path}.deviceClassName`);
+  if (driver !== undefined) validateCsiDriverName(errors, driver, `${path}.driver`);
+  if (pool !== undefined) validatePoolName(errors, pool, `${path}.pool`);
+  if (device !== undefined) validateDnsLabel(errors, device, `${path}.device`);
+  validateSelectors(errors, selectors, `${path}.selectors`);
 }
 
-/** How long a taint is tolerated counts from when it was added. */
-export function dated(taint: DeviceTaint, now: string): DeviceTaint {
+/** Defaults `timeAdded`, from which `tolerationSeconds` counts. */
+export function withTimeAdded(taint: DeviceTaint, now: string): DeviceTaint {
   return taint.timeAdded === undefined ? { ...taint, timeAdded: now } : taint;
 }

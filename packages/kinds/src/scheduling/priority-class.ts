@@ -1,31 +1,32 @@
+// Upstream: pkg/apis/scheduling/validation/validation.go; pkg/apis/scheduling/v1/helpers.go.
 import type { PriorityClass } from '@wherry/api';
 import { ageColumn, count, flag, nameColumn, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
-import { checkImmutable, checkSupported } from '../validation/common.ts';
-import { type Findings, forbidden, required } from '../validation/errors.ts';
+import { defineStrategy } from '../strategy/define.ts';
+import { validateImmutable, validateSupported } from '../validation/common.ts';
+import { type ErrorList, forbidden, required } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 
 const systemPrefix = 'system-';
 const userPriorityMax = 1_000_000_000;
 
-/** Classes for the pods without which there is no cluster, above everything that users can define. */
+/** The built-in classes for critical pods. Their priority is above any that a user can define. */
 export const systemPriorityClasses: readonly PriorityClass[] = [
   systemClass('system-node-critical', 2_000_001_000, 'For pods that must stay on the node they run on'),
   systemClass('system-cluster-critical', 2_000_000_000, 'For pods the cluster needs, on whichever node they run'),
 ];
 
-export const priorityClassStrategy = strategyOf<PriorityClass>({
+export const priorityClassStrategy = defineStrategy<PriorityClass>({
   validateName: asPrefix(dns1123Subdomain),
-  // It has a generation, which nothing ever counts on.
+  // As upstream, the generation is set to 1 and never incremented.
   prepareForCreate: (priorityClass) => ({
     ...priorityClass,
     metadata: { ...priorityClass.metadata, generation: 1 },
   }),
-  check: checkPriorityClass,
-  checksOnUpdate: 'changes only',
-  checkUpdate: (findings, next, old) => {
-    if (next.value !== old.value) findings.push(forbidden('value', 'may not be changed in an update.'));
-    checkImmutable(findings, next.preemptionPolicy, old.preemptionPolicy, 'preemptionPolicy');
+  validateObject: validatePriorityClass,
+  validationOnUpdate: 'change only',
+  validateChange: (errors, next, old) => {
+    if (next.value !== old.value) errors.push(forbidden('value', 'may not be changed in an update.'));
+    validateImmutable(errors, next.preemptionPolicy, old.preemptionPolicy, 'preemptionPolicy');
   },
   columns: [
     nameColumn,
@@ -36,20 +37,20 @@ export const priorityClassStrategy = strategyOf<PriorityClass>({
   ],
 });
 
-function checkPriorityClass(findings: Findings, priorityClass: PriorityClass): void {
+function validatePriorityClass(errors: ErrorList, priorityClass: PriorityClass): void {
   const name = priorityClass.metadata?.name ?? '';
   if (name.startsWith(systemPrefix)) {
     const problem = systemProblem(priorityClass, name);
     if (problem !== undefined) {
       const detail = `priority class names with '${systemPrefix}' prefix are reserved for system use only. error: ${problem}`;
-      findings.push(forbidden('metadata.name', detail));
+      errors.push(forbidden('metadata.name', detail));
     }
   } else if (priorityClass.value > userPriorityMax) {
     const detail = `maximum allowed value of a user defined priority is ${userPriorityMax}`;
-    findings.push(forbidden('value', detail));
+    errors.push(forbidden('value', detail));
   }
-  if (priorityClass.preemptionPolicy === '') findings.push(required('preemptionPolicy', ''));
-  else checkSupported(findings, priorityClass.preemptionPolicy, ['PreemptLowerPriority', 'Never'], 'preemptionPolicy');
+  if (priorityClass.preemptionPolicy === '') errors.push(required('preemptionPolicy'));
+  else validateSupported(errors, priorityClass.preemptionPolicy, ['PreemptLowerPriority', 'Never'], 'preemptionPolicy');
 }
 
 function systemProblem(priorityClass: PriorityClass, name: string): string | undefined {

@@ -8,7 +8,7 @@ import type {
   VolumeAttributesClass,
 } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { createRefusals, received, row, updateRefusals } from '../testing/validation-cases.ts';
+import { createErrors, received, row, updateErrors } from '../testing/validation-cases.ts';
 import { csiDriverStrategy, csiNodeStrategy, csiStorageCapacityStrategy } from './csi.ts';
 import { storageClassStrategy, volumeAttachmentStrategy, volumeAttributesClassStrategy } from './strategy.ts';
 
@@ -54,26 +54,26 @@ describe('a StorageClass', () => {
       ],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(storageClassStrategy, storageClass(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(storageClassStrategy, storageClass(change))).toEqual(expectedErrors);
   });
 
   it('names each topology once', () => {
     const zone = (...values: string[]) => ({ matchLabelExpressions: [{ key: 'zone', values }] });
     expect(
-      createRefusals(storageClassStrategy, storageClass({ allowedTopologies: [zone('a', 'b'), zone('b', 'a')] })),
+      createErrors(storageClassStrategy, storageClass({ allowedTopologies: [zone('a', 'b'), zone('b', 'a')] })),
     ).toEqual(['allowedTopologies[1].matchLabelExpressions: Duplicate value: ""']);
   });
 
-  it('keeps what volumes were made with', () => {
+  it('has immutable provisioning fields', () => {
     const next = storageClass({ parameters: { a: 'c' }, provisioner: 'b.c/d', reclaimPolicy: 'Retain' });
-    expect(updateRefusals(storageClassStrategy, received(storageClass()), next)).toEqual([
+    expect(updateErrors(storageClassStrategy, received(storageClass()), next)).toEqual([
       'parameters: Forbidden: updates to parameters are forbidden.',
       'provisioner: Forbidden: updates to provisioner are forbidden.',
       'reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden.',
     ]);
     const later = storageClass({ volumeBindingMode: 'WaitForFirstConsumer' });
-    expect(updateRefusals(storageClassStrategy, received(storageClass()), later)).toEqual([
+    expect(updateErrors(storageClassStrategy, received(storageClass()), later)).toEqual([
       'volumeBindingMode: Invalid value: "WaitForFirstConsumer": field is immutable',
     ]);
   });
@@ -98,15 +98,15 @@ describe('a VolumeAttributesClass', () => {
     driverName: 'disk.example.com',
     parameters: { iops: '100' },
   };
-  it('names a driver and at least one parameter, for good', () => {
-    expect(createRefusals(volumeAttributesClassStrategy, attributes)).toEqual([]);
-    expect(createRefusals(volumeAttributesClassStrategy, { ...attributes, driverName: '', parameters: {} })).toEqual([
+  it('needs an immutable driver name and at least one parameter', () => {
+    expect(createErrors(volumeAttributesClassStrategy, attributes)).toEqual([]);
+    expect(createErrors(volumeAttributesClassStrategy, { ...attributes, driverName: '', parameters: {} })).toEqual([
       'driverName: Required value',
       'parameters: Required value: must contain at least one key/value pair',
     ]);
-    expect(
-      updateRefusals(volumeAttributesClassStrategy, attributes, { ...attributes, parameters: { a: 'b' } }),
-    ).toEqual(['parameters: Forbidden: updates to parameters are forbidden.']);
+    expect(updateErrors(volumeAttributesClassStrategy, attributes, { ...attributes, parameters: { a: 'b' } })).toEqual([
+      'parameters: Forbidden: updates to parameters are forbidden.',
+    ]);
   });
 });
 
@@ -117,13 +117,13 @@ describe('a VolumeAttachment', () => {
     metadata,
     spec: { attacher: 'disk.example.com', nodeName: 'node-1', source: { persistentVolumeName: 'pv' }, ...spec },
   });
-  it('is one volume on one node', () => {
-    expect(createRefusals(volumeAttachmentStrategy, attachment())).toEqual([]);
-    expect(createRefusals(volumeAttachmentStrategy, attachment({ nodeName: '', source: {} }))).toEqual([
+  it('needs one source and one node', () => {
+    expect(createErrors(volumeAttachmentStrategy, attachment())).toEqual([]);
+    expect(createErrors(volumeAttachmentStrategy, attachment({ nodeName: '', source: {} }))).toEqual([
       'spec.source: Required value: must specify exactly one of inlineVolumeSpec and persistentVolumeName',
       expect.stringMatching(/^spec.nodeName: Invalid value: "": a lowercase RFC 1123 subdomain/),
     ]);
-    const [refusal] = updateRefusals(volumeAttachmentStrategy, attachment(), attachment({ nodeName: 'node-2' }));
+    const [refusal] = updateErrors(volumeAttachmentStrategy, attachment(), attachment({ nodeName: 'node-2' }));
     expect(refusal).toMatch(/^spec: Invalid value: .*: field is immutable$/);
     const attached = { ...attachment(), status: { attached: true } };
     expect(row(volumeAttachmentStrategy, attached)).toMatchObject({ PV: 'pv', Node: 'node-1', Attached: true });
@@ -133,10 +133,10 @@ describe('a VolumeAttachment', () => {
 describe('a driver', () => {
   const driver = (spec: CSIDriver['spec']): CSIDriver => ({ apiVersion, kind: 'CSIDriver', metadata, spec });
 
-  it('says once what it needs', () => {
-    expect(createRefusals(csiDriverStrategy, driver({}))).toEqual([]);
+  it('validates a CSIDriver', () => {
+    expect(createErrors(csiDriverStrategy, driver({}))).toEqual([]);
     expect(
-      createRefusals(
+      createErrors(
         csiDriverStrategy,
         driver({ fsGroupPolicy: 'Maybe', tokenRequests: [{ audience: 'a', expirationSeconds: 1 }] }),
       ),
@@ -144,10 +144,10 @@ describe('a driver', () => {
       'spec.fsGroupPolicy: Unsupported value: "Maybe": supported values: "File", "None", "ReadWriteOnceWithFSType"',
       'spec.tokenRequests[0].expirationSeconds: Invalid value: 1: may not specify a duration less than 10 minutes',
     ]);
-    expect(createRefusals(csiDriverStrategy, driver({ serviceAccountTokenInSecrets: true }))).toEqual([
+    expect(createErrors(csiDriverStrategy, driver({ serviceAccountTokenInSecrets: true }))).toEqual([
       'spec.serviceAccountTokenInSecrets: Invalid value: true: serviceAccountTokenInSecrets is set but no tokenRequests are specified',
     ]);
-    expect(updateRefusals(csiDriverStrategy, received(driver({})), driver({ attachRequired: false }))).toEqual([
+    expect(updateErrors(csiDriverStrategy, received(driver({})), driver({ attachRequired: false }))).toEqual([
       'spec.attachedRequired: Invalid value: false: field is immutable',
     ]);
     expect(row(csiDriverStrategy, received(driver({})))).toMatchObject({
@@ -157,7 +157,7 @@ describe('a driver', () => {
     });
   });
 
-  it('is on each node under one name', () => {
+  it('validates a CSINode', () => {
     const node = (...drivers: CSINodeSpec['drivers']): CSINode => ({
       apiVersion,
       kind: 'CSINode',
@@ -165,24 +165,24 @@ describe('a driver', () => {
       spec: { drivers },
     });
     const one = { name: 'disk.example.com', nodeID: 'n' };
-    expect(createRefusals(csiNodeStrategy, node(one))).toEqual([]);
-    expect(createRefusals(csiNodeStrategy, node(one, { ...one, nodeID: '' }))).toEqual([
+    expect(createErrors(csiNodeStrategy, node(one))).toEqual([]);
+    expect(createErrors(csiNodeStrategy, node(one, { ...one, nodeID: '' }))).toEqual([
       'spec.drivers[1].nodeID: Required value',
       'spec.drivers[1].name: Duplicate value: "disk.example.com"',
     ]);
-    expect(updateRefusals(csiNodeStrategy, node(one), node({ ...one, nodeID: 'other' }))).toEqual([
+    expect(updateErrors(csiNodeStrategy, node(one), node({ ...one, nodeID: 'other' }))).toEqual([
       expect.stringMatching(/^spec\.drivers: Invalid value: .*field is immutable$/),
     ]);
     expect(row(csiNodeStrategy, node(one))).toMatchObject({ Drivers: 1 });
   });
 
-  it('has so much room', () => {
+  it('validates a CSIStorageCapacity', () => {
     const capacity: CSIStorageCapacity = { apiVersion, kind: 'CSIStorageCapacity', metadata, storageClassName: 'fast' };
-    expect(createRefusals(csiStorageCapacityStrategy, { ...capacity, capacity: '1Gi' })).toEqual([]);
-    expect(createRefusals(csiStorageCapacityStrategy, { ...capacity, capacity: '-1' })).toEqual([
+    expect(createErrors(csiStorageCapacityStrategy, { ...capacity, capacity: '1Gi' })).toEqual([]);
+    expect(createErrors(csiStorageCapacityStrategy, { ...capacity, capacity: '-1' })).toEqual([
       'capacity: Invalid value: "-1": must be greater than or equal to 0',
     ]);
-    expect(updateRefusals(csiStorageCapacityStrategy, capacity, { ...capacity, storageClassName: 'slow' })).toEqual([
+    expect(updateErrors(csiStorageCapacityStrategy, capacity, { ...capacity, storageClassName: 'slow' })).toEqual([
       'storageClassName: Invalid value: "slow": field is immutable',
     ]);
   });

@@ -1,3 +1,4 @@
+// Upstream: pkg/apis/storage/validation/validation.go, ValidateStorageClass, ValidateVolumeAttachment.
 import type {
   StorageClass,
   TopologySelectorTerm,
@@ -6,18 +7,18 @@ import type {
   VolumeAttributesClass,
 } from '@wherry/api';
 import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
-import { checkCsiDriverName } from '../core/volume/sources.ts';
+import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { ageColumn, flag, nameColumn, text } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
+import { defineStrategy } from '../strategy/define.ts';
 import {
-  checkDnsSubdomain,
-  checkImmutable,
-  checkLabelName,
-  checkRequired,
-  checkSupported,
+  validateDnsSubdomain,
+  validateImmutable,
+  validateQualifiedName,
+  validateRequired,
+  validateSupported,
 } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
-import { duplicate, type Findings, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
+import { duplicate, type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
 import { asPrefix, dns1123Subdomain, qualifiedName } from '../validation/names.ts';
 
 const parametersMax = 512;
@@ -28,29 +29,29 @@ const defaultClassAnnotations = [
   'storageclass.beta.kubernetes.io/is-default-class',
 ];
 
-export const storageClassStrategy = strategyOf<StorageClass>({
+export const storageClassStrategy = defineStrategy<StorageClass>({
   validateName: asPrefix(dns1123Subdomain),
-  check: (findings, storageClass) => {
-    checkProvisioner(findings, storageClass.provisioner, 'provisioner');
-    checkParameters(findings, storageClass.parameters, 'parameters');
+  validateObject: (errors, storageClass) => {
+    validateProvisioner(errors, storageClass.provisioner, 'provisioner');
+    validateParameters(errors, storageClass.parameters, 'parameters');
     if (storageClass.reclaimPolicy) {
-      checkSupported(findings, storageClass.reclaimPolicy, ['Delete', 'Retain'], 'reclaimPolicy');
+      validateSupported(errors, storageClass.reclaimPolicy, ['Delete', 'Retain'], 'reclaimPolicy');
     }
-    checkSupported(
-      findings,
+    validateSupported(
+      errors,
       storageClass.volumeBindingMode,
       ['Immediate', 'WaitForFirstConsumer'],
       'volumeBindingMode',
     );
-    checkTopologies(findings, storageClass.allowedTopologies);
+    validateTopologies(errors, storageClass.allowedTopologies);
   },
-  checkUpdate: (findings, next, old) => {
+  validateChange: (errors, next, old) => {
     for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
       if (!semanticEqual(next[field], old[field], field)) {
-        findings.push(forbidden(field, `updates to ${field} are forbidden.`));
+        errors.push(forbidden(field, `updates to ${field} are forbidden.`));
       }
     }
-    checkImmutable(findings, next.volumeBindingMode, old.volumeBindingMode, 'volumeBindingMode');
+    validateImmutable(errors, next.volumeBindingMode, old.volumeBindingMode, 'volumeBindingMode');
   },
   warnings: ({ allowedTopologies = [] }) =>
     allowedTopologies.flatMap(({ matchLabelExpressions = [] }, index) =>
@@ -70,50 +71,50 @@ export const storageClassStrategy = strategyOf<StorageClass>({
   ],
 });
 
-export const volumeAttributesClassStrategy = strategyOf<VolumeAttributesClass>({
+export const volumeAttributesClassStrategy = defineStrategy<VolumeAttributesClass>({
   validateName: asPrefix(dns1123Subdomain),
-  check: (findings, attributes) => {
-    checkProvisioner(findings, attributes.driverName, 'driverName');
-    checkParameters(findings, attributes.parameters, 'parameters');
+  validateObject: (errors, attributes) => {
+    validateProvisioner(errors, attributes.driverName, 'driverName');
+    validateParameters(errors, attributes.parameters, 'parameters');
     if (Object.keys(attributes.parameters ?? {}).length === 0) {
-      findings.push(required('parameters', 'must contain at least one key/value pair'));
+      errors.push(required('parameters', 'must contain at least one key/value pair'));
     }
   },
-  checkUpdate: (findings, next, old) => {
+  validateChange: (errors, next, old) => {
     if (next.driverName !== old.driverName) {
-      findings.push(forbidden('driverName', 'updates to driverName are forbidden.'));
+      errors.push(forbidden('driverName', 'updates to driverName are forbidden.'));
     }
     if (!semanticEqual(next.parameters, old.parameters, 'parameters')) {
-      findings.push(forbidden('parameters', 'updates to parameters are forbidden.'));
+      errors.push(forbidden('parameters', 'updates to parameters are forbidden.'));
     }
   },
   columns: [nameColumn, text('DriverName', (attributes) => attributes.driverName), ageColumn],
 });
 
-export const volumeAttachmentStrategy = strategyOf<VolumeAttachment>({
+export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
   validateName: asPrefix(dns1123Subdomain),
   statusKeepsMetadata: true,
   allowUnconditionalUpdate: false,
-  check: (findings, { spec }) => {
-    checkRequired(findings, spec.attacher, 'spec.attacher');
-    checkAttachmentSource(findings, spec.source);
-    checkDnsSubdomain(findings, spec.nodeName, 'spec.nodeName');
+  validateObject: (errors, { spec }) => {
+    validateRequired(errors, spec.attacher, 'spec.attacher');
+    validateAttachmentSource(errors, spec.source);
+    validateDnsSubdomain(errors, spec.nodeName, 'spec.nodeName');
   },
-  checkCreate: (findings, { spec }) => {
+  validateCreate: (errors, { spec }) => {
     const volume = spec.source.persistentVolumeName;
-    checkCsiDriverName(findings, spec.attacher, 'spec.attacher');
-    if (volume !== undefined) checkDnsSubdomain(findings, volume, 'spec.source.persistentVolumeName');
+    validateCsiDriverName(errors, spec.attacher, 'spec.attacher');
+    if (volume !== undefined) validateDnsSubdomain(errors, volume, 'spec.source.persistentVolumeName');
   },
-  checkStatus: (findings, { status }) => {
+  validateStatus: (errors, { status }) => {
     for (const field of ['attachError', 'detachError'] as const) {
-      // Upstream names the limit of the metadata here.
+      // Upstream's message names the limit for attachment metadata, not the one that it applies.
       if ((status?.[field]?.message ?? '').length > errorLengthMax) {
-        findings.push(tooLong(`status.${field}.message`, '', parametersSizeBytesMax));
+        errors.push(tooLong(`status.${field}.message`, parametersSizeBytesMax));
       }
     }
   },
-  checkUpdate: (findings, next, old) => {
-    if (!semanticEqual(next.spec, old.spec)) findings.push(invalid('spec', next.spec, 'field is immutable'));
+  validateChange: (errors, next, old) => {
+    if (!semanticEqual(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
   },
   columns: [
     nameColumn,
@@ -135,59 +136,59 @@ function nameColumnWithDefault(annotations: readonly string[]): typeof nameColum
   };
 }
 
-function checkProvisioner(findings: Findings, name: string, path: string): void {
-  if (!checkRequired(findings, name, path)) return;
+function validateProvisioner(errors: ErrorList, name: string, path: string): void {
+  if (!validateRequired(errors, name, path)) return;
   const lower = name.toLowerCase();
-  for (const message of qualifiedName(lower)) findings.push(invalid(path, lower, message));
+  for (const message of qualifiedName(lower)) errors.push(invalid(path, lower, message));
 }
 
-function checkAttachmentSource(findings: Findings, source: VolumeAttachmentSource): void {
+function validateAttachmentSource(errors: ErrorList, source: VolumeAttachmentSource): void {
   const { inlineVolumeSpec, persistentVolumeName } = source;
   const detail = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
   if (inlineVolumeSpec === undefined && persistentVolumeName === undefined) {
-    findings.push(required('spec.source', detail));
+    errors.push(required('spec.source', detail));
   } else if (inlineVolumeSpec !== undefined && persistentVolumeName !== undefined) {
-    findings.push(forbidden('spec.source', detail));
+    errors.push(forbidden('spec.source', detail));
   } else if (persistentVolumeName === '') {
-    findings.push(required('spec.source.persistentVolumeName', 'must specify non empty persistentVolumeName'));
+    errors.push(required('spec.source.persistentVolumeName', 'must specify non empty persistentVolumeName'));
   }
 }
 
-function checkParameters(findings: Findings, parameters: StorageClass['parameters'], path: string): void {
+function validateParameters(errors: ErrorList, parameters: StorageClass['parameters'], path: string): void {
   const keys = Object.keys(parameters ?? {});
   if (keys.length > parametersMax) {
-    findings.push(tooLong(path, '', parametersMax));
+    errors.push(tooLong(path, parametersMax));
     return;
   }
   let sizeBytes = 0;
   for (const key of keys) {
-    if (key === '') findings.push(invalid(path, key, 'field can not be empty.'));
+    if (key === '') errors.push(invalid(path, key, 'field can not be empty.'));
     sizeBytes += key.length + (parameters?.[key] ?? '').length;
   }
-  if (sizeBytes > parametersSizeBytesMax) findings.push(tooLong(path, '', parametersSizeBytesMax));
+  if (sizeBytes > parametersSizeBytesMax) errors.push(tooLong(path, parametersSizeBytesMax));
 }
 
-function checkTopologies(findings: Findings, topologies: StorageClass['allowedTopologies'] = []): void {
+function validateTopologies(errors: ErrorList, topologies: StorageClass['allowedTopologies'] = []): void {
   for (const [index, term] of topologies.entries()) {
     const path = `allowedTopologies[${index}].matchLabelExpressions`;
     const keys = new Set<string>();
     for (const [position, { key, values }] of (term.matchLabelExpressions ?? []).entries()) {
       const at = `${path}[${position}]`;
-      if (values.length === 0) findings.push(required(`${at}.values`, ''));
+      if (values.length === 0) errors.push(required(`${at}.values`));
       for (const [i, value] of values.entries()) {
-        if (values.indexOf(value) < i) findings.push(duplicate(`${at}.values[${i}]`, value));
+        if (values.indexOf(value) < i) errors.push(duplicate(`${at}.values[${i}]`, value));
       }
-      checkLabelName(findings, key, `${at}.key`);
-      if (keys.has(key)) findings.push(duplicate(`${at}.key`, key));
+      validateQualifiedName(errors, key, `${at}.key`);
+      if (keys.has(key)) errors.push(duplicate(`${at}.key`, key));
       keys.add(key);
     }
-    // An empty term says the same as none at all.
+    // An empty term counts as a duplicate too, as upstream.
     const isRepeated = topologies.slice(0, index).some((earlier) => sameTopology(earlier, term));
-    if (isRepeated || (term.matchLabelExpressions ?? []).length === 0) findings.push(duplicate(path, ''));
+    if (isRepeated || (term.matchLabelExpressions ?? []).length === 0) errors.push(duplicate(path, ''));
   }
 }
 
-/** Neither the order of keys nor that of their values makes a difference. */
+/** Compares two terms, ignoring the order of keys and values. */
 function sameTopology(left: TopologySelectorTerm, right: TopologySelectorTerm): boolean {
   const sorted = ({ matchLabelExpressions = [] }: TopologySelectorTerm): string =>
     JSON.stringify(matchLabelExpressions.map(({ key, values }) => [key, values.toSorted()].flat()).sort());

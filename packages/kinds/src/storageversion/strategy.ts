@@ -1,12 +1,14 @@
+// StorageVersion (internal.apiserver.k8s.io) and StorageVersionMigration (storagemigration.k8s.io).
+// Upstream: pkg/apis/apiserverinternal/validation/validation.go; pkg/apis/storagemigration/validation/validation.go.
 import type { StorageVersion, StorageVersionMigration } from '@wherry/api';
 import { ageColumn, nameColumn, shortList, text, unset } from '../strategy/columns.ts';
-import { strategyOf } from '../strategy/define.ts';
-import { checkImmutable, checkRequired } from '../validation/common.ts';
+import { defineStrategy } from '../strategy/define.ts';
+import { validateImmutable, validateRequired } from '../validation/common.ts';
 import { asPrefix, dns1123Subdomain, pathSegment } from '../validation/names.ts';
 
 const shownMax = 3;
 
-export const storageVersionStrategy = strategyOf<StorageVersion>({
+export const storageVersionStrategy = defineStrategy<StorageVersion>({
   validateName: asPrefix(pathSegment),
   statusKeepsMetadata: true,
   columns: [
@@ -15,20 +17,20 @@ export const storageVersionStrategy = strategyOf<StorageVersion>({
     text('StorageVersions', ({ status }) => {
       const versions = status?.storageVersions ?? [];
       const shown = versions.map(({ apiServerID, encodingVersion }) => `${apiServerID}=${encodingVersion}`);
-      return shortList(shown, shownMax, shown.length) || unset;
+      return shortList(shown, shownMax) || unset;
     }),
     ageColumn,
   ],
 });
 
-export const storageVersionMigrationStrategy = strategyOf<StorageVersionMigration>({
+export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigration>({
   validateName: asPrefix(dns1123Subdomain),
-  check: (findings, { spec }) => {
-    checkRequired(findings, spec?.resource?.resource, 'spec.resource.resource', 'resource is required');
-    checkRequired(findings, spec?.resource?.version, 'spec.resource.version', 'version is required');
+  validateObject: (errors, { spec }) => {
+    validateRequired(errors, spec?.resource?.resource, 'spec.resource.resource', 'resource is required');
+    validateRequired(errors, spec?.resource?.version, 'spec.resource.version', 'version is required');
   },
-  checkUpdate: (findings, next, old) => {
-    checkImmutable(findings, next.spec?.resource, old.spec?.resource, 'spec.resource');
+  validateChange: (errors, next, old) => {
+    validateImmutable(errors, next.spec?.resource, old.spec?.resource, 'spec.resource');
   },
   columns: [
     nameColumn,

@@ -1,4 +1,5 @@
-// Columns and cell texts that several kinds share, in upstream's form.
+// Table columns and cell formats that several kinds share.
+// Upstream: pkg/printers/internalversion/printers.go.
 import {
   type ApiObject,
   type Container,
@@ -63,7 +64,7 @@ export function podColumns<T extends ApiObject>(
   return selector === undefined ? columns : [...columns, wide(text<T>('Selector', selector))];
 }
 
-/** `a=b,c=d`, or `<none>`. */
+/** Formats labels as `a=b,c=d`, or `<none>`. */
 export function labelsText(labels: StringMap | undefined): string {
   return formatLabelFilter(labelFilterOf(labels ?? {})) || none;
 }
@@ -73,16 +74,16 @@ export function selectorText(selector: LabelSelector | undefined, empty: string 
   try {
     return formatLabelFilter(compileLabelSelector(selector)) || empty;
   } catch (error) {
-    // Stored objects were validated; one from an older rule still has to be shown.
+    // An object stored under older validation rules must still be printed.
     if (error instanceof SelectorError) return '<error>';
     throw error;
   }
 }
 
-/** At most `shownMax` entries, then how many more there are. */
-export function shortList(entries: readonly string[], shownMax: number, total: number, separator = ','): string {
+/** Joins at most `shownMax` entries and appends the number of the others. */
+export function shortList(entries: readonly string[], shownMax: number, separator = ','): string {
   const shown = entries.slice(0, shownMax).join(separator);
-  return entries.length > shownMax ? `${shown} + ${total - shownMax} more...` : shown;
+  return entries.length > shownMax ? `${shown} + ${entries.length - shownMax} more...` : shown;
 }
 
 export function trueFalse(value: boolean | undefined): string {

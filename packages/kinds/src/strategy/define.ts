@@ -1,113 +1,108 @@
+// Builds a Strategy from the few hooks that a kind needs. Upstream's kinds implement every method of
+// RESTCreateStrategy and RESTUpdateStrategy, and a second strategy for their status, by hand.
 import type { ApiObject } from '@wherry/api';
-import type { Findings } from '../validation/errors.ts';
+import type { ErrorList } from '../validation/errors.ts';
 import type { Strategy, StrategyContext, UpdateStrategy } from './strategy.ts';
 
-type Check<T> = (findings: Findings, object: T, context: StrategyContext) => void;
-type UpdateCheck<T> = (findings: Findings, next: T, old: T, context: StrategyContext) => void;
+type Validator<T> = (errors: ErrorList, object: T, context: StrategyContext) => void;
+type ChangeValidator<T> = (errors: ErrorList, next: T, old: T, context: StrategyContext) => void;
 
-/** A strategy as its kind describes it: only what differs from doing nothing. */
-export interface Rules<T extends ApiObject>
-  extends Omit<
-    Partial<Strategy<T>>,
-    'validate' | 'validateUpdate' | 'subresources' | 'prepareForCreate' | 'prepareForUpdate'
-  > {
-  readonly prepareForCreate?: (object: T, context: StrategyContext) => T;
-  readonly prepareForUpdate?: (next: T, old: T, context: StrategyContext) => T;
-  /** Holds for the object at any time: checked on create, and on update as `checksOnUpdate` says. */
-  readonly check?: Check<T>;
-  /** Holds when the object is created, beside `check`. */
-  readonly checkCreate?: Check<T>;
-  /** What an update may not change. */
-  readonly checkUpdate?: UpdateCheck<T>;
-  /** Which of the two rules speaks first when an object is updated: clients see the order. @default 'whole first' */
-  readonly checksOnUpdate?: 'whole first' | 'changes first' | 'changes only';
-  readonly checkStatus?: UpdateCheck<T>;
-  readonly statusWarnings?: (next: T) => readonly string[];
+/**
+ * The argument of {@link defineStrategy}: a Strategy in which everything is optional, and validation is split into
+ * hooks that append to an error list. The registry never sees it.
+ *
+ * - `Strategy.validate` runs `validateObject`, then `validateCreate`.
+ * - `Strategy.validateUpdate` runs `validateObject` and `validateChange`, as `validationOnUpdate` says.
+ * - `Strategy.subresources.status` runs `prepareForStatus`, `validateStatus` and `statusWarnings`.
+ */
+export interface StrategyOptions<T extends ApiObject>
+  extends Omit<Partial<Strategy<T>>, 'validate' | 'validateUpdate' | 'subresources'> {
+  /** The rules for any version of the object, on create and on update. */
+  readonly validateObject?: Validator<T>;
+  /** Further rules for a new object. */
+  readonly validateCreate?: Validator<T>;
+  /** The rules for an update, such as immutable fields. */
+  readonly validateChange?: ChangeValidator<T>;
+  /** Follows upstream for each kind, because clients see the order of errors. @default 'object first' */
+  readonly validationOnUpdate?: 'object first' | 'change first' | 'change only';
   readonly prepareForStatus?: (next: T, old: T, context: StrategyContext) => T;
-  /** A write of the status leaves labels, annotations, owners and finalizers alone. @default false */
+  readonly validateStatus?: ChangeValidator<T>;
+  readonly statusWarnings?: (next: T) => readonly string[];
+  /** A status update cannot change labels, annotations, owner references or finalizers. @default false */
   readonly statusKeepsMetadata?: boolean;
   /** Subresources other than status. */
-  readonly subresources?: Readonly<Record<string, UpdateRules<T>>>;
+  readonly subresources?: Readonly<Record<string, SubresourceOptions<T>>>;
 }
 
-export interface UpdateRules<T extends ApiObject> {
-  readonly prepare: (next: T, old: T, context: StrategyContext) => T;
-  readonly check?: UpdateCheck<T>;
-  readonly warnings?: (next: T) => readonly string[];
+export interface SubresourceOptions<T extends ApiObject> extends Omit<UpdateStrategy<T>, 'validateUpdate'> {
+  readonly validateChange?: ChangeValidator<T> | undefined;
 }
 
-/** The strategy of a kind that follows `rules`. */
-export function strategyOf<T extends ApiObject>(rules: Rules<T>): Strategy<T> {
-  const {
-    check,
-    checkCreate,
-    checkUpdate,
-    checksOnUpdate = 'whole first',
-    checkStatus,
-    statusWarnings,
-    prepareForStatus = same,
-    statusKeepsMetadata = false,
-    subresources,
-    prepareForCreate = same,
-    prepareForUpdate = same,
-    ...rest
-  } = rules;
+export function defineStrategy<T extends ApiObject>({
+  prepareForCreate = identity,
+  prepareForUpdate = identity,
+  validateObject,
+  validateCreate,
+  validateChange,
+  validationOnUpdate = 'object first',
+  prepareForStatus = identity,
+  validateStatus,
+  statusWarnings,
+  statusKeepsMetadata = false,
+  subresources = {},
+  ...rest
+}: StrategyOptions<T>): Strategy<T> {
+  const status: SubresourceOptions<T> = {
+    prepareForUpdate: statusKeepsMetadata
+      ? (next, old, context) => prepareForStatus(withOldMetadata(next, old), old, context)
+      : prepareForStatus,
+    validateChange: validateStatus,
+    ...(statusWarnings && { warnings: statusWarnings }),
+  };
   return {
     ...rest,
     prepareForCreate,
     prepareForUpdate,
     validate: (object, context) => {
-      const findings: Findings = [];
-      check?.(findings, object, context);
-      checkCreate?.(findings, object, context);
-      return findings;
+      const errors: ErrorList = [];
+      validateObject?.(errors, object, context);
+      validateCreate?.(errors, object, context);
+      return errors;
     },
     validateUpdate: (next, old, context) => {
-      const findings: Findings = [];
-      if (checksOnUpdate === 'whole first') check?.(findings, next, context);
-      checkUpdate?.(findings, next, old, context);
-      if (checksOnUpdate === 'changes first') check?.(findings, next, context);
-      return findings;
+      const errors: ErrorList = [];
+      if (validationOnUpdate === 'object first') validateObject?.(errors, next, context);
+      validateChange?.(errors, next, old, context);
+      if (validationOnUpdate === 'change first') validateObject?.(errors, next, context);
+      return errors;
     },
-    subresources: {
-      status: updateStrategyOf({
-        prepare: statusKeepsMetadata
-          ? (next, old, context) => prepareForStatus(withMetadataOf(next, old), old, context)
-          : prepareForStatus,
-        ...(checkStatus && { check: checkStatus }),
-        ...(statusWarnings && { warnings: statusWarnings }),
-      }),
-      ...mapValues(subresources ?? {}, updateStrategyOf),
-    },
+    subresources: Object.fromEntries(
+      Object.entries({ status, ...subresources }).map(([name, options]) => [name, defineSubresource(options)]),
+    ),
   };
 }
 
-/** For kinds of which only the metadata means anything to the server. */
-export const defaultStrategy: Strategy = strategyOf<ApiObject>({});
+/** For kinds of which the server validates only the metadata. */
+export const defaultStrategy: Strategy = defineStrategy<ApiObject>({});
 
-function updateStrategyOf<T extends ApiObject>(rules: UpdateRules<T>): UpdateStrategy<T> {
+function defineSubresource<T extends ApiObject>({ validateChange, ...rest }: SubresourceOptions<T>): UpdateStrategy<T> {
   return {
-    ...(rules.warnings && { warnings: rules.warnings }),
-    prepareForUpdate: rules.prepare,
+    ...rest,
     validateUpdate: (next, old, context) => {
-      const findings: Findings = [];
-      rules.check?.(findings, next, old, context);
-      return findings;
+      const errors: ErrorList = [];
+      validateChange?.(errors, next, old, context);
+      return errors;
     },
   };
 }
 
-function withMetadataOf<T extends ApiObject>(next: T, old: T): T {
-  const { annotations: _a, finalizers: _f, labels: _l, ownerReferences: _o, ...own } = next.metadata ?? {};
+function withOldMetadata<T extends ApiObject>(next: T, old: T): T {
+  const { annotations: _a, finalizers: _f, labels: _l, ownerReferences: _o, ...rest } = next.metadata ?? {};
   const { annotations, finalizers, labels, ownerReferences } = old.metadata ?? {};
   const kept = Object.entries({ annotations, finalizers, labels, ownerReferences }).filter(([, value]) => value);
-  return { ...next, metadata: { ...own, ...Object.fromEntries(kept) } };
+  return { ...next, metadata: { ...rest, ...Object.fromEntries(kept) } };
 }
 
-function mapValues<A, B>(record: Readonly<Record<string, A>>, map: (value: A) => B): Record<string, B> {
-  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value)]));
-}
-
-function same<T>(object: T): T {
+function identity<T>(object: T): T {
   return object;
 }

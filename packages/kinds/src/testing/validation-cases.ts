@@ -1,4 +1,4 @@
-// For the tables of validation tests: what a strategy says about an object, as texts.
+// Helpers for table tests of strategies: they run one as the registry does and return its errors as strings.
 import { type ApiObject, applyDefaults, fieldErrorText, parseGroupVersion } from '@wherry/api';
 import type { Strategy, StrategyContext } from '../strategy/strategy.ts';
 
@@ -10,40 +10,40 @@ export const testContext: StrategyContext = {
   serviceFamilies: ['IPv4'],
 };
 
-/** As the registry hands it to a strategy: with defaults and an identity. */
+/** The object as the registry passes it to a strategy: defaulted, with a uid and a creation timestamp. */
 export function received<T extends ApiObject>(object: T): T {
   const { group, version } = parseGroupVersion(object.apiVersion ?? '') ?? { group: '', version: 'v1' };
-  const own = structuredClone(object);
-  const metadata = { uid: 'uid-1', creationTimestamp: testContext.now, ...own.metadata };
-  return applyDefaults(group, version, object.kind ?? '', { ...own, metadata }) as T;
+  const copy = structuredClone(object);
+  const metadata = { uid: 'uid-1', creationTimestamp: testContext.now, ...copy.metadata };
+  return applyDefaults(group, version, object.kind ?? '', { ...copy, metadata }) as T;
 }
 
-/** The refusals of a create, after the strategy has prepared the object. */
-export function createRefusals<T extends ApiObject>(
+/** The errors of a create, after `prepareForCreate`. */
+export function createErrors<T extends ApiObject>(
   strategy: Strategy<T>,
   object: T,
   context = testContext,
 ): readonly string[] {
-  const ready = strategy.prepareForCreate(received(object), context);
-  return strategy.validate(ready, context).map(fieldErrorText);
+  const prepared = strategy.prepareForCreate(received(object), context);
+  return strategy.validate(prepared, context).map(fieldErrorText);
 }
 
 export function created<T extends ApiObject>(strategy: Strategy<T>, object: T): T {
   return strategy.prepareForCreate(received(object), testContext);
 }
 
-/** The refusals when `old`, as created, becomes `next`. */
-export function updateRefusals<T extends ApiObject>(
+/** The errors of an update from `old` to `next`, after `prepareForUpdate`. */
+export function updateErrors<T extends ApiObject>(
   strategy: Strategy<T>,
   old: T,
   next: T,
   context = testContext,
 ): readonly string[] {
-  const ready = strategy.prepareForUpdate(received(next), old, context);
-  return strategy.validateUpdate(ready, old, context).map(fieldErrorText);
+  const prepared = strategy.prepareForUpdate(received(next), old, context);
+  return strategy.validateUpdate(prepared, old, context).map(fieldErrorText);
 }
 
-export function subresourceRefusals<T extends ApiObject>(
+export function subresourceErrors<T extends ApiObject>(
   strategy: Strategy<T>,
   subresource: string,
   old: T,
@@ -54,7 +54,7 @@ export function subresourceRefusals<T extends ApiObject>(
   return rules.validateUpdate(rules.prepareForUpdate(next, old, testContext), old, testContext).map(fieldErrorText);
 }
 
-/** The cells of an object's row by column name. */
+/** The cells of an object's Table row, by column name. */
 export function row<T extends ApiObject>(strategy: Strategy<T>, object: T): Readonly<Record<string, unknown>> {
   const columns = strategy.columns ?? [];
   return Object.fromEntries(columns.map((column) => [column.name, column.cell(object, testContext.nowMs)]));

@@ -1,36 +1,41 @@
-// metav1.Condition, which newer kinds keep in their status.
+// Validation of metav1.Condition.
+// Upstream: k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go, ValidateConditions.
 import type { Condition } from '@wherry/api';
-import { checkLabelName, checkRequired, checkSupported } from './common.ts';
-import { duplicate, type Findings, invalid, required, tooLong } from './errors.ts';
+import { validateQualifiedName, validateRequired, validateSupported } from './common.ts';
+import { duplicate, type ErrorList, invalid, required, tooLong } from './errors.ts';
 
 const statuses = ['False', 'True', 'Unknown'];
 const reasonLengthMax = 1024;
 const messageLengthMax = 32 * 1024;
 const reasonPattern = '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?';
 const reason = new RegExp(`^${reasonPattern}$`);
-const badReason = `a condition reason must start with alphabetic character, optionally followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName',  or 'ReasonA,ReasonB',  or 'ReasonA:ReasonB', regex used for validation is '${reasonPattern}')`;
+const invalidReasonMessage = `a condition reason must start with alphabetic character, optionally followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName',  or 'ReasonA,ReasonB',  or 'ReasonA:ReasonB', regex used for validation is '${reasonPattern}')`;
 
-export function checkConditions(findings: Findings, conditions: readonly Condition[] | undefined, path: string): void {
+export function validateConditions(
+  errors: ErrorList,
+  conditions: readonly Condition[] | undefined,
+  path: string,
+): void {
   const types = new Set<string>();
   for (const [index, condition] of (conditions ?? []).entries()) {
     const at = `${path}[${index}]`;
-    if (types.has(condition.type)) findings.push(duplicate(`${at}.type`, condition.type));
+    if (types.has(condition.type)) errors.push(duplicate(`${at}.type`, condition.type));
     types.add(condition.type);
-    checkCondition(findings, condition, at);
+    validateCondition(errors, condition, at);
   }
 }
 
-function checkCondition(findings: Findings, condition: Condition, path: string): void {
-  checkLabelName(findings, condition.type, `${path}.type`);
-  checkSupported(findings, condition.status, statuses, `${path}.status`);
+function validateCondition(errors: ErrorList, condition: Condition, path: string): void {
+  validateQualifiedName(errors, condition.type, `${path}.type`);
+  validateSupported(errors, condition.status, statuses, `${path}.status`);
   const generation = condition.observedGeneration ?? 0;
   if (generation < 0) {
-    findings.push(invalid(`${path}.observedGeneration`, generation, 'must be greater than or equal to zero'));
+    errors.push(invalid(`${path}.observedGeneration`, generation, 'must be greater than or equal to zero'));
   }
-  if (!condition.lastTransitionTime) findings.push(required(`${path}.lastTransitionTime`, 'must be set'));
-  if (checkRequired(findings, condition.reason, `${path}.reason`, 'must be set')) {
-    if (!reason.test(condition.reason)) findings.push(invalid(`${path}.reason`, condition.reason, badReason));
-    if (condition.reason.length > reasonLengthMax) findings.push(tooLong(`${path}.reason`, '', reasonLengthMax));
+  if (!condition.lastTransitionTime) errors.push(required(`${path}.lastTransitionTime`, 'must be set'));
+  if (validateRequired(errors, condition.reason, `${path}.reason`, 'must be set')) {
+    if (!reason.test(condition.reason)) errors.push(invalid(`${path}.reason`, condition.reason, invalidReasonMessage));
+    if (condition.reason.length > reasonLengthMax) errors.push(tooLong(`${path}.reason`, reasonLengthMax));
   }
-  if (condition.message.length > messageLengthMax) findings.push(tooLong(`${path}.message`, '', messageLengthMax));
+  if (condition.message.length > messageLengthMax) errors.push(tooLong(`${path}.message`, messageLengthMax));
 }

@@ -1,10 +1,11 @@
+// Upstream: k8s.io/apimachinery/pkg/api/equality/semantic.go, Semantic.DeepEqual.
 import { isObject, ownValue } from '@wherry/formats';
 import { sameQuantity } from './quantities.ts';
 
 /**
- * Equality as the API understands it: absent, null and an empty list are the same, quantities compare by amount,
- * and fields that Go keeps by value (so that a zero cannot be told from "not set") treat their zero as absent.
- * That is what decides whether an update changed an immutable field.
+ * Semantic equality, which decides whether an update changes an immutable field. Absent, null and an empty list are
+ * equal, quantities compare by amount, and the zero value of a field that is not a pointer in Go equals absent.
+ * @param field the name of the field that holds the values
  */
 export function semanticEqual(left: unknown, right: unknown, field = ''): boolean {
   if (left === right) return true;
@@ -13,12 +14,12 @@ export function semanticEqual(left: unknown, right: unknown, field = ''): boolea
   if (typeof left === 'string' && typeof right === 'string') {
     return quantityFields.has(field) && sameQuantity(left, right);
   }
-  if (Array.isArray(left)) return Array.isArray(right) && sameList(left, right, field);
-  if (isObject(left) && isObject(right)) return sameRecord(left, right, field);
+  if (Array.isArray(left)) return Array.isArray(right) && listsEqual(left, right, field);
+  if (isObject(left) && isObject(right)) return recordsEqual(left, right, field);
   return false;
 }
 
-/** One line per changed leaf, `path: old -> new`; for messages that must say what may not change. */
+/** One line per changed leaf, `path: old -> new`, for errors about immutable fields. */
 export function describeDifference(left: unknown, right: unknown, linesMax = 20): string {
   const lines: string[] = [];
   collectDifference(left, right, '', '', lines);
@@ -27,10 +28,10 @@ export function describeDifference(left: unknown, right: unknown, linesMax = 20)
   return shown.join('\n');
 }
 
-/** The keys under which values are quantities, directly or as a map from resource name. */
+/** Fields whose value is a quantity, or a map from resource name to quantity. */
 const quantityFields = new Set(['limits', 'requests', 'capacity', 'hard', 'overhead', 'sizeLimit', 'divisor']);
 
-/** Struct or scalar fields without a pointer in upstream's types: their zero value means "not set". */
+/** Struct and scalar fields that are not pointers in upstream's Go types, so their zero value means "not set". */
 const zeroIsAbsent = new Set([
   'resources',
   'labels',
@@ -75,7 +76,7 @@ function isAbsent(value: unknown, field: string): boolean {
   return typeof value === 'object' && zeroIsAbsent.has(field) && Object.keys(value).length === 0;
 }
 
-function sameList(left: readonly unknown[], right: readonly unknown[], field: string): boolean {
+function listsEqual(left: readonly unknown[], right: readonly unknown[], field: string): boolean {
   if (left.length !== right.length) return false;
   for (let i = 0; i < left.length; i++) {
     if (!semanticEqual(left[i], right[i], field)) return false;
@@ -83,23 +84,23 @@ function sameList(left: readonly unknown[], right: readonly unknown[], field: st
   return true;
 }
 
-function sameRecord(
+function recordsEqual(
   left: Readonly<Record<string, unknown>>,
   right: Readonly<Record<string, unknown>>,
   field: string,
 ): boolean {
   const isPod = 'containers' in left;
-  const fieldOf = (key: string, value: unknown): string => {
-    // Entries of a quantity map are quantities whatever their key is called.
+  const effectiveField = (key: string, value: unknown): string => {
+    // The entries of a resource list are quantities, whatever their keys.
     if (quantityFields.has(field) && typeof value === 'string') return field;
-    // Those of a container are always there, those of a pod as a whole are not.
+    // A container's `resources` is a struct in Go, but a pod's is a pointer: there, empty differs from absent.
     return isPod && key === 'resources' ? 'podResources' : key;
   };
   for (const key in left) {
-    if (!semanticEqual(left[key], ownValue(right, key), fieldOf(key, left[key]))) return false;
+    if (!semanticEqual(left[key], ownValue(right, key), effectiveField(key, left[key]))) return false;
   }
   for (const key in right) {
-    if (!Object.hasOwn(left, key) && !isAbsent(right[key], fieldOf(key, right[key]))) return false;
+    if (!Object.hasOwn(left, key) && !isAbsent(right[key], effectiveField(key, right[key]))) return false;
   }
   return true;
 }
@@ -116,9 +117,9 @@ function collectDifference(left: unknown, right: unknown, field: string, path: s
     for (let i = 0; i < left.length; i++) collectDifference(left[i], right[i], field, `${path}[${i}]`, lines);
     return;
   }
-  lines.push(`${path === '' ? '(value)' : path}: ${show(left)} -> ${show(right)}`);
+  lines.push(`${path === '' ? '(value)' : path}: ${formatValue(left)} -> ${formatValue(right)}`);
 }
 
-function show(value: unknown): string {
+function formatValue(value: unknown): string {
   return value === undefined ? '(none)' : JSON.stringify(value);
 }

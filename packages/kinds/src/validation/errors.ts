@@ -1,4 +1,5 @@
-// What validation finds. Checks append to a list instead of returning one: a good object allocates nothing.
+// Field errors. Validators append to one list instead of returning their own, so a valid object allocates nothing.
+// Upstream: k8s.io/apimachinery/pkg/util/validation/field/errors.go.
 import {
   duplicate as duplicateField,
   type FieldError,
@@ -12,39 +13,39 @@ import {
   tooMany as tooManyField,
 } from '@wherry/api';
 
-export type Findings = FieldError[];
+export type ErrorList = FieldError[];
 
-/** Of one object. Each item of a long list can be wrong in many ways, and each finding can repeat a long value. */
-const FINDINGS_MAX = 1_000;
+/** Limits for one object: each item of a long list can have many errors, and each error can repeat a long value. */
+const ERRORS_MAX = 1_000;
 const TEXT_LENGTH_MAX = 4 << 20;
 
-/** What the validation that is running has found; it is synchronous, so there is at most one. */
-let running: { readonly findings: Findings; textLength: number } | undefined;
+/** The errors of the validation in progress. Validation is synchronous, so there is at most one. */
+let running: { readonly errors: ErrorList; textLength: number } | undefined;
 
-class TooManyFindings extends Error {}
+class TooManyErrors extends Error {}
 
-/** Runs a validation, and ends it once it has found more than an answer can hold. */
+/** Runs a validation and stops it once it has more errors than a response should hold. */
 export function withErrorLimit(validate: () => readonly FieldError[]): readonly FieldError[] {
-  const findings: Findings = [];
-  running = { findings, textLength: 0 };
+  const errors: ErrorList = [];
+  running = { errors, textLength: 0 };
   try {
     return validate();
   } catch (error) {
-    if (error instanceof TooManyFindings) return findings;
+    if (error instanceof TooManyErrors) return errors;
     throw error;
   } finally {
     running = undefined;
   }
 }
 
-function counted<Given extends unknown[]>(make: (...given: Given) => FieldError): (...given: Given) => FieldError {
-  return (...given) => {
-    const finding = make(...given);
-    if (running === undefined) return finding;
-    running.textLength += finding.field.length + finding.message.length;
-    if (running.findings.push(finding) >= FINDINGS_MAX || running.textLength > TEXT_LENGTH_MAX)
-      throw new TooManyFindings();
-    return finding;
+function counted<Args extends unknown[]>(create: (...args: Args) => FieldError): (...args: Args) => FieldError {
+  return (...args) => {
+    const fieldError = create(...args);
+    if (running === undefined) return fieldError;
+    running.textLength += fieldError.field.length + fieldError.message.length;
+    if (running.errors.push(fieldError) >= ERRORS_MAX || running.textLength > TEXT_LENGTH_MAX)
+      throw new TooManyErrors();
+    return fieldError;
   };
 }
 
@@ -56,23 +57,21 @@ export const notSupported = counted(notSupportedField);
 export const required = counted(requiredField);
 export const tooMany = counted(tooManyField);
 
-/** `detail` for the few places where upstream says what could have been meant. */
+/** `detail` is for the few errors in which upstream lists the valid names. */
 export function notFound(path: string, value: unknown, detail = ''): FieldError {
   const error = notFoundValue(path, value);
   return detail === '' ? error : { ...error, message: `${error.message}: ${detail}` };
 }
 
-/** The value is not repeated in the text, so that an oversized one does not come back to the client. */
-export function tooLong(path: string, _value: unknown, lengthMax: number): FieldError {
-  return tooLongField(path, lengthMax);
-}
+/** The message omits the value, so an oversized one is not sent back to the client. */
+export const tooLong = tooLongField;
 
-/** An invalid value whose text does not repeat it. */
+/** An `Invalid value` error whose message omits the value. */
 export function invalidWithoutValue(path: string, detail: string): FieldError {
   return { type: 'FieldValueInvalid', field: path, message: `Invalid value: ${detail}` };
 }
 
-/** A duplicate that says which pair or rule made it one. */
+/** A `Duplicate value` error with a detail that names the violated rule. */
 export function duplicateBecause(path: string, value: unknown, detail: string): FieldError {
   return { type: 'FieldValueDuplicate', field: path, message: `Duplicate value: ${JSON.stringify(value)}: ${detail}` };
 }

@@ -1,7 +1,9 @@
-/** Finalizers without a domain that are part of the system. */
-const ofSystem = new Set(['orphan', 'foregroundDeletion', 'kubernetes']);
+/** The standard finalizers, which need no domain. */
+const standardFinalizers = new Set(['orphan', 'foregroundDeletion', 'kubernetes']);
 
-/** Whether a finalizer says whose it is, so that no other can be taken for it. */
+/**
+ * Whether a finalizer has a domain prefix or is a standard one, so that it cannot collide with another controller's.
+ */
 export function isQualifiedFinalizer(finalizer: string): boolean {
-  return finalizer.includes('/') || ofSystem.has(finalizer);
+  return finalizer.includes('/') || standardFinalizers.has(finalizer);
 }

@@ -1,18 +1,19 @@
+// Upstream: k8s.io/apimachinery/pkg/util/validation/ip.go; pkg/apis/core/validation/validation.go, ValidateEndpointIP.
 import { type Cidr, cidrContains, parseCidr, parseIp } from '@wherry/formats';
-import { type Findings, invalid } from './errors.ts';
+import { type ErrorList, invalid } from './errors.ts';
 
 const ipMessage = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 const cidrMessage = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
 
-export function checkIp(findings: Findings, value: string, path: string): boolean {
+export function validateIp(errors: ErrorList, value: string, path: string): boolean {
   if (parseIp(value) !== undefined) return true;
-  findings.push(invalid(path, value, ipMessage));
+  errors.push(invalid(path, value, ipMessage));
   return false;
 }
 
-export function checkCidr(findings: Findings, value: string, path: string): boolean {
+export function validateCidr(errors: ErrorList, value: string, path: string): boolean {
   if (parseCidr(value) !== undefined) return true;
-  findings.push(invalid(path, value, cidrMessage));
+  errors.push(invalid(path, value, cidrMessage));
   return false;
 }
 
@@ -21,22 +22,22 @@ export function isStrictSubset(outer: Cidr, inner: Cidr): boolean {
   return outer.prefixLength < inner.prefixLength && cidrContains(outer, inner.address);
 }
 
-/** Addresses that no endpoint outside one host can have: unspecified, loopback, link-local. */
-export function checkNonSpecialIp(findings: Findings, value: string, path: string): void {
+/** Rejects addresses that cannot be an endpoint outside one host: unspecified, loopback and link-local. */
+export function validateNonSpecialIp(errors: ErrorList, value: string, path: string): void {
   const ip = parseIp(value);
   if (ip === undefined) {
-    findings.push(invalid(path, value, 'must be a valid IP address'));
+    errors.push(invalid(path, value, 'must be a valid IP address'));
     return;
   }
-  if (ip.every((byte) => byte === 0)) findings.push(invalid(path, value, `may not be unspecified (${value})`));
+  if (ip.every((byte) => byte === 0)) errors.push(invalid(path, value, `may not be unspecified (${value})`));
   if (ranges.loopback.some((range) => cidrContains(range, ip))) {
-    findings.push(invalid(path, value, 'may not be in the loopback range (127.0.0.0/8, ::1/128)'));
+    errors.push(invalid(path, value, 'may not be in the loopback range (127.0.0.0/8, ::1/128)'));
   }
   if (ranges.linkLocal.some((range) => cidrContains(range, ip))) {
-    findings.push(invalid(path, value, 'may not be in the link-local range (169.254.0.0/16, fe80::/10)'));
+    errors.push(invalid(path, value, 'may not be in the link-local range (169.254.0.0/16, fe80::/10)'));
   }
   if (ranges.linkLocalMulticast.some((range) => cidrContains(range, ip))) {
-    findings.push(invalid(path, value, 'may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)'));
+    errors.push(invalid(path, value, 'may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)'));
   }
 }
 

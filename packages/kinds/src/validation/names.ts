@@ -1,4 +1,5 @@
-// Name rules by their short names, and those that only the API server's kinds need.
+// Name rules: short names for those of @wherry/api, and the few that only validation needs.
+// Upstream: k8s.io/apimachinery/pkg/util/validation/validation.go.
 import {
   configMapKeyProblems,
   dns1035LabelProblems,
@@ -13,26 +14,26 @@ import {
   qualifiedNameProblems,
 } from '@wherry/api';
 
-/** What is wrong with a name, one message each; none when it is good. */
+/** Returns one message for each violation; none for a valid name. */
 export type NameRule = (value: string) => readonly string[];
 
 export const portNumber: (value: number) => readonly string[] = portNumberProblems;
-export const configMapKey = remembered(configMapKeyProblems);
-export const dns1035Label = remembered(dns1035LabelProblems);
-export const dns1123Label = remembered(dns1123LabelProblems);
-export const dns1123Subdomain = remembered(dns1123SubdomainProblems);
-export const envVarName = remembered(envVarNameProblems);
-export const labelValue = remembered(labelValueProblems);
+export const configMapKey = memoized(configMapKeyProblems);
+export const dns1035Label = memoized(dns1035LabelProblems);
+export const dns1123Label = memoized(dns1123LabelProblems);
+export const dns1123Subdomain = memoized(dns1123SubdomainProblems);
+export const envVarName = memoized(envVarNameProblems);
+export const labelValue = memoized(labelValueProblems);
 export const pathSegment: NameRule = pathSegmentProblems;
 export const percent: NameRule = percentProblems;
-export const portName = remembered(portNameProblems);
-export const qualifiedName = remembered(qualifiedNameProblems);
+export const portName = memoized(portNameProblems);
+export const qualifiedName = memoized(qualifiedNameProblems);
 
 const httpHeaderPattern = '[-A-Za-z0-9]+';
 const httpHeader = new RegExp(`^${httpHeaderPattern}$`);
 
 export function httpHeaderName(value: string): readonly string[] {
-  if (httpHeader.test(value)) return good;
+  if (httpHeader.test(value)) return noMessages;
   return [
     `a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '${httpHeaderPattern}')`,
   ];
@@ -54,7 +55,7 @@ const searchPart = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
 const searchPattern = `${searchPart}(\\.${searchPart})*`;
 const search = new RegExp(`^${searchPattern}$`);
 
-/** Domains that a resolver searches: SRV records and others may begin with an underscore. */
+/** A DNS search domain: a subdomain whose labels may contain and begin with an underscore. */
 export function searchDomain(value: string): readonly string[] {
   const messages = value.length > 253 ? ['must be no more than 253 bytes'] : [];
   if (search.test(value)) return messages;
@@ -64,26 +65,26 @@ export function searchDomain(value: string): readonly string[] {
   ];
 }
 
-/** `value` as the beginning of generated names: a trailing hyphen is fine, the suffix follows it. */
+/** Extends a rule to `generateName`: a prefix may end in a hyphen, because a suffix will follow. */
 export function asPrefix(rule: NameRule): (value: string, isPrefix: boolean) => readonly string[] {
   return (value, isPrefix) => rule(isPrefix && value.endsWith('-') ? `${value.slice(0, -1)}a` : value);
 }
 
-const good: readonly string[] = [];
-const rememberedMax = 4096;
+const noMessages: readonly string[] = [];
+const memoizedMax = 4096;
 
 /**
- * Names repeat endlessly (the same labels, ports and containers in every pod of a workload), and the rules are
- * regular expressions: good names are remembered, bad ones are looked at again. Full sets are emptied.
+ * Memoizes valid names. The rules are regular expressions, and every pod of a workload repeats the same labels, ports
+ * and container names. The cache is cleared when it is full.
  */
-function remembered(rule: NameRule): NameRule {
+function memoized(rule: NameRule): NameRule {
   const known = new Set<string>();
   return (value) => {
-    if (known.has(value)) return good;
+    if (known.has(value)) return noMessages;
     const messages = rule(value);
     if (messages.length > 0) return messages;
-    if (known.size >= rememberedMax) known.clear();
+    if (known.size >= memoizedMax) known.clear();
     if (value.length <= 64) known.add(value);
-    return good;
+    return noMessages;
   };
 }

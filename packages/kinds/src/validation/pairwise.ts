@@ -1,9 +1,9 @@
-/** Of a longer list only so many items are compared with each other for warnings. */
+/** Some warnings compare every pair of a list's items. Only this many items take part, to bound the quadratic work. */
 const ITEMS_MAX = 500;
-/** More than the headers of an answer can hold. */
+/** Comparing stops at this many warnings, which is more than the response headers can hold. */
 const WARNINGS_MAX = 200;
 
-/** What the item at `index` is compared with. */
+/** The items with which the one at `index` is compared; none once a limit is reached. */
 export function earlierItems<T>(items: readonly T[], index: number, warnings: readonly string[]): readonly T[] {
   return index < ITEMS_MAX && warnings.length < WARNINGS_MAX ? items.slice(0, index) : [];
 }

@@ -1,4 +1,4 @@
-// Questions about quantities that have passed the schema check; texts that are none answer "no".
+// Predicates on quantity strings. Decoding has already rejected malformed ones, so none of these throws.
 import { compareQuantities as compare, parseQuantity, QuantityFormatError } from '@wherry/api';
 
 const wholeNumber = /^\d+(\.0*)?([kMGTPE]i?)?$/;
@@ -27,7 +27,7 @@ export function isWholeQuantity(value: string): boolean {
   return wholeNumber.test(value) || orElse(() => thousandths(parseQuantity(value).nano) % 1000n === 0n, true);
 }
 
-/** Whether `value` is `unit` times a whole number. */
+/** Whether `value` is an integer multiple of `unit`. */
 export function isMultipleOf(value: string, unit: string): boolean {
   return orElse(() => {
     const unitNano = parseQuantity(unit).nano;
@@ -35,21 +35,21 @@ export function isMultipleOf(value: string, unit: string): boolean {
   }, false);
 }
 
-/** In thousandths at the finest; 0 for what is no quantity. */
+/** The amount, rounded up to thousandths; 0 for a malformed quantity. */
 export function quantityNumber(value: string): number {
   return orElse(() => Number(thousandths(parseQuantity(value).nano)) / 1000, 0);
 }
 
-/** Upstream looks at no more than thousandths: what is finer is rounded up. */
+/** Rounds up to thousandths, as upstream's `Quantity.MilliValue` does. */
 function thousandths(nano: bigint): bigint {
   return (nano > 0n ? nano + 999_999n : nano) / 1_000_000n;
 }
 
-function orElse<T>(question: () => T, answer: T): T {
+function orElse<T>(compute: () => T, fallback: T): T {
   try {
-    return question();
+    return compute();
   } catch (error) {
-    if (error instanceof QuantityFormatError) return answer;
+    if (error instanceof QuantityFormatError) return fallback;
     throw error;
   }
 }

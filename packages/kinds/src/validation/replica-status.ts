@@ -1,6 +1,8 @@
-// Counters in the status of what keeps a number of pods: none is negative, and a part is no larger than its whole.
-import { checkNonNegative } from './common.ts';
-import { type Findings, invalid } from './errors.ts';
+// Replica counts in a workload's status: none is negative, and no subset exceeds `replicas`.
+// Upstream: pkg/apis/apps/validation/validation.go, ValidateDeploymentStatus, ValidateReplicaSetStatus,
+// ValidateStatefulSetStatus.
+import { validateNonNegative } from './common.ts';
+import { type ErrorList, invalid } from './errors.ts';
 
 export interface ReplicaCounts {
   readonly replicas?: number;
@@ -15,55 +17,55 @@ export interface ReplicaCounts {
   readonly collisionCount?: number;
 }
 
-interface Shape {
-  /** All that is counted, in the order in which upstream looks at it. */
+interface StatusFields {
+  /** All counters, in the order in which upstream validates them. */
   readonly counters: readonly (keyof ReplicaCounts)[];
-  /** What is counted in `replicas` too. */
-  readonly parts: readonly (keyof ReplicaCounts)[];
-  /** How the last message calls the whole of `availableReplicas`. */
+  /** The counters that are subsets of `replicas`. */
+  readonly subsets: readonly (keyof ReplicaCounts)[];
+  /** How the error about `availableReplicas` names the `readyReplicas` field. */
   readonly ready: string;
 }
 
-const ofSet = ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'] as const;
-const ofDeployment = ['updatedReplicas', 'readyReplicas', 'availableReplicas'] as const;
-const ofStatefulSet = ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'] as const;
+const replicaSetSubsets = ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'] as const;
+const deploymentSubsets = ['updatedReplicas', 'readyReplicas', 'availableReplicas'] as const;
+const statefulSetSubsets = ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'] as const;
 
-const shapes = {
+const statusFields = {
   Deployment: {
     counters: [
       'observedGeneration',
       'replicas',
-      ...ofDeployment,
+      ...deploymentSubsets,
       'unavailableReplicas',
       'terminatingReplicas',
       'collisionCount',
     ],
-    parts: ofDeployment,
+    subsets: deploymentSubsets,
     ready: 'readyReplicas',
   },
   ReplicaSet: {
-    counters: ['replicas', ...ofSet, 'observedGeneration', 'terminatingReplicas'],
-    parts: ofSet,
+    counters: ['replicas', ...replicaSetSubsets, 'observedGeneration', 'terminatingReplicas'],
+    subsets: replicaSetSubsets,
     ready: 'readyReplicas',
   },
   StatefulSet: {
-    counters: ['replicas', ...ofStatefulSet, 'observedGeneration', 'collisionCount'],
-    parts: ofStatefulSet,
+    counters: ['replicas', ...statefulSetSubsets, 'observedGeneration', 'collisionCount'],
+    subsets: statefulSetSubsets,
     ready: 'status.readyReplicas',
   },
-} as const satisfies Readonly<Record<string, Shape>>;
+} as const satisfies Readonly<Record<string, StatusFields>>;
 
-/** @param kind a ReplicationController counts as a ReplicaSet does */
-export function checkReplicaCounts(findings: Findings, status: ReplicaCounts, kind: keyof typeof shapes): void {
-  const { counters, parts, ready }: Shape = shapes[kind];
-  for (const counter of counters) checkNonNegative(findings, status[counter], `status.${counter}`);
+/** @param kind 'ReplicaSet' for a ReplicationController too */
+export function validateReplicaCounts(errors: ErrorList, status: ReplicaCounts, kind: keyof typeof statusFields): void {
+  const { counters, subsets, ready }: StatusFields = statusFields[kind];
+  for (const counter of counters) validateNonNegative(errors, status[counter], `status.${counter}`);
   const replicas = status.replicas ?? 0;
-  for (const part of parts) {
-    const value = status[part] ?? 0;
-    if (value > replicas) findings.push(invalid(`status.${part}`, value, 'cannot be greater than status.replicas'));
+  for (const subset of subsets) {
+    const value = status[subset] ?? 0;
+    if (value > replicas) errors.push(invalid(`status.${subset}`, value, 'cannot be greater than status.replicas'));
   }
   const available = status.availableReplicas ?? 0;
   if (available > (status.readyReplicas ?? 0)) {
-    findings.push(invalid('status.availableReplicas', available, `cannot be greater than ${ready}`));
+    errors.push(invalid('status.availableReplicas', available, `cannot be greater than ${ready}`));
   }
 }

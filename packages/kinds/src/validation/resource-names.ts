@@ -1,6 +1,7 @@
-// Which names a compute or quota resource may have, and what its quantities may be.
-import { checkName, notNegative } from './common.ts';
-import { type Findings, invalid } from './errors.ts';
+// The valid names of compute and quota resources, and their valid quantities.
+// Upstream: pkg/apis/core/helper/helpers.go; pkg/apis/core/validation/validation.go, validateResourceName.
+import { notNegative, validateWith } from './common.ts';
+import { type ErrorList, invalid } from './errors.ts';
 import { qualifiedName } from './names.ts';
 import { isNegativeQuantity, isWholeQuantity } from './quantities.ts';
 
@@ -28,7 +29,7 @@ const quotaResources = new Set([
   'services.loadbalancers',
 ]);
 
-/** Counted objects: a fraction of one makes no sense. */
+/** Object counts, which must be integers. */
 const integerResources = new Set([
   'pods',
   'resourcequotas',
@@ -45,7 +46,7 @@ export function isHugePages(name: string): boolean {
   return name.startsWith('hugepages-');
 }
 
-/** Resources that Kubernetes itself defines: no domain, or one of its own. */
+/** A native resource has no domain, or one under kubernetes.io. */
 export function isNativeResource(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/');
 }
@@ -68,37 +69,37 @@ function isStandardResource(name: string): boolean {
   return isStandardQuotaResource(name) || name === 'storage';
 }
 
-export function checkResourceName(findings: Findings, name: string, path: string): boolean {
+export function validateResourceName(errors: ErrorList, name: string, path: string): boolean {
   if (containerResources.has(name)) return true;
-  if (!checkName(findings, qualifiedName, name, path)) return false;
+  if (!validateWith(errors, qualifiedName, name, path)) return false;
   if (!name.includes('/') && !isStandardResource(name)) {
-    findings.push(invalid(path, name, 'must be a standard resource type or fully qualified'));
+    errors.push(invalid(path, name, 'must be a standard resource type or fully qualified'));
     return false;
   }
   return true;
 }
 
-export function checkContainerResourceName(findings: Findings, name: string, path: string): void {
+export function validateContainerResourceName(errors: ErrorList, name: string, path: string): void {
   if (containerResources.has(name)) return;
-  checkResourceName(findings, name, path);
+  validateResourceName(errors, name, path);
   if (!name.includes('/')) {
-    if (!isHugePages(name)) findings.push(invalid(path, name, 'must be a standard resource for containers'));
+    if (!isHugePages(name)) errors.push(invalid(path, name, 'must be a standard resource for containers'));
   } else if (!isNativeResource(name) && !isExtendedResource(name)) {
-    findings.push(invalid(path, name, "doesn't follow extended resource name standard"));
+    errors.push(invalid(path, name, "doesn't follow extended resource name standard"));
   }
 }
 
-export function checkQuotaResourceName(findings: Findings, name: string, path: string): void {
-  checkResourceName(findings, name, path);
+export function validateQuotaResourceName(errors: ErrorList, name: string, path: string): void {
+  validateResourceName(errors, name, path);
   if (!name.includes('/') && !isStandardQuotaResource(name)) {
-    findings.push(invalid(path, name, 'must be a standard resource for quota'));
+    errors.push(invalid(path, name, 'must be a standard resource for quota'));
   }
 }
 
-/** A quantity of `name`: not negative, and whole where the resource is counted. */
-export function checkResourceQuantity(findings: Findings, name: string, quantity: string, path: string): void {
-  if (isNegativeQuantity(quantity)) findings.push(invalid(path, quantity, notNegative));
+/** A quantity is not negative, and is an integer for object counts and extended resources. */
+export function validateResourceQuantity(errors: ErrorList, name: string, quantity: string, path: string): void {
+  if (isNegativeQuantity(quantity)) errors.push(invalid(path, quantity, notNegative));
   if ((integerResources.has(name) || isExtendedResource(name)) && !isWholeQuantity(quantity)) {
-    findings.push(invalid(path, quantity, 'must be an integer'));
+    errors.push(invalid(path, quantity, 'must be an integer'));
   }
 }

@@ -1,5 +1,7 @@
-// Names below somebody's domain, `example.com/name`: those of signers, controllers and Job managers.
-import { type Findings, invalid, required, tooLong } from './errors.ts';
+// Domain-prefixed names such as `example.com/name`: signers, ingress controllers and a Job's `managedBy`.
+// Upstream: pkg/apis/core/validation/names.go; k8s.io/apimachinery/pkg/util/validation/validation.go,
+// IsDomainPrefixedPath.
+import { type ErrorList, invalid, required, tooLong } from './errors.ts';
 import { dns1123Label, dns1123Subdomain } from './names.ts';
 
 const pathPattern = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
@@ -7,47 +9,47 @@ const wholePath = new RegExp(`^${pathPattern}$`);
 const domainLengthMax = 253;
 const signerNameLengthMax = 571;
 
-export function checkDomainPath(findings: Findings, value: string, path: string): void {
+export function validateDomainPath(errors: ErrorList, value: string, path: string): void {
   if (value === '') {
-    findings.push(required(path, ''));
+    errors.push(required(path));
     return;
   }
-  const cut = value.indexOf('/');
-  if (cut <= 0 || cut === value.length - 1) {
-    findings.push(invalid(path, value, 'must be a domain-prefixed path (such as "acme.io/foo")'));
+  const separator = value.indexOf('/');
+  if (separator <= 0 || separator === value.length - 1) {
+    errors.push(invalid(path, value, 'must be a domain-prefixed path (such as "acme.io/foo")'));
     return;
   }
-  const [host, rest] = [value.slice(0, cut), value.slice(cut + 1)];
-  for (const message of dns1123Subdomain(host)) findings.push(invalid(path, host, message));
+  const [host, rest] = [value.slice(0, separator), value.slice(separator + 1)];
+  for (const message of dns1123Subdomain(host)) errors.push(invalid(path, host, message));
   if (!wholePath.test(rest)) {
-    findings.push(invalid(path, rest, `Invalid path (regex used for validation is '${pathPattern}')`));
+    errors.push(invalid(path, rest, `Invalid path (regex used for validation is '${pathPattern}')`));
   }
 }
 
-/** Stricter than {@link checkDomainPath}: a domain of at least two labels, and exactly one slash. */
-export function checkSignerName(findings: Findings, value: string, path: string): void {
+/** Stricter than {@link validateDomainPath}: the domain has at least two labels, and there is exactly one slash. */
+export function validateSignerName(errors: ErrorList, value: string, path: string): void {
   if (value === '') {
-    findings.push(required(path, ''));
+    errors.push(required(path));
     return;
   }
   const [domain = '', name, ...more] = value.split('/');
   if (name === undefined || more.length > 0) {
     const detail = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
-    findings.push(invalid(path, value, detail));
+    errors.push(invalid(path, value, detail));
     return;
   }
-  if (domain.length > domainLengthMax) findings.push(tooLong(path, domain, domainLengthMax));
+  if (domain.length > domainLengthMax) errors.push(tooLong(path, domainLengthMax));
   const labels = domain.split('.');
-  checkFirstBad(findings, labels, dns1123Label, domain, path);
+  validateFirstInvalidLabel(errors, labels, dns1123Label, domain, path);
   if (labels.length < 2) {
     const detail = 'should be a domain with at least two segments separated by dots';
-    findings.push(invalid(path, domain, detail));
+    errors.push(invalid(path, domain, detail));
   }
-  checkFirstBad(findings, name.split('.'), dns1123Subdomain, name, path);
-  if (value.length > signerNameLengthMax) findings.push(tooLong(path, value, signerNameLengthMax));
+  validateFirstInvalidLabel(errors, name.split('.'), dns1123Subdomain, name, path);
+  if (value.length > signerNameLengthMax) errors.push(tooLong(path, signerNameLengthMax));
 }
 
-/** A signer's trust bundles are named after it: `example.com:signer:anything`; others have no colon. */
+/** A ClusterTrustBundle with a signer is named `example.com:signer:suffix`; one without has no colon in its name. */
 export function trustBundleName(name: string, signerName = signerOfBundle(name)): readonly string[] {
   if (signerName === '') {
     if (name.includes(':')) return ['ClusterTrustBundle without signer name must not have ":" in its name'];
@@ -59,19 +61,20 @@ export function trustBundleName(name: string, signerName = signerOfBundle(name))
 }
 
 function signerOfBundle(name: string): string {
-  const cut = name.lastIndexOf(':');
-  return cut === -1 ? '' : name.slice(0, cut).replaceAll(':', '/');
+  const separator = name.lastIndexOf(':');
+  return separator === -1 ? '' : name.slice(0, separator).replaceAll(':', '/');
 }
 
-/** Further bad labels would only repeat the message. */
-function checkFirstBad(
-  findings: Findings,
+/** Reports only the first invalid label: further ones would repeat the message. */
+function validateFirstInvalidLabel(
+  errors: ErrorList,
   labels: readonly string[],
   rule: (label: string) => readonly string[],
   whole: string,
   path: string,
 ): void {
-  const bad = labels.find((label) => rule(label).length > 0);
-  if (bad === undefined) return;
-  for (const message of rule(bad)) findings.push(invalid(path, whole, `validating label "${bad}": ${message}`));
+  const invalidLabel = labels.find((label) => rule(label).length > 0);
+  if (invalidLabel === undefined) return;
+  for (const message of rule(invalidLabel))
+    errors.push(invalid(path, whole, `validating label "${invalidLabel}": ${message}`));
 }

@@ -1,8 +1,9 @@
-// How the server is told to reach a webhook: by URL, or by a Service of the cluster.
+// A webhook's `clientConfig`: a URL, or a Service of the cluster.
+// Upstream: k8s.io/apiserver/pkg/util/webhook/validation.go.
 
 import { urlProblem } from '@wherry/formats';
-import { checkRequired } from './common.ts';
-import { type Findings, invalid, required } from './errors.ts';
+import { validateRequired } from './common.ts';
+import { type ErrorList, invalid, required } from './errors.ts';
 import { dns1035Label, dns1123Subdomain, portNumber } from './names.ts';
 
 export interface WebhookService {
@@ -12,7 +13,7 @@ export interface WebhookService {
   readonly port?: number;
 }
 
-export interface WebhookClient {
+export interface WebhookClientConfig {
   readonly service?: WebhookService;
   readonly url?: string;
 }
@@ -21,81 +22,81 @@ const desiredForm = '; desired format: https://host[/path]';
 const urlParts = /^(?:([^:/?#]+):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/s;
 const reviewVersions = ['v1', 'v1beta1'];
 
-export function checkWebhookClient(findings: Findings, client: WebhookClient, path: string): void {
+export function validateWebhookClientConfig(errors: ErrorList, client: WebhookClientConfig, path: string): void {
   const { service, url } = client;
-  if (url !== undefined && service === undefined) checkUrl(findings, url, `${path}.url`);
-  else if (service !== undefined && url === undefined) checkWebhookService(findings, service, `${path}.service`);
-  else findings.push(required(path, 'exactly one of url or service is required'));
+  if (url !== undefined && service === undefined) validateUrl(errors, url, `${path}.url`);
+  else if (service !== undefined && url === undefined) validateWebhookService(errors, service, `${path}.service`);
+  else errors.push(required(path, 'exactly one of url or service is required'));
 }
 
-/** The versions of reviews a webhook understands; `mustKnow`: at least one that this server sends. */
-export function checkReviewVersions(
-  findings: Findings,
+/** @param requireKnown whether at least one must be a review version that this server sends */
+export function validateReviewVersions(
+  errors: ErrorList,
   versions: readonly string[],
   path: string,
-  mustKnow: boolean,
+  requireKnown: boolean,
 ): void {
   if (versions.length === 0) {
-    findings.push(required(path, `must specify one of ${reviewVersions.join(', ')}`));
+    errors.push(required(path, `must specify one of ${reviewVersions.join(', ')}`));
     return;
   }
   for (const [index, version] of versions.entries()) {
     const at = `${path}[${index}]`;
-    if (versions.indexOf(version) < index) findings.push(invalid(at, version, 'duplicate version'));
-    else for (const message of dns1035Label(version)) findings.push(invalid(at, version, message));
+    if (versions.indexOf(version) < index) errors.push(invalid(at, version, 'duplicate version'));
+    else for (const message of dns1035Label(version)) errors.push(invalid(at, version, message));
   }
-  if (mustKnow && !knowsReviews(versions)) {
-    findings.push(invalid(path, versions, `must include at least one of ${reviewVersions.join(', ')}`));
+  if (requireKnown && !hasKnownReviewVersion(versions)) {
+    errors.push(invalid(path, versions, `must include at least one of ${reviewVersions.join(', ')}`));
   }
 }
 
-export function knowsReviews(versions: readonly string[]): boolean {
+export function hasKnownReviewVersion(versions: readonly string[]): boolean {
   return versions.some((version) => reviewVersions.includes(version));
 }
 
-/** Each of several messages on its own would repeat the value: they are told as one. */
-export function checkPort(findings: Findings, port: number | undefined, path: string): void {
+/** Joins all messages into one error, so that the value is not repeated. */
+export function validatePort(errors: ErrorList, port: number | undefined, path: string): void {
   const messages = portNumber(port ?? 0);
-  if (messages.length > 0) findings.push(invalid(path, port ?? 0, `port is not valid: ${messages.join(', ')}`));
+  if (messages.length > 0) errors.push(invalid(path, port ?? 0, `port is not valid: ${messages.join(', ')}`));
 }
 
-function checkUrl(findings: Findings, url: string, path: string): void {
+function validateUrl(errors: ErrorList, url: string, path: string): void {
   const problem = urlProblem(url);
   if (problem !== undefined) {
-    findings.push(required(path, `url must be a valid URL: parse ${JSON.stringify(url)}: ${problem}${desiredForm}`));
+    errors.push(required(path, `url must be a valid URL: parse ${JSON.stringify(url)}: ${problem}${desiredForm}`));
     return;
   }
   const [, scheme = '', user, host = '', query = '', fragment = ''] = urlParts.exec(url) ?? [];
   if (scheme.toLowerCase() !== 'https') {
-    findings.push(invalid(path, scheme.toLowerCase(), `'https' is the only allowed URL scheme${desiredForm}`));
+    errors.push(invalid(path, scheme.toLowerCase(), `'https' is the only allowed URL scheme${desiredForm}`));
   }
-  if (host === '') findings.push(invalid(path, host, `host must be specified${desiredForm}`));
-  if (user !== undefined) findings.push(invalid(path, user, 'user information is not permitted in the URL'));
-  if (fragment !== '') findings.push(invalid(path, fragment, 'fragments are not permitted in the URL'));
-  if (query !== '') findings.push(invalid(path, query, 'query parameters are not permitted in the URL'));
+  if (host === '') errors.push(invalid(path, host, `host must be specified${desiredForm}`));
+  if (user !== undefined) errors.push(invalid(path, user, 'user information is not permitted in the URL'));
+  if (fragment !== '') errors.push(invalid(path, fragment, 'fragments are not permitted in the URL'));
+  if (query !== '') errors.push(invalid(path, query, 'query parameters are not permitted in the URL'));
 }
 
-function checkWebhookService(findings: Findings, service: WebhookService, path: string): void {
-  // Upstream tells of each that the other is missing.
-  checkRequired(findings, service.namespace, `${path}.name`);
-  checkRequired(findings, service.name, `${path}.namespace`);
-  checkPort(findings, service.port, `${path}.port`);
-  if (service.path) checkUrlPath(findings, service.path, `${path}.path`);
+function validateWebhookService(errors: ErrorList, service: WebhookService, path: string): void {
+  // Upstream swaps the two paths: a missing namespace is reported as `name`, and the reverse.
+  validateRequired(errors, service.namespace, `${path}.name`);
+  validateRequired(errors, service.name, `${path}.namespace`);
+  validatePort(errors, service.port, `${path}.port`);
+  if (service.path) validateUrlPath(errors, service.path, `${path}.path`);
 }
 
-function checkUrlPath(findings: Findings, urlPath: string, path: string): void {
+function validateUrlPath(errors: ErrorList, urlPath: string, path: string): void {
   if (urlPath === '/') return;
   if (urlPath === '//') {
-    findings.push(invalid(path, urlPath, 'segment[0] may not be empty'));
+    errors.push(invalid(path, urlPath, 'segment[0] may not be empty'));
     return;
   }
-  if (!urlPath.startsWith('/')) findings.push(invalid(path, urlPath, "must start with a '/'"));
+  if (!urlPath.startsWith('/')) errors.push(invalid(path, urlPath, "must start with a '/'"));
   const segments = urlPath.slice(1).replace(/\/$/, '').split('/');
   for (const [index, segment] of segments.entries()) {
-    if (segment === '') findings.push(invalid(path, urlPath, `segment[${index}] may not be empty`));
+    if (segment === '') errors.push(invalid(path, urlPath, `segment[${index}] may not be empty`));
     else {
       for (const message of dns1123Subdomain(segment)) {
-        findings.push(invalid(path, urlPath, `segment[${index}]: ${message}`));
+        errors.push(invalid(path, urlPath, `segment[${index}]: ${message}`));
       }
     }
   }

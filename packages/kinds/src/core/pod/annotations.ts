@@ -1,8 +1,9 @@
-// Annotations of pods that other parts of the system act on.
+// Pod annotations that have a meaning to Kubernetes.
+// Upstream: pkg/apis/core/validation/validation.go, ValidatePodSpecificAnnotations.
 import type { AppArmorProfile, ObjectMeta, PodSpec, SeccompProfile } from '@wherry/api';
 import type { StringMap } from '../../validation/common.ts';
-import { type Findings, forbidden, invalid } from '../../validation/errors.ts';
-import { checkDescendingPath } from '../../validation/paths.ts';
+import { type ErrorList, forbidden, invalid } from '../../validation/errors.ts';
+import { validateDescendingPath } from '../../validation/paths.ts';
 import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 
 export const mirrorPodAnnotation = 'kubernetes.io/config.mirror';
@@ -11,7 +12,7 @@ export const appArmorAnnotationPrefix = 'container.apparmor.security.beta.kubern
 export const seccompPodAnnotation = 'seccomp.security.alpha.kubernetes.io/pod';
 export const seccompContainerAnnotationPrefix = 'container.seccomp.security.alpha.kubernetes.io/';
 
-/** Whether a key belongs to the annotations that said what fields of security contexts say now. */
+/** Whether a key is a seccomp or AppArmor annotation. Fields of the security context have replaced both. */
 export function isProfileAnnotation(key: string): boolean {
   return (
     key.startsWith(appArmorAnnotationPrefix) ||
@@ -20,8 +21,8 @@ export function isProfileAnnotation(key: string): boolean {
   );
 }
 
-export function checkPodAnnotations(
-  findings: Findings,
+export function validatePodAnnotations(
+  errors: ErrorList,
   metadata: ObjectMeta | undefined,
   spec: PodSpec,
   path: string,
@@ -31,33 +32,33 @@ export function checkPodAnnotations(
   const mirror = annotations[mirrorPodAnnotation];
   if (mirror !== undefined && !spec.nodeName) {
     const detail = 'must set spec.nodeName if mirror pod annotation is set';
-    findings.push(invalid(`${path}[${mirrorPodAnnotation}]`, mirror, detail));
+    errors.push(invalid(`${path}[${mirrorPodAnnotation}]`, mirror, detail));
   }
   const cost = annotations[podDeletionCostAnnotation];
   if (cost !== undefined && !isInt32(cost)) {
-    findings.push(invalid(`${path}[${podDeletionCostAnnotation}]`, cost, 'must be a 32bit integer'));
+    errors.push(invalid(`${path}[${podDeletionCostAnnotation}]`, cost, 'must be a 32bit integer'));
   }
   for (const key in annotations) {
     const value = annotations[key] ?? '';
     if (key === seccompPodAnnotation || key.startsWith(seccompContainerAnnotationPrefix)) {
-      checkSeccompText(findings, value, `${path}.${key}`);
+      validateSeccompAnnotation(errors, value, `${path}.${key}`);
     } else if (key.startsWith(appArmorAnnotationPrefix)) {
-      checkAppArmorText(findings, key, value, spec, `${path}[${key}]`);
+      validateAppArmorAnnotation(errors, key, value, spec, `${path}[${key}]`);
     }
   }
 }
 
-/** Annotations older than the fields that replaced them must not contradict these. `path` is that of the spec. */
-export function checkProfilesAgree(
-  findings: Findings,
+/** A seccomp or AppArmor annotation must agree with the field that replaced it. `path` is the spec's. */
+export function validateProfilesAgree(
+  errors: ErrorList,
   metadata: ObjectMeta | undefined,
   spec: PodSpec,
   path: string,
 ): void {
   const annotations = metadata?.annotations;
   if (annotations === undefined || !Object.keys(annotations).some(isProfileAnnotation)) return;
-  checkSeccompAgrees(
-    findings,
+  validateSeccompAgrees(
+    errors,
     annotations[seccompPodAnnotation],
     spec.securityContext?.seccompProfile,
     `${path}.securityContext.seccompProfile`,
@@ -65,17 +66,17 @@ export function checkProfilesAgree(
   eachContainer(spec, path, (container, at) => {
     const annotation = annotations[`${seccompContainerAnnotationPrefix}${container.name}`];
     const profile = container.securityContext?.seccompProfile;
-    checkSeccompAgrees(findings, annotation, profile, `${at}.securityContext.seccompProfile`);
+    validateSeccompAgrees(errors, annotation, profile, `${at}.securityContext.seccompProfile`);
   });
   if (spec.os?.name === 'windows') return;
   eachContainer(spec, path, (container, at) => {
     const annotation = annotations[`${appArmorAnnotationPrefix}${container.name}`];
     const profile = container.securityContext?.appArmorProfile ?? spec.securityContext?.appArmorProfile;
-    checkAppArmorAgrees(findings, annotation, profile, `${at}.securityContext.appArmorProfile`);
+    validateAppArmorAgrees(errors, annotation, profile, `${at}.securityContext.appArmorProfile`);
   });
 }
 
-/** The profile that a container's AppArmor annotation asks for; undefined when there is none or it cannot be read. */
+/** The profile in a container's AppArmor annotation; undefined if it is absent or malformed. */
 export function appArmorOfAnnotation(
   annotations: StringMap | undefined,
   container: AnyContainer,
@@ -88,24 +89,30 @@ export function appArmorOfAnnotation(
   return { type: 'Localhost', localhostProfile };
 }
 
-function checkSeccompText(findings: Findings, profile: string, path: string): void {
+function validateSeccompAnnotation(errors: ErrorList, profile: string, path: string): void {
   if (profile === 'runtime/default' || profile === 'docker/default' || profile === 'unconfined') return;
-  if (profile.startsWith('localhost/')) checkDescendingPath(findings, profile.slice('localhost/'.length), path);
-  else findings.push(invalid(path, profile, 'must be a valid seccomp profile'));
+  if (profile.startsWith('localhost/')) validateDescendingPath(errors, profile.slice('localhost/'.length), path);
+  else errors.push(invalid(path, profile, 'must be a valid seccomp profile'));
 }
 
-function checkAppArmorText(findings: Findings, key: string, profile: string, spec: PodSpec, path: string): void {
+function validateAppArmorAnnotation(
+  errors: ErrorList,
+  key: string,
+  profile: string,
+  spec: PodSpec,
+  path: string,
+): void {
   const name = key.slice(appArmorAnnotationPrefix.length);
   if (!someContainer(spec, (container) => container.name === name))
-    findings.push(invalid(path, name, 'container not found'));
+    errors.push(invalid(path, name, 'container not found'));
   const isKnown = profile === '' || profile === 'runtime/default' || profile === 'unconfined';
   if (!isKnown && !profile.startsWith('localhost/')) {
-    findings.push(invalid(path, profile, `invalid AppArmor profile name: "${profile}"`));
+    errors.push(invalid(path, profile, `invalid AppArmor profile name: "${profile}"`));
   }
 }
 
-function checkSeccompAgrees(
-  findings: Findings,
+function validateSeccompAgrees(
+  errors: ErrorList,
   annotation: string | undefined,
   profile: SeccompProfile | undefined,
   path: string,
@@ -115,14 +122,14 @@ function checkSeccompAgrees(
   const agrees =
     expected?.includes(annotation) ?? (profile.type !== 'Localhost' || annotation.startsWith('localhost/'));
   if (!agrees) {
-    findings.push(forbidden(`${path}.type`, 'seccomp type in annotation and field must match'));
+    errors.push(forbidden(`${path}.type`, 'seccomp type in annotation and field must match'));
   } else if (profile.type === 'Localhost' && annotation !== `localhost/${profile.localhostProfile}`) {
-    findings.push(forbidden(`${path}.localhostProfile`, 'seccomp profile in annotation and field must match'));
+    errors.push(forbidden(`${path}.localhostProfile`, 'seccomp profile in annotation and field must match'));
   }
 }
 
-function checkAppArmorAgrees(
-  findings: Findings,
+function validateAppArmorAgrees(
+  errors: ErrorList,
   annotation: string | undefined,
   profile: AppArmorProfile | undefined,
   path: string,
@@ -134,13 +141,13 @@ function checkAppArmorAgrees(
       ? profile.type !== 'Localhost' || annotation.startsWith('localhost/')
       : annotation === expected;
   if (!agrees) {
-    findings.push(forbidden(`${path}.type`, 'apparmor type in annotation and field must match'));
+    errors.push(forbidden(`${path}.type`, 'apparmor type in annotation and field must match'));
   } else if (profile.type === 'Localhost' && annotation !== `localhost/${profile.localhostProfile}`) {
-    findings.push(forbidden(`${path}.localhostProfile`, 'apparmor profile in annotation and field must match'));
+    errors.push(forbidden(`${path}.localhostProfile`, 'apparmor profile in annotation and field must match'));
   }
 }
 
-/** As Go's ParseInt reads it, except for a leading plus and for superfluous zeros, which upstream refuses here too. */
+/** As Go's ParseInt, but without a leading plus or leading zeros, which upstream also rejects here. */
 function isInt32(text: string): boolean {
   if (!/^(0|-\d{1,10}|[1-9]\d{0,9})$/.test(text)) return false;
   const value = Number(text);

@@ -1,16 +1,17 @@
+// Upstream: pkg/printers/internalversion/printers.go, printPod.
 import type { ContainerStatus, Pod, PodStatus, TableRowCondition } from '@wherry/api';
 import { ownValue, since } from '@wherry/formats';
 import { ageColumn, nameColumn, none, text, wide } from '../../strategy/columns.ts';
 import type { Column } from '../../strategy/strategy.ts';
 import { isSidecar } from './visit-containers.ts';
 
-/** What the line of a pod says, worked out once for three columns. */
+/** The values of the Ready, Status and Restarts columns, computed together. */
 export interface PodSummary {
   readonly ready: number;
   readonly total: number;
   readonly reason: string;
   readonly restarts: number;
-  /** Of the container that ended last; undefined when none has restarted. */
+  /** When a container last terminated; undefined if none has restarted. */
   readonly lastRestart?: string;
 }
 
@@ -46,7 +47,7 @@ const rowConditions: Readonly<Record<string, readonly TableRowCondition[]>> = {
   Failed: [{ type: 'Completed', status: 'True', reason: 'Failed', message: 'The pod failed.' }],
 };
 
-/** Stored pods are never changed in place, so a summary holds as long as its pod does. */
+/** Stored pods are never modified in place, so a summary stays valid as long as its pod object lives. */
 const summaries = new WeakMap<Pod, PodSummary>();
 
 export function podSummary(pod: Pod): PodSummary {
@@ -88,8 +89,8 @@ function phaseReason(status: PodStatus): string {
 }
 
 /**
- * Init containers in their order, up to the first that is not done. `all` counts every restart so far and is what is
- * shown while the pod starts; once it has started, only `sidecars` still count.
+ * Walks the init containers up to the first that is not done. `all` counts every restart so far and is shown while the
+ * pod initializes; after that, only `sidecars` count.
  */
 function tallyInit(
   pod: Pod,
@@ -99,16 +100,16 @@ function tallyInit(
   const sidecars: Pick<Tally, 'restarts' | 'lastRestart'> = { restarts: 0, lastRestart: undefined };
   const containers = new Map((pod.spec?.initContainers ?? []).map((container) => [container.name, container]));
   for (const [index, status] of (pod.status?.initContainerStatuses ?? []).entries()) {
-    const isSide = isSidecar(containers.get(status.name));
+    const isSidecarContainer = isSidecar(containers.get(status.name));
     countRestarts(all, status);
-    if (isSide) countRestarts(sidecars, status);
+    if (isSidecarContainer) countRestarts(sidecars, status);
     const { terminated, waiting } = status.state ?? {};
     if (terminated?.exitCode === 0) continue;
-    if (isSide && status.started === true) {
+    if (isSidecarContainer && status.started === true) {
       if (status.ready) all.ready++;
       continue;
     }
-    if (terminated !== undefined) all.reason = `Init:${endReason(terminated)}`;
+    if (terminated !== undefined) all.reason = `Init:${terminationReason(terminated)}`;
     else if (waiting?.reason && waiting.reason !== 'PodInitializing') all.reason = `Init:${waiting.reason}`;
     else all.reason = `Init:${index}/${containers.size}`;
     return { isInitializing: true, all, sidecars };
@@ -125,14 +126,14 @@ function tallyContainers(status: PodStatus, start: Tally): Tally {
     const { running, terminated, waiting } = container.state ?? {};
     if (waiting?.reason) tally.reason = waiting.reason;
     else if (terminated !== undefined) {
-      tally.reason = endReason(terminated);
+      tally.reason = terminationReason(terminated);
       if (terminated.exitCode !== 0) failure = tally.reason;
     } else if (container.ready && running !== undefined) {
       hasRunning = true;
       tally.ready++;
     }
   }
-  // One container is done while another goes on or has failed: the pod as a whole has not completed.
+  // A pod is not Completed while another container is running or has failed.
   if (tally.reason === 'Completed') {
     if (hasRunning && isTrue(status, 'Ready')) tally.reason = 'Running';
     else if (failure !== '') tally.reason = failure;
@@ -150,12 +151,13 @@ function deletionReason(pod: Pod): string | undefined {
 
 function countRestarts(tally: Pick<Tally, 'restarts' | 'lastRestart'>, status: ContainerStatus): void {
   tally.restarts += status.restartCount;
-  const ended = status.lastState?.terminated?.finishedAt;
-  if (!ended) return;
-  if (tally.lastRestart === undefined || Date.parse(ended) > Date.parse(tally.lastRestart)) tally.lastRestart = ended;
+  const finishedAt = status.lastState?.terminated?.finishedAt;
+  if (!finishedAt) return;
+  if (tally.lastRestart === undefined || Date.parse(finishedAt) > Date.parse(tally.lastRestart))
+    tally.lastRestart = finishedAt;
 }
 
-function endReason(terminated: {
+function terminationReason(terminated: {
   readonly reason?: string;
   readonly signal?: number;
   readonly exitCode: number;
@@ -172,8 +174,8 @@ function readinessGates(pod: Pod): string {
   const gates = pod.spec?.readinessGates ?? [];
   if (gates.length === 0) return none;
   const conditions = pod.status?.conditions ?? [];
-  const open = gates.filter(
+  const passed = gates.filter(
     (gate) => conditions.find((condition) => condition.type === gate.conditionType)?.status === 'True',
   );
-  return `${open.length}/${gates.length}`;
+  return `${passed.length}/${gates.length}`;
 }

@@ -1,16 +1,24 @@
+// Upstream: pkg/apis/core/validation/validation.go, validateContainers, validateInitContainers,
+// validateEphemeralContainers.
 import type { Container, ContainerPort, EphemeralContainer, PodSpec } from '@wherry/api';
-import { checkDnsLabel, checkName, checkOneOf, checkPortNumber, checkSupported } from '../../validation/common.ts';
-import { duplicate, type Findings, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
+import {
+  validateDnsLabel,
+  validateOneOf,
+  validatePortNumber,
+  validateSupported,
+  validateWith,
+} from '../../validation/common.ts';
+import { duplicate, type ErrorList, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
 import { portName } from '../../validation/names.ts';
-import { checkEnvironment, checkEnvironmentFrom } from './environment.ts';
-import { checkVolumeDevices, checkVolumeMounts, type VolumesByName } from './mounts.ts';
-import { checkLifecycle, checkProbes } from './probes.ts';
-import { checkResizePolicy, checkResources } from './resources.ts';
-import { checkRestartPolicy } from './restart.ts';
-import { checkContainerSecurity } from './security.ts';
+import { validateEnvironment, validateEnvironmentFrom } from './environment.ts';
+import { type VolumesByName, validateVolumeDevices, validateVolumeMounts } from './mounts.ts';
+import { validateLifecycle, validateProbes } from './probes.ts';
+import { validateResizePolicy, validateResources } from './resources.ts';
+import { validateRestartPolicy } from './restart.ts';
+import { validateContainerSecurity } from './security.ts';
 import { type AnyContainer, isSidecar } from './visit-containers.ts';
 
-/** What containers may refer to in their pod. */
+/** The parts of a pod that its containers may refer to. */
 export interface PodScope {
   readonly spec: PodSpec;
   readonly volumes: VolumesByName;
@@ -20,12 +28,12 @@ export interface PodScope {
 const protocols = ['SCTP', 'TCP', 'UDP'];
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 const messagePolicies = ['File', 'FallbackToLogsOnError'];
-const plainInit = 'may not be set for init containers without restartPolicy=Always';
+const onlySidecars = 'may not be set for init containers without restartPolicy=Always';
 
-export function checkContainers(findings: Findings, scope: PodScope, path: string): void {
+export function validateContainers(errors: ErrorList, scope: PodScope, path: string): void {
   const { containers } = scope.spec;
   if (containers === undefined || containers.length === 0) {
-    findings.push(required(path, ''));
+    errors.push(required(path));
     return;
   }
   const names = new Set<string>();
@@ -33,56 +41,56 @@ export function checkContainers(findings: Findings, scope: PodScope, path: strin
     const container = containers[i];
     if (container === undefined) continue;
     const at = `${path}[${i}]`;
-    checkAnyContainer(findings, container, scope, at);
-    if (names.has(container.name)) findings.push(duplicate(`${at}.name`, container.name));
+    validateContainerCommon(errors, container, scope, at);
+    if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
     names.add(container.name);
-    checkRunning(findings, container, scope, at);
-    checkRestartPolicy(findings, container, 'regular', at);
+    validateHooksAndProbes(errors, container, scope, at);
+    validateRestartPolicy(errors, container, 'regular', at);
   }
-  checkHostPorts(findings, containers, path, new Set());
+  validateHostPorts(errors, containers, path, new Set());
 }
 
-export function checkInitContainers(findings: Findings, scope: PodScope, path: string): void {
+export function validateInitContainers(errors: ErrorList, scope: PodScope, path: string): void {
   const containers = scope.spec.initContainers ?? [];
   const names = new Set((scope.spec.containers ?? []).map((container) => container.name));
   for (const [index, container] of containers.entries()) {
     const at = `${path}[${index}]`;
-    checkAnyContainer(findings, container, scope, at);
-    checkRestartPolicy(findings, container, 'init', at);
-    if (names.has(container.name)) findings.push(duplicate(`${at}.name`, container.name));
+    validateContainerCommon(errors, container, scope, at);
+    validateRestartPolicy(errors, container, 'init', at);
+    if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
     else if (container.name !== '') names.add(container.name);
-    // One by one: plain init containers never hold a port at the same time.
-    checkHostPorts(findings, [container], path, new Set());
+    // Each init container is validated alone: they run one at a time, so they may reuse a host port.
+    validateHostPorts(errors, [container], path, new Set());
     if (isSidecar(container)) {
-      checkRunning(findings, container, scope, at);
+      validateHooksAndProbes(errors, container, scope, at);
       continue;
     }
     for (const field of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
-      if (container[field] !== undefined) findings.push(forbidden(`${at}.${field}`, plainInit));
+      if (container[field] !== undefined) errors.push(forbidden(`${at}.${field}`, onlySidecars));
     }
   }
 }
 
-export function checkEphemeralContainers(findings: Findings, scope: PodScope, path: string): void {
+export function validateEphemeralContainers(errors: ErrorList, scope: PodScope, path: string): void {
   const containers = scope.spec.ephemeralContainers ?? [];
   if (containers.length === 0) return;
   const targets = new Set([...scope.spec.containers, ...(scope.spec.initContainers ?? [])].map(({ name }) => name));
   const names = new Set(targets);
   for (const [index, container] of containers.entries()) {
     const at = `${path}[${index}]`;
-    checkAnyContainer(findings, container, scope, at);
+    validateContainerCommon(errors, container, scope, at);
     if (container.image !== undefined && container.image.trim() !== container.image) {
-      findings.push(invalid(`${at}.image`, container.image, 'must not have leading or trailing whitespace'));
+      errors.push(invalid(`${at}.image`, container.image, 'must not have leading or trailing whitespace'));
     }
-    if (names.has(container.name)) findings.push(duplicate(`${at}.name`, container.name));
+    if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
     names.add(container.name);
     const target = container.targetContainerName;
-    if (target && !targets.has(target)) findings.push(notFound(`${at}.targetContainerName`, target));
-    checkEphemeralFields(findings, container, at);
+    if (target && !targets.has(target)) errors.push(notFound(`${at}.targetContainerName`, target));
+    validateEphemeralFields(errors, container, at);
   }
 }
 
-const notForEphemeral = [
+const forbiddenEphemeralFields = [
   'ports',
   'resources',
   'resizePolicy',
@@ -94,74 +102,79 @@ const notForEphemeral = [
   'lifecycle',
 ] as const;
 
-/** A debugging guest: nothing of the pod may come to depend on it. */
-function checkEphemeralFields(findings: Findings, container: EphemeralContainer, path: string): void {
+/** An ephemeral container is for debugging, so it may have no field that the pod could depend on. */
+function validateEphemeralFields(errors: ErrorList, container: EphemeralContainer, path: string): void {
   const detail = 'cannot be set for an Ephemeral Container';
-  for (const field of notForEphemeral) {
+  for (const field of forbiddenEphemeralFields) {
     const value = container[field];
     const isSet = value !== undefined && !(Array.isArray(value) && value.length === 0);
     const isEmptyResources = field === 'resources' && Object.keys(value ?? {}).length === 0;
-    if (isSet && !isEmptyResources) findings.push(forbidden(`${path}.${field}`, detail));
+    if (isSet && !isEmptyResources) errors.push(forbidden(`${path}.${field}`, detail));
   }
   for (const [index, mount] of (container.volumeMounts ?? []).entries()) {
-    if (mount.subPath) findings.push(forbidden(`${path}.volumeMounts[${index}].subPath`, detail));
-    if (mount.subPathExpr) findings.push(forbidden(`${path}.volumeMounts[${index}].subPathExpr`, detail));
+    if (mount.subPath) errors.push(forbidden(`${path}.volumeMounts[${index}].subPath`, detail));
+    if (mount.subPathExpr) errors.push(forbidden(`${path}.volumeMounts[${index}].subPathExpr`, detail));
   }
 }
 
-function checkAnyContainer(findings: Findings, container: AnyContainer, scope: PodScope, path: string): void {
-  if (container.name === '') findings.push(required(`${path}.name`, ''));
-  else checkDnsLabel(findings, container.name, `${path}.name`);
-  if (!container.image) findings.push(required(`${path}.image`, ''));
-  checkOneOf(findings, container.terminationMessagePolicy, messagePolicies, `${path}.terminationMessagePolicy`);
-  if (container.ports !== undefined) checkPorts(findings, container.ports, `${path}.ports`);
-  checkEnvironment(findings, container.env, `${path}.env`);
-  checkEnvironmentFrom(findings, container.envFrom, `${path}.envFrom`);
-  checkVolumeMounts(findings, container, scope.volumes, `${path}.volumeMounts`);
-  checkVolumeDevices(findings, container, scope.volumes, `${path}.volumeDevices`);
-  checkOneOf(findings, container.imagePullPolicy, pullPolicies, `${path}.imagePullPolicy`);
-  checkResources(findings, container.resources, scope.claimNames, `${path}.resources`);
-  checkResizePolicy(findings, container.resizePolicy, scope.spec.restartPolicy, `${path}.resizePolicy`);
-  checkContainerSecurity(
-    findings,
+function validateContainerCommon(errors: ErrorList, container: AnyContainer, scope: PodScope, path: string): void {
+  if (container.name === '') errors.push(required(`${path}.name`));
+  else validateDnsLabel(errors, container.name, `${path}.name`);
+  if (!container.image) errors.push(required(`${path}.image`));
+  validateOneOf(errors, container.terminationMessagePolicy, messagePolicies, `${path}.terminationMessagePolicy`);
+  if (container.ports !== undefined) validatePorts(errors, container.ports, `${path}.ports`);
+  validateEnvironment(errors, container.env, `${path}.env`);
+  validateEnvironmentFrom(errors, container.envFrom, `${path}.envFrom`);
+  validateVolumeMounts(errors, container, scope.volumes, `${path}.volumeMounts`);
+  validateVolumeDevices(errors, container, scope.volumes, `${path}.volumeDevices`);
+  validateOneOf(errors, container.imagePullPolicy, pullPolicies, `${path}.imagePullPolicy`);
+  validateResources(errors, container.resources, scope.claimNames, `${path}.resources`);
+  validateResizePolicy(errors, container.resizePolicy, scope.spec.restartPolicy, `${path}.resizePolicy`);
+  validateContainerSecurity(
+    errors,
     container.securityContext,
     scope.spec.hostUsers !== false,
     `${path}.securityContext`,
   );
 }
 
-/** Hooks and probes of what runs as long as the pod does. */
-function checkRunning(findings: Findings, container: Container, scope: PodScope, path: string): void {
+/** For regular containers and sidecars, which run as long as the pod does. */
+function validateHooksAndProbes(errors: ErrorList, container: Container, scope: PodScope, path: string): void {
   if (container.lifecycle !== undefined) {
-    checkLifecycle(findings, container.lifecycle, scope.spec, `${path}.lifecycle`);
+    validateLifecycle(errors, container.lifecycle, scope.spec, `${path}.lifecycle`);
   }
-  checkProbes(findings, container, path);
+  validateProbes(errors, container, path);
 }
 
-function checkPorts(findings: Findings, ports: readonly ContainerPort[], path: string): void {
+function validatePorts(errors: ErrorList, ports: readonly ContainerPort[], path: string): void {
   const names = new Set<string>();
   for (let i = 0; i < ports.length; i++) {
     const port = ports[i];
     if (port === undefined) continue;
     const at = `${path}[${i}]`;
-    if (port.name && checkName(findings, portName, port.name, `${at}.name`)) {
-      if (names.has(port.name)) findings.push(duplicate(`${at}.name`, port.name));
+    if (port.name && validateWith(errors, portName, port.name, `${at}.name`)) {
+      if (names.has(port.name)) errors.push(duplicate(`${at}.name`, port.name));
       names.add(port.name);
     }
-    if (!port.containerPort) findings.push(required(`${at}.containerPort`, ''));
-    else checkPortNumber(findings, port.containerPort, `${at}.containerPort`);
-    if (port.hostPort) checkPortNumber(findings, port.hostPort, `${at}.hostPort`);
-    if (!port.protocol) findings.push(required(`${at}.protocol`, ''));
-    else checkSupported(findings, port.protocol, protocols, `${at}.protocol`);
+    if (!port.containerPort) errors.push(required(`${at}.containerPort`));
+    else validatePortNumber(errors, port.containerPort, `${at}.containerPort`);
+    if (port.hostPort) validatePortNumber(errors, port.hostPort, `${at}.hostPort`);
+    if (!port.protocol) errors.push(required(`${at}.protocol`));
+    else validateSupported(errors, port.protocol, protocols, `${at}.protocol`);
   }
 }
 
-function checkHostPorts(findings: Findings, containers: readonly Container[], path: string, taken: Set<string>): void {
+function validateHostPorts(
+  errors: ErrorList,
+  containers: readonly Container[],
+  path: string,
+  taken: Set<string>,
+): void {
   for (const [index, container] of containers.entries()) {
     for (const [position, port] of (container.ports ?? []).entries()) {
       if (!port.hostPort) continue;
       const key = `${port.protocol ?? ''}/${port.hostIP ?? ''}/${port.hostPort}`;
-      if (taken.has(key)) findings.push(duplicate(`${path}[${index}].ports[${position}].hostPort`, key));
+      if (taken.has(key)) errors.push(duplicate(`${path}[${index}].ports[${position}].hostPort`, key));
       taken.add(key);
     }
   }

@@ -1,38 +1,39 @@
-// Files that volumes are made of: which key or field goes to which path, with which mode.
+// The files of ConfigMap, Secret, downward API and projected volumes: key or field, path and mode.
+// Upstream: pkg/apis/core/validation/validation.go, validateKeyToPath, validateDownwardAPIVolumeFile.
 import type { DownwardAPIVolumeFile, KeyToPath } from '@wherry/api';
-import { checkRequired } from '../../validation/common.ts';
-import { type Findings, invalid, required } from '../../validation/errors.ts';
-import { checkNonReservedPath } from '../../validation/paths.ts';
-import { checkObjectField, checkResourceField } from './value-selectors.ts';
+import { validateRequired } from '../../validation/common.ts';
+import { type ErrorList, invalid, required } from '../../validation/errors.ts';
+import { validateNonReservedPath } from '../../validation/paths.ts';
+import { validateObjectField, validateResourceField } from './value-selectors.ts';
 
 const fileModeMax = 0o777;
 const fileModeMessage = 'must be a number between 0 and 0777 (octal), both inclusive';
 
-export function checkMode(findings: Findings, mode: number | undefined, path: string): void {
-  if (mode !== undefined && (mode < 0 || mode > fileModeMax)) findings.push(invalid(path, mode, fileModeMessage));
+export function validateMode(errors: ErrorList, mode: number | undefined, path: string): void {
+  if (mode !== undefined && (mode < 0 || mode > fileModeMax)) errors.push(invalid(path, mode, fileModeMessage));
 }
 
-export function checkKeysToPaths(findings: Findings, items: readonly KeyToPath[] | undefined, path: string): void {
+export function validateKeysToPaths(errors: ErrorList, items: readonly KeyToPath[] | undefined, path: string): void {
   for (const [index, item] of (items ?? []).entries()) {
     const at = `${path}[${index}]`;
-    checkRequired(findings, item.key, `${at}.key`);
-    if (checkRequired(findings, item.path, `${at}.path`)) checkNonReservedPath(findings, item.path, `${at}.path`);
-    checkMode(findings, item.mode, `${at}.mode`);
+    validateRequired(errors, item.key, `${at}.key`);
+    if (validateRequired(errors, item.path, `${at}.path`)) validateNonReservedPath(errors, item.path, `${at}.path`);
+    validateMode(errors, item.mode, `${at}.mode`);
   }
 }
 
-export function checkDownwardFile(findings: Findings, file: DownwardAPIVolumeFile, path: string): void {
-  if (checkRequired(findings, file.path, `${path}.path`)) checkNonReservedPath(findings, file.path, `${path}.path`);
+export function validateDownwardFile(errors: ErrorList, file: DownwardAPIVolumeFile, path: string): void {
+  if (validateRequired(errors, file.path, `${path}.path`)) validateNonReservedPath(errors, file.path, `${path}.path`);
   if (file.fieldRef !== undefined) {
-    checkObjectField(findings, file.fieldRef, 'volume', `${path}.fieldRef`);
+    validateObjectField(errors, file.fieldRef, 'volume', `${path}.fieldRef`);
     if (file.resourceFieldRef !== undefined) {
       const detail = 'fieldRef and resourceFieldRef can not be specified simultaneously';
-      findings.push(invalid(path, 'resource', detail));
+      errors.push(invalid(path, 'resource', detail));
     }
   } else if (file.resourceFieldRef !== undefined) {
-    checkResourceField(findings, file.resourceFieldRef, 'volume', `${path}.resourceFieldRef`);
+    validateResourceField(errors, file.resourceFieldRef, 'volume', `${path}.resourceFieldRef`);
   } else {
-    findings.push(required(path, 'one of fieldRef and resourceFieldRef is required'));
+    errors.push(required(path, 'one of fieldRef and resourceFieldRef is required'));
   }
-  checkMode(findings, file.mode, `${path}.mode`);
+  validateMode(errors, file.mode, `${path}.mode`);
 }

@@ -1,7 +1,8 @@
+// Upstream: pkg/apis/core/validation/validation.go, ValidateVolumeMounts, ValidateVolumeDevices.
 import type { Volume, VolumeDevice, VolumeMount } from '@wherry/api';
-import { checkRequired, checkSupported } from '../../validation/common.ts';
-import { type Findings, forbidden, invalid, notFound } from '../../validation/errors.ts';
-import { checkDescendingPath, hasBackstep } from '../../validation/paths.ts';
+import { validateRequired, validateSupported } from '../../validation/common.ts';
+import { type ErrorList, forbidden, invalid, notFound } from '../../validation/errors.ts';
+import { hasBackstep, validateDescendingPath } from '../../validation/paths.ts';
 import type { AnyContainer } from './visit-containers.ts';
 
 export type VolumesByName = ReadonlyMap<string, Volume>;
@@ -9,8 +10,8 @@ export type VolumesByName = ReadonlyMap<string, Volume>;
 const propagations = ['Bidirectional', 'HostToContainer', 'None'];
 const recursiveReadOnlyModes = ['Disabled', 'Enabled', 'IfPossible'];
 
-export function checkVolumeMounts(
-  findings: Findings,
+export function validateVolumeMounts(
+  errors: ErrorList,
   container: AnyContainer,
   volumes: VolumesByName,
   path: string,
@@ -23,27 +24,27 @@ export function checkVolumeMounts(
     const mount = mounts[i];
     if (mount === undefined) continue;
     const at = `${path}[${i}]`;
-    checkRequired(findings, mount.name, `${at}.name`);
-    if (!volumes.has(mount.name)) findings.push(notFound(`${at}.name`, mount.name));
-    checkRequired(findings, mount.mountPath, `${at}.mountPath`);
-    if (seen.has(mount.mountPath)) findings.push(invalid(`${at}.mountPath`, mount.mountPath, 'must be unique'));
+    validateRequired(errors, mount.name, `${at}.name`);
+    if (!volumes.has(mount.name)) errors.push(notFound(`${at}.name`, mount.name));
+    validateRequired(errors, mount.mountPath, `${at}.mountPath`);
+    if (seen.has(mount.mountPath)) errors.push(invalid(`${at}.mountPath`, mount.mountPath, 'must be unique'));
     seen.add(mount.mountPath);
     if (devices.some((device) => device.name === mount.name)) {
-      findings.push(invalid(`${at}.name`, mount.name, 'must not already exist in volumeDevices'));
+      errors.push(invalid(`${at}.name`, mount.name, 'must not already exist in volumeDevices'));
     }
     if (devices.some((device) => device.devicePath === mount.mountPath)) {
-      findings.push(invalid(`${at}.mountPath`, mount.mountPath, 'must not already exist as a path in volumeDevices'));
+      errors.push(invalid(`${at}.mountPath`, mount.mountPath, 'must not already exist as a path in volumeDevices'));
     }
-    // Upstream names the list, not its entry, in the four paths below.
-    if (mount.subPath) checkDescendingPath(findings, mount.subPath, `${path}.subPath`);
-    if (mount.subPathExpr) checkSubPathExpression(findings, mount, at, path);
-    checkPropagation(findings, mount, container, `${path}.mountPropagation`);
-    checkRecursiveReadOnly(findings, mount, `${path}.recursiveReadOnly`);
+    // Upstream omits the index from these four paths.
+    if (mount.subPath) validateDescendingPath(errors, mount.subPath, `${path}.subPath`);
+    if (mount.subPathExpr) validateSubPathExpression(errors, mount, at, path);
+    validatePropagation(errors, mount, container, `${path}.mountPropagation`);
+    validateRecursiveReadOnly(errors, mount, `${path}.recursiveReadOnly`);
   }
 }
 
-export function checkVolumeDevices(
-  findings: Findings,
+export function validateVolumeDevices(
+  errors: ErrorList,
   container: AnyContainer,
   volumes: VolumesByName,
   path: string,
@@ -55,39 +56,39 @@ export function checkVolumeDevices(
   const paths = new Set<string>();
   for (const [index, device] of devices.entries()) {
     const at = `${path}[${index}]`;
-    checkDeviceName(findings, device, volumes, names, `${at}.name`);
-    checkRequired(findings, device.devicePath, `${at}.devicePath`);
+    validateDeviceName(errors, device, volumes, names, `${at}.name`);
+    validateRequired(errors, device.devicePath, `${at}.devicePath`);
     if (paths.has(device.devicePath)) {
-      findings.push(invalid(`${at}.devicePath`, device.devicePath, 'must be unique'));
+      errors.push(invalid(`${at}.devicePath`, device.devicePath, 'must be unique'));
     }
     if (hasBackstep(device.devicePath)) {
-      findings.push(invalid(`${at}.devicePath`, device.devicePath, "can not contain backsteps ('..')"));
+      errors.push(invalid(`${at}.devicePath`, device.devicePath, "can not contain backsteps ('..')"));
     } else {
       paths.add(device.devicePath);
     }
     if (mounts.some((mount) => mount.name === device.name)) {
-      findings.push(invalid(`${at}.name`, device.name, 'must not already exist in volumeMounts'));
+      errors.push(invalid(`${at}.name`, device.name, 'must not already exist in volumeMounts'));
     }
     if (mounts.some((mount) => mount.mountPath === device.devicePath)) {
-      findings.push(invalid(`${at}.devicePath`, device.devicePath, 'must not already exist as a path in volumeMounts'));
+      errors.push(invalid(`${at}.devicePath`, device.devicePath, 'must not already exist as a path in volumeMounts'));
     }
   }
 }
 
-function checkDeviceName(
-  findings: Findings,
+function validateDeviceName(
+  errors: ErrorList,
   device: VolumeDevice,
   volumes: VolumesByName,
   names: Set<string>,
   path: string,
 ): void {
   const volume = volumes.get(device.name);
-  checkRequired(findings, device.name, path);
-  if (names.has(device.name)) findings.push(invalid(path, device.name, 'must be unique'));
+  validateRequired(errors, device.name, path);
+  if (names.has(device.name)) errors.push(invalid(path, device.name, 'must be unique'));
   if (volume === undefined) {
-    findings.push(notFound(path, device.name));
+    errors.push(notFound(path, device.name));
   } else if (volume.persistentVolumeClaim === undefined && volume.ephemeral === undefined) {
-    findings.push(
+    errors.push(
       invalid(
         path,
         device.name,
@@ -98,30 +99,30 @@ function checkDeviceName(
   if (device.name !== '') names.add(device.name);
 }
 
-function checkSubPathExpression(findings: Findings, mount: VolumeMount, at: string, path: string): void {
+function validateSubPathExpression(errors: ErrorList, mount: VolumeMount, at: string, path: string): void {
   const expression = mount.subPathExpr ?? '';
   if (mount.subPath) {
-    findings.push(invalid(`${at}.subPathExpr`, expression, 'subPathExpr and subPath are mutually exclusive'));
+    errors.push(invalid(`${at}.subPathExpr`, expression, 'subPathExpr and subPath are mutually exclusive'));
   }
-  checkDescendingPath(findings, expression, `${path}.subPathExpr`);
+  validateDescendingPath(errors, expression, `${path}.subPathExpr`);
 }
 
-function checkPropagation(findings: Findings, mount: VolumeMount, container: AnyContainer, path: string): void {
+function validatePropagation(errors: ErrorList, mount: VolumeMount, container: AnyContainer, path: string): void {
   const mode = mount.mountPropagation;
-  if (mode === undefined || !checkSupported(findings, mode, propagations, path)) return;
+  if (mode === undefined || !validateSupported(errors, mode, propagations, path)) return;
   if (mode === 'Bidirectional' && container.securityContext?.privileged !== true) {
-    findings.push(forbidden(path, 'Bidirectional mount propagation is available only to privileged containers'));
+    errors.push(forbidden(path, 'Bidirectional mount propagation is available only to privileged containers'));
   }
 }
 
-function checkRecursiveReadOnly(findings: Findings, mount: VolumeMount, path: string): void {
+function validateRecursiveReadOnly(errors: ErrorList, mount: VolumeMount, path: string): void {
   const mode = mount.recursiveReadOnly;
-  if (mode === undefined || !checkSupported(findings, mode, recursiveReadOnlyModes, path)) return;
+  if (mode === undefined || !validateSupported(errors, mode, recursiveReadOnlyModes, path)) return;
   if (mode === 'Disabled') return;
   if (mount.readOnly !== true) {
-    findings.push(forbidden(path, 'may only be specified when readOnly is true'));
+    errors.push(forbidden(path, 'may only be specified when readOnly is true'));
   }
   if (mount.mountPropagation !== undefined && mount.mountPropagation !== 'None') {
-    findings.push(forbidden(path, 'may only be specified when mountPropagation is None or not specified'));
+    errors.push(forbidden(path, 'may only be specified when mountPropagation is None or not specified'));
   }
 }

@@ -1,7 +1,9 @@
-// What depends on the operating system a pod is for.
+// Validation that depends on the pod's operating system.
+// Upstream: pkg/apis/core/validation/validation.go, validateOS, validateWindowsHostProcessPod,
+// validateWindowsSecurityContextOptions.
 import type { PodSpec, SecurityContext } from '@wherry/api';
-import { checkDnsSubdomain, checkRequired } from '../../validation/common.ts';
-import { type Findings, forbidden, invalid, notSupported } from '../../validation/errors.ts';
+import { validateDnsSubdomain, validateRequired } from '../../validation/common.ts';
+import { type ErrorList, forbidden, invalid, notSupported } from '../../validation/errors.ts';
 import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 
 type WindowsOptions = NonNullable<SecurityContext['windowsOptions']>;
@@ -15,58 +17,59 @@ const dnsLabel = '[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?';
 const dnsDomain = new RegExp(`^${dnsLabel}(?:\\.${dnsLabel})*$`);
 const netBiosDomain = /^[^\\/:*?"<>|.][^\\/:*?"<>|]{0,14}$/;
 
-export function checkOperatingSystem(findings: Findings, spec: PodSpec, path: string): void {
+export function validateOperatingSystem(errors: ErrorList, spec: PodSpec, path: string): void {
   const name = spec.os?.name ?? '';
-  if (!checkRequired(findings, name, `${path}.os.name`)) return;
-  if (name === 'linux') checkLinux(findings, spec, path);
-  else if (name === 'windows') checkWindows(findings, spec, path);
-  else findings.push(notSupported(`${path}.os`, name, systems));
+  if (!validateRequired(errors, name, `${path}.os.name`)) return;
+  if (name === 'linux') validateLinux(errors, spec, path);
+  else if (name === 'windows') validateWindows(errors, spec, path);
+  else errors.push(notSupported(`${path}.os`, name, systems));
 }
 
-/** On Windows, containers are processes of the host all together or not at all. */
-export function checkHostProcesses(findings: Findings, spec: PodSpec, path: string): void {
-  const ofPod = spec.securityContext?.windowsOptions?.hostProcess;
-  const hasOwn = (container: AnyContainer): boolean => container.securityContext?.windowsOptions !== undefined;
-  if (ofPod === undefined && !someContainer(spec, hasOwn)) return;
+/** Either all containers of a pod are Windows HostProcess containers, or none is. */
+export function validateHostProcesses(errors: ErrorList, spec: PodSpec, path: string): void {
+  const podValue = spec.securityContext?.windowsOptions?.hostProcess;
+  const hasWindowsOptions = (container: AnyContainer): boolean =>
+    container.securityContext?.windowsOptions !== undefined;
+  if (podValue === undefined && !someContainer(spec, hasWindowsOptions)) return;
   let count = 0;
   let hostProcesses = 0;
   const visit = (options: WindowsOptions | undefined, at: string): void => {
     count++;
-    const own = options?.hostProcess;
-    if (ofPod !== undefined && own !== undefined && own !== ofPod) {
-      const detail = `pod hostProcess value must be identical if both are specified, was ${ofPod}`;
-      findings.push(invalid(`${at}.securityContext.windowsOptions.hostProcess`, own, detail));
+    const containerValue = options?.hostProcess;
+    if (podValue !== undefined && containerValue !== undefined && containerValue !== podValue) {
+      const detail = `pod hostProcess value must be identical if both are specified, was ${podValue}`;
+      errors.push(invalid(`${at}.securityContext.windowsOptions.hostProcess`, containerValue, detail));
     }
-    if (own ?? ofPod ?? false) hostProcesses++;
+    if (containerValue ?? podValue ?? false) hostProcesses++;
   };
   eachContainer(spec, path, (container, at) => visit(container.securityContext?.windowsOptions, at));
   if (hostProcesses === 0) return;
   if (hostProcesses !== count) {
     const detail = 'If pod contains any hostProcess containers then all containers must be HostProcess containers';
-    findings.push(invalid(path, '', detail));
+    errors.push(invalid(path, '', detail));
   }
   if (spec.hostNetwork !== true) {
     const detail = 'hostNetwork must be true if pod contains any hostProcess containers';
-    findings.push(invalid(`${path}.hostNetwork`, false, detail));
+    errors.push(invalid(`${path}.hostNetwork`, false, detail));
   }
 }
 
-export function checkWindowsOptions(findings: Findings, options: WindowsOptions | undefined, path: string): void {
+export function validateWindowsOptions(errors: ErrorList, options: WindowsOptions | undefined, path: string): void {
   if (options === undefined) return;
   const { gmsaCredentialSpec, gmsaCredentialSpecName, runAsUserName } = options;
   if (gmsaCredentialSpecName !== undefined) {
-    checkDnsSubdomain(findings, gmsaCredentialSpecName, `${path}.gmsaCredentialSpecName`);
+    validateDnsSubdomain(errors, gmsaCredentialSpecName, `${path}.gmsaCredentialSpecName`);
   }
   if (gmsaCredentialSpec === '') {
     const detail = 'gmsaCredentialSpec cannot be an empty string';
-    findings.push(invalid(`${path}.gmsaCredentialSpec`, gmsaCredentialSpec, detail));
+    errors.push(invalid(`${path}.gmsaCredentialSpec`, gmsaCredentialSpec, detail));
   } else if (gmsaCredentialSpec !== undefined && gmsaCredentialSpec.length > credentialSpecKibMax * 1024) {
     const detail = `gmsaCredentialSpec size must be under ${credentialSpecKibMax} KiB`;
-    findings.push(invalid(`${path}.gmsaCredentialSpec`, gmsaCredentialSpec, detail));
+    errors.push(invalid(`${path}.gmsaCredentialSpec`, gmsaCredentialSpec, detail));
   }
   if (runAsUserName === undefined) return;
   for (const problem of userNameProblems(runAsUserName)) {
-    findings.push(invalid(`${path}.runAsUserName`, runAsUserName, `runAsUserName${problem}`));
+    errors.push(invalid(`${path}.runAsUserName`, runAsUserName, `runAsUserName${problem}`));
   }
 }
 
@@ -97,14 +100,14 @@ function userNameProblems(name: string): readonly string[] {
   return problems;
 }
 
-function checkLinux(findings: Findings, spec: PodSpec, path: string): void {
+function validateLinux(errors: ErrorList, spec: PodSpec, path: string): void {
   const detail = 'windows options cannot be set for a linux pod';
   if (spec.securityContext?.windowsOptions !== undefined) {
-    findings.push(forbidden(`${path}.securityContext.windowsOptions`, detail));
+    errors.push(forbidden(`${path}.securityContext.windowsOptions`, detail));
   }
   eachContainer(spec, path, (container, at) => {
     if (container.securityContext?.windowsOptions === undefined) return;
-    findings.push(forbidden(`${at}.securityContext.windowsOptions`, detail));
+    errors.push(forbidden(`${at}.securityContext.windowsOptions`, detail));
   });
 }
 
@@ -121,9 +124,9 @@ const linuxOnlyContainerFields = [
   'runAsGroup',
 ] as const;
 
-function checkWindows(findings: Findings, spec: PodSpec, path: string): void {
+function validateWindows(errors: ErrorList, spec: PodSpec, path: string): void {
   const context = spec.securityContext ?? {};
-  // Upstream keeps the fields about the host's namespaces in the security context, and so this order.
+  // Upstream's internal type has the host namespace fields in the security context, which explains this order.
   const linuxOnly: readonly (readonly [string, unknown])[] = [
     ['securityContext.appArmorProfile', context.appArmorProfile],
     ['securityContext.seLinuxOptions', context.seLinuxOptions],
@@ -142,12 +145,12 @@ function checkWindows(findings: Findings, spec: PodSpec, path: string): void {
     ['securityContext.seLinuxChangePolicy', context.seLinuxChangePolicy],
   ];
   for (const [field, value] of linuxOnly) {
-    if (value !== undefined) findings.push(forbidden(`${path}.${field}`, windowsPod));
+    if (value !== undefined) errors.push(forbidden(`${path}.${field}`, windowsPod));
   }
   eachContainer(spec, path, (container, at) => {
     for (const field of linuxOnlyContainerFields) {
       if (container.securityContext?.[field] === undefined) continue;
-      findings.push(forbidden(`${at}.securityContext.${field}`, windowsPod));
+      errors.push(forbidden(`${at}.securityContext.${field}`, windowsPod));
     }
   });
 }

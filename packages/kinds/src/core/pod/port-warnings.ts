@@ -1,30 +1,31 @@
+// Upstream: pkg/api/pod/warnings.go.
 import type { ContainerPort, PodSpec } from '@wherry/api';
 import { earlierItems } from '../../validation/pairwise.ts';
 import { eachContainer } from './visit-containers.ts';
 
-interface Place {
+interface DeclaredPort {
   readonly port: ContainerPort;
   readonly at: string;
 }
 
-/** Ports that containers of one pod declare twice: they share one address. */
+/** Warns of ports that a pod declares more than once: its containers share one network namespace. */
 export function portWarnings(spec: PodSpec, path: string): readonly string[] {
   if (isSimple(spec)) return none;
-  const places: Place[] = [];
+  const declared: DeclaredPort[] = [];
   eachContainer(spec, path, ({ ports }, at) => {
-    for (const [index, port] of (ports ?? []).entries()) places.push({ port, at: `${at}.ports[${index}]` });
+    for (const [index, port] of (ports ?? []).entries()) declared.push({ port, at: `${at}.ports[${index}]` });
   });
   const warnings: string[] = [];
-  for (const [index, place] of places.entries()) {
-    const { hostIP, hostPort } = place.port;
-    if (hostIP && !hostPort) warnings.push(`${place.at}: hostIP set without hostPort: ${portText(place.port)}`);
-    for (const other of earlierItems(places, index, warnings)) {
-      const relation = relationOf(place.port, other.port);
-      if (relation !== undefined) warnings.push(`${place.at}: ${relation} port definition with ${other.at}`);
+  for (const [index, entry] of declared.entries()) {
+    const { hostIP, hostPort } = entry.port;
+    if (hostIP && !hostPort) warnings.push(`${entry.at}: hostIP set without hostPort: ${portText(entry.port)}`);
+    for (const other of earlierItems(declared, index, warnings)) {
+      const relation = overlapKind(entry.port, other.port);
+      if (relation !== undefined) warnings.push(`${entry.at}: ${relation} port definition with ${other.at}`);
     }
   }
   const names = new Map<string, string>();
-  for (const { at, port } of places) {
+  for (const { at, port } of declared) {
     if (!port.name) continue;
     const first = names.get(port.name);
     if (first === undefined) names.set(port.name, at);
@@ -38,7 +39,7 @@ export function portWarnings(spec: PodSpec, path: string): readonly string[] {
 
 const none: readonly never[] = [];
 
-/** One port at most, and none of a single address: nothing to compare, as with most pods. */
+/** Fast path: most pods have at most one port and no `hostIP`, so there is nothing to compare. */
 function isSimple(spec: PodSpec): boolean {
   let count = 0;
   let hasHostIp = false;
@@ -51,18 +52,18 @@ function isSimple(spec: PodSpec): boolean {
   return count < 2 && !hasHostIp;
 }
 
-function relationOf(port: ContainerPort, other: ContainerPort): string | undefined {
+function overlapKind(port: ContainerPort, other: ContainerPort): string | undefined {
   if (port.containerPort !== other.containerPort || port.protocol !== other.protocol) return undefined;
   const [hostPort, otherHostPort] = [port.hostPort ?? 0, other.hostPort ?? 0];
   const [hostIp, otherHostIp] = [port.hostIP ?? '', other.hostIP ?? ''];
   if (hostPort === otherHostPort && hostIp === otherHostIp) return 'duplicate';
   if (hostPort === 0 || otherHostPort === 0) return 'overlapping';
-  // One of them means every address of the host, and so the other's too.
+  // An empty `hostIP` means every address of the host, including the other port's.
   const isAmbiguous = hostPort === otherHostPort && (hostIp === '') !== (otherHostIp === '');
   return isAmbiguous ? 'dangerously ambiguous' : undefined;
 }
 
-/** As Go prints the structure. */
+/** Formats the port as Go's `%+v` does. */
 function portText({ containerPort, hostIP = '', hostPort = 0, name = '', protocol = '' }: ContainerPort): string {
   return `{Name:${name} HostPort:${hostPort} ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIP}}`;
 }

@@ -1,51 +1,52 @@
+// Upstream: pkg/apis/core/validation/validation.go, validateResourceRequirements, validatePodResourceClaims.
 import type { ContainerResizePolicy, PodResourceClaim, ResourceRequirements } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { checkDnsLabel, checkDnsSubdomain, checkSupported, type StringMap } from '../../validation/common.ts';
-import { duplicate, type Findings, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
+import { type StringMap, validateDnsLabel, validateDnsSubdomain, validateSupported } from '../../validation/common.ts';
+import { duplicate, type ErrorList, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
 import { compareQuantities, isMultipleOf } from '../../validation/quantities.ts';
 import {
-  checkContainerResourceName,
-  checkResourceQuantity,
   isHugePages,
   isNativeResource,
   isOvercommitAllowed,
+  validateContainerResourceName,
+  validateResourceQuantity,
 } from '../../validation/resource-names.ts';
 
 const resizableResources = ['cpu', 'memory'];
 const restartChoices = ['NotRequired', 'RestartContainer'];
 
-type NameCheck = (findings: Findings, name: string, path: string) => void;
+type NameValidator = (errors: ErrorList, name: string, path: string) => void;
 
-/** `claimNames` are those of spec.resourceClaims; `checkResource` says which resources may be asked for here. */
-export function checkResources(
-  findings: Findings,
+/** `claimNames` are the names in `spec.resourceClaims`; `validateResource` decides which resource names are allowed. */
+export function validateResources(
+  errors: ErrorList,
   resources: ResourceRequirements | undefined,
   claimNames: ReadonlySet<string>,
   path: string,
-  checkResource: NameCheck = checkContainerResourceName,
+  validateResource: NameValidator = validateContainerResourceName,
 ): void {
   if (resources === undefined) return;
   const limits = resources.limits ?? {};
   const requests = resources.requests ?? {};
   for (const name in limits) {
     const at = `${path}.limits[${name}]`;
-    checkResource(findings, name, at);
-    checkAmount(findings, name, limits[name] ?? '', at);
+    validateResource(errors, name, at);
+    validateAmount(errors, name, limits[name] ?? '', at);
   }
   for (const name in requests) {
     const quantity = requests[name] ?? '';
     const at = `${path}.requests[${name}]`;
-    checkResource(findings, name, at);
-    checkResourceQuantity(findings, name, quantity, at);
-    checkAgainstLimit(findings, name, quantity, limits, path);
-    checkHugePages(findings, name, quantity, at);
+    validateResource(errors, name, at);
+    validateResourceQuantity(errors, name, quantity, at);
+    validateAgainstLimit(errors, name, quantity, limits, path);
+    validateHugePages(errors, name, quantity, at);
   }
-  if (usesHugePagesAlone(limits, requests)) findings.push(forbidden(path, 'HugePages require cpu or memory'));
-  if (resources.claims !== undefined) checkClaimNames(findings, resources.claims, claimNames, `${path}.claims`);
+  if (usesHugePagesAlone(limits, requests)) errors.push(forbidden(path, 'HugePages require cpu or memory'));
+  if (resources.claims !== undefined) validateClaimNames(errors, resources.claims, claimNames, `${path}.claims`);
 }
 
-export function checkResizePolicy(
-  findings: Findings,
+export function validateResizePolicy(
+  errors: ErrorList,
   policies: readonly ContainerResizePolicy[] | undefined,
   podRestartPolicy: string | undefined,
   path: string,
@@ -53,21 +54,21 @@ export function checkResizePolicy(
   if (policies === undefined) return;
   const seen = new Set<string>();
   for (const [index, policy] of policies.entries()) {
-    if (seen.has(policy.resourceName)) findings.push(duplicate(`${path}[${index}]`, policy.resourceName));
+    if (seen.has(policy.resourceName)) errors.push(duplicate(`${path}[${index}]`, policy.resourceName));
     seen.add(policy.resourceName);
-    if (policy.resourceName === '') findings.push(required(path, ''));
-    else checkSupported(findings, policy.resourceName, resizableResources, path);
-    if (policy.restartPolicy === '') findings.push(required(path, ''));
-    else checkSupported(findings, policy.restartPolicy, restartChoices, path);
+    if (policy.resourceName === '') errors.push(required(path));
+    else validateSupported(errors, policy.resourceName, resizableResources, path);
+    if (policy.restartPolicy === '') errors.push(required(path));
+    else validateSupported(errors, policy.restartPolicy, restartChoices, path);
     if (podRestartPolicy === 'Never' && policy.restartPolicy !== 'NotRequired') {
-      findings.push(invalid(path, policy.restartPolicy, "must be 'NotRequired' when `restartPolicy` is 'Never'"));
+      errors.push(invalid(path, policy.restartPolicy, "must be 'NotRequired' when `restartPolicy` is 'Never'"));
     }
   }
 }
 
-/** Checks spec.resourceClaims and returns the names that containers may refer to. */
-export function checkPodClaims(
-  findings: Findings,
+/** Validates `spec.resourceClaims` and returns the names that containers may refer to. */
+export function validatePodClaims(
+  errors: ErrorList,
   claims: readonly PodResourceClaim[] | undefined,
   path: string,
 ): ReadonlySet<string> {
@@ -75,58 +76,58 @@ export function checkPodClaims(
   const names = new Set<string>();
   for (const [index, claim] of claims.entries()) {
     const at = `${path}[${index}]`;
-    if (claim.name === '') findings.push(required(`${at}.name`, ''));
-    else if (names.has(claim.name)) findings.push(duplicate(`${at}.name`, claim.name));
-    else checkDnsLabel(findings, claim.name, `${at}.name`);
+    if (claim.name === '') errors.push(required(`${at}.name`));
+    else if (names.has(claim.name)) errors.push(duplicate(`${at}.name`, claim.name));
+    else validateDnsLabel(errors, claim.name, `${at}.name`);
     if (claim.name !== '') names.add(claim.name);
     const { resourceClaimName, resourceClaimTemplateName } = claim;
     if (resourceClaimName !== undefined && resourceClaimTemplateName !== undefined) {
       const detail = 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified';
-      findings.push(invalid(at, claim, detail));
+      errors.push(invalid(at, claim, detail));
     }
     if (resourceClaimName === undefined && resourceClaimTemplateName === undefined) {
       const detail = 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`';
-      findings.push(invalid(at, claim, detail));
+      errors.push(invalid(at, claim, detail));
     }
-    if (resourceClaimName !== undefined) checkDnsSubdomain(findings, resourceClaimName, `${at}.resourceClaimName`);
+    if (resourceClaimName !== undefined) validateDnsSubdomain(errors, resourceClaimName, `${at}.resourceClaimName`);
     if (resourceClaimTemplateName !== undefined) {
-      checkDnsSubdomain(findings, resourceClaimTemplateName, `${at}.resourceClaimTemplateName`);
+      validateDnsSubdomain(errors, resourceClaimTemplateName, `${at}.resourceClaimTemplateName`);
     }
   }
   return names;
 }
 
-/** Overhead is checked as limits, and its findings name it so. */
-export function checkOverhead(findings: Findings, overhead: StringMap | undefined, path: string): void {
-  if (overhead !== undefined) checkResources(findings, { limits: overhead }, noClaims, path);
+/** Overhead is validated as limits, so its error paths contain `limits`, as upstream's do. */
+export function validateOverhead(errors: ErrorList, overhead: StringMap | undefined, path: string): void {
+  if (overhead !== undefined) validateResources(errors, { limits: overhead }, noClaims, path);
 }
 
 const noClaims: ReadonlySet<string> = new Set();
 
-function checkAmount(findings: Findings, name: string, quantity: string, path: string): void {
-  checkResourceQuantity(findings, name, quantity, path);
-  checkHugePages(findings, name, quantity, path);
+function validateAmount(errors: ErrorList, name: string, quantity: string, path: string): void {
+  validateResourceQuantity(errors, name, quantity, path);
+  validateHugePages(errors, name, quantity, path);
 }
 
-function checkHugePages(findings: Findings, name: string, quantity: string, path: string): void {
+function validateHugePages(errors: ErrorList, name: string, quantity: string, path: string): void {
   if (isHugePages(name) && !isMultipleOf(quantity, name.slice('hugepages-'.length))) {
-    findings.push(invalid(path, quantity, `${quantity} is not positive integer multiple of ${name}`));
+    errors.push(invalid(path, quantity, `${quantity} is not positive integer multiple of ${name}`));
   }
 }
 
-function checkAgainstLimit(findings: Findings, name: string, request: string, limits: StringMap, path: string): void {
+function validateAgainstLimit(errors: ErrorList, name: string, request: string, limits: StringMap, path: string): void {
   const limit = ownValue(limits, name);
   if (limit === undefined) {
     if (!isOvercommitAllowed(name)) {
-      findings.push(required(`${path}.limits`, 'Limit must be set for non overcommitable resources'));
+      errors.push(required(`${path}.limits`, 'Limit must be set for non overcommitable resources'));
     }
     return;
   }
   const order = compareQuantities(request, limit);
   if (order !== 0 && !isOvercommitAllowed(name)) {
-    findings.push(invalid(`${path}.requests`, request, `must be equal to ${name} limit of ${limit}`));
+    errors.push(invalid(`${path}.requests`, request, `must be equal to ${name} limit of ${limit}`));
   } else if (order > 0) {
-    findings.push(invalid(`${path}.requests`, request, `must be less than or equal to ${name} limit of ${limit}`));
+    errors.push(invalid(`${path}.requests`, request, `must be less than or equal to ${name} limit of ${limit}`));
   }
 }
 
@@ -139,8 +140,8 @@ function isComputeResource(name: string): boolean {
   return name === 'cpu' || name === 'memory';
 }
 
-function checkClaimNames(
-  findings: Findings,
+function validateClaimNames(
+  errors: ErrorList,
   claims: NonNullable<ResourceRequirements['claims']>,
   claimNames: ReadonlySet<string>,
   path: string,
@@ -149,20 +150,20 @@ function checkClaimNames(
   for (const [index, { name, request }] of claims.entries()) {
     const at = `${path}[${index}]`;
     if (name === '') {
-      findings.push(required(at, ''));
+      errors.push(required(at));
       continue;
     }
-    if (seen.has(name)) findings.push(duplicate(at, name));
+    if (seen.has(name)) errors.push(duplicate(at, name));
     else {
-      if (request) checkDnsLabel(findings, request, `${at}.request`);
+      if (request) validateDnsLabel(errors, request, `${at}.request`);
       const key = request ? `${name}/${request}` : name;
-      if (seen.has(key)) findings.push(duplicate(at, key));
-      // The whole claim, after single requests of it.
-      else if (!request) for (const other of seen) if (other.startsWith(`${name}/`)) findings.push(duplicate(at, name));
+      if (seen.has(key)) errors.push(duplicate(at, key));
+      // A reference to a whole claim duplicates earlier references to its requests.
+      else if (!request) for (const other of seen) if (other.startsWith(`${name}/`)) errors.push(duplicate(at, name));
       seen.add(key);
     }
     if (claimNames.has(name)) continue;
     const known = claimNames.size === 0 ? ' which is empty' : `: ${[...claimNames].sort().join(', ')}`;
-    findings.push(notFound(at, name, `must be one of the names in pod.spec.resourceClaims${known}`));
+    errors.push(notFound(at, name, `must be one of the names in pod.spec.resourceClaims${known}`));
   }
 }

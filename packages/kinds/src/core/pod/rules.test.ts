@@ -1,7 +1,7 @@
-// What upstream answers for pods that are wrong in rarer ways: texts, fields and their order.
+// Upstream's errors for less common pod fields: messages, paths and order.
 import type { Container, EnvVarSource, Pod, PodSpec, ProjectedVolumeSource, Volume } from '@wherry/api';
 import { describe, expect, it, test } from 'vitest';
-import { created, createRefusals, subresourceRefusals, updateRefusals } from '../../testing/validation-cases.ts';
+import { created, createErrors, subresourceErrors, updateErrors } from '../../testing/validation-cases.ts';
 import { podStrategy } from './strategy.ts';
 
 const container: Container = { name: 'app', image: 'registry.example/app:1' };
@@ -22,11 +22,11 @@ const withVolume = (volume: Partial<Volume>): Pod => pod({ volumes: [{ name: 'da
 const projecting = (...sources: NonNullable<ProjectedVolumeSource['sources']>): Pod =>
   withVolume({ projected: { sources } });
 
-type Case = readonly [name: string, object: Pod, refusals: readonly string[]];
+type Case = readonly [name: string, object: Pod, expectedErrors: readonly string[]];
 
 function refuses(cases: readonly Case[]): void {
   test.each(cases)('%s', (_name, object, expected) => {
-    expect(createRefusals(podStrategy, object)).toEqual(expected);
+    expect(createErrors(podStrategy, object)).toEqual(expected);
   });
 }
 
@@ -249,18 +249,18 @@ describe('changing a pod', () => {
       ...old,
       spec: { ...old.spec, containers: [{ ...old.spec?.containers[0], ...change } as Container] },
     };
-    return subresourceRefusals(podStrategy, 'resize', old, next);
+    return subresourceErrors(podStrategy, 'resize', old, next);
   };
 
-  it('says again that an added toleration is wrong, as upstream does', () => {
+  it('reports an invalid added toleration twice, as upstream does', () => {
     const old = created(podStrategy, pod());
     const refusal =
       'spec.tolerations[0].effect: Invalid value: "": effect must be \'NoExecute\' when `tolerationSeconds` is set';
     const next = pod({ tolerations: [{ key: 'a', operator: 'Exists', tolerationSeconds: 1 }] });
-    expect(updateRefusals(podStrategy, old, next)).toEqual([refusal, refusal]);
+    expect(updateErrors(podStrategy, old, next)).toEqual([refusal, refusal]);
   });
 
-  it('resizes cpu and memory up and down, but never away', () => {
+  it('resizes cpu and memory up and down, but cannot remove them', () => {
     const resources = { requests: { cpu: '1', memory: '1Gi' }, limits: { memory: '2Gi' } };
     const old = created(podStrategy, withContainer({ resources }));
     expect(resized(old, { resources: { ...resources, requests: { cpu: '2', memory: '512Mi' } } })).toEqual([]);
@@ -272,7 +272,7 @@ describe('changing a pod', () => {
     ]);
   });
 
-  it('does not resize what is sized as a whole, nor into another class', () => {
+  it('cannot resize with pod-level resources, or into another QoS class', () => {
     const whole = created(podStrategy, pod({ resources: { requests: { cpu: '1' } } }));
     expect(resized(whole, {})).toEqual([': Forbidden: pods with pod-level resources cannot be resized']);
     const old = created(podStrategy, withContainer({ resources: {} }));
@@ -284,7 +284,7 @@ describe('changing a pod', () => {
   it('reports claims of the pod only', () => {
     const old = created(podStrategy, pod());
     const next = { ...old, status: { ...old.status, resourceClaimStatuses: [{ name: 'x' }] } };
-    expect(subresourceRefusals(podStrategy, 'status', old, next)).toEqual([
+    expect(subresourceErrors(podStrategy, 'status', old, next)).toEqual([
       'status.resourceClaimStatuses[0].name: Invalid value: "x": must match the name of an entry in `spec.resourceClaims`',
     ]);
   });
@@ -353,7 +353,7 @@ describe('warnings', () => {
     ];
   }
 
-  it('keeps silent about updates', () => {
+  it('are not given on update', () => {
     const old = created(podStrategy, withContainer({ env: twice('x') }));
     expect(podStrategy.warnings?.(old, old)).toEqual([]);
   });

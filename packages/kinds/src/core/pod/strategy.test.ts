@@ -37,7 +37,7 @@ describe('the QoS class', () => {
     expect(podQosClass(pod({ containers }))).toBe(expected);
   });
 
-  it('is what the pod as a whole asks for, where it asks', () => {
+  it('follows pod-level resources if there are any', () => {
     expect(podQosClass(pod({ resources: both('1', '1Gi') }))).toBe('Guaranteed');
   });
 });

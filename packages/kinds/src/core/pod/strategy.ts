@@ -1,3 +1,4 @@
+// Upstream: pkg/registry/core/pod/strategy.go.
 import type {
   Container,
   LabelSelector,
@@ -10,7 +11,7 @@ import type {
   PodStatus,
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { strategyOf } from '../../strategy/define.ts';
+import { defineStrategy } from '../../strategy/define.ts';
 import type { StrategyContext } from '../../strategy/strategy.ts';
 import type { StringMap } from '../../validation/common.ts';
 import { semanticEqual } from '../../validation/equality.ts';
@@ -18,27 +19,27 @@ import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
 import { appArmorAnnotationPrefix, appArmorOfAnnotation } from './annotations.ts';
 import { podColumnList, podRowConditions } from './columns.ts';
 import { podQosClass } from './qos.ts';
-import { checkPodStatusUpdate, podStatusWarnings } from './status.ts';
-import { ephemeralContainersRules, resizeRules } from './subresources.ts';
-import { checkPodUpdate } from './update.ts';
-import { checkNewPod } from './validation.ts';
+import { podStatusWarnings, validatePodStatusUpdate } from './status.ts';
+import { ephemeralContainersSubresource, resizeSubresource } from './subresources.ts';
+import { validatePodUpdate } from './update.ts';
+import { validateNewPod } from './validation.ts';
 import { podWarnings } from './warnings.ts';
 
-export const podStrategy = strategyOf<Pod>({
+export const podStrategy = defineStrategy<Pod>({
   validateName: asPrefix(dns1123Subdomain),
   generation: true,
   prepareForCreate: prepareNewPod,
   prepareForUpdate: (next) => (next.spec === undefined ? next : { ...next, spec: withPositiveGrace(next.spec) }),
-  checkCreate: checkNewPod,
-  checkUpdate: checkPodUpdate,
+  validateCreate: validateNewPod,
+  validateChange: validatePodUpdate,
   prepareForStatus: prepareStatus,
-  checkStatus: checkPodStatusUpdate,
+  validateStatus: validatePodStatusUpdate,
   statusWarnings: podStatusWarnings,
-  subresources: { ephemeralcontainers: ephemeralContainersRules, resize: resizeRules },
+  subresources: { ephemeralcontainers: ephemeralContainersSubresource, resize: resizeSubresource },
   warnings: podWarnings,
   fieldSelectors: {
     'spec.nodeName': (pod) => pod.spec?.nodeName ?? '',
-    // What clients of old called spec.nodeName.
+    // A legacy name for `spec.nodeName`.
     'spec.host': (pod) => pod.spec?.nodeName ?? '',
     'spec.restartPolicy': (pod) => pod.spec?.restartPolicy ?? '',
     'spec.schedulerName': (pod) => pod.spec?.schedulerName ?? '',
@@ -46,7 +47,7 @@ export const podStrategy = strategyOf<Pod>({
     'spec.hostNetwork': (pod) => String(pod.spec?.hostNetwork ?? false),
     'status.phase': (pod) => pod.status?.phase ?? '',
     'status.podIP': (pod) => pod.status?.podIPs?.[0]?.ip ?? pod.status?.podIP ?? '',
-    // Known, and without a value of its own.
+    // Accepted as a selector, but always empty.
     'status.podIPs': () => '',
     'status.nominatedNodeName': (pod) => pod.status?.nominatedNodeName ?? '',
   },
@@ -55,7 +56,7 @@ export const podStrategy = strategyOf<Pod>({
   gracefulDeletion: podGraceSeconds,
 });
 
-/** A pod nobody runs needs no time to end; one that may run gets what was asked for, at least a second. */
+/** The grace period of a deletion: 0 for an unscheduled or finished pod. A negative period becomes 1. */
 export function podGraceSeconds(pod: Pod, requested: number | bigint | undefined): number | bigint {
   const phase = pod.status?.phase;
   if (!pod.spec?.nodeName || phase === 'Succeeded' || phase === 'Failed') return 0;
@@ -65,8 +66,9 @@ export function podGraceSeconds(pod: Pod, requested: number | bigint | undefined
 
 function prepareNewPod(pod: Pod, context: StrategyContext): Pod {
   const labels = pod.metadata?.labels ?? {};
-  const given = pod.spec === undefined ? undefined : withPositiveGrace(pod.spec);
-  const spec = given === undefined ? undefined : withAppArmor(withMergedLabelKeys(given, labels), pod.metadata);
+  const normalized = pod.spec === undefined ? undefined : withPositiveGrace(pod.spec);
+  const spec =
+    normalized === undefined ? undefined : withAppArmor(withMergedLabelKeys(normalized, labels), pod.metadata);
   const isGated = (spec?.schedulingGates ?? []).length > 0;
   const gated = {
     type: 'PodScheduled',
@@ -86,12 +88,15 @@ function prepareNewPod(pod: Pod, context: StrategyContext): Pod {
   };
 }
 
-/** Nobody can have less than no time. */
+/** Replaces a negative grace period with 1. */
 function withPositiveGrace(spec: PodSpec): PodSpec {
   return (spec.terminationGracePeriodSeconds ?? 0) < 0 ? { ...spec, terminationGracePeriodSeconds: 1 } : spec;
 }
 
-/** Owners are not the kubelet's to change, nor may what it does not know of get lost. */
+/**
+ * A status update cannot change owner references, and keeps `qosClass` and `observedGeneration` if the client omits
+ * them.
+ */
 function prepareStatus(next: Pod, old: Pod): Pod {
   const qosClass = next.status?.qosClass || old.status?.qosClass || podQosClass(old);
   const { ownerReferences: _owners, ...metadata } = next.metadata ?? {};
@@ -104,33 +109,34 @@ function prepareStatus(next: Pod, old: Pod): Pod {
 }
 
 function withObservedGenerations(next: PodStatus, old: PodStatus): PodStatus {
-  const status = next.observedGeneration || !old.observedGeneration ? next : { ...next, ...generationOf(old) };
-  const known = (old.conditions ?? []).some((condition) => condition.observedGeneration);
-  if (!known || status.conditions === undefined) return status;
+  const status =
+    next.observedGeneration || !old.observedGeneration ? next : { ...next, ...observedGenerationField(old) };
+  const hasGenerations = (old.conditions ?? []).some((condition) => condition.observedGeneration);
+  if (!hasGenerations || status.conditions === undefined) return status;
   const conditions = status.conditions.map((condition) => {
     if (condition.observedGeneration) return condition;
     const before = old.conditions?.find(({ type }) => type === condition.type);
-    return before === undefined ? condition : { ...condition, ...generationOf(before) };
+    return before === undefined ? condition : { ...condition, ...observedGenerationField(before) };
   });
   return { ...status, conditions };
 }
 
-function generationOf({ observedGeneration }: { readonly observedGeneration?: number }): {
+function observedGenerationField({ observedGeneration }: { readonly observedGeneration?: number }): {
   readonly observedGeneration?: number;
 } {
   return observedGeneration ? { observedGeneration } : {};
 }
 
-/** Clients that only know the annotations get what they ask for by the fields that kubelets read. */
+/** Copies AppArmor annotations into the security context fields, which are what kubelets read. */
 function withAppArmor(spec: PodSpec, metadata: ObjectMeta | undefined): PodSpec {
   const { annotations } = metadata ?? {};
   const isUsed = Object.keys(annotations ?? {}).some((key) => key.startsWith(appArmorAnnotationPrefix));
   if (!isUsed || spec.os?.name === 'windows') return spec;
   const fill = (container: Container): Container => {
     const appArmorProfile = appArmorOfAnnotation(annotations, container);
-    const isNews =
+    const differsFromPod =
       appArmorProfile !== undefined && !semanticEqual(appArmorProfile, spec.securityContext?.appArmorProfile);
-    if (!isNews || container.securityContext?.appArmorProfile !== undefined) return container;
+    if (!differsFromPod || container.securityContext?.appArmorProfile !== undefined) return container;
     return { ...container, securityContext: { ...container.securityContext, appArmorProfile } };
   };
   const { initContainers } = spec;
@@ -142,8 +148,8 @@ function withAppArmor(spec: PodSpec, metadata: ObjectMeta | undefined): PodSpec 
 }
 
 /**
- * matchLabelKeys stand for "as this very pod has them": their values become part of the label selectors once, on
- * create, so that the scheduler needs no second rule (KEP-3633, KEP-3243).
+ * Merges the pod's own values for `matchLabelKeys` and `mismatchLabelKeys` into the label selectors. This happens once,
+ * on create, so the scheduler only needs to evaluate selectors (KEP-3633, KEP-3243).
  */
 function withMergedLabelKeys(spec: PodSpec, labels: StringMap): PodSpec {
   const { affinity, topologySpreadConstraints } = spec;
@@ -172,13 +178,13 @@ function withMergedLabelKeys(spec: PodSpec, labels: StringMap): PodSpec {
 }
 
 function mergeAffinity(affinity: PodAffinity, labels: StringMap): PodAffinity {
-  const needed = affinity.requiredDuringSchedulingIgnoredDuringExecution;
+  const requiredTerms = affinity.requiredDuringSchedulingIgnoredDuringExecution;
   const preferred = affinity.preferredDuringSchedulingIgnoredDuringExecution;
   return {
     ...affinity,
-    ...(needed === undefined
+    ...(requiredTerms === undefined
       ? {}
-      : { requiredDuringSchedulingIgnoredDuringExecution: needed.map((term) => mergeKeys(term, labels)) }),
+      : { requiredDuringSchedulingIgnoredDuringExecution: requiredTerms.map((term) => mergeKeys(term, labels)) }),
     ...(preferred === undefined
       ? {}
       : {
@@ -194,8 +200,8 @@ type KeyedSelector = Pick<PodAffinityTerm, 'labelSelector' | 'matchLabelKeys' | 
 
 function mergeKeys<T extends KeyedSelector>(term: T, labels: StringMap): T {
   const requirements = [
-    ...requirementsOf(term.matchLabelKeys, 'In', labels),
-    ...requirementsOf(term.mismatchLabelKeys, 'NotIn', labels),
+    ...labelRequirements(term.matchLabelKeys, 'In', labels),
+    ...labelRequirements(term.mismatchLabelKeys, 'NotIn', labels),
   ];
   if (term.labelSelector === undefined || requirements.length === 0) return term;
   const labelSelector: LabelSelector = {
@@ -205,7 +211,7 @@ function mergeKeys<T extends KeyedSelector>(term: T, labels: StringMap): T {
   return { ...term, labelSelector };
 }
 
-function requirementsOf(
+function labelRequirements(
   keys: readonly string[] | undefined,
   operator: 'In' | 'NotIn',
   labels: StringMap,

@@ -1,10 +1,11 @@
+// Upstream: pkg/apis/core/validation/validation.go, ValidatePodUpdate.
 import type { Container, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '@wherry/api';
 import { inclusiveRange, type StringMap } from '../../validation/common.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
-import { type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
-import { checkTolerations } from '../scheduling/constraints.ts';
-import { appArmorAnnotationPrefix, checkPodAnnotations, mirrorPodAnnotation } from './annotations.ts';
-import { checkPod } from './validation.ts';
+import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { validateTolerations } from '../scheduling/constraints.ts';
+import { appArmorAnnotationPrefix, mirrorPodAnnotation, validatePodAnnotations } from './annotations.ts';
+import { validatePod } from './validation.ts';
 
 const int32Max = 2_147_483_647;
 
@@ -16,25 +17,25 @@ const updatableFields = [
   '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
 ].join(',');
 
-/** Almost all of a pod's spec is fixed: what runs is what was asked for. */
-export function checkPodUpdate(findings: Findings, next: Pod, old: Pod): void {
+/** A pod's spec is immutable, except for `updatableFields`, and for scheduling directives while the pod is gated. */
+export function validatePodUpdate(errors: ErrorList, next: Pod, old: Pod): void {
   const spec = next.spec ?? { containers: [] };
   const oldSpec = old.spec ?? { containers: [] };
-  checkPod(findings, next);
-  checkAnnotationUpdates(findings, next, old);
-  if (!checkImages(findings, spec.containers, oldSpec.containers, 'spec.containers')) return;
-  if (!checkImages(findings, spec.initContainers, oldSpec.initContainers, 'spec.initContainers')) return;
-  if (!checkDeadline(findings, spec, oldSpec)) return;
-  checkOnlyAddedTolerations(findings, spec.tolerations, oldSpec.tolerations);
-  checkOnlyRemovedGates(findings, spec, oldSpec);
+  validatePod(errors, next);
+  validateAnnotationUpdates(errors, next, old);
+  if (!validateImages(errors, spec.containers, oldSpec.containers, 'spec.containers')) return;
+  if (!validateImages(errors, spec.initContainers, oldSpec.initContainers, 'spec.initContainers')) return;
+  if (!validateDeadline(errors, spec, oldSpec)) return;
+  validateOnlyAddedTolerations(errors, spec.tolerations, oldSpec.tolerations);
+  validateOnlyRemovedGates(errors, spec, oldSpec);
   if (semanticEqual(spec, oldSpec)) return;
-  const rest = withUpdatableOf(findings, spec, oldSpec);
+  const rest = withMutableFieldsReset(errors, spec, oldSpec);
   if (semanticEqual(rest, oldSpec)) return;
   const difference = describeDifference(oldSpec, rest);
-  findings.push(forbidden('spec', `pod updates may not change fields other than ${updatableFields}\n${difference}`));
+  errors.push(forbidden('spec', `pod updates may not change fields other than ${updatableFields}\n${difference}`));
 }
 
-export function checkAnnotationUpdates(findings: Findings, next: Pod, old: Pod): void {
+export function validateAnnotationUpdates(errors: ErrorList, next: Pod, old: Pod): void {
   const after = next.metadata?.annotations ?? {};
   const before = old.metadata?.annotations ?? {};
   const isMirror = (key: string): boolean => key === mirrorPodAnnotation;
@@ -42,62 +43,62 @@ export function checkAnnotationUpdates(findings: Findings, next: Pod, old: Pod):
   for (const key in before) {
     if (before[key] === after[key]) continue;
     const at = `metadata.annotations[${key}]`;
-    if (isAppArmor(key)) findings.push(forbidden(at, 'may not remove or update AppArmor annotations'));
-    if (isMirror(key)) findings.push(forbidden(at, 'may not remove or update mirror pod annotation'));
+    if (isAppArmor(key)) errors.push(forbidden(at, 'may not remove or update AppArmor annotations'));
+    if (isMirror(key)) errors.push(forbidden(at, 'may not remove or update mirror pod annotation'));
   }
   for (const key in after) {
     if (Object.hasOwn(before, key)) continue;
     const at = `metadata.annotations[${key}]`;
-    if (isAppArmor(key)) findings.push(forbidden(at, 'may not add AppArmor annotations'));
-    if (isMirror(key)) findings.push(forbidden(at, 'may not add mirror pod annotation'));
+    if (isAppArmor(key)) errors.push(forbidden(at, 'may not add AppArmor annotations'));
+    if (isMirror(key)) errors.push(forbidden(at, 'may not add mirror pod annotation'));
   }
-  checkPodAnnotations(findings, next.metadata, next.spec ?? { containers: [] }, 'metadata.annotations');
+  validatePodAnnotations(errors, next.metadata, next.spec ?? { containers: [] }, 'metadata.annotations');
 }
 
-/** False when the lists cannot be compared one by one. */
-function checkImages(
-  findings: Findings,
+/** Returns false if the number of containers changed, so that they cannot be compared by index. */
+function validateImages(
+  errors: ErrorList,
   next: readonly Container[] = [],
   old: readonly Container[] = [],
   path: string,
 ): boolean {
   if (next.length !== old.length) {
-    findings.push(forbidden(path, 'pod updates may not add or remove containers'));
+    errors.push(forbidden(path, 'pod updates may not add or remove containers'));
     return false;
   }
   for (const [index, { image = '' }] of next.entries()) {
-    if (image === '') findings.push(required(`${path}[${index}].image`, ''));
+    if (image === '') errors.push(required(`${path}[${index}].image`));
     if (image.trim() !== image) {
-      findings.push(invalid(`${path}[${index}].image`, image, 'must not have leading or trailing whitespace'));
+      errors.push(invalid(`${path}[${index}].image`, image, 'must not have leading or trailing whitespace'));
     }
   }
   return true;
 }
 
-/** A deadline may be set once and then only come nearer. */
-function checkDeadline(findings: Findings, spec: PodSpec, oldSpec: PodSpec): boolean {
+/** `activeDeadlineSeconds` may be set, and after that only decreased. */
+function validateDeadline(errors: ErrorList, spec: PodSpec, oldSpec: PodSpec): boolean {
   const next = spec.activeDeadlineSeconds;
   const old = oldSpec.activeDeadlineSeconds;
   const at = 'spec.activeDeadlineSeconds';
   if (next === undefined) {
     if (old !== undefined) {
-      findings.push(invalid(at, next, 'must not update from a positive integer to nil value'));
+      errors.push(invalid(at, next, 'must not update from a positive integer to nil value'));
     }
     return true;
   }
   if (next < 0 || next > int32Max) {
-    findings.push(invalid(at, next, inclusiveRange(0, int32Max)));
+    errors.push(invalid(at, next, inclusiveRange(0, int32Max)));
     return false;
   }
   if (old !== undefined && old < next) {
-    findings.push(invalid(at, next, 'must be less than or equal to previous value'));
+    errors.push(invalid(at, next, 'must be less than or equal to previous value'));
     return false;
   }
   return true;
 }
 
-function checkOnlyAddedTolerations(
-  findings: Findings,
+function validateOnlyAddedTolerations(
+  errors: ErrorList,
   next: readonly Toleration[] = [],
   old: readonly Toleration[] = [],
 ): void {
@@ -109,74 +110,74 @@ function checkOnlyAddedTolerations(
     });
   if (!old.every(isKept)) {
     const detail = 'existing toleration can not be modified except its tolerationSeconds';
-    findings.push(forbidden('spec.tolerations', detail));
+    errors.push(forbidden('spec.tolerations', detail));
     return;
   }
-  checkTolerations(findings, next, 'spec.tolerations');
+  validateTolerations(errors, next, 'spec.tolerations');
 }
 
-function checkOnlyRemovedGates(findings: Findings, spec: PodSpec, oldSpec: PodSpec): void {
+function validateOnlyRemovedGates(errors: ErrorList, spec: PodSpec, oldSpec: PodSpec): void {
   const old = new Set((oldSpec.schedulingGates ?? []).map((gate) => gate.name));
   for (const [index, gate] of (spec.schedulingGates ?? []).entries()) {
     if (old.has(gate.name)) continue;
     const detail = `only deletion is allowed, but found new scheduling gate '${gate.name}'`;
-    findings.push(forbidden(`spec.schedulingGates[${index}].name`, detail));
+    errors.push(forbidden(`spec.schedulingGates[${index}].name`, detail));
   }
 }
 
-/** The new spec with every field that may change put back: what then differs may not. */
-function withUpdatableOf(findings: Findings, spec: PodSpec, old: PodSpec): PodSpec {
-  const { activeDeadlineSeconds: _deadline, schedulingGates: _gates, tolerations: _tolerations, ...fixed } = spec;
+/** The new spec with every mutable field reset to its old value: any remaining difference is forbidden. */
+function withMutableFieldsReset(errors: ErrorList, spec: PodSpec, old: PodSpec): PodSpec {
+  const { activeDeadlineSeconds: _deadline, schedulingGates: _gates, tolerations: _tolerations, ...immutable } = spec;
   let rest: PodSpec = {
-    ...fixed,
-    containers: withImagesOf(spec.containers, old.containers),
+    ...immutable,
+    containers: withOldImages(spec.containers, old.containers),
     ...(old.activeDeadlineSeconds === undefined ? {} : { activeDeadlineSeconds: old.activeDeadlineSeconds }),
     ...(old.schedulingGates === undefined ? {} : { schedulingGates: old.schedulingGates }),
     ...(old.tolerations === undefined ? {} : { tolerations: old.tolerations }),
   };
   if (spec.initContainers !== undefined) {
-    rest = { ...rest, initContainers: withImagesOf(spec.initContainers, old.initContainers ?? []) };
+    rest = { ...rest, initContainers: withOldImages(spec.initContainers, old.initContainers ?? []) };
   }
   const oldGrace = old.terminationGracePeriodSeconds;
   if (oldGrace !== undefined && oldGrace < 0 && rest.terminationGracePeriodSeconds === 1) {
     rest = { ...rest, terminationGracePeriodSeconds: oldGrace };
   }
-  return (old.schedulingGates ?? []).length === 0 ? rest : withPlacementOf(findings, rest, old);
+  return (old.schedulingGates ?? []).length === 0 ? rest : withSchedulingDirectivesReset(errors, rest, old);
 }
 
-function withImagesOf(containers: readonly Container[], old: readonly Container[]): Container[] {
+function withOldImages(containers: readonly Container[], old: readonly Container[]): Container[] {
   return containers.map((container, index) => {
     const image = old[index]?.image;
     return image === undefined ? container : { ...container, image };
   });
 }
 
-/** While gates hold a pod back, where it may run can still be narrowed. */
-function withPlacementOf(findings: Findings, spec: PodSpec, old: PodSpec): PodSpec {
+/** While a pod has scheduling gates, its node selector and node affinity may be narrowed. */
+function withSchedulingDirectivesReset(errors: ErrorList, spec: PodSpec, old: PodSpec): PodSpec {
   let rest = spec;
   if (!semanticEqual(spec.nodeSelector, old.nodeSelector, 'nodeSelector')) {
-    checkNarrowedSelector(findings, spec.nodeSelector, old.nodeSelector);
+    validateNarrowedSelector(errors, spec.nodeSelector, old.nodeSelector);
     const { nodeSelector: _selector, ...others } = rest;
     rest = old.nodeSelector === undefined ? others : { ...others, nodeSelector: old.nodeSelector };
   }
   const next = spec.affinity?.nodeAffinity;
   const before = old.affinity?.nodeAffinity;
   if (semanticEqual(next, before)) return rest;
-  checkNarrowedAffinity(findings, next, before);
+  validateNarrowedAffinity(errors, next, before);
   const { nodeAffinity: _affinity, ...affinity } = rest.affinity ?? {};
   const kept = before === undefined ? affinity : { ...affinity, nodeAffinity: before };
   const { affinity: _whole, ...others } = rest;
   return Object.keys(kept).length === 0 && old.affinity === undefined ? others : { ...others, affinity: kept };
 }
 
-function checkNarrowedSelector(findings: Findings, next: StringMap = {}, old: StringMap = {}): void {
+function validateNarrowedSelector(errors: ErrorList, next: StringMap = {}, old: StringMap = {}): void {
   if (Object.entries(old).every(([key, value]) => next[key] === value)) return;
   const detail = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)';
-  findings.push(invalid('spec.nodeSelector', next, detail));
+  errors.push(invalid('spec.nodeSelector', next, detail));
 }
 
-function checkNarrowedAffinity(
-  findings: Findings,
+function validateNarrowedAffinity(
+  errors: ErrorList,
   next: NodeAffinity | undefined,
   old: NodeAffinity | undefined,
 ): void {
@@ -186,13 +187,13 @@ function checkNarrowedAffinity(
   if (oldTerms.length === 0) return;
   if (oldTerms.length !== terms.length) {
     const detail = 'no additions/deletions to non-empty NodeSelectorTerms list are allowed';
-    findings.push(invalid(path, terms, detail));
+    errors.push(invalid(path, terms, detail));
     return;
   }
   for (const [index, oldTerm] of oldTerms.entries()) {
     const term = terms[index] ?? {};
     if (onlyAdds(term, oldTerm)) continue;
-    findings.push(invalid(`${path}[${index}]`, term, 'only additions are allowed (no mutations or deletions)'));
+    errors.push(invalid(`${path}[${index}]`, term, 'only additions are allowed (no mutations or deletions)'));
   }
 }
 
@@ -201,7 +202,7 @@ function onlyAdds(next: NodeSelectorTerm, old: NodeSelectorTerm): boolean {
   const oldFields = old.matchFields ?? [];
   const expressions = next.matchExpressions ?? [];
   const fields = next.matchFields ?? [];
-  // An empty term matches nothing: adding to it would widen it.
+  // An empty term matches no node, so adding to it would widen it.
   if (oldExpressions.length + oldFields.length === 0) return expressions.length + fields.length === 0;
   return (
     semanticEqual(expressions.slice(0, oldExpressions.length), oldExpressions) &&

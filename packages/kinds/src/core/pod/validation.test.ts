@@ -1,6 +1,6 @@
 import type { Container, Pod, PodSpec, Volume } from '@wherry/api';
 import { describe, expect, it, test } from 'vitest';
-import { created, createRefusals, updateRefusals } from '../../testing/validation-cases.ts';
+import { created, createErrors, updateErrors } from '../../testing/validation-cases.ts';
 import { podStrategy } from './strategy.ts';
 
 const container: Container = { name: 'app', image: 'registry.example/app:1' };
@@ -95,8 +95,8 @@ const full = pod({
 
 describe('creating a pod', () => {
   it('accepts a small one and one that uses most fields', () => {
-    expect(createRefusals(podStrategy, pod())).toEqual([]);
-    expect(createRefusals(podStrategy, full)).toEqual([]);
+    expect(createErrors(podStrategy, pod())).toEqual([]);
+    expect(createErrors(podStrategy, full)).toEqual([]);
   });
 
   const cases: readonly (readonly [string, Pod, readonly string[]])[] = [
@@ -330,13 +330,13 @@ describe('creating a pod', () => {
     ],
   ];
   test.each(cases.filter(([, , expected]) => expected.length > 0))('refuses %s', (_name, object, expected) => {
-    expect(createRefusals(podStrategy, object)).toEqual(expected);
+    expect(createErrors(podStrategy, object)).toEqual(expected);
   });
 
-  it('refuses a volume without a source, whose default is none', () => {
+  it('rejects a volume without a source, whose default is none', () => {
     const ready = created(podStrategy, pod());
     const bare = { ...ready, spec: { containers: [], ...ready.spec, volumes: [{ name: 'data' }] } };
-    const texts = updateRefusals(podStrategy, ready, bare);
+    const texts = updateErrors(podStrategy, ready, bare);
     expect(texts.some((text) => text.startsWith('spec: Forbidden: pod updates may not change fields'))).toBe(true);
   });
 });

@@ -1,7 +1,9 @@
-// References from a pod to keys, fields and resources of other objects; shared by env and by projected volumes.
+// Selectors of ConfigMap and Secret keys, pod fields and container resources, for env vars and for volumes.
+// Upstream: pkg/apis/core/validation/validation.go, validateObjectFieldSelector,
+// validateContainerResourceFieldSelector.
 import type { ObjectFieldSelector, ResourceFieldSelector } from '@wherry/api';
-import { checkName, checkRequired } from '../../validation/common.ts';
-import { type Findings, invalid, notSupported, required } from '../../validation/errors.ts';
+import { validateRequired, validateWith } from '../../validation/common.ts';
+import { type ErrorList, invalid, notSupported, required } from '../../validation/errors.ts';
 import { configMapKey, dns1123Subdomain, qualifiedName } from '../../validation/names.ts';
 import { isZeroQuantity } from '../../validation/quantities.ts';
 
@@ -30,7 +32,9 @@ const containerResources = [
 
 const sizeDivisors = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1Ti', '1Pi', '1Ei'];
 
-/** Everything the downward API knows, for telling an unknown label from one not allowed here. */
+/**
+ * All fields of the downward API. An unknown field gets a different error from one that is not allowed in this place.
+ */
 const knownFields = new Set([
   ...environmentFields,
   ...volumeFields,
@@ -39,62 +43,63 @@ const knownFields = new Set([
   'status.phase',
 ]);
 
-/** `key` of a ConfigMap or Secret called `name`. */
-export function checkKeySelector(
-  findings: Findings,
+/** Validates a `configMapKeyRef` or `secretKeyRef`. */
+export function validateKeySelector(
+  errors: ErrorList,
   selector: { readonly name?: string; readonly key: string },
   path: string,
 ): void {
-  checkName(findings, dns1123Subdomain, selector.name ?? '', `${path}.name`);
-  if (checkRequired(findings, selector.key, `${path}.key`)) {
-    checkName(findings, configMapKey, selector.key, `${path}.key`);
+  validateWith(errors, dns1123Subdomain, selector.name ?? '', `${path}.name`);
+  if (validateRequired(errors, selector.key, `${path}.key`)) {
+    validateWith(errors, configMapKey, selector.key, `${path}.key`);
   }
 }
 
-export function checkObjectField(
-  findings: Findings,
+export function validateObjectField(
+  errors: ErrorList,
   selector: ObjectFieldSelector,
   use: 'environment' | 'volume',
   path: string,
 ): void {
-  if (!checkRequired(findings, selector.apiVersion, `${path}.apiVersion`)) return;
-  if (!checkRequired(findings, selector.fieldPath, `${path}.fieldPath`)) return;
+  if (!validateRequired(errors, selector.apiVersion, `${path}.apiVersion`)) return;
+  if (!validateRequired(errors, selector.fieldPath, `${path}.fieldPath`)) return;
   const { fieldPath } = selector;
-  const cut = fieldPath.endsWith("']") ? fieldPath.indexOf("['") : -1;
-  // An old name that clients of the first days still use.
-  const field = cut > 0 ? fieldPath.slice(0, cut) : fieldPath === 'spec.host' ? 'spec.nodeName' : fieldPath;
-  const problem = fieldProblem(selector.apiVersion ?? '', field, cut > 0);
+  const subscriptStart = fieldPath.endsWith("']") ? fieldPath.indexOf("['") : -1;
+  // `spec.host` is a legacy name for `spec.nodeName`.
+  const field =
+    subscriptStart > 0 ? fieldPath.slice(0, subscriptStart) : fieldPath === 'spec.host' ? 'spec.nodeName' : fieldPath;
+  const problem = fieldProblem(selector.apiVersion ?? '', field, subscriptStart > 0);
   if (problem !== undefined) {
     const detail = `error converting fieldPath: ${problem}${problem.endsWith(':') ? ` ${fieldPath}` : ''}`;
-    findings.push(invalid(`${path}.fieldPath`, fieldPath, detail));
+    errors.push(invalid(`${path}.fieldPath`, fieldPath, detail));
     return;
   }
-  if (cut > 0) {
-    const subscript = fieldPath.slice(cut + 2, -2);
-    checkName(findings, qualifiedName, field === 'metadata.labels' ? subscript : subscript.toLowerCase(), path);
+  if (subscriptStart > 0) {
+    const subscript = fieldPath.slice(subscriptStart + 2, -2);
+    validateWith(errors, qualifiedName, field === 'metadata.labels' ? subscript : subscript.toLowerCase(), path);
     return;
   }
   const allowed = use === 'environment' ? environmentFields : volumeFields;
-  if (!allowed.includes(field)) findings.push(notSupported(`${path}.fieldPath`, field, allowed));
+  if (!allowed.includes(field)) errors.push(notSupported(`${path}.fieldPath`, field, allowed));
 }
 
-export function checkResourceField(
-  findings: Findings,
+export function validateResourceField(
+  errors: ErrorList,
   selector: ResourceFieldSelector,
   use: 'environment' | 'volume',
   path: string,
 ): void {
   const { resource } = selector;
   if (use === 'volume' && !selector.containerName) {
-    findings.push(required(`${path}.containerName`, ''));
-  } else if (checkRequired(findings, resource, `${path}.resource`)) {
+    errors.push(required(`${path}.containerName`));
+  } else if (validateRequired(errors, resource, `${path}.resource`)) {
     const known = containerResources.includes(resource) || isHugePagesField(resource);
-    if (!known) findings.push(notSupported(`${path}.resource`, resource, containerResources));
+    if (!known) errors.push(notSupported(`${path}.resource`, resource, containerResources));
   }
-  checkDivisor(findings, resource, selector.divisor, `${path}.divisor`);
+  validateDivisor(errors, resource, selector.divisor, `${path}.divisor`);
 }
 
-/** Texts that end in a colon are followed by the path. */
+/** The caller appends the field path to a message that ends in a colon. */
 function fieldProblem(version: string, field: string, hasSubscript: boolean): string | undefined {
   if (version !== 'v1') return `unsupported pod version: ${version}`;
   if (!hasSubscript) return knownFields.has(field) ? undefined : 'field label not supported:';
@@ -106,16 +111,16 @@ function isHugePagesField(resource: string): boolean {
   return resource.startsWith('requests.hugepages-') || resource.startsWith('limits.hugepages-');
 }
 
-function checkDivisor(findings: Findings, resource: string, divisor: string | undefined, path: string): void {
+function validateDivisor(errors: ErrorList, resource: string, divisor: string | undefined, path: string): void {
   if (divisor === undefined || isZeroQuantity(divisor)) return;
   const kind = resource.slice(resource.indexOf('.') + 1);
   if (kind === 'cpu') {
     if (divisor !== '1m' && divisor !== '1') {
-      findings.push(invalid(path, resource, "only divisor's values 1m and 1 are supported with the cpu resource"));
+      errors.push(invalid(path, resource, "only divisor's values 1m and 1 are supported with the cpu resource"));
     }
     return;
   }
-  const what =
+  const description =
     kind === 'memory'
       ? 'memory'
       : kind === 'ephemeral-storage'
@@ -123,8 +128,10 @@ function checkDivisor(findings: Findings, resource: string, divisor: string | un
         : isHugePagesField(resource)
           ? 'hugepages'
           : '';
-  if (what !== '' && !sizeDivisors.includes(divisor)) {
+  if (description !== '' && !sizeDivisors.includes(divisor)) {
     const values = sizeDivisors.join(', ');
-    findings.push(invalid(path, resource, `only divisor's values ${values} are supported with the ${what} resource`));
+    errors.push(
+      invalid(path, resource, `only divisor's values ${values} are supported with the ${description} resource`),
+    );
   }
 }

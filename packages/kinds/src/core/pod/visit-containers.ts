@@ -1,8 +1,9 @@
+// Upstream: pkg/apis/core/pods/helpers.go, VisitContainersWithPath.
 import type { Container, EphemeralContainer, PodSpec } from '@wherry/api';
 
 export type AnyContainer = Container | EphemeralContainer;
 
-/** Calls `visit` for init, regular and ephemeral containers in this order, with each one's path below `path`. */
+/** Calls `visit` for the init, regular and ephemeral containers, in this order, with each one's field path. */
 export function eachContainer(
   spec: PodSpec,
   path: string,
@@ -13,17 +14,17 @@ export function eachContainer(
   visitAll(spec.ephemeralContainers, `${path}.ephemeralContainers`, visit);
 }
 
-/** Init containers that run beside the pod's own: they restart always and count as part of the pod. */
+/** A sidecar is an init container with `restartPolicy: Always`, which runs alongside the regular containers. */
 export function isSidecar(container: Container | undefined): boolean {
   return container?.restartPolicy === 'Always';
 }
 
-/** Whether any container, of whichever sort, is such; builds no paths, and so comes before what does. */
-export function someContainer(spec: PodSpec, isSuch: (container: AnyContainer) => boolean): boolean {
+/** Whether any container matches. It builds no paths, so it is a cheap test before {@link eachContainer}. */
+export function someContainer(spec: PodSpec, predicate: (container: AnyContainer) => boolean): boolean {
   return (
-    spec.containers.some(isSuch) ||
-    spec.initContainers?.some(isSuch) === true ||
-    spec.ephemeralContainers?.some(isSuch) === true
+    spec.containers.some(predicate) ||
+    spec.initContainers?.some(predicate) === true ||
+    spec.ephemeralContainers?.some(predicate) === true
   );
 }
 

@@ -1,3 +1,4 @@
+// Upstream: pkg/apis/core/validation/validation.go, ValidateVolumes.
 import type {
   ConfigMapVolumeSource,
   DownwardAPIVolumeSource,
@@ -6,87 +7,90 @@ import type {
   SecretVolumeSource,
   Volume,
 } from '@wherry/api';
-import { checkDnsLabel, checkRequired, checkSupported } from '../../validation/common.ts';
-import { duplicate, type Findings, forbidden, invalid, required } from '../../validation/errors.ts';
+import { validateDnsLabel, validateRequired, validateSupported } from '../../validation/common.ts';
+import { duplicate, type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
 import { dns1123Subdomain } from '../../validation/names.ts';
-import { checkDescendingPath } from '../../validation/paths.ts';
+import { validateDescendingPath } from '../../validation/paths.ts';
 import { isNegativeQuantity } from '../../validation/quantities.ts';
-import { checkClaimTemplate } from '../volume/claim-spec.ts';
+import { validateClaimTemplate } from '../volume/claim-spec.ts';
 import {
-  checkFibreChannel,
-  checkFlocker,
-  checkHostPath,
-  checkInlineCsi,
-  checkIscsi,
-  checkNfs,
-  checkOtherSource,
-  type OtherSource,
+  type VendorSource,
+  validateFibreChannel,
+  validateFlocker,
+  validateHostPath,
+  validateInlineCsi,
+  validateIscsi,
+  validateNfs,
+  validateVendorSource,
 } from '../volume/sources.ts';
-import { checkDownwardFile, checkKeysToPaths, checkMode } from './files.ts';
+import { validateDownwardFile, validateKeysToPaths, validateMode } from './files.ts';
 import type { VolumesByName } from './mounts.ts';
-import { checkProjected } from './projected.ts';
+import { validateProjected } from './projected.ts';
 
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 const iscsiNameLengthMax = 64;
 
 type SourceField = Exclude<keyof Volume, 'name'>;
-type Check<F extends SourceField> = (findings: Findings, source: NonNullable<Volume[F]>, path: string) => void;
-type Checks = { readonly [F in SourceField]: Check<F> };
+type Validator<F extends SourceField> = (errors: ErrorList, source: NonNullable<Volume[F]>, path: string) => void;
+type Validators = { readonly [F in SourceField]: Validator<F> };
 
-/** In upstream's order, which decides which of two sources is the one too many. */
-const checks: Checks = {
-  emptyDir: (findings, source, path) => {
+/** In upstream's order, which decides which of two sources is reported as the extra one. */
+const validators: Validators = {
+  emptyDir: (errors, source, path) => {
     if (source.sizeLimit === undefined || !isNegativeQuantity(source.sizeLimit)) return;
-    findings.push(forbidden(`${path}.sizeLimit`, 'SizeLimit field must be a valid resource quantity'));
+    errors.push(forbidden(`${path}.sizeLimit`, 'SizeLimit field must be a valid resource quantity'));
   },
-  hostPath: checkHostPath,
-  gitRepo: (findings, source, path) => {
-    checkRequired(findings, source.repository, `${path}.repository`);
-    if (source.directory) checkDescendingPath(findings, source.directory, `${path}.directory`);
+  hostPath: validateHostPath,
+  gitRepo: (errors, source, path) => {
+    validateRequired(errors, source.repository, `${path}.repository`);
+    if (source.directory) validateDescendingPath(errors, source.directory, `${path}.directory`);
   },
   gcePersistentDisk: other('gcePersistentDisk'),
   awsElasticBlockStore: other('awsElasticBlockStore'),
-  secret: checkSecret,
-  nfs: checkNfs,
-  iscsi: checkIscsi,
+  secret: validateSecret,
+  nfs: validateNfs,
+  iscsi: validateIscsi,
   glusterfs: other('glusterfs'),
-  flocker: (findings, source, path) => checkFlocker(findings, { ...source }, path),
-  persistentVolumeClaim: (findings, source, path) => {
-    checkRequired(findings, source.claimName, `${path}.claimName`);
+  flocker: (errors, source, path) => validateFlocker(errors, { ...source }, path),
+  persistentVolumeClaim: (errors, source, path) => {
+    validateRequired(errors, source.claimName, `${path}.claimName`);
   },
   rbd: other('rbd'),
   cinder: other('cinder'),
   cephfs: other('cephfs'),
   quobyte: other('quobyte'),
-  downwardAPI: checkDownward,
-  fc: (findings, source, path) => checkFibreChannel(findings, { ...source }, path),
+  downwardAPI: validateDownwardApi,
+  fc: (errors, source, path) => validateFibreChannel(errors, { ...source }, path),
   flexVolume: other('flexVolume'),
-  configMap: checkConfigMap,
+  configMap: validateConfigMap,
   azureFile: other('azureFile'),
   vsphereVolume: other('vsphereVolume'),
   photonPersistentDisk: other('photonPersistentDisk'),
   portworxVolume: other('portworxVolume'),
   azureDisk: other('azureDisk'),
   storageos: other('storageos'),
-  projected: checkProjected,
+  projected: validateProjected,
   scaleIO: other('scaleIO'),
-  csi: checkInlineCsi,
-  ephemeral: checkEphemeral,
-  image: checkImageVolume,
+  csi: validateInlineCsi,
+  ephemeral: validateEphemeral,
+  image: validateImageVolume,
 };
 
-const sourceFields = Object.keys(checks) as SourceField[];
-/** Upstream's words for the extra source, where they are not the field's name. */
-const extraNames: Readonly<Partial<Record<SourceField, string>>> = { cephfs: 'cephFS', downwardAPI: 'downwarAPI' };
+const sourceFields = Object.keys(validators) as SourceField[];
+/** Upstream's error paths for a second source, where they differ from the field name (`downwarAPI` is its typo). */
+const secondSourcePaths: Readonly<Partial<Record<SourceField, string>>> = {
+  cephfs: 'cephFS',
+  downwardAPI: 'downwarAPI',
+};
 
-/** And for the fields of the source itself. */
-const ownPaths: Readonly<Partial<Record<SourceField, string>>> = { gcePersistentDisk: 'persistentDisk' };
+/** Upstream's error paths for a source's own fields, where they differ from the field name. */
+const sourcePaths: Readonly<Partial<Record<SourceField, string>>> = { gcePersistentDisk: 'persistentDisk' };
 
 const noVolumes: VolumesByName = new Map();
 
-/** Checks spec.volumes and returns the good ones by name. `podName` is undefined in a template. */
-export function checkVolumes(
-  findings: Findings,
+/** Validates `spec.volumes` and returns the valid ones by name. `podName` is undefined in a template. */
+export function validateVolumes(
+  errors: ErrorList,
   volumes: readonly Volume[] | undefined,
   podName: string | undefined,
   path: string,
@@ -97,49 +101,50 @@ export function checkVolumes(
     const volume = volumes[i];
     if (volume === undefined) continue;
     const at = `${path}[${i}]`;
-    const before = findings.length;
-    checkSource(findings, volume, podName, at);
-    if (checkRequired(findings, volume.name, `${at}.name`)) checkDnsLabel(findings, volume.name, `${at}.name`);
-    if (byName.has(volume.name)) findings.push(duplicate(`${at}.name`, volume.name));
-    if (findings.length === before) byName.set(volume.name, volume);
+    const before = errors.length;
+    validateSource(errors, volume, podName, at);
+    if (validateRequired(errors, volume.name, `${at}.name`)) validateDnsLabel(errors, volume.name, `${at}.name`);
+    if (byName.has(volume.name)) errors.push(duplicate(`${at}.name`, volume.name));
+    if (errors.length === before) byName.set(volume.name, volume);
     if (volume.persistentVolumeClaim !== undefined && podName) {
-      checkNotCreated(findings, volume.persistentVolumeClaim.claimName, volumes, podName, at);
+      validateNotEphemeralClaim(errors, volume.persistentVolumeClaim.claimName, volumes, podName, at);
     }
   }
   return byName;
 }
 
-function checkSource(findings: Findings, volume: Volume, podName: string | undefined, path: string): void {
+function validateSource(errors: ErrorList, volume: Volume, podName: string | undefined, path: string): void {
   let count = 0;
   for (const field of sourceFields) {
     if (volume[field] === undefined) continue;
     count++;
-    if (count === 1) checkOne(findings, volume, field, `${path}.${ownPaths[field] ?? field}`);
-    else findings.push(forbidden(`${path}.${extraNames[field] ?? field}`, 'may not specify more than 1 volume type'));
+    if (count === 1) validateSourceField(errors, volume, field, `${path}.${sourcePaths[field] ?? field}`);
+    else
+      errors.push(forbidden(`${path}.${secondSourcePaths[field] ?? field}`, 'may not specify more than 1 volume type'));
   }
-  if (count === 0) findings.push(required(path, 'must specify a volume type'));
+  if (count === 0) errors.push(required(path, 'must specify a volume type'));
   const target = volume.iscsi;
   if (target?.initiatorName !== undefined && `${volume.name}:${target.targetPortal}`.length > iscsiNameLengthMax) {
     const detail =
       'Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified.';
-    findings.push(invalid(`${path}.name`, volume.name, detail));
+    errors.push(invalid(`${path}.name`, volume.name, detail));
   }
   if (volume.ephemeral !== undefined && podName && volume.name) {
     const claimName = `${podName}-${volume.name}`;
     for (const message of dns1123Subdomain(claimName)) {
-      findings.push(invalid(`${path}.name`, volume.name, `PVC name "${claimName}": ${message}`));
+      errors.push(invalid(`${path}.name`, volume.name, `PVC name "${claimName}": ${message}`));
     }
   }
 }
 
-function checkOne<F extends SourceField>(findings: Findings, volume: Volume, field: F, path: string): void {
+function validateSourceField<F extends SourceField>(errors: ErrorList, volume: Volume, field: F, path: string): void {
   const source = volume[field];
-  if (source !== undefined) checks[field](findings, source, path);
+  if (source !== undefined) validators[field](errors, source, path);
 }
 
-/** A claim that the pod's own generic ephemeral volume creates must not be used a second time by name. */
-function checkNotCreated(
-  findings: Findings,
+/** A volume may not refer to the claim that is created for a generic ephemeral volume of the same pod. */
+function validateNotEphemeralClaim(
+  errors: ErrorList,
   claimName: string,
   volumes: readonly Volume[],
   podName: string,
@@ -147,40 +152,40 @@ function checkNotCreated(
 ): void {
   if (!volumes.some(({ ephemeral, name }) => ephemeral !== undefined && claimName === `${podName}-${name}`)) return;
   const detail = 'must not reference a PVC that gets created for an ephemeral volume';
-  findings.push(invalid(`${path}.persistentVolumeClaim.claimName`, claimName, detail));
+  errors.push(invalid(`${path}.persistentVolumeClaim.claimName`, claimName, detail));
 }
 
-function checkSecret(findings: Findings, source: SecretVolumeSource, path: string): void {
-  checkRequired(findings, source.secretName, `${path}.secretName`);
-  checkMode(findings, source.defaultMode, `${path}.defaultMode`);
-  checkKeysToPaths(findings, source.items, `${path}.items`);
+function validateSecret(errors: ErrorList, source: SecretVolumeSource, path: string): void {
+  validateRequired(errors, source.secretName, `${path}.secretName`);
+  validateMode(errors, source.defaultMode, `${path}.defaultMode`);
+  validateKeysToPaths(errors, source.items, `${path}.items`);
 }
 
-function checkConfigMap(findings: Findings, source: ConfigMapVolumeSource, path: string): void {
-  checkRequired(findings, source.name, `${path}.name`);
-  checkMode(findings, source.defaultMode, `${path}.defaultMode`);
-  checkKeysToPaths(findings, source.items, `${path}.items`);
+function validateConfigMap(errors: ErrorList, source: ConfigMapVolumeSource, path: string): void {
+  validateRequired(errors, source.name, `${path}.name`);
+  validateMode(errors, source.defaultMode, `${path}.defaultMode`);
+  validateKeysToPaths(errors, source.items, `${path}.items`);
 }
 
-function checkDownward(findings: Findings, source: DownwardAPIVolumeSource, path: string): void {
-  checkMode(findings, source.defaultMode, `${path}.defaultMode`);
-  // Upstream names the source, not the entry.
-  for (const file of source.items ?? []) checkDownwardFile(findings, file, path);
+function validateDownwardApi(errors: ErrorList, source: DownwardAPIVolumeSource, path: string): void {
+  validateMode(errors, source.defaultMode, `${path}.defaultMode`);
+  // Upstream omits the item's index from the path.
+  for (const file of source.items ?? []) validateDownwardFile(errors, file, path);
 }
 
-function checkEphemeral(findings: Findings, source: EphemeralVolumeSource, path: string): void {
+function validateEphemeral(errors: ErrorList, source: EphemeralVolumeSource, path: string): void {
   const template = source.volumeClaimTemplate;
-  if (template === undefined) findings.push(required(`${path}.volumeClaimTemplate`, ''));
-  else checkClaimTemplate(findings, template, `${path}.volumeClaimTemplate`);
+  if (template === undefined) errors.push(required(`${path}.volumeClaimTemplate`));
+  else validateClaimTemplate(errors, template, `${path}.volumeClaimTemplate`);
 }
 
-function checkImageVolume(findings: Findings, source: ImageVolumeSource, path: string): void {
-  checkRequired(findings, source.reference, `${path}.reference`);
-  if (checkRequired(findings, source.pullPolicy, `${path}.pullPolicy`)) {
-    checkSupported(findings, source.pullPolicy, pullPolicies, `${path}.pullPolicy`);
+function validateImageVolume(errors: ErrorList, source: ImageVolumeSource, path: string): void {
+  validateRequired(errors, source.reference, `${path}.reference`);
+  if (validateRequired(errors, source.pullPolicy, `${path}.pullPolicy`)) {
+    validateSupported(errors, source.pullPolicy, pullPolicies, `${path}.pullPolicy`);
   }
 }
 
-function other(kind: OtherSource): (findings: Findings, source: object, path: string) => void {
-  return (findings, source, path) => checkOtherSource(findings, kind, { ...source }, path);
+function other(kind: VendorSource): (errors: ErrorList, source: object, path: string) => void {
+  return (errors, source, path) => validateVendorSource(errors, kind, { ...source }, path);
 }

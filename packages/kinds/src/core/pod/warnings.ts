@@ -1,4 +1,5 @@
-// Texts for Warning headers: things that work but are about to go, or hardly ever mean what they say.
+// Warning headers for pods and pod templates: deprecated fields, and valid settings that are probably mistakes.
+// Upstream: pkg/api/pod/warnings.go.
 import type { EnvVar, ObjectMeta, Pod, PodAffinity, PodSpec, PodTemplateSpec } from '@wherry/api';
 import type { StringMap } from '../../validation/common.ts';
 import { ipWarnings } from '../../validation/ip-format.ts';
@@ -15,26 +16,26 @@ import {
 import { portWarnings } from './port-warnings.ts';
 import { type AnyContainer, eachContainer } from './visit-containers.ts';
 
-const deadAnnotations: Readonly<Record<string, string>> = {
+const deprecatedAnnotations: Readonly<Record<string, string>> = {
   'scheduler.alpha.kubernetes.io/critical-pod': 'non-functional in v1.16+; use the "priorityClassName" field instead',
   'security.alpha.kubernetes.io/sysctls': 'non-functional in v1.11+; use the "sysctls" field instead',
   'security.alpha.kubernetes.io/unsafe-sysctls': 'non-functional in v1.11+; use the "sysctls" field instead',
 };
 
-/** For a new pod only: hardly anybody updates pods by hand, and daemons do it all the time. */
+/** Only on create: pods are rarely updated by users, and constantly by controllers. */
 export function podWarnings(pod: Pod, old: Pod | undefined): readonly string[] {
   if (old !== undefined || pod.spec === undefined) return none;
   return [...nameWarnings(pod.metadata, "the Pod's hostname"), ...specWarnings(pod.spec, pod.metadata, '')];
 }
 
-interface Templated {
+interface HasMetadata {
   readonly metadata?: ObjectMeta;
 }
 
-/** For an object that makes pods from the template at `path`; silent for updates that leave its specification alone. */
+/** For an object with a pod template at `path`. An update that leaves the generation unchanged gets none. */
 export function templateWarnings(
-  next: Templated,
-  old: Templated | undefined,
+  next: HasMetadata,
+  old: HasMetadata | undefined,
   template: PodTemplateSpec | undefined,
   path: string,
 ): readonly string[] {
@@ -42,18 +43,18 @@ export function templateWarnings(
   return template?.spec === undefined ? none : specWarnings(template.spec, template.metadata, `${path}.`);
 }
 
-/** {@link templateWarnings}, and for a new object what its name does to those of its pods. */
+/** {@link templateWarnings}, plus a warning on create if the name makes poor pod names. */
 export function workloadWarnings(
-  next: Templated,
-  old: Templated | undefined,
+  next: HasMetadata,
+  old: HasMetadata | undefined,
   template: PodTemplateSpec | undefined,
   path = 'spec.template',
 ): readonly string[] {
-  const ofName = old === undefined ? nameWarnings(next.metadata, 'Pod names and hostnames') : none;
-  return [...ofName, ...templateWarnings(next, old, template, path)];
+  const aboutName = old === undefined ? nameWarnings(next.metadata, 'Pod names and hostnames') : none;
+  return [...aboutName, ...templateWarnings(next, old, template, path)];
 }
 
-/** Names become parts of hostnames, which cannot hold all that names can. */
+/** The name becomes part of a hostname, so it should be a DNS label. */
 function nameWarnings(metadata: ObjectMeta | undefined, use: string): readonly string[] {
   const messages = dns1123Label(metadata?.name ?? '');
   if (messages.length === 0) return none;
@@ -69,14 +70,14 @@ function specWarnings(spec: PodSpec, metadata: ObjectMeta | undefined, prefix: s
   const path = `${prefix}spec`;
   const annotations = metadata?.annotations ?? {};
   placementWarnings(warnings, spec, path);
-  for (const key in deadAnnotations) {
+  for (const key in deprecatedAnnotations) {
     if (Object.hasOwn(annotations, key)) {
-      warnings.push(`${prefix}metadata.annotations[${key}]: ${deadAnnotations[key]}`);
+      warnings.push(`${prefix}metadata.annotations[${key}]: ${deprecatedAnnotations[key]}`);
     }
   }
   if (spec.volumes !== undefined) warnings.push(...volumeWarnings(spec.volumes, `${path}.volumes`));
-  repetitionWarnings(warnings, spec, path);
-  byteWarnings(warnings, spec.overhead, `${path}.overhead`);
+  duplicateWarnings(warnings, spec, path);
+  fractionalByteWarnings(warnings, spec.overhead, `${path}.overhead`);
   profileWarnings(warnings, spec, annotations, prefix);
   eachContainer(spec, path, (container, at) => containerWarnings(warnings, container, at));
   warnings.push(...portWarnings(spec, path));
@@ -146,7 +147,7 @@ function affinityWarnings(warnings: string[], affinity: PodAffinity | undefined,
   }
 }
 
-function repetitionWarnings(warnings: string[], spec: PodSpec, path: string): void {
+function duplicateWarnings(warnings: string[], spec: PodSpec, path: string): void {
   const ips = new Set<string>();
   for (const [index, { ip }] of (spec.hostAliases ?? []).entries()) {
     if (ips.has(ip)) warnings.push(`${path}.hostAliases[${index}].ip: duplicate ip "${ip}"`);
@@ -163,7 +164,9 @@ function repetitionWarnings(warnings: string[], spec: PodSpec, path: string): vo
   }
 }
 
-/** Annotations that fields have replaced. For a pod the AppArmor field was already filled in from the annotation. */
+/**
+ * Warns of seccomp and AppArmor annotations. In a pod, the AppArmor field has already been copied from the annotation.
+ */
 function profileWarnings(warnings: string[], spec: PodSpec, annotations: StringMap, prefix: string): void {
   if (!Object.keys(annotations).some(isProfileAnnotation)) return;
   const seccomp = 'non-functional in v1.27+; use the "seccompProfile" field instead';
@@ -184,7 +187,7 @@ function profileWarnings(warnings: string[], spec: PodSpec, annotations: StringM
   });
 }
 
-function byteWarnings(warnings: string[], resources: StringMap | undefined, path: string): void {
+function fractionalByteWarnings(warnings: string[], resources: StringMap | undefined, path: string): void {
   if (resources === undefined) return;
   for (const name of ['memory', 'ephemeral-storage']) {
     const quantity = resources[name];
@@ -194,13 +197,13 @@ function byteWarnings(warnings: string[], resources: StringMap | undefined, path
 }
 
 function containerWarnings(warnings: string[], container: AnyContainer, path: string): void {
-  byteWarnings(warnings, container.resources?.limits, `${path}.resources.limits`);
-  byteWarnings(warnings, container.resources?.requests, `${path}.resources.requests`);
+  fractionalByteWarnings(warnings, container.resources?.limits, `${path}.resources.limits`);
+  fractionalByteWarnings(warnings, container.resources?.requests, `${path}.resources.requests`);
   const variables = container.env ?? [];
   if (variables.length < 2) return;
   const seen = new Set<string>();
   for (const [index, variable] of variables.entries()) {
-    if (seen.has(variable.name) && !buildsOnItself(variable)) {
+    if (seen.has(variable.name) && !extendsPreviousValue(variable)) {
       const detail = `hides previous definition of "${variable.name}", which may be dropped when using apply`;
       warnings.push(`${path}.env[${index}]: ${detail}`);
     }
@@ -208,8 +211,8 @@ function containerWarnings(warnings: string[], container: AnyContainer, path: st
   }
 }
 
-/** `PATH=$(PATH):/more` needs the value that it replaces. */
-function buildsOnItself({ name, value = '', valueFrom }: EnvVar): boolean {
+/** `PATH=$(PATH):/more` redefines a variable on purpose. */
+function extendsPreviousValue({ name, value = '', valueFrom }: EnvVar): boolean {
   const reference = `$(${name})`;
   return valueFrom === undefined && value !== reference && value.includes(reference);
 }

@@ -1,4 +1,5 @@
-// Labels of nodes that are deprecated, most of them renamed when they became stable.
+// Deprecated node labels. Most were renamed when they became stable.
+// Upstream: pkg/api/node/util.go, GetNodeLabelDeprecatedMessage.
 
 export const stableNodeLabels: ReadonlyMap<string, string> = new Map(
   Object.entries({
@@ -10,16 +11,16 @@ export const stableNodeLabels: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-const otherAdvice: ReadonlyMap<string, string> = new Map([
+const otherDeprecations: ReadonlyMap<string, string> = new Map([
   ['app.kubernetes.io/created-by', 'deprecated since v1.9'],
   ['scheduler.alpha.kubernetes.io/preferAvoidPods', 'deprecated since v1.22; use Taints and Tolerations instead'],
   ['node-role.kubernetes.io/master', 'use "node-role.kubernetes.io/control-plane" instead'],
 ]);
 
-/** What to say of a label that is on its way out; undefined for others. */
+/** The deprecation message for a label; undefined if it is not deprecated. */
 export function nodeLabelWarning(key: string): string | undefined {
   const stable = stableNodeLabels.get(key);
-  if (stable === undefined) return otherAdvice.get(key);
+  if (stable === undefined) return otherDeprecations.get(key);
   const since = key.endsWith('/arch') || key.endsWith('/os') ? 'v1.14' : 'v1.17';
   return `deprecated since ${since}; use "${stable}" instead`;
 }

@@ -1,20 +1,53 @@
-// What a Service asks of the cluster-wide allocators, and the Service with what they gave it.
-import type { ServiceSpec } from '@wherry/api';
-import type { ClusterIpNeed, GrantService, NodePortNeed, PortNeed, ServiceNeedsOf } from '../../strategy/strategy.ts';
+// Which cluster IPs and node ports a Service needs, and how the allocated ones are written into it. The registry
+// allocates them, and releases those that the old Service held and the new one does not.
+// Upstream: pkg/registry/core/service/storage/alloc.go.
+import type { Service, ServiceSpec } from '@wherry/api';
+import type { IpFamily } from '@wherry/formats';
 import { isHeadless, mayHaveNodePort, needsClusterIp, needsHealthCheckPort, needsNodePort, specOf } from './types.ts';
 
-export const serviceNeeds: ServiceNeedsOf = (next, old) => {
+export interface ServiceNeeds {
+  /** In the order of `spec.clusterIPs`; empty for headless and ExternalName Services. */
+  readonly clusterIPs: readonly ClusterIpNeed[];
+  readonly nodePorts: readonly NodePortNeed[];
+  /** Undefined if the Service needs none or keeps the one it has. */
+  readonly healthCheckNodePort?: PortNeed;
+}
+
+export type ClusterIpNeed =
+  | { readonly kind: 'auto'; readonly family: IpFamily }
+  /** 'kept': the Service already holds it. */
+  | { readonly kind: 'fixed' | 'kept'; readonly address: string };
+
+export type PortNeed = { readonly kind: 'auto' } | { readonly kind: 'fixed'; readonly port: number };
+
+export interface NodePortNeed {
+  /** The index in `spec.ports`. */
+  readonly index: number;
+  readonly protocol: string;
+  readonly need: PortNeed;
+  /** The index of an earlier port whose node port this one shares. */
+  readonly sameAs?: number;
+}
+
+export interface ServiceGrants {
+  readonly clusterIPs: readonly string[];
+  /** Node ports by index in `spec.ports`. */
+  readonly nodePorts: ReadonlyMap<number, number>;
+  readonly healthCheckNodePort?: number;
+}
+
+export function serviceNeeds(next: Service, old: Service | undefined): ServiceNeeds {
   const spec = specOf(next);
-  const before = old === undefined ? undefined : specOf(old);
-  const healthCheckNodePort = healthCheckNeed(spec, before);
+  const oldSpec = old === undefined ? undefined : specOf(old);
+  const healthCheckNodePort = healthCheckNeed(spec, oldSpec);
   return {
-    clusterIPs: clusterIpNeeds(spec, before),
-    nodePorts: nodePortNeeds(spec, before),
+    clusterIPs: clusterIpNeeds(spec, oldSpec),
+    nodePorts: nodePortNeeds(spec, oldSpec),
     ...(healthCheckNodePort === undefined ? {} : { healthCheckNodePort }),
   };
-};
+}
 
-export const grantService: GrantService = (next, grants) => {
+export function grantService(next: Service, grants: ServiceGrants): Service {
   const { clusterIPs, healthCheckNodePort, nodePorts } = grants;
   const [clusterIP] = clusterIPs;
   return {
@@ -33,11 +66,11 @@ export const grantService: GrantService = (next, grants) => {
       ...(healthCheckNodePort === undefined ? {} : { healthCheckNodePort }),
     },
   };
-};
+}
 
-function clusterIpNeeds(spec: ServiceSpec, before: ServiceSpec | undefined): readonly ClusterIpNeed[] {
+function clusterIpNeeds(spec: ServiceSpec, oldSpec: ServiceSpec | undefined): readonly ClusterIpNeed[] {
   if (!needsClusterIp(spec) || isHeadless(spec)) return [];
-  const held = before !== undefined && needsClusterIp(before) ? (before.clusterIPs ?? []) : [];
+  const held = oldSpec !== undefined && needsClusterIp(oldSpec) ? (oldSpec.clusterIPs ?? []) : [];
   return (spec.ipFamilies ?? []).map((family, index) => {
     const address = spec.clusterIPs?.[index] ?? '';
     if (address === '') return { kind: 'auto', family: family === 'IPv6' ? 'IPv6' : 'IPv4' };
@@ -45,20 +78,20 @@ function clusterIpNeeds(spec: ServiceSpec, before: ServiceSpec | undefined): rea
   });
 }
 
-function nodePortNeeds(spec: ServiceSpec, before: ServiceSpec | undefined): readonly NodePortNeed[] {
+function nodePortNeeds(spec: ServiceSpec, oldSpec: ServiceSpec | undefined): readonly NodePortNeed[] {
   if (!mayHaveNodePort(spec)) return [];
-  // A number the Service holds already may move between its own ports freely.
-  const held = new Set((before?.ports ?? []).flatMap((port) => (port.nodePort ? [port.nodePort] : [])));
+  // A node port that the Service already holds may move between its ports without a new allocation.
+  const held = new Set((oldSpec?.ports ?? []).flatMap((port) => (port.nodePort ? [port.nodePort] : [])));
   const needs: NodePortNeed[] = [];
-  const firstOf = new Map<string, number>();
+  const firstIndexByKey = new Map<string, number>();
   for (const [index, port] of (spec.ports ?? []).entries()) {
     const nodePort = port.nodePort ?? 0;
     if (nodePort === 0 ? !needsNodePort(spec) : held.has(nodePort)) continue;
     const need: PortNeed = nodePort === 0 ? { kind: 'auto' } : { kind: 'fixed', port: nodePort };
-    // Another protocol of the same service port shares its node port; so does an equal number that was asked for.
+    // Ports that differ only in protocol share one node port, and so do ports that request the same number.
     const key = nodePort === 0 ? `port ${port.port}` : `number ${nodePort}`;
-    const first = firstOf.get(key);
-    if (first === undefined) firstOf.set(key, index);
+    const first = firstIndexByKey.get(key);
+    if (first === undefined) firstIndexByKey.set(key, index);
     needs.push({
       index,
       protocol: port.protocol ?? 'TCP',
@@ -69,10 +102,10 @@ function nodePortNeeds(spec: ServiceSpec, before: ServiceSpec | undefined): read
   return needs;
 }
 
-function healthCheckNeed(spec: ServiceSpec, before: ServiceSpec | undefined): PortNeed | undefined {
+function healthCheckNeed(spec: ServiceSpec, oldSpec: ServiceSpec | undefined): PortNeed | undefined {
   if (!needsHealthCheckPort(spec)) return undefined;
   const port = spec.healthCheckNodePort ?? 0;
   if (port === 0) return { kind: 'auto' };
-  const isKept = before !== undefined && needsHealthCheckPort(before) && before.healthCheckNodePort === port;
+  const isKept = oldSpec !== undefined && needsHealthCheckPort(oldSpec) && oldSpec.healthCheckNodePort === port;
   return isKept ? undefined : { kind: 'fixed', port };
 }

@@ -1,133 +1,134 @@
-// clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy: four fields that must tell one story.
+// The consistency of `clusterIP`, `clusterIPs`, `ipFamilies` and `ipFamilyPolicy`.
+// Upstream: pkg/apis/core/validation/validation.go, ValidateServiceClusterIPsRelatedFields, ValidateServiceUpdate.
 import type { Service, ServiceSpec } from '@wherry/api';
 import { isIpv6 } from '@wherry/formats';
-import { duplicate, type Findings, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
-import { checkIp } from '../../validation/ip.ts';
+import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
+import { validateIp } from '../../validation/ip.ts';
 import { isHeadless, needsHealthCheckPort, specOf } from './types.ts';
 
 const families = ['IPv4', 'IPv6'];
 const familyPolicies = ['PreferDualStack', 'RequireDualStack', 'SingleStack'];
 const onceSet = 'may not change once set';
 
-/** What is wrong with them by themselves, whatever the cluster has and the Service had. */
-export function addressFindings(spec: ServiceSpec): Findings {
-  const findings: Findings = [];
+/** The errors that depend on neither the cluster's IP families nor the old Service. */
+export function clusterIpErrors(spec: ServiceSpec): ErrorList {
+  const errors: ErrorList = [];
   const addresses = spec.clusterIPs ?? [];
   if (spec.clusterIP) {
-    if (addresses.length === 0) findings.push(required('spec.clusterIPs', ''));
+    if (addresses.length === 0) errors.push(required('spec.clusterIPs'));
     else if (addresses[0] !== spec.clusterIP) {
-      findings.push(invalid('spec.clusterIPs', addresses, 'first value must match `clusterIP`'));
+      errors.push(invalid('spec.clusterIPs', addresses, 'first value must match `clusterIP`'));
     }
   } else if (addresses.length > 0) {
-    findings.push(invalid('spec.clusterIPs', addresses, 'must be empty when `clusterIP` is not specified'));
+    errors.push(invalid('spec.clusterIPs', addresses, 'must be empty when `clusterIP` is not specified'));
   }
-  checkFamilies(findings, spec);
-  if (!checkAddresses(findings, addresses)) return findings;
+  validateFamilies(errors, spec);
+  if (!validateAddresses(errors, addresses)) return errors;
   if (addresses.length > 1) {
     const isDualStack = addresses.some((address) => isIpv6(address)) && addresses.some((address) => !isIpv6(address));
     if (!isDualStack) {
-      findings.push(invalid('spec.clusterIPs', addresses, 'may specify no more than one IP for each IP family'));
+      errors.push(invalid('spec.clusterIPs', addresses, 'may specify no more than one IP for each IP family'));
     }
   }
-  if (isHeadless(spec)) return findings;
+  if (isHeadless(spec)) return errors;
   for (const [index, address] of addresses.entries()) {
     const family = spec.ipFamilies?.[index];
     if (family === undefined || (family === 'IPv6') === isIpv6(address)) continue;
     const detail = `expected an ${family} value as indicated by \`ipFamilies[${index}]\``;
-    findings.push(invalid(`spec.clusterIPs[${index}]`, address, detail));
+    errors.push(invalid(`spec.clusterIPs[${index}]`, address, detail));
   }
-  return findings;
+  return errors;
 }
 
-/** An address may be added or given back, but the first one stays as long as the Service has one. */
-export function checkServiceUpdate(findings: Findings, next: Service, old: Service): void {
+/** A secondary cluster IP may be added or released, but the primary one is immutable. */
+export function validateServiceUpdate(errors: ErrorList, next: Service, old: Service): void {
   const spec = specOf(next);
-  const before = specOf(old);
-  if (spec.type !== 'ExternalName' && before.type !== 'ExternalName') {
-    checkAddressChange(findings, spec, before);
-    checkFamilyChange(findings, spec, before);
+  const oldSpec = specOf(old);
+  if (spec.type !== 'ExternalName' && oldSpec.type !== 'ExternalName') {
+    validateAddressChange(errors, spec, oldSpec);
+    validateFamilyChange(errors, spec, oldSpec);
   }
-  if (spec.type === 'LoadBalancer' && before.type === 'LoadBalancer') {
-    if (spec.loadBalancerClass !== before.loadBalancerClass) {
-      findings.push(invalid('spec.loadBalancerClass', spec.loadBalancerClass, onceSet));
+  if (spec.type === 'LoadBalancer' && oldSpec.type === 'LoadBalancer') {
+    if (spec.loadBalancerClass !== oldSpec.loadBalancerClass) {
+      errors.push(invalid('spec.loadBalancerClass', spec.loadBalancerClass, onceSet));
     }
   }
-  const keepsHealthCheck = needsHealthCheckPort(before) && needsHealthCheckPort(spec);
-  if (keepsHealthCheck && (spec.healthCheckNodePort ?? 0) !== (before.healthCheckNodePort ?? 0)) {
-    findings.push(forbidden('spec.healthCheckNodePort', 'field is immutable'));
+  const keepsHealthCheck = needsHealthCheckPort(oldSpec) && needsHealthCheckPort(spec);
+  if (keepsHealthCheck && (spec.healthCheckNodePort ?? 0) !== (oldSpec.healthCheckNodePort ?? 0)) {
+    errors.push(forbidden('spec.healthCheckNodePort', 'field is immutable'));
   }
 }
 
-function checkFamilies(findings: Findings, spec: ServiceSpec): void {
+function validateFamilies(errors: ErrorList, spec: ServiceSpec): void {
   const seen = new Set<string>();
   for (const [index, family] of (spec.ipFamilies ?? []).entries()) {
     const at = `spec.ipFamilies[${index}]`;
-    if (!families.includes(family)) findings.push(notSupported(at, family, families));
-    if (seen.has(family)) findings.push(duplicate(at, family));
+    if (!families.includes(family)) errors.push(notSupported(at, family, families));
+    if (seen.has(family)) errors.push(duplicate(at, family));
     seen.add(family);
   }
   const policy = spec.ipFamilyPolicy;
   if (policy === undefined) return;
-  if (!familyPolicies.includes(policy)) findings.push(notSupported('spec.ipFamilyPolicy', policy, familyPolicies));
+  if (!familyPolicies.includes(policy)) errors.push(notSupported('spec.ipFamilyPolicy', policy, familyPolicies));
 }
 
-function checkAddresses(findings: Findings, addresses: readonly string[]): boolean {
-  let good = true;
+function validateAddresses(errors: ErrorList, addresses: readonly string[]): boolean {
+  let isValid = true;
   for (const [index, address] of addresses.entries()) {
     if (index === 0 && address === 'None') {
       if (addresses.length > 1) {
-        good = false;
-        findings.push(invalid('spec.clusterIPs', addresses, "'None' must be the first and only value"));
+        isValid = false;
+        errors.push(invalid('spec.clusterIPs', addresses, "'None' must be the first and only value"));
       }
       continue;
     }
-    good = checkIp(findings, address, `spec.clusterIPs[${index}]`) && good;
+    isValid = validateIp(errors, address, `spec.clusterIPs[${index}]`) && isValid;
   }
-  if (addresses.length > 2) findings.push(invalid('spec.clusterIPs', addresses, 'may only hold up to 2 values'));
-  return good;
+  if (addresses.length > 2) errors.push(invalid('spec.clusterIPs', addresses, 'may only hold up to 2 values'));
+  return isValid;
 }
 
-function checkAddressChange(findings: Findings, spec: ServiceSpec, before: ServiceSpec): void {
-  if (isHeadless(spec) && isHeadless(before)) return;
+function validateAddressChange(errors: ErrorList, spec: ServiceSpec, oldSpec: ServiceSpec): void {
+  if (isHeadless(spec) && isHeadless(oldSpec)) return;
   const addresses = spec.clusterIPs ?? [];
-  const old = before.clusterIPs ?? [];
+  const old = oldSpec.clusterIPs ?? [];
   if (addresses.length === old.length) {
     for (const [index, address] of old.entries()) {
-      if (address !== addresses[index]) findings.push(invalid(`spec.clusterIPs[${index}]`, addresses, onceSet));
+      if (address !== addresses[index]) errors.push(invalid(`spec.clusterIPs[${index}]`, addresses, onceSet));
     }
     return;
   }
   if (old.length === 0) return;
   if (addresses.length === 0) {
-    findings.push(invalid('spec.clusterIPs[0]', addresses, 'primary clusterIP can not be unset'));
+    errors.push(invalid('spec.clusterIPs[0]', addresses, 'primary clusterIP can not be unset'));
   } else if (addresses[0] !== old[0]) {
-    findings.push(invalid('spec.clusterIPs[0]', addresses, onceSet));
+    errors.push(invalid('spec.clusterIPs[0]', addresses, onceSet));
   }
-  if (addresses.length === 1) checkReleased(findings, spec, 'clusterIP');
+  if (addresses.length === 1) validateReleased(errors, spec, 'clusterIP');
 }
 
-function checkFamilyChange(findings: Findings, spec: ServiceSpec, before: ServiceSpec): void {
-  if (isHeadless(spec) || isHeadless(before)) return;
+function validateFamilyChange(errors: ErrorList, spec: ServiceSpec, oldSpec: ServiceSpec): void {
+  if (isHeadless(spec) || isHeadless(oldSpec)) return;
   const next = spec.ipFamilies ?? [];
-  const old = before.ipFamilies ?? [];
+  const old = oldSpec.ipFamilies ?? [];
   if (next.length === old.length) {
     for (const [index, family] of old.entries()) {
-      if (family !== next[index]) findings.push(invalid('spec.ipFamilies[0]', next, onceSet));
+      if (family !== next[index]) errors.push(invalid('spec.ipFamilies[0]', next, onceSet));
     }
     return;
   }
   if (old.length > next.length && (spec.clusterIPs ?? []).length === 0) {
-    findings.push(invalid('spec.ipFamilies[0]', next, 'primary ipFamily can not be unset'));
+    errors.push(invalid('spec.ipFamilies[0]', next, 'primary ipFamily can not be unset'));
   }
   if (old.length > 0 && next.length > 0 && next[0] !== old[0]) {
-    findings.push(invalid('spec.ipFamilies[0]', spec.clusterIPs, onceSet));
+    errors.push(invalid('spec.ipFamilies[0]', spec.clusterIPs, onceSet));
   }
-  if (next.length === 1 && old.length > 1) checkReleased(findings, spec, 'ipFamily');
+  if (next.length === 1 && old.length > 1) validateReleased(errors, spec, 'ipFamily');
 }
 
-/** The second address and family go together with the wish for them. */
-function checkReleased(findings: Findings, spec: ServiceSpec, what: 'clusterIP' | 'ipFamily'): void {
+/** Releasing the secondary IP or family requires `ipFamilyPolicy: SingleStack`. */
+function validateReleased(errors: ErrorList, spec: ServiceSpec, field: 'clusterIP' | 'ipFamily'): void {
   if (spec.ipFamilyPolicy === 'SingleStack') return;
-  const detail = `must be set to 'SingleStack' when releasing the secondary ${what}`;
-  findings.push(invalid('spec.ipFamilyPolicy', spec.ipFamilyPolicy, detail));
+  const detail = `must be set to 'SingleStack' when releasing the secondary ${field}`;
+  errors.push(invalid('spec.ipFamilyPolicy', spec.ipFamilyPolicy, detail));
 }

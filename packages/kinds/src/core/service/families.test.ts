@@ -2,7 +2,7 @@ import type { ServiceSpec } from '@wherry/api';
 import { fieldErrorText } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
-import { settleFamilies } from './families.ts';
+import { resolveIpFamilies } from './families.ts';
 
 const only4: readonly IpFamily[] = ['IPv4'];
 const dual: readonly IpFamily[] = ['IPv4', 'IPv6'];
@@ -11,10 +11,10 @@ const [prefer, require, single] = ['PreferDualStack', 'RequireDualStack', 'Singl
 const at = (...clusterIPs: string[]): ServiceSpec => ({ clusterIP: clusterIPs[0] ?? '', clusterIPs });
 const headless = at('None');
 
-/** Families and policy, or what is wrong. */
-function settled(cluster: readonly IpFamily[], spec: ServiceSpec, before?: ServiceSpec): readonly string[] {
-  const result = settleFamilies({ type: 'ClusterIP', ...spec }, before && { type: 'ClusterIP', ...before }, cluster);
-  if (result.kind === 'refused') return result.findings.map(fieldErrorText);
+/** The resolved families and policy, or the errors. */
+function resolution(cluster: readonly IpFamily[], spec: ServiceSpec, before?: ServiceSpec): readonly string[] {
+  const result = resolveIpFamilies({ type: 'ClusterIP', ...spec }, before && { type: 'ClusterIP', ...before }, cluster);
+  if (result.kind === 'invalid') return result.errors.map(fieldErrorText);
   const { clusterIPs = [], ipFamilies = [], ipFamilyPolicy = '' } = result.spec;
   return [ipFamilyPolicy, ipFamilies.join(), ...clusterIPs];
 }
@@ -30,7 +30,7 @@ describe('a new Service', () => {
     ['whose address says its family', dual, at('fd00::7'), [single, 'IPv6', 'fd00::7']],
     ['with a selector and no address', dual, { ...headless, selector: { a: 'b' } }, [single, 'IPv4', 'None']],
     ['with neither, which has both everywhere', only4, headless, [require, 'IPv4,IPv6', 'None']],
-  ])('%s', (_, cluster, spec, expected) => expect(settled(cluster, spec)).toEqual(expected));
+  ])('%s', (_, cluster, spec, expected) => expect(resolution(cluster, spec)).toEqual(expected));
 
   it.each<[string, readonly IpFamily[], ServiceSpec, string]>([
     [
@@ -57,7 +57,7 @@ describe('a new Service', () => {
       { ...at('10.0.0.1', 'fd00::7'), ipFamilyPolicy: single },
       "spec.ipFamilyPolicy: Invalid value: \"SingleStack\": must be 'RequireDualStack' or 'PreferDualStack' when multiple cluster IPs are specified",
     ],
-  ])('refuses %s', (_, cluster, spec, expected) => expect(settled(cluster, spec)).toEqual([expected]));
+  ])('refuses %s', (_, cluster, spec, expected) => expect(resolution(cluster, spec)).toEqual([expected]));
 });
 
 describe('a Service with two addresses', () => {
@@ -75,11 +75,11 @@ describe('a Service with two addresses', () => {
         'spec.ipFamilyPolicy: Invalid value: "PreferDualStack": must be \'SingleStack\' to release the secondary cluster IP',
       ],
     ],
-  ])('%s', (_, cluster, next, expected) => expect(settled(cluster, next, old)).toEqual(expected));
+  ])('%s', (_, cluster, next, expected) => expect(resolution(cluster, next, old)).toEqual(expected));
 });
 
-it('a Service that prefers two families does not change with the cluster, but when somebody changes it', () => {
+it('a PreferDualStack Service follows the cluster’s families only when it is changed', () => {
   const old = { ...at('10.0.0.1'), ipFamilies: only4, ipFamilyPolicy: prefer };
-  expect(settled(dual, old, old)).toEqual([prefer, 'IPv4', '10.0.0.1']);
-  expect(settled(dual, { ...old, ipFamilyPolicy: require }, old)).toEqual([require, 'IPv4,IPv6', '10.0.0.1']);
+  expect(resolution(dual, old, old)).toEqual([prefer, 'IPv4', '10.0.0.1']);
+  expect(resolution(dual, { ...old, ipFamilyPolicy: require }, old)).toEqual([require, 'IPv4,IPv6', '10.0.0.1']);
 });

@@ -1,8 +1,9 @@
-// What a Service keeps, loses and is given when it is written, before anything is allocated.
+// Normalizes a Service on create and update, before cluster IPs and node ports are allocated.
+// Upstream: pkg/registry/core/service/storage/storage.go; pkg/registry/core/service/strategy.go.
 import type { Service, ServicePort, ServiceSpec } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 import { semanticEqual } from '../../validation/equality.ts';
-import { settleFamilies } from './families.ts';
+import { resolveIpFamilies } from './families.ts';
 import {
   isExternallyAccessible,
   mayHaveNodePort,
@@ -13,39 +14,39 @@ import {
 } from './types.ts';
 
 export function prepareNewService(service: Service, clusterFamilies: readonly IpFamily[]): Service {
-  const spec = withSharedNodePorts(withAllAddresses(specOf(service)));
+  const spec = withSharedNodePorts(withClusterIps(specOf(service)));
   return { ...service, spec: withFamilies(spec, undefined, clusterFamilies) };
 }
 
 export function prepareServiceUpdate(next: Service, old: Service, clusterFamilies: readonly IpFamily[]): Service {
-  const before = specOf(old);
-  const spec = withoutOtherTypesFields(withAllocated(specOf(next), before), before);
-  return { ...next, spec: withFamilies(withSharedNodePorts(spec), before, clusterFamilies) };
+  const oldSpec = specOf(old);
+  const spec = withoutTypeDependentFields(withAllocated(specOf(next), oldSpec), oldSpec);
+  return { ...next, spec: withFamilies(withSharedNodePorts(spec), oldSpec, clusterFamilies) };
 }
 
-/** Old clients know only the first of the addresses. */
-function withAllAddresses(spec: ServiceSpec): ServiceSpec {
+/** Old clients set only `clusterIP`. */
+function withClusterIps(spec: ServiceSpec): ServiceSpec {
   return spec.clusterIP && (spec.clusterIPs ?? []).length === 0 ? { ...spec, clusterIPs: [spec.clusterIP] } : spec;
 }
 
-/** What was allocated once stays, when the client left it out: that is how `kubectl replace` works. */
-function withAllocated(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
-  let next = withAddressesOf(spec, before);
-  if (needsNodePort(before) && needsNodePort(spec)) next = withNodePortsOf(next, before);
-  if (needsHealthCheckPort(before) && needsHealthCheckPort(spec) && !spec.healthCheckNodePort) {
-    const port = before.healthCheckNodePort;
+/** Keeps allocated values that the client omitted, so that `kubectl replace` works. */
+function withAllocated(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec {
+  let next = withOldClusterIps(spec, oldSpec);
+  if (needsNodePort(oldSpec) && needsNodePort(spec)) next = withOldNodePorts(next, oldSpec);
+  if (needsHealthCheckPort(oldSpec) && needsHealthCheckPort(spec) && !spec.healthCheckNodePort) {
+    const port = oldSpec.healthCheckNodePort;
     if (port !== undefined) next = { ...next, healthCheckNodePort: port };
   }
   return next;
 }
 
-function withAddressesOf(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
+function withOldClusterIps(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec {
   const { clusterIP: first = '', clusterIPs: all = [], ...rest } = spec;
-  const old = { first: before.clusterIP ?? '', all: before.clusterIPs ?? [] };
-  const isKept = needsClusterIp(before) && needsClusterIp(spec);
+  const old = { first: oldSpec.clusterIP ?? '', all: oldSpec.clusterIPs ?? [] };
+  const isKept = needsClusterIp(oldSpec) && needsClusterIp(spec);
   const clusterIP = isKept && first === '' ? old.first : first;
   let clusterIPs = isKept && all.length === 0 ? old.all : all;
-  // An old client changes the first and sends back what it read of the others.
+  // An old client changes `clusterIP` and sends `clusterIPs` back unchanged.
   if (clusterIP !== old.first && semanticEqual(clusterIPs, old.all)) clusterIPs = clusterIP === '' ? [] : [clusterIP];
   return {
     ...rest,
@@ -54,10 +55,10 @@ function withAddressesOf(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
   };
 }
 
-function withNodePortsOf(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
+function withOldNodePorts(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec {
   const ports = spec.ports ?? [];
   if (ports.every((port) => port.nodePort)) return spec;
-  const known = new Map((before.ports ?? []).map((port) => [port.name ?? '', port.nodePort]));
+  const known = new Map((oldSpec.ports ?? []).map((port) => [port.name ?? '', port.nodePort]));
   const used = new Set(ports.flatMap((port) => (port.nodePort ? [port.nodePort] : [])));
   return {
     ...spec,
@@ -69,27 +70,27 @@ function withNodePortsOf(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
   };
 }
 
-/** Fields that only make sense for the old type go, unless the client has set them anew: then it hears about it. */
-function withoutOtherTypesFields(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
+/** Drops the fields that only apply to the old type. One that the client also changed stays, and fails validation. */
+function withoutTypeDependentFields(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec {
   const drop = new Set<keyof ServiceSpec>();
-  const dropSame = (...fields: (keyof ServiceSpec)[]): void => {
-    for (const field of fields) if (semanticEqual(spec[field], before[field])) drop.add(field);
+  const dropIfUnchanged = (...fields: (keyof ServiceSpec)[]): void => {
+    for (const field of fields) if (semanticEqual(spec[field], oldSpec[field])) drop.add(field);
   };
-  if (needsClusterIp(before) && !needsClusterIp(spec)) {
-    dropSame('clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy');
+  if (needsClusterIp(oldSpec) && !needsClusterIp(spec)) {
+    dropIfUnchanged('clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy');
   }
-  if (needsHealthCheckPort(before) && !needsHealthCheckPort(spec)) dropSame('healthCheckNodePort');
-  if (before.type === 'LoadBalancer' && spec.type !== 'LoadBalancer') {
-    dropSame('allocateLoadBalancerNodePorts', 'loadBalancerClass');
+  if (needsHealthCheckPort(oldSpec) && !needsHealthCheckPort(spec)) dropIfUnchanged('healthCheckNodePort');
+  if (oldSpec.type === 'LoadBalancer' && spec.type !== 'LoadBalancer') {
+    dropIfUnchanged('allocateLoadBalancerNodePorts', 'loadBalancerClass');
   }
-  if (isExternallyAccessible(before) && !isExternallyAccessible(spec)) dropSame('externalTrafficPolicy');
+  if (isExternallyAccessible(oldSpec) && !isExternallyAccessible(spec)) dropIfUnchanged('externalTrafficPolicy');
   const entries = Object.entries(spec).filter(([field]) => !drop.has(field as keyof ServiceSpec));
   const kept = drop.size === 0 ? spec : (Object.fromEntries(entries) as ServiceSpec);
-  if (!mayHaveNodePort(before) || mayHaveNodePort(spec) || addsNodePorts(spec, before)) return kept;
+  if (!mayHaveNodePort(oldSpec) || mayHaveNodePort(spec) || addsNodePorts(spec, oldSpec)) return kept;
   return { ...kept, ports: (kept.ports ?? []).map(({ nodePort: _nodePort, ...port }) => port) };
 }
 
-/** One service port over TCP and UDP gets one node port, as DNS needs it. */
+/** The same port over TCP and UDP gets one node port, as DNS needs. */
 function withSharedNodePorts(spec: ServiceSpec): ServiceSpec {
   const ports = spec.ports ?? [];
   if (!needsNodePort(spec) || ports.length < 2) return spec;
@@ -105,21 +106,21 @@ function withSharedNodePorts(spec: ServiceSpec): ServiceSpec {
   };
 }
 
-/** What cannot be settled stays as it came, for validation to speak of it. */
+/** A spec whose families cannot be resolved is returned unchanged, and validation reports why. */
 function withFamilies(
   spec: ServiceSpec,
-  before: ServiceSpec | undefined,
+  oldSpec: ServiceSpec | undefined,
   clusterFamilies: readonly IpFamily[],
 ): ServiceSpec {
   if (!needsClusterIp(spec)) {
     const { internalTrafficPolicy: _policy, ...rest } = spec;
     return rest;
   }
-  const settled = settleFamilies(spec, before, clusterFamilies);
-  return settled.kind === 'settled' ? settled.spec : spec;
+  const resolution = resolveIpFamilies(spec, oldSpec, clusterFamilies);
+  return resolution.kind === 'resolved' ? resolution.spec : spec;
 }
 
-function addsNodePorts(spec: ServiceSpec, before: ServiceSpec): boolean {
-  const old = new Set((before.ports ?? []).map((port) => port.nodePort));
+function addsNodePorts(spec: ServiceSpec, oldSpec: ServiceSpec): boolean {
+  const old = new Set((oldSpec.ports ?? []).map((port) => port.nodePort));
   return (spec.ports ?? []).some(({ nodePort }) => nodePort && !old.has(nodePort));
 }

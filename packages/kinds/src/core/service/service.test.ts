@@ -1,6 +1,6 @@
 import type { Service, ServicePort, ServiceSpec } from '@wherry/api';
 import { describe, expect, it, test } from 'vitest';
-import { created, createRefusals, row, testContext, updateRefusals } from '../../testing/validation-cases.ts';
+import { created, createErrors, row, testContext, updateErrors } from '../../testing/validation-cases.ts';
 import { grantService, serviceNeeds } from './allocation.ts';
 import { serviceStrategy } from './strategy.ts';
 
@@ -26,7 +26,7 @@ describe('creating a Service', () => {
     ['with an address', { clusterIP: '10.96.0.10' }],
     ['with affinity', { sessionAffinity: 'ClientIP' }],
   ])('accepts %s', (_name, spec: ServiceSpec) => {
-    expect(createRefusals(serviceStrategy, service(spec))).toEqual([]);
+    expect(createErrors(serviceStrategy, service(spec))).toEqual([]);
   });
 
   const cases: readonly (readonly [string, ServiceSpec, readonly string[]])[] = [
@@ -105,16 +105,16 @@ describe('creating a Service', () => {
       ['spec.sessionAffinity: Unsupported value: "Cookie": supported values: "ClientIP", "None"'],
     ],
   ];
-  test.each(cases)('refuses %s', (_name, spec, expected) => {
-    expect(createRefusals(serviceStrategy, service(spec))).toEqual(expected);
+  test.each(cases)('rejects %s', (_name, spec, expected) => {
+    expect(createErrors(serviceStrategy, service(spec))).toEqual(expected);
   });
 
-  it('refuses a name that is no host name, even as a prefix', () => {
+  it('needs a DNS-1035 label as its name', () => {
     expect(serviceStrategy.validateName?.('1web', false)[0]).toContain('a DNS-1035 label must consist of');
     expect(serviceStrategy.validateName?.('web-', true)).toEqual([]);
   });
 
-  it('fills in families, both for what nobody routes', () => {
+  it('defaults ipFamilies, to both if headless without a selector', () => {
     expect(created(serviceStrategy, service({})).spec).toMatchObject({
       ipFamilies: ['IPv4'],
       ipFamilyPolicy: 'SingleStack',
@@ -182,25 +182,25 @@ describe('updating a Service', () => {
     expect(serviceNeeds(ready, old)).toEqual({ clusterIPs: [{ kind: 'kept', address: '10.96.1.1' }], nodePorts: [] });
   });
 
-  it('refuses another address, and none', () => {
+  it('rejects another address, and none', () => {
     const moved = { ...old, spec: { ...old.spec, clusterIP: '10.96.9.9', clusterIPs: ['10.96.9.9'] } };
-    expect(updateRefusals(serviceStrategy, old, moved)).toEqual([
+    expect(updateErrors(serviceStrategy, old, moved)).toEqual([
       'spec.clusterIPs[0]: Invalid value: ["10.96.9.9"]: may not change once set',
     ]);
     const headless = { ...old, spec: { ...old.spec, type: 'ClusterIP', clusterIP: 'None', clusterIPs: ['None'] } };
-    expect(updateRefusals(serviceStrategy, old, headless)[0]).toContain('may not change once set');
+    expect(updateErrors(serviceStrategy, old, headless)[0]).toContain('may not change once set');
   });
 
   it('drops node ports and address with the type that needed them', () => {
     const clusterOnly = { ...old, spec: { ...old.spec, type: 'ClusterIP' } };
-    expect(updateRefusals(serviceStrategy, old, clusterOnly)).toEqual([]);
+    expect(updateErrors(serviceStrategy, old, clusterOnly)).toEqual([]);
     const { externalTrafficPolicy: _policy, internalTrafficPolicy: _internal, ...spec } = old.spec ?? {};
     const external = { ...old, spec: { ...spec, type: 'ExternalName', externalName: 'a.b' } };
-    expect(updateRefusals(serviceStrategy, old, external)).toEqual([]);
+    expect(updateErrors(serviceStrategy, old, external)).toEqual([]);
   });
 });
 
-it('a load balancer that needs no node ports any more keeps those that its client does not take away', () => {
+it('keeps the node ports that the client sends after allocateLoadBalancerNodePorts is turned off', () => {
   const old = grantService(created(serviceStrategy, service({ type: 'LoadBalancer' })), {
     clusterIPs: ['10.96.1.1'],
     nodePorts: new Map([[0, 30080]]),

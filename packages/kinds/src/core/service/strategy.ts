@@ -1,38 +1,39 @@
+// Upstream: pkg/registry/core/service/strategy.go.
 import type { Service, ServicePort } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 import { ageColumn, labelsText, nameColumn, none, text, wide } from '../../strategy/columns.ts';
-import { strategyOf } from '../../strategy/define.ts';
-import { type Findings, forbidden } from '../../validation/errors.ts';
+import { defineStrategy } from '../../strategy/define.ts';
+import { type ErrorList, forbidden } from '../../validation/errors.ts';
 import { asPrefix, dns1035Label } from '../../validation/names.ts';
-import { checkServiceUpdate } from './cluster-ips.ts';
-import { settleFamilies } from './families.ts';
-import { checkIngressPoints, ingressPointsText, ingressPointWarnings } from './load-balancer.ts';
+import { validateServiceUpdate } from './cluster-ips.ts';
+import { resolveIpFamilies } from './families.ts';
+import { ingressPointsText, ingressPointWarnings, validateIngressPoints } from './load-balancer.ts';
 import { prepareNewService, prepareServiceUpdate } from './prepare.ts';
 import { specOf } from './types.ts';
-import { checkService } from './validation.ts';
+import { validateService } from './validation.ts';
 import { serviceWarnings } from './warnings.ts';
 
-export const serviceStrategy = strategyOf<Service>({
+export const serviceStrategy = defineStrategy<Service>({
   validateName: asPrefix(dns1035Label),
   allowCreateOnUpdate: true,
   prepareForCreate: (service, { serviceFamilies }) => prepareNewService(service, serviceFamilies),
   prepareForUpdate: (next, old, { serviceFamilies }) => prepareServiceUpdate(next, old, serviceFamilies),
-  checkCreate: (findings, service, { serviceFamilies }) => {
-    if (areAddressesSettled(findings, service, undefined, serviceFamilies)) checkService(findings, service);
+  validateCreate: (errors, service, { serviceFamilies }) => {
+    if (validateIpFamilies(errors, service, undefined, serviceFamilies)) validateService(errors, service);
   },
-  checkUpdate: (findings, next, old, { serviceFamilies }) => {
-    if (!areAddressesSettled(findings, next, old, serviceFamilies)) return;
-    checkServiceUpdate(findings, next, old);
-    checkService(findings, next);
+  validateChange: (errors, next, old, { serviceFamilies }) => {
+    if (!validateIpFamilies(errors, next, old, serviceFamilies)) return;
+    validateServiceUpdate(errors, next, old);
+    validateService(errors, next);
   },
-  checkStatus: (findings, next) => {
+  validateStatus: (errors, next) => {
     const points = next.status?.loadBalancer?.ingress;
     const path = 'status.loadBalancer.ingress';
     if (next.spec?.type !== 'LoadBalancer' && (points ?? []).length > 0) {
-      findings.push(forbidden(path, "may only be used when `spec.type` is 'LoadBalancer'"));
+      errors.push(forbidden(path, "may only be used when `spec.type` is 'LoadBalancer'"));
       return;
     }
-    checkIngressPoints(findings, points, true, path);
+    validateIngressPoints(errors, points, true, path);
   },
   statusWarnings: ({ status }) => ingressPointWarnings(status?.loadBalancer?.ingress),
   warnings: serviceWarnings,
@@ -51,15 +52,15 @@ export const serviceStrategy = strategyOf<Service>({
   ],
 });
 
-function areAddressesSettled(
-  findings: Findings,
+function validateIpFamilies(
+  errors: ErrorList,
   next: Service,
   old: Service | undefined,
   clusterFamilies: readonly IpFamily[],
 ): boolean {
-  const settled = settleFamilies(specOf(next), old && specOf(old), clusterFamilies);
-  if (settled.kind === 'refused') findings.push(...settled.findings);
-  return settled.kind === 'settled';
+  const resolution = resolveIpFamilies(specOf(next), old && specOf(old), clusterFamilies);
+  if (resolution.kind === 'invalid') errors.push(...resolution.errors);
+  return resolution.kind === 'resolved';
 }
 
 function externalIp(service: Service): string {
@@ -70,8 +71,8 @@ function externalIp(service: Service): string {
     case 'NodePort':
       return external.join(',') || none;
     case 'LoadBalancer': {
-      const balanced = ingressPointsText(service.status?.loadBalancer?.ingress);
-      return [...(balanced === '' ? [] : [balanced]), ...external].join(',') || '<pending>';
+      const ingress = ingressPointsText(service.status?.loadBalancer?.ingress);
+      return [...(ingress === '' ? [] : [ingress]), ...external].join(',') || '<pending>';
     }
     case 'ExternalName':
       return spec.externalName ?? '';

@@ -1,4 +1,4 @@
-// What the type of a Service makes it need.
+// Which allocations a Service needs, by its type.
 import type { Service, ServiceSpec } from '@wherry/api';
 
 export function specOf(service: Service): ServiceSpec {
@@ -9,7 +9,7 @@ export function isHeadless(spec: ServiceSpec): boolean {
   return spec.clusterIPs?.length === 1 ? spec.clusterIPs[0] === 'None' : spec.clusterIP === 'None';
 }
 
-/** 'None' counts as an address: it is a choice that has to be kept. */
+/** True for a headless Service too: 'None' is a cluster IP value that updates must keep. */
 export function needsClusterIp(spec: ServiceSpec): boolean {
   return spec.type !== 'ExternalName';
 }
@@ -18,13 +18,13 @@ export function mayHaveNodePort({ type }: ServiceSpec): boolean {
   return type === 'LoadBalancer' || type === 'NodePort';
 }
 
-/** Whether its ports get one that have none. */
+/** Whether ports without a node port get one allocated. */
 export function needsNodePort(spec: ServiceSpec): boolean {
   if (spec.type === 'LoadBalancer') return spec.allocateLoadBalancerNodePorts !== false;
   return spec.type === 'NodePort';
 }
 
-/** Load balancers ask each node whether it has endpoints of its own. */
+/** With `externalTrafficPolicy: Local`, a load balancer probes this port to find the nodes that have endpoints. */
 export function needsHealthCheckPort(spec: ServiceSpec): boolean {
   return spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local';
 }

@@ -1,9 +1,10 @@
+// Upstream: pkg/api/service/warnings.go.
 import type { Service } from '@wherry/api';
 import { cidrWarnings, ipWarnings } from '../../validation/ip-format.ts';
 import { isHeadless, specOf } from './types.ts';
 import { topologyHintsAnnotation } from './validation.ts';
 
-/** Fields that have no effect on such a Service, and texts that will not be accepted for ever. */
+/** Warns of fields that have no effect on this Service, of deprecated ones, and of non-canonical IPs. */
 export function serviceWarnings(service: Service): readonly string[] {
   const spec = specOf(service);
   const warnings: string[] = [];

@@ -1,4 +1,5 @@
-// The spec of a PersistentVolumeClaim, wherever it stands: in a claim, a StatefulSet's template, an ephemeral volume.
+// The spec of a PersistentVolumeClaim: in a claim, a StatefulSet's claim template or an ephemeral volume.
+// Upstream: pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimSpec.
 import type {
   ObjectMeta,
   PersistentVolumeClaimSpec,
@@ -6,57 +7,57 @@ import type {
   TypedObjectReference,
 } from '@wherry/api';
 import {
-  checkAnnotations,
-  checkDnsSubdomain,
-  checkLabelSelector,
-  checkLabels,
-  checkName,
-  checkRequired,
-  checkSupported,
   notPositive,
+  validateAnnotations,
+  validateDnsSubdomain,
+  validateLabelSelector,
+  validateLabels,
+  validateRequired,
+  validateSupported,
+  validateWith,
 } from '../../validation/common.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import { dns1123Label } from '../../validation/names.ts';
 import { isPositiveQuantity } from '../../validation/quantities.ts';
 
 export const accessModes = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod'];
 export const volumeModes = ['Block', 'Filesystem'];
 
-/** @param anyGroup whether a data source may be of a group that has no good name */
-export function checkClaimSpec(
-  findings: Findings,
+/** @param allowInvalidGroup skips the validation of a data source's `apiGroup` */
+export function validateClaimSpec(
+  errors: ErrorList,
   spec: PersistentVolumeClaimSpec,
   path: string,
-  anyGroup = false,
+  allowInvalidGroup = false,
 ): void {
-  const modesAt = `${path}.accessModes`;
-  if ((spec.accessModes ?? []).length === 0) findings.push(required(modesAt, 'at least 1 access mode is required'));
-  checkLabelSelector(findings, spec.selector, `${path}.selector`);
-  checkAccessModes(findings, spec.accessModes ?? [], modesAt);
+  const modesPath = `${path}.accessModes`;
+  if ((spec.accessModes ?? []).length === 0) errors.push(required(modesPath, 'at least 1 access mode is required'));
+  validateLabelSelector(errors, spec.selector, `${path}.selector`);
+  validateAccessModes(errors, spec.accessModes ?? [], modesPath);
   const storage = spec.resources?.requests?.['storage'];
-  if (storage === undefined) findings.push(required(`${path}.resources[storage]`, ''));
+  if (storage === undefined) errors.push(required(`${path}.resources[storage]`));
   else if (!isPositiveQuantity(storage)) {
-    findings.push(invalid(`${path}.resources[storage]`, storage, notPositive));
+    errors.push(invalid(`${path}.resources[storage]`, storage, notPositive));
   }
-  if (spec.storageClassName) checkDnsSubdomain(findings, spec.storageClassName, `${path}.storageClassName`);
-  checkSupported(findings, spec.volumeMode, volumeModes, `${path}.volumeMode`);
-  checkDataSources(findings, spec, path, anyGroup);
+  if (spec.storageClassName) validateDnsSubdomain(errors, spec.storageClassName, `${path}.storageClassName`);
+  validateSupported(errors, spec.volumeMode, volumeModes, `${path}.volumeMode`);
+  validateDataSources(errors, spec, path, allowInvalidGroup);
   if (spec.volumeAttributesClassName) {
-    checkDnsSubdomain(findings, spec.volumeAttributesClassName, `${path}.volumeAttributesClassName`);
+    validateDnsSubdomain(errors, spec.volumeAttributesClassName, `${path}.volumeAttributesClassName`);
   }
 }
 
-export function checkAccessModes(findings: Findings, modes: readonly string[], path: string): void {
+export function validateAccessModes(errors: ErrorList, modes: readonly string[], path: string): void {
   for (const mode of modes) {
-    if (!accessModes.includes(mode)) findings.push(notSupported(path, mode, accessModes));
+    if (!accessModes.includes(mode)) errors.push(notSupported(path, mode, accessModes));
   }
   const known = modes.filter((mode) => accessModes.includes(mode));
   if (known.includes('ReadWriteOncePod') && known.some((mode) => mode !== 'ReadWriteOncePod')) {
-    findings.push(forbidden(path, 'may not use ReadWriteOncePod with other access modes'));
+    errors.push(forbidden(path, 'may not use ReadWriteOncePod with other access modes'));
   }
 }
 
-/** Upstream makes the paths of the names that fields have in Go. */
+/** The metadata fields that a template may not set. Upstream derives their paths from the Go names, hence `uID`. */
 const templateFields = [
   'name',
   'generateName',
@@ -73,49 +74,59 @@ const templateFields = [
   'managedFields',
 ] as const;
 
-/** Of a template's metadata only labels and annotations are used. */
-export function checkTemplateMetadata(findings: Findings, metadata: ObjectMeta = {}, path: string): void {
-  checkAnnotations(findings, metadata.annotations, `${path}.annotations`);
-  checkLabels(findings, metadata.labels, `${path}.labels`);
+/** A template's metadata may have only labels and annotations. */
+export function validateTemplateMetadata(errors: ErrorList, metadata: ObjectMeta = {}, path: string): void {
+  validateAnnotations(errors, metadata.annotations, `${path}.annotations`);
+  validateLabels(errors, metadata.labels, `${path}.labels`);
   for (const field of templateFields) {
     if (!metadata[field]) continue;
-    findings.push(forbidden(`${path}.${field === 'uid' ? 'uID' : field}`, 'cannot be set'));
+    errors.push(forbidden(`${path}.${field === 'uid' ? 'uID' : field}`, 'cannot be set'));
   }
 }
 
-export function checkClaimTemplate(findings: Findings, template: PersistentVolumeClaimTemplate, path: string): void {
-  checkTemplateMetadata(findings, template.metadata, `${path}.metadata`);
-  checkClaimSpec(findings, template.spec, `${path}.spec`);
+export function validateClaimTemplate(errors: ErrorList, template: PersistentVolumeClaimTemplate, path: string): void {
+  validateTemplateMetadata(errors, template.metadata, `${path}.metadata`);
+  validateClaimSpec(errors, template.spec, `${path}.spec`);
 }
 
-function checkDataSources(findings: Findings, spec: PersistentVolumeClaimSpec, path: string, anyGroup: boolean): void {
+function validateDataSources(
+  errors: ErrorList,
+  spec: PersistentVolumeClaimSpec,
+  path: string,
+  allowInvalidGroup: boolean,
+): void {
   const { dataSource, dataSourceRef } = spec;
-  if (dataSource !== undefined) checkDataSource(findings, dataSource, `${path}.dataSource`, anyGroup);
+  if (dataSource !== undefined) validateDataSource(errors, dataSource, `${path}.dataSource`, allowInvalidGroup);
   if (dataSourceRef === undefined) return;
-  checkDataSource(findings, dataSourceRef, `${path}.dataSourceRef`, anyGroup);
+  validateDataSource(errors, dataSourceRef, `${path}.dataSourceRef`, allowInvalidGroup);
   if (dataSource === undefined) return;
   if (dataSourceRef.namespace) {
     const detail = 'may not be specified when dataSourceRef.namespace is specified';
-    findings.push(invalid(path, {}, detail));
+    errors.push(invalid(path, {}, detail));
   } else if (
     (dataSource.apiGroup ?? '') !== (dataSourceRef.apiGroup ?? '') ||
     dataSource.kind !== dataSourceRef.kind ||
     dataSource.name !== dataSourceRef.name
   ) {
-    findings.push(invalid(path, dataSource, 'must match dataSourceRef'));
+    errors.push(invalid(path, dataSource, 'must match dataSourceRef'));
   }
 }
 
-function checkDataSource(findings: Findings, source: TypedObjectReference, path: string, anyGroup: boolean): void {
-  checkRequired(findings, source.name, `${path}.name`);
-  checkRequired(findings, source.kind, `${path}.kind`);
+function validateDataSource(
+  errors: ErrorList,
+  source: TypedObjectReference,
+  path: string,
+  allowInvalidGroup: boolean,
+): void {
+  validateRequired(errors, source.name, `${path}.name`);
+  validateRequired(errors, source.kind, `${path}.kind`);
   if (!source.apiGroup) {
     if (source.kind !== 'PersistentVolumeClaim') {
       const detail = "must be 'PersistentVolumeClaim' when referencing the default apiGroup";
-      findings.push(invalid(path, source.kind, detail));
+      errors.push(invalid(path, source.kind, detail));
     }
-  } else if (!anyGroup) {
-    checkDnsSubdomain(findings, source.apiGroup, `${path}.apiGroup`);
+  } else if (!allowInvalidGroup) {
+    validateDnsSubdomain(errors, source.apiGroup, `${path}.apiGroup`);
   }
-  if (source.namespace) checkName(findings, dns1123Label, source.namespace, `${path}.namespace`);
+  if (source.namespace) validateWith(errors, dns1123Label, source.namespace, `${path}.namespace`);
 }

@@ -1,3 +1,5 @@
+// Upstream: pkg/registry/core/persistentvolumeclaim/strategy.go; pkg/apis/core/validation/validation.go,
+// ValidatePersistentVolumeClaimUpdate.
 import {
   type PersistentVolumeClaim,
   type PersistentVolumeClaimSpec,
@@ -5,14 +7,14 @@ import {
   quantityValue,
 } from '@wherry/api';
 import { ageColumn, nameColumn, text, unset, wide } from '../../strategy/columns.ts';
-import { strategyOf } from '../../strategy/define.ts';
-import { checkImmutable, checkName, fieldIsImmutable, type StringMap } from '../../validation/common.ts';
+import { defineStrategy } from '../../strategy/define.ts';
+import { fieldIsImmutable, type StringMap, validateImmutable, validateWith } from '../../validation/common.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import { asPrefix, dns1123Subdomain, qualifiedName } from '../../validation/names.ts';
 import { compareQuantities, isNegativeQuantity } from '../../validation/quantities.ts';
 import { isNativeResource } from '../../validation/resource-names.ts';
-import { checkClaimSpec } from './claim-spec.ts';
+import { validateClaimSpec } from './claim-spec.ts';
 import { accessModesText, classAnnotation, classAnnotationWarning } from './texts.ts';
 import { claimWarnings } from './warnings.ts';
 
@@ -25,20 +27,23 @@ const resizeStates = [
   'NodeResizePending',
 ];
 
-export const persistentVolumeClaimStrategy = strategyOf<PersistentVolumeClaim>({
+export const persistentVolumeClaimStrategy = defineStrategy<PersistentVolumeClaim>({
   validateName: asPrefix(dns1123Subdomain),
-  prepareForCreate: (claim) => ({ ...withBothDataSources(withKnownSource(claim)), status: { phase: 'Pending' } }),
+  prepareForCreate: (claim) => ({
+    ...withBothDataSources(withSupportedDataSources(claim)),
+    status: { phase: 'Pending' },
+  }),
   prepareForUpdate: withBothDataSources,
-  checkCreate: (findings, claim) => checkClaimSpec(findings, claim.spec ?? emptySpec, 'spec'),
-  checkUpdate: (findings, next, old) => {
+  validateCreate: (errors, claim) => validateClaimSpec(errors, claim.spec ?? emptySpec, 'spec'),
+  validateChange: (errors, next, old) => {
     const hadGroup = Boolean(old.spec?.dataSource?.apiGroup || old.spec?.dataSourceRef?.apiGroup);
-    checkClaimSpec(findings, next.spec ?? emptySpec, 'spec', hadGroup);
-    checkClaimUpdate(findings, next, old);
+    validateClaimSpec(errors, next.spec ?? emptySpec, 'spec', hadGroup);
+    validateClaimUpdate(errors, next, old);
   },
-  checkStatus: (findings, next) => {
-    if ((next.spec?.accessModes ?? []).length === 0) findings.push(required('Spec.accessModes', ''));
-    checkCapacity(findings, next.status?.capacity, 'status.capacity');
-    checkAllocation(findings, next.status ?? {});
+  validateStatus: (errors, next) => {
+    if ((next.spec?.accessModes ?? []).length === 0) errors.push(required('Spec.accessModes'));
+    validateCapacity(errors, next.status?.capacity, 'status.capacity');
+    validateAllocation(errors, next.status ?? {});
   },
   warnings: (claim) => [
     ...(claim.metadata?.annotations?.[classAnnotation] === undefined ? [] : [classAnnotationWarning]),
@@ -62,21 +67,24 @@ export const persistentVolumeClaimStrategy = strategyOf<PersistentVolumeClaim>({
   ],
 });
 
-/** The older field may only name what it always could; upstream overlooks anything else, as well as other namespaces. */
-function withKnownSource(claim: PersistentVolumeClaim): PersistentVolumeClaim {
+/**
+ * As upstream, drops a `dataSource` that is neither a claim nor a VolumeSnapshot, and a `dataSourceRef` with a
+ * namespace.
+ */
+function withSupportedDataSources(claim: PersistentVolumeClaim): PersistentVolumeClaim {
   const { dataSource, dataSourceRef, ...rest } = claim.spec ?? emptySpec;
   const { apiGroup = '', kind } = dataSource ?? {};
   const isKnown =
     (apiGroup === '' && kind === 'PersistentVolumeClaim') ||
     (apiGroup === 'snapshot.storage.k8s.io' && kind === 'VolumeSnapshot');
-  const isNear = dataSourceRef !== undefined && !dataSourceRef.namespace;
+  const isSameNamespace = dataSourceRef !== undefined && !dataSourceRef.namespace;
   return {
     ...claim,
-    spec: { ...rest, ...(isKnown && dataSource ? { dataSource } : {}), ...(isNear ? { dataSourceRef } : {}) },
+    spec: { ...rest, ...(isKnown && dataSource ? { dataSource } : {}), ...(isSameNamespace ? { dataSourceRef } : {}) },
   };
 }
 
-/** The older field and the newer one mean the same for sources in the claim's own namespace. */
+/** Mirrors `dataSource` and `dataSourceRef`, which are equivalent for a source in the claim's namespace. */
 function withBothDataSources(claim: PersistentVolumeClaim): PersistentVolumeClaim {
   const { dataSource, dataSourceRef } = claim.spec ?? emptySpec;
   if (dataSource !== undefined && dataSourceRef === undefined) {
@@ -88,107 +96,111 @@ function withBothDataSources(claim: PersistentVolumeClaim): PersistentVolumeClai
   return claim;
 }
 
-/** Claims are fixed so that quota holds; a bound one may grow, and shrink back to what it really got. */
-function checkClaimUpdate(findings: Findings, next: PersistentVolumeClaim, old: PersistentVolumeClaim): void {
+/**
+ * The spec is immutable, so that quota holds. A bound claim may grow, and may shrink as long as it exceeds its
+ * capacity.
+ */
+function validateClaimUpdate(errors: ErrorList, next: PersistentVolumeClaim, old: PersistentVolumeClaim): void {
   const spec = next.spec ?? emptySpec;
-  const before = old.spec ?? emptySpec;
+  const oldSpec = old.spec ?? emptySpec;
   const annotated = next.metadata?.annotations?.[classAnnotation];
   const oldAnnotated = old.metadata?.annotations?.[classAnnotation];
-  // The class may move from the old annotation to the field, or be filled in where there was none.
+  // The class may move from the beta annotation to the field, or be set if there was none.
   const isMoved =
     oldAnnotated !== undefined &&
-    before.storageClassName === undefined &&
+    oldSpec.storageClassName === undefined &&
     spec.storageClassName === oldAnnotated &&
     (annotated ?? oldAnnotated) === oldAnnotated;
   if (!isMoved && annotated !== oldAnnotated) {
-    findings.push(invalid(`metadata.annotations.${classAnnotation}`, annotated ?? '', fieldIsImmutable));
+    errors.push(invalid(`metadata.annotations.${classAnnotation}`, annotated ?? '', fieldIsImmutable));
   }
-  const isFilledIn = before.storageClassName === undefined && (isMoved || oldAnnotated === undefined);
-  const fixed = withChangeableOf(spec, before, isFilledIn, next.status?.phase === 'Bound');
-  if (!semanticEqual(fixed, before)) {
-    const difference = describeDifference(before, fixed);
+  const isFilledIn = oldSpec.storageClassName === undefined && (isMoved || oldAnnotated === undefined);
+  const comparable = withMutableFieldsReset(spec, oldSpec, isFilledIn, next.status?.phase === 'Bound');
+  if (!semanticEqual(comparable, oldSpec)) {
+    const difference = describeDifference(oldSpec, comparable);
     const detail =
       'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
-    findings.push(forbidden('spec', `${detail}\n${difference}`));
+    errors.push(forbidden('spec', `${detail}\n${difference}`));
   }
   const size = spec.resources?.requests?.['storage'] ?? '0';
-  const granted = old.status?.capacity?.['storage'] ?? '0';
-  const isSmaller = compareQuantities(size, before.resources?.requests?.['storage'] ?? '0') < 0;
-  if (isSmaller && compareQuantities(size, granted) <= 0) {
-    findings.push(forbidden('spec.resources.requests.storage', 'field can not be less than status.capacity'));
+  const capacity = old.status?.capacity?.['storage'] ?? '0';
+  const isSmaller = compareQuantities(size, oldSpec.resources?.requests?.['storage'] ?? '0') < 0;
+  if (isSmaller && compareQuantities(size, capacity) <= 0) {
+    errors.push(forbidden('spec.resources.requests.storage', 'field can not be less than status.capacity'));
   }
-  checkImmutable(findings, spec.volumeMode, before.volumeMode, 'volumeMode');
+  validateImmutable(errors, spec.volumeMode, oldSpec.volumeMode, 'volumeMode');
   const isApplied = old.status?.currentVolumeAttributesClassName !== undefined;
-  checkAttributesClass(findings, spec.volumeAttributesClassName, before.volumeAttributesClassName, isApplied);
+  validateAttributesClass(errors, spec.volumeAttributesClassName, oldSpec.volumeAttributesClassName, isApplied);
 }
 
-function checkAttributesClass(
-  findings: Findings,
+function validateAttributesClass(
+  errors: ErrorList,
   next: string | undefined,
   old: string | undefined,
   isApplied: boolean,
 ): void {
   if (!isApplied || old === undefined || next === old || next) return;
-  const nothing = next === undefined ? 'nil' : 'empty string';
-  const detail = `update to ${nothing} is forbidden when status.currentVolumeAttributesClassName is not nil`;
-  findings.push(forbidden('spec.volumeAttributesClassName', detail));
+  const emptyValue = next === undefined ? 'nil' : 'empty string';
+  const detail = `update to ${emptyValue} is forbidden when status.currentVolumeAttributesClassName is not nil`;
+  errors.push(forbidden('spec.volumeAttributesClassName', detail));
 }
 
-/** The new spec with what may change put back. */
-function withChangeableOf(
+/** The new spec with its mutable fields reset to their old values. */
+function withMutableFieldsReset(
   spec: PersistentVolumeClaimSpec,
-  before: PersistentVolumeClaimSpec,
+  oldSpec: PersistentVolumeClaimSpec,
   mayFillClass: boolean,
   isBound: boolean,
 ): PersistentVolumeClaimSpec {
-  let fixed = spec;
-  if (!before.volumeName) {
-    // The binder fills in the volume, once.
-    const { volumeName: _volume, ...unbound } = fixed;
-    fixed = unbound;
+  let comparable = spec;
+  if (!oldSpec.volumeName) {
+    // The binder sets the volume name once.
+    const { volumeName: _volume, ...unbound } = comparable;
+    comparable = unbound;
   }
   if (mayFillClass) {
-    const { storageClassName: _class, ...classless } = fixed;
-    fixed = classless;
+    const { storageClassName: _class, ...classless } = comparable;
+    comparable = classless;
   }
-  if (!isBound) return fixed;
-  const storage = before.resources?.requests?.['storage'];
-  if (fixed.resources?.requests !== undefined && storage !== undefined) {
-    fixed = { ...fixed, resources: { ...fixed.resources, requests: { ...fixed.resources.requests, storage } } };
+  if (!isBound) return comparable;
+  const storage = oldSpec.resources?.requests?.['storage'];
+  if (comparable.resources?.requests !== undefined && storage !== undefined) {
+    comparable = {
+      ...comparable,
+      resources: { ...comparable.resources, requests: { ...comparable.resources.requests, storage } },
+    };
   }
-  const { volumeAttributesClassName: _attributes, ...rest } = fixed;
-  const attributes = before.volumeAttributesClassName;
+  const { volumeAttributesClassName: _attributes, ...rest } = comparable;
+  const attributes = oldSpec.volumeAttributesClassName;
   return attributes === undefined ? rest : { ...rest, volumeAttributesClassName: attributes };
 }
 
-/** Of what Kubernetes itself provides, only storage; other resources need a domain. */
-function checkClaimResource(findings: Findings, name: string, path: string): boolean {
-  if (!checkName(findings, qualifiedName, name, path)) return false;
+/** `storage` is the only native resource allowed; others need a domain. */
+function validateClaimResource(errors: ErrorList, name: string, path: string): boolean {
+  if (!validateWith(errors, qualifiedName, name, path)) return false;
   if (!isNativeResource(name) || name === 'storage') return true;
-  findings.push(notSupported(path, name, ['storage']));
+  errors.push(notSupported(path, name, ['storage']));
   return false;
 }
 
-function checkAllocation(findings: Findings, status: PersistentVolumeClaimStatus): void {
+function validateAllocation(errors: ErrorList, status: PersistentVolumeClaimStatus): void {
   for (const name in status.allocatedResourceStatuses) {
     const at = 'status.allocatedResourceStatus';
-    checkClaimResource(findings, name, at);
+    validateClaimResource(errors, name, at);
     const state = status.allocatedResourceStatuses[name] ?? '';
-    if (!resizeStates.includes(state)) findings.push(notSupported(at, name, resizeStates));
+    if (!resizeStates.includes(state)) errors.push(notSupported(at, name, resizeStates));
   }
   for (const name in status.allocatedResources) {
-    if (!checkClaimResource(findings, name, 'status.allocatedResources')) continue;
-    checkCapacity(findings, { [name]: status.allocatedResources[name] ?? '' }, 'status.allocatedResources');
+    if (!validateClaimResource(errors, name, 'status.allocatedResources')) continue;
+    validateCapacity(errors, { [name]: status.allocatedResources[name] ?? '' }, 'status.allocatedResources');
   }
 }
 
-function checkCapacity(findings: Findings, capacity: StringMap | undefined, path: string): void {
+function validateCapacity(errors: ErrorList, capacity: StringMap | undefined, path: string): void {
   for (const name in capacity) {
     const quantity = capacity[name] ?? '';
     if (isNegativeQuantity(quantity)) {
-      findings.push(
-        invalid(`${path}[${name}]`, Math.ceil(quantityValue(quantity)), 'must be a valid resource quantity'),
-      );
+      errors.push(invalid(`${path}[${name}]`, Math.ceil(quantityValue(quantity)), 'must be a valid resource quantity'));
     }
   }
 }

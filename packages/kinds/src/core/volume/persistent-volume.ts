@@ -1,3 +1,5 @@
+// Upstream: pkg/registry/core/persistentvolume/strategy.go; pkg/apis/core/validation/validation.go,
+// ValidatePersistentVolumeSpec.
 import {
   type ISCSIPersistentVolumeSource,
   type PersistentVolume,
@@ -7,52 +9,52 @@ import {
   type VolumeNodeAffinity,
 } from '@wherry/api';
 import { ageColumn, nameColumn, text, unset, wide } from '../../strategy/columns.ts';
-import { strategyOf } from '../../strategy/define.ts';
+import { defineStrategy } from '../../strategy/define.ts';
 import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkImmutable,
-  checkRequired,
-  checkSupported,
   fieldIsImmutable,
   notPositive,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateImmutable,
+  validateRequired,
+  validateSupported,
 } from '../../validation/common.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
-import { type Findings, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
+import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
-import { checkNoBacksteps } from '../../validation/paths.ts';
+import { validateNoBacksteps } from '../../validation/paths.ts';
 import { isNegativeQuantity, isPositiveQuantity } from '../../validation/quantities.ts';
-import { checkNodeSelector } from '../scheduling/affinity.ts';
+import { validateNodeSelector } from '../scheduling/affinity.ts';
 import { nodeLabelWarning, stableNodeLabels } from '../scheduling/node-labels.ts';
-import { checkAccessModes, volumeModes } from './claim-spec.ts';
+import { validateAccessModes, volumeModes } from './claim-spec.ts';
 import {
-  checkCsiDriverName,
-  checkFibreChannel,
-  checkFlocker,
-  checkHostPath,
-  checkIscsi,
-  checkNfs,
-  checkOtherSource,
-  type OtherSource,
   type Source,
+  type VendorSource,
+  validateCsiDriverName,
+  validateFibreChannel,
+  validateFlocker,
+  validateHostPath,
+  validateIscsi,
+  validateNfs,
+  validateVendorSource,
 } from './sources.ts';
 import { accessModesText, classAnnotation, classAnnotationWarning } from './texts.ts';
-import { deadSourceWarnings } from './warnings.ts';
+import { deprecatedSourceWarnings } from './warnings.ts';
 
 const mountOptionsAnnotation = 'volume.beta.kubernetes.io/mount-options';
 const reclaimPolicies = ['Delete', 'Recycle', 'Retain'];
 
 type SourceField = keyof PersistentVolumeSpec & keyof typeof sourceChecks;
-type Check<F extends keyof PersistentVolumeSpec> = (
-  findings: Findings,
+type Validator<F extends keyof PersistentVolumeSpec> = (
+  errors: ErrorList,
   source: NonNullable<PersistentVolumeSpec[F]>,
   path: string,
 ) => void;
 
 const other =
-  (kind: OtherSource): ((findings: Findings, source: object, path: string) => void) =>
-  (findings, source, path) =>
-    checkOtherSource(findings, kind, { ...source }, path);
+  (kind: VendorSource): ((errors: ErrorList, source: object, path: string) => void) =>
+  (errors, source, path) =>
+    validateVendorSource(errors, kind, { ...source }, path);
 
 const csiSecrets = [
   'controllerPublishSecretRef',
@@ -62,19 +64,19 @@ const csiSecrets = [
 ] as const;
 
 const sourceChecks = {
-  hostPath: checkHostPath,
+  hostPath: validateHostPath,
   gcePersistentDisk: other('gcePersistentDisk'),
   awsElasticBlockStore: other('awsElasticBlockStore'),
   glusterfs: other('glusterfs'),
-  flocker: (findings: Findings, source: object, path: string) => checkFlocker(findings, { ...source }, path),
-  nfs: checkNfs,
+  flocker: (errors: ErrorList, source: object, path: string) => validateFlocker(errors, { ...source }, path),
+  nfs: validateNfs,
   rbd: other('rbd'),
   quobyte: other('quobyte'),
   cephfs: other('cephfs'),
-  iscsi: (findings: Findings, source: ISCSIPersistentVolumeSource, path: string) =>
-    checkIscsi(findings, source, path, 'must be valid format'),
+  iscsi: (errors: ErrorList, source: ISCSIPersistentVolumeSource, path: string) =>
+    validateIscsi(errors, source, path, 'must be valid format'),
   cinder: other('cinder'),
-  fc: (findings: Findings, source: object, path: string) => checkFibreChannel(findings, { ...source }, path),
+  fc: (errors: ErrorList, source: object, path: string) => validateFibreChannel(errors, { ...source }, path),
   flexVolume: other('flexVolume'),
   azureFile: other('azureFile'),
   vsphereVolume: other('vsphereVolume'),
@@ -82,36 +84,36 @@ const sourceChecks = {
   portworxVolume: other('portworxVolume'),
   azureDisk: other('azureDisk'),
   scaleIO: other('scaleIO'),
-  local: ((findings, source, path) => {
-    if (checkRequired(findings, source.path, `${path}.path`)) checkNoBacksteps(findings, source.path, `${path}.path`);
-  }) satisfies Check<'local'>,
+  local: ((errors, source, path) => {
+    if (validateRequired(errors, source.path, `${path}.path`)) validateNoBacksteps(errors, source.path, `${path}.path`);
+  }) satisfies Validator<'local'>,
   storageos: other('storageos'),
-  csi: ((findings, source, path) => {
-    checkCsiDriverName(findings, source.driver, `${path}.driver`);
-    checkRequired(findings, source.volumeHandle, `${path}.volumeHandle`);
+  csi: ((errors, source, path) => {
+    validateCsiDriverName(errors, source.driver, `${path}.driver`);
+    validateRequired(errors, source.volumeHandle, `${path}.volumeHandle`);
     for (const field of csiSecrets) {
-      if (source[field] !== undefined) checkSecretReference(findings, source[field], `${path}.${field}`);
+      if (source[field] !== undefined) validateSecretReference(errors, source[field], `${path}.${field}`);
     }
-  }) satisfies Check<'csi'>,
+  }) satisfies Validator<'csi'>,
 };
 const sourceFields = Object.keys(sourceChecks) as SourceField[];
-/** Upstream's words where they are not the field's name: for a source too many, and for a source's own fields. */
-const extraNames: Readonly<Partial<Record<SourceField, string>>> = { cephfs: 'cephFS' };
-const ownPaths: Readonly<Partial<Record<SourceField, string>>> = { gcePersistentDisk: 'persistentDisk' };
+/** Upstream's error paths where they differ from the field name: for a second source, and for a source's own fields. */
+const secondSourcePaths: Readonly<Partial<Record<SourceField, string>>> = { cephfs: 'cephFS' };
+const sourcePaths: Readonly<Partial<Record<SourceField, string>>> = { gcePersistentDisk: 'persistentDisk' };
 
-export const persistentVolumeStrategy = strategyOf<PersistentVolume>({
+export const persistentVolumeStrategy = defineStrategy<PersistentVolume>({
   validateName: asPrefix(dns1123Subdomain),
   prepareForCreate: (volume, context) => ({
     ...volume,
     status: { phase: 'Pending', lastPhaseTransitionTime: context.now },
   }),
-  check: (findings, volume) => checkVolume(findings, volume.spec ?? {}),
-  checkUpdate: (findings, next, old) => checkVolumeUpdate(findings, next.spec ?? {}, old.spec ?? {}),
+  validateObject: (errors, volume) => validateVolume(errors, volume.spec ?? {}),
+  validateChange: (errors, next, old) => validateVolumeUpdate(errors, next.spec ?? {}, old.spec ?? {}),
   prepareForStatus: (next, old, context) => {
     const isNewPhase = next.status?.phase !== old.status?.phase;
-    const given = next.status?.lastPhaseTransitionTime;
+    const requested = next.status?.lastPhaseTransitionTime;
     const before = old.status?.lastPhaseTransitionTime;
-    const time = isNewPhase && (given === undefined || given === before) ? context.now : (given ?? before);
+    const time = isNewPhase && (requested === undefined || requested === before) ? context.now : (requested ?? before);
     return time === undefined ? next : { ...next, status: { ...next.status, lastPhaseTransitionTime: time } };
   },
   warnings: volumeWarnings,
@@ -153,101 +155,106 @@ function volumeWarnings({ metadata, spec = {} }: PersistentVolume): readonly str
       if (advice !== undefined) warnings.push(`${at}: ${key} is ${advice}`);
     }
   }
-  return [...warnings, ...deadSourceWarnings(spec, 'spec')];
+  return [...warnings, ...deprecatedSourceWarnings(spec, 'spec')];
 }
 
-function checkVolume(findings: Findings, spec: PersistentVolumeSpec): void {
+function validateVolume(errors: ErrorList, spec: PersistentVolumeSpec): void {
   const modes = spec.accessModes ?? [];
-  if (modes.length === 0) findings.push(required('spec.accessModes', ''));
-  checkAccessModes(findings, modes, 'spec.accessModes');
+  if (modes.length === 0) errors.push(required('spec.accessModes'));
+  validateAccessModes(errors, modes, 'spec.accessModes');
   const capacity = spec.capacity ?? {};
   const names = Object.keys(capacity);
-  if (names.length === 0) findings.push(required('spec.capacity', ''));
+  if (names.length === 0) errors.push(required('spec.capacity'));
   if (names.length !== 1 || names[0] !== 'storage')
-    findings.push(notSupported('spec.capacity', spec.capacity, ['storage']));
+    errors.push(notSupported('spec.capacity', spec.capacity, ['storage']));
   for (const name of names) {
     const quantity = capacity[name] ?? '';
     const at = `spec.capacity[${name}]`;
     if (isNegativeQuantity(quantity)) {
-      findings.push(invalid(at, Math.ceil(quantityValue(quantity)), 'must be a valid resource quantity'));
+      errors.push(invalid(at, Math.ceil(quantityValue(quantity)), 'must be a valid resource quantity'));
     }
-    if (!isPositiveQuantity(quantity)) findings.push(invalid(at, quantity, notPositive));
+    if (!isPositiveQuantity(quantity)) errors.push(invalid(at, quantity, notPositive));
   }
   if (spec.persistentVolumeReclaimPolicy) {
-    checkSupported(findings, spec.persistentVolumeReclaimPolicy, reclaimPolicies, 'spec.persistentVolumeReclaimPolicy');
+    validateSupported(
+      errors,
+      spec.persistentVolumeReclaimPolicy,
+      reclaimPolicies,
+      'spec.persistentVolumeReclaimPolicy',
+    );
   }
-  checkAffinity(findings, spec);
-  checkSources(findings, spec);
-  if (spec.storageClassName) checkDnsSubdomain(findings, spec.storageClassName, 'spec.storageClassName');
-  checkSupported(findings, spec.volumeMode, volumeModes, 'spec.volumeMode');
+  validateAffinity(errors, spec);
+  validateSources(errors, spec);
+  if (spec.storageClassName) validateDnsSubdomain(errors, spec.storageClassName, 'spec.storageClassName');
+  validateSupported(errors, spec.volumeMode, volumeModes, 'spec.volumeMode');
   if (spec.volumeAttributesClassName !== undefined) {
     const at = 'spec.volumeAttributesClassName';
-    if (checkRequired(findings, spec.volumeAttributesClassName, at, 'an empty string is disallowed')) {
-      checkDnsSubdomain(findings, spec.volumeAttributesClassName, at);
+    if (validateRequired(errors, spec.volumeAttributesClassName, at, 'an empty string is disallowed')) {
+      validateDnsSubdomain(errors, spec.volumeAttributesClassName, at);
     }
     if (spec.csi === undefined) {
-      findings.push(required('spec.csi', 'has to be specified when using volumeAttributesClassName'));
+      errors.push(required('spec.csi', 'has to be specified when using volumeAttributesClassName'));
     }
   }
 }
 
-function checkSecretReference(findings: Findings, reference: SecretReference, path: string): void {
+function validateSecretReference(errors: ErrorList, reference: SecretReference, path: string): void {
   const { name, namespace } = reference;
-  if (checkRequired(findings, name, `${path}.name`)) checkDnsSubdomain(findings, name ?? '', `${path}.name`);
-  if (checkRequired(findings, namespace, `${path}.namespace`)) {
-    checkDnsLabel(findings, namespace ?? '', `${path}.namespace`);
+  if (validateRequired(errors, name, `${path}.name`)) validateDnsSubdomain(errors, name ?? '', `${path}.name`);
+  if (validateRequired(errors, namespace, `${path}.namespace`)) {
+    validateDnsLabel(errors, namespace ?? '', `${path}.namespace`);
   }
 }
 
-function checkAffinity(findings: Findings, spec: PersistentVolumeSpec): void {
+function validateAffinity(errors: ErrorList, spec: PersistentVolumeSpec): void {
   if (spec.nodeAffinity === undefined) return;
-  const needed = spec.nodeAffinity.required;
-  if (needed === undefined) {
-    findings.push(required('spec.nodeAffinity.required', 'must specify required node constraints'));
+  const requiredSelector = spec.nodeAffinity.required;
+  if (requiredSelector === undefined) {
+    errors.push(required('spec.nodeAffinity.required', 'must specify required node constraints'));
   } else {
-    checkNodeSelector(findings, needed, 'spec.nodeAffinity.required');
+    validateNodeSelector(errors, requiredSelector, 'spec.nodeAffinity.required');
   }
 }
 
-function checkSources(findings: Findings, spec: PersistentVolumeSpec): void {
+function validateSources(errors: ErrorList, spec: PersistentVolumeSpec): void {
   let count = 0;
   for (const field of sourceFields) {
     const source = spec[field];
     if (source === undefined) continue;
     count++;
-    // The table's functions and the fields correspond; their union cannot say so.
-    const check = sourceChecks[field] as (findings: Findings, source: object, path: string) => void;
+    // Each validator matches its field, which the union type cannot express.
+    const validate = sourceChecks[field] as (errors: ErrorList, source: object, path: string) => void;
     if (count === 1) {
-      check(findings, source, `spec.${ownPaths[field] ?? field}`);
-      checkSecretOf(findings, field, source as Source, `spec.${field}.secretRef`);
+      validate(errors, source, `spec.${sourcePaths[field] ?? field}`);
+      validateSourceSecret(errors, field, source as Source, `spec.${field}.secretRef`);
     } else if (field === 'flexVolume') {
-      check(findings, source, `spec.${field}`);
+      validate(errors, source, `spec.${field}`);
     } else {
-      findings.push(forbidden(`spec.${extraNames[field] ?? field}`, 'may not specify more than 1 volume type'));
+      errors.push(forbidden(`spec.${secondSourcePaths[field] ?? field}`, 'may not specify more than 1 volume type'));
     }
   }
-  if (count === 0) findings.push(required('spec', 'must specify a volume type'));
+  if (count === 0) errors.push(required('spec', 'must specify a volume type'));
   if (count === 1 && spec.local !== undefined && spec.nodeAffinity === undefined) {
-    findings.push(required('spec.nodeAffinity', 'Local volume requires node affinity'));
+    errors.push(required('spec.nodeAffinity', 'Local volume requires node affinity'));
   }
   if (spec.hostPath?.path === '/' && spec.persistentVolumeReclaimPolicy === 'Recycle') {
     const detail = "may not be 'recycle' for a hostPath mount of '/'";
-    findings.push(forbidden('spec.persistentVolumeReclaimPolicy', detail));
+    errors.push(forbidden('spec.persistentVolumeReclaimPolicy', detail));
   }
 }
 
-/** Upstream asks for the secrets of some sources only, and leaves out their namespace in one. */
-function checkSecretOf(findings: Findings, field: SourceField, { secretRef }: Source, path: string): void {
+/** Upstream requires a secret's name or namespace for only these sources. */
+function validateSourceSecret(errors: ErrorList, field: SourceField, { secretRef }: Source, path: string): void {
   const { name, namespace } = (secretRef ?? {}) as SecretReference;
-  if (field === 'iscsi' && secretRef !== undefined) checkRequired(findings, name, `${path}.name`);
-  const isNamed = field === 'cinder' || field === 'storageos';
-  if (isNamed && secretRef !== undefined) checkRequired(findings, namespace, `${path}.namespace`);
+  if (field === 'iscsi' && secretRef !== undefined) validateRequired(errors, name, `${path}.name`);
+  const needsNamespace = field === 'cinder' || field === 'storageos';
+  if (needsNamespace && secretRef !== undefined) validateRequired(errors, namespace, `${path}.namespace`);
 }
 
-function checkVolumeUpdate(findings: Findings, next: PersistentVolumeSpec, old: PersistentVolumeSpec): void {
-  // A secret for growing the volume may be added later, and never changed.
+function validateVolumeUpdate(errors: ErrorList, next: PersistentVolumeSpec, old: PersistentVolumeSpec): void {
+  // `controllerExpandSecretRef` may be added later, but never changed.
   const mayAdd = old.csi !== undefined && old.csi.controllerExpandSecretRef === undefined;
-  const sourceOf = (spec: PersistentVolumeSpec): object =>
+  const comparableSource = (spec: PersistentVolumeSpec): object =>
     Object.fromEntries(
       sourceFields.flatMap((field): (readonly [string, unknown])[] => {
         const source = spec[field];
@@ -257,22 +264,22 @@ function checkVolumeUpdate(findings: Findings, next: PersistentVolumeSpec, old: 
         return [[field, rest]];
       }),
     );
-  if (!semanticEqual(sourceOf(next), sourceOf(old))) {
-    const difference = describeDifference(sourceOf(old), sourceOf(next));
+  if (!semanticEqual(comparableSource(next), comparableSource(old))) {
+    const difference = describeDifference(comparableSource(old), comparableSource(next));
     const detail = `spec.persistentvolumesource is immutable after creation\n${difference}`;
-    findings.push(forbidden('spec.persistentvolumesource', detail));
+    errors.push(forbidden('spec.persistentvolumesource', detail));
   }
-  checkImmutable(findings, next.volumeMode, old.volumeMode, 'volumeMode');
+  validateImmutable(errors, next.volumeMode, old.volumeMode, 'volumeMode');
   if (old.nodeAffinity !== undefined && !semanticEqual(next.nodeAffinity, withStableKeys(old.nodeAffinity, next))) {
     const detail = `${fieldIsImmutable}, except for updating from beta label to GA`;
-    findings.push(invalid('nodeAffinity', next.nodeAffinity, detail));
+    errors.push(invalid('nodeAffinity', next.nodeAffinity, detail));
   }
   if (old.volumeAttributesClassName !== undefined && next.volumeAttributesClassName === undefined) {
-    findings.push(forbidden('spec.volumeAttributesClassName', 'update from non-nil value to nil is forbidden'));
+    errors.push(forbidden('spec.volumeAttributesClassName', 'update from non-nil value to nil is forbidden'));
   }
 }
 
-/** The old affinity, with the stable names of labels wherever the new one uses them in place of the beta ones. */
+/** The old affinity, with each beta label replaced by its stable name where the new affinity uses that. */
 function withStableKeys(old: VolumeNodeAffinity, next: PersistentVolumeSpec): VolumeNodeAffinity {
   const terms = next.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   return {

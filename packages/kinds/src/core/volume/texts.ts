@@ -5,7 +5,7 @@ const abbreviations: readonly (readonly [string, string])[] = [
   ['ReadWriteOncePod', 'RWOP'],
 ];
 
-/** `RWO,RWX`: each mode once, in the order in which upstream lists them. */
+/** Abbreviates access modes as `RWO,RWX`, without duplicates and in upstream's order. */
 export function accessModesText(modes: readonly string[] | undefined): string {
   if (modes === undefined) return '';
   return abbreviations
@@ -14,6 +14,6 @@ export function accessModesText(modes: readonly string[] | undefined): string {
     .join(',');
 }
 
-/** Where the class of a volume or claim stood before there was a field for it. */
+/** The annotation that `storageClassName` replaced. */
 export const classAnnotation = 'volume.beta.kubernetes.io/storage-class';
 export const classAnnotationWarning = `metadata.annotations[${classAnnotation}]: deprecated since v1.8; use "storageClassName" attribute instead`;

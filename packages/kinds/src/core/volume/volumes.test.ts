@@ -8,11 +8,11 @@ import type {
 import { describe, expect, it } from 'vitest';
 import {
   created,
-  createRefusals,
+  createErrors,
   row,
-  subresourceRefusals,
+  subresourceErrors,
   testContext,
-  updateRefusals,
+  updateErrors,
 } from '../../testing/validation-cases.ts';
 import { persistentVolumeStrategy } from './persistent-volume.ts';
 import { persistentVolumeClaimStrategy } from './persistent-volume-claim.ts';
@@ -79,23 +79,23 @@ describe('a PersistentVolume', () => {
       ["spec.persistentVolumeReclaimPolicy: Forbidden: may not be 'recycle' for a hostPath mount of '/'"],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(persistentVolumeStrategy, volume(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(persistentVolumeStrategy, volume(change))).toEqual(expectedErrors);
   });
 
   it('needs a source, and a node for a local disk', () => {
     const { hostPath: _hostPath, ...bare } = volume().spec ?? {};
-    expect(createRefusals(persistentVolumeStrategy, { ...volume(), spec: bare })).toEqual([
+    expect(createErrors(persistentVolumeStrategy, { ...volume(), spec: bare })).toEqual([
       'spec: Required value: must specify a volume type',
     ]);
-    expect(createRefusals(persistentVolumeStrategy, { ...volume(), spec: { ...bare, local: { path: '/d' } } })).toEqual(
-      ['spec.nodeAffinity: Required value: Local volume requires node affinity'],
-    );
+    expect(createErrors(persistentVolumeStrategy, { ...volume(), spec: { ...bare, local: { path: '/d' } } })).toEqual([
+      'spec.nodeAffinity: Required value: Local volume requires node affinity',
+    ]);
   });
 
   it('keeps its source and its mode', () => {
     const old = created(persistentVolumeStrategy, volume());
-    const [source, mode] = updateRefusals(
+    const [source, mode] = updateErrors(
       persistentVolumeStrategy,
       old,
       volume({ hostPath: { path: '/b' }, volumeMode: 'Block' }),
@@ -106,7 +106,7 @@ describe('a PersistentVolume', () => {
     expect(mode).toBe('volumeMode: Invalid value: "Block": field is immutable');
   });
 
-  it('knows since when it is in its phase', () => {
+  it('records lastPhaseTransitionTime', () => {
     const old = { ...created(persistentVolumeStrategy, volume()), status: { phase: 'Pending' } };
     const next = { ...old, status: { phase: 'Bound' } };
     const ready = persistentVolumeStrategy.subresources?.['status']?.prepareForUpdate(next, old, testContext);
@@ -155,8 +155,8 @@ describe('a PersistentVolumeClaim', () => {
       ],
     ],
   ];
-  it.each(cases)('with %s', (_name, change, refusals) => {
-    expect(createRefusals(persistentVolumeClaimStrategy, claim(change))).toEqual(refusals);
+  it.each(cases)('with %s', (_name, change, expectedErrors) => {
+    expect(createErrors(persistentVolumeClaimStrategy, claim(change))).toEqual(expectedErrors);
   });
 
   const pending = created(persistentVolumeClaimStrategy, claim());
@@ -172,9 +172,9 @@ describe('a PersistentVolumeClaim', () => {
 
   it('is bound once, and grows only when bound', () => {
     const chosen = { ...pending, spec: { ...pending.spec, volumeName: 'pv', storageClassName: 'default-class' } };
-    expect(updateRefusals(persistentVolumeClaimStrategy, pending, chosen)).toEqual([]);
-    expect(updateRefusals(persistentVolumeClaimStrategy, bound, sized('2Gi'))).toEqual([]);
-    const [refusal] = updateRefusals(persistentVolumeClaimStrategy, pending, {
+    expect(updateErrors(persistentVolumeClaimStrategy, pending, chosen)).toEqual([]);
+    expect(updateErrors(persistentVolumeClaimStrategy, bound, sized('2Gi'))).toEqual([]);
+    const [refusal] = updateErrors(persistentVolumeClaimStrategy, pending, {
       ...pending,
       spec: { ...pending.spec, resources: { requests: { storage: '2Gi' } } },
     });
@@ -183,15 +183,15 @@ describe('a PersistentVolumeClaim', () => {
     );
   });
 
-  it('never shrinks below what it has', () => {
-    expect(updateRefusals(persistentVolumeClaimStrategy, bound, sized('500Mi'))).toEqual([
+  it('cannot shrink below its capacity', () => {
+    expect(updateErrors(persistentVolumeClaimStrategy, bound, sized('500Mi'))).toEqual([
       'spec.resources.requests.storage: Forbidden: field can not be less than status.capacity',
     ]);
   });
 
-  it('has a status with amounts', () => {
+  it('validates the quantities in its status', () => {
     const next = { ...bound, status: { ...bound.status, capacity: { storage: '-1' } } };
-    expect(subresourceRefusals(persistentVolumeClaimStrategy, 'status', bound, next)).toEqual([
+    expect(subresourceErrors(persistentVolumeClaimStrategy, 'status', bound, next)).toEqual([
       'status.capacity[storage]: Invalid value: -1: must be a valid resource quantity',
     ]);
   });
@@ -209,7 +209,7 @@ describe('a PersistentVolumeClaim', () => {
   });
 });
 
-it('warns of what is on its way out', () => {
+it('warns of deprecated fields', () => {
   const beta = 'volume.beta.kubernetes.io';
   const annotations = { [`${beta}/storage-class`]: 'x', [`${beta}/mount-options`]: 'ro' };
   const old = volume({ persistentVolumeReclaimPolicy: 'Recycle', rbd: { image: 'i', monitors: [] } });

@@ -1,9 +1,10 @@
+// Upstream: pkg/api/pod/warnings.go, warningsForOverlappingVirtualPaths; pkg/api/persistentvolumeclaim/util.go.
 import type { PersistentVolumeClaimSpec, Volume, VolumeProjection } from '@wherry/api';
 import { earlierItems } from '../../validation/pairwise.ts';
 import { isWholeQuantity } from '../../validation/quantities.ts';
 
-/** Kinds of volumes that nobody serves any more, or soon will not. */
-const deadVolumeKinds = {
+/** Volume plugins that are deprecated or removed. */
+const deprecatedSources = {
   photonPersistentDisk: 'deprecated in v1.11, non-functional in v1.16+',
   gitRepo: 'deprecated in v1.11, and disabled by default in v1.33+',
   scaleIO: 'deprecated in v1.16, non-functional in v1.22+',
@@ -15,21 +16,21 @@ const deadVolumeKinds = {
   rbd: 'deprecated in v1.28, non-functional in v1.31+',
 } as const;
 
-const deadKinds = Object.keys(deadVolumeKinds) as (keyof typeof deadVolumeKinds)[];
+const deprecatedFields = Object.keys(deprecatedSources) as (keyof typeof deprecatedSources)[];
 
-/** Of a pod's volume, or of the specification of a persistent one. */
-export function deadSourceWarnings(
-  source: Readonly<Partial<Record<keyof typeof deadVolumeKinds, unknown>>>,
+/** For a pod's volume or the spec of a PersistentVolume. */
+export function deprecatedSourceWarnings(
+  source: Readonly<Partial<Record<keyof typeof deprecatedSources, unknown>>>,
   path: string,
 ): readonly string[] {
-  const used = deadKinds.filter((kind) => source[kind] !== undefined);
-  return used.map((kind) => `${path}.${kind === 'storageos' ? 'storageOS' : kind}: ${deadVolumeKinds[kind]}`);
+  const used = deprecatedFields.filter((kind) => source[kind] !== undefined);
+  return used.map((kind) => `${path}.${kind === 'storageos' ? 'storageOS' : kind}: ${deprecatedSources[kind]}`);
 }
 
 export function volumeWarnings(volumes: readonly Volume[], path: string): readonly string[] {
   const warnings: string[] = [];
   for (const [index, volume] of volumes.entries()) {
-    warnings.push(...deadSourceWarnings(volume, `${path}[${index}]`));
+    warnings.push(...deprecatedSourceWarnings(volume, `${path}[${index}]`));
     const template = volume.ephemeral?.volumeClaimTemplate;
     if (template !== undefined) {
       warnings.push(...claimWarnings(template.spec, `${path}[${index}].ephemeral.volumeClaimTemplate.spec`));
@@ -40,29 +41,31 @@ export function volumeWarnings(volumes: readonly Volume[], path: string): readon
 }
 
 export function claimWarnings(spec: PersistentVolumeClaimSpec | undefined, path: string): readonly string[] {
-  return (['requests', 'limits'] as const).flatMap((which) => {
-    const storage = spec?.resources?.[which]?.['storage'];
+  return (['requests', 'limits'] as const).flatMap((field) => {
+    const storage = spec?.resources?.[field]?.['storage'];
     if (storage === undefined || isWholeQuantity(storage)) return [];
-    return [`${path}.resources.${which}[storage]: fractional byte value "${storage}" is invalid, must be an integer`];
+    return [`${path}.resources.${field}[storage]: fractional byte value "${storage}" is invalid, must be an integer`];
   });
 }
 
 interface File {
   readonly path: string;
-  /** Which source of a projected volume it comes from; '' elsewhere. */
+  /** The source within a projected volume; '' in other volumes. */
   readonly source: string;
 }
 
-/** Files of one volume that take each other's place, or need a folder where another one is. */
+/** Warns of files in one volume that have the same path, or where one's path is a directory of the other's. */
 function overlapWarnings(volume: Volume): readonly string[] {
   const { configMap, downwardAPI, projected, secret } = volume;
   const found: string[] = [];
-  const report = (what: string, overlaps: readonly string[]): void => {
-    for (const overlap of overlaps) found.push(`volume "${volume.name}" (${what}): overlapping paths: ${overlap}`);
+  const report = (description: string, overlaps: readonly string[]): void => {
+    for (const overlap of overlaps)
+      found.push(`volume "${volume.name}" (${description}): overlapping paths: ${overlap}`);
   };
-  if (configMap !== undefined) report(`ConfigMap "${configMap.name ?? ''}"`, overlapsOf(filesOf(configMap.items, '')));
-  if (secret !== undefined) report(`Secret "${secret.secretName ?? ''}"`, overlapsOf(filesOf(secret.items, '')));
-  if (downwardAPI !== undefined) report('DownwardAPI', overlapsOf(filesOf(downwardAPI.items, '')));
+  if (configMap !== undefined)
+    report(`ConfigMap "${configMap.name ?? ''}"`, findOverlaps(toFiles(configMap.items, '')));
+  if (secret !== undefined) report(`Secret "${secret.secretName ?? ''}"`, findOverlaps(toFiles(secret.items, '')));
+  if (downwardAPI !== undefined) report('DownwardAPI', findOverlaps(toFiles(downwardAPI.items, '')));
   if (projected === undefined) return found;
   const files: File[] = [];
   for (const source of projected.sources ?? []) {
@@ -72,28 +75,28 @@ function overlapWarnings(volume: Volume): readonly string[] {
     }
     files.push(...projectedFiles(source));
   }
-  report('Projected', overlapsOf(files));
+  report('Projected', findOverlaps(files));
   return found;
 }
 
 function projectedFiles(source: VolumeProjection): readonly File[] {
   const { clusterTrustBundle, configMap, downwardAPI, secret, serviceAccountToken } = source;
-  if (configMap !== undefined) return filesOf(configMap.items, `ConfigMap "${configMap.name ?? ''}"`);
-  if (secret !== undefined) return filesOf(secret.items, `Secret "${secret.name ?? ''}"`);
-  if (downwardAPI !== undefined) return filesOf(downwardAPI.items, 'DownwardAPI');
-  if (serviceAccountToken !== undefined) return filesOf([serviceAccountToken], 'ServiceAccountToken');
+  if (configMap !== undefined) return toFiles(configMap.items, `ConfigMap "${configMap.name ?? ''}"`);
+  if (secret !== undefined) return toFiles(secret.items, `Secret "${secret.name ?? ''}"`);
+  if (downwardAPI !== undefined) return toFiles(downwardAPI.items, 'DownwardAPI');
+  if (serviceAccountToken !== undefined) return toFiles([serviceAccountToken], 'ServiceAccountToken');
   if (clusterTrustBundle === undefined) return [];
   const { name, signerName } = clusterTrustBundle;
-  return filesOf([clusterTrustBundle], `ClusterTrustBundle "${name ?? signerName ?? ''}"`);
+  return toFiles([clusterTrustBundle], `ClusterTrustBundle "${name ?? signerName ?? ''}"`);
 }
 
-function filesOf(items: readonly { readonly path: string }[] | undefined, source: string): readonly File[] {
+function toFiles(items: readonly { readonly path: string }[] | undefined, source: string): readonly File[] {
   return (items ?? [])
     .map(({ path }) => ({ path: path.replace(/(?<!\/)\/+$/, ''), source }))
     .filter(({ path }) => path !== '');
 }
 
-function overlapsOf(files: readonly File[]): readonly string[] {
+function findOverlaps(files: readonly File[]): readonly string[] {
   if (files.length < 2) return [];
   const overlaps: string[] = [];
   for (const [index, file] of files.entries()) {

@@ -1,4 +1,4 @@
-// Rules of schemas (x-kubernetes-validations), with texts as the official API server gives them.
+// CEL rules of schemas (x-kubernetes-validations), with the official API server's messages.
 import { type ApiObject, fieldErrorText, type JSONSchemaProps } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { testContext } from '../../testing/validation-cases.ts';
@@ -51,7 +51,7 @@ const strategyFor = (schema: JSONSchemaProps) => {
 const thing = (fields: object, name = 'a'): ApiObject =>
   ({ apiVersion: 'a.example/v1', kind: 'Thing', metadata: { name }, spec: fields }) as ApiObject;
 
-describe('Rules of a schema', () => {
+describe('CEL rules of a schema', () => {
   const strategy = strategyFor(root);
 
   it.each<readonly [string, ApiObject, readonly string[]]>([
@@ -81,8 +81,8 @@ describe('Rules of a schema', () => {
         '<nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
       ],
     ],
-  ])('%s', (_name, object, refusals) => {
-    expect(strategy.validate(object, testContext).map(fieldErrorText)).toEqual(refusals);
+  ])('%s', (_name, object, expectedErrors) => {
+    expect(strategy.validate(object, testContext).map(fieldErrorText)).toEqual(expectedErrors);
   });
 
   const before = thing({ once: 'a', ended: 'x', growing: [{ name: 'a', size: 5 }] });
@@ -100,11 +100,11 @@ describe('Rules of a schema', () => {
       },
       ['spec.growing[1]: Invalid value: "object": must grow'],
     ],
-  ])('compare with what was before: %s', (_name, fields, refusals) => {
-    expect(strategy.validateUpdate(thing(fields), before, testContext).map(fieldErrorText)).toEqual(refusals);
+  ])('transition rules: %s', (_name, fields, expectedErrors) => {
+    expect(strategy.validateUpdate(thing(fields), before, testContext).map(fieldErrorText)).toEqual(expectedErrors);
   });
 
-  it('and its other words let stay what was wrong before they came', () => {
+  it('and the other keywords ratchet on unchanged values', () => {
     const fields = { type: 'object', properties: { size: ruled(integer, { rule: 'self > 5' }), other: integer } };
     const stricter = strategyFor({ type: 'object', properties: { spec: { ...fields, required: ['name'] } } });
     const old = thing({ size: 1 });

@@ -1,4 +1,5 @@
-// The cells that a definition asks for, from paths into the objects.
+// The Table columns of a custom resource, from `additionalPrinterColumns`.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/registry/customresource/tableconvertor/tableconvertor.go.
 import {
   type ApiObject,
   type CustomResourceColumnDefinition,
@@ -14,7 +15,7 @@ import type { CellValue, Column } from '../../strategy/strategy.ts';
 
 const age: CustomResourceColumnDefinition = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' };
 
-/** With a column that cannot be read none is shown but the name, as upstream. */
+/** If any JSONPath does not parse, only the name column is shown, as upstream. */
 export function customColumns(definitions: readonly CustomResourceColumnDefinition[] = [age]): readonly Column[] {
   try {
     return [nameColumn, ...definitions.map(customColumn)];
@@ -33,11 +34,11 @@ function customColumn(definition: CustomResourceColumnDefinition): Column {
     format,
     description: description || `Custom resource definition column (in JSONPath format): ${jsonPath}`,
     priority,
-    cell: (object, nowMs) => cellOf(type, path, object, nowMs),
+    cell: (object, nowMs) => cellValue(type, path, object, nowMs),
   };
 }
 
-function cellOf(type: string, path: JsonPath, object: ApiObject, nowMs: number): CellValue {
+function cellValue(type: string, path: JsonPath, object: ApiObject, nowMs: number): CellValue {
   const value = firstValue(path, object);
   if (value === undefined) return null;
   switch (type) {
@@ -51,11 +52,11 @@ function cellOf(type: string, path: JsonPath, object: ApiObject, nowMs: number):
     case 'date':
       return typeof value === 'string' ? dateCell(value, nowMs) : null;
     default:
-      return textOf(value);
+      return stringCell(value);
   }
 }
 
-/** A cell whose path visits more values stays empty: the table has one for every object. */
+/** A cell whose JSONPath visits more values than this stays empty, because a list evaluates it for every object. */
 const VISITS_MAX = 100_000;
 
 function firstValue(path: JsonPath, object: ApiObject): unknown {
@@ -71,7 +72,7 @@ function dateCell(value: string, nowMs: number): string {
   return value !== '' && Number.isNaN(Date.parse(value)) ? '<invalid>' : since(value, nowMs);
 }
 
-function textOf(value: unknown): string {
+function stringCell(value: unknown): string {
   if (value === null) return '';
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }

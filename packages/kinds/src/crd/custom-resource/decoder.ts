@@ -1,19 +1,19 @@
-// How bodies become objects of a custom kind: there is no Go type behind it, but its schema and the metadata of all kinds.
+// Decodes a request body into a custom resource: ObjectMeta as for any kind, the rest by pruning and defaulting.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go, schemaCoercingDecoder.
 import type { Decoded, FieldValidation } from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
 import { decodeMetadata, SchemaCoercer } from '../schema/pruning-defaulting.ts';
 import type { StructuralSchema } from '../schema/structural.ts';
 
 export interface CustomResourceDecoder {
-  /** Like `decodeObject` of built-in kinds, defaults included. Takes ownership of the value. */
+  /** The counterpart of `decodeObject` for built-in kinds, with defaulting. May modify `value`. */
   decode(value: JsonObject, fieldValidation: FieldValidation): Decoded;
 }
 
 export function customResourceDecoder(structure: StructuralSchema): CustomResourceDecoder {
   return {
-    decode: ({ metadata: givenMetadata, ...rest }, fieldValidation) => {
-      const metadata =
-        givenMetadata === undefined || givenMetadata === null ? undefined : decodeMetadata(givenMetadata);
+    decode: ({ metadata: rawMetadata, ...rest }, fieldValidation) => {
+      const metadata = rawMetadata === undefined || rawMetadata === null ? undefined : decodeMetadata(rawMetadata);
       const coercer = new SchemaCoercer();
       const object = coercer.root(structure, rest);
       const error = metadata?.error ?? coercer.error;

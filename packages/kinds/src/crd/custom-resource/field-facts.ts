@@ -1,22 +1,22 @@
-// The facts about a custom kind, in the form of those about built-in ones: who may own which field is read from them.
+// Derives field facts from a CRD's schema, in the form that built-in kinds have, for server-side apply.
 import type { Field, JSONSchemaProps, ObjectNode, SchemaNode } from '@wherry/api';
 import { isJsonNumber } from '@wherry/formats';
 import { metadataNode } from '../schema/pruning-defaulting.ts';
 
-/** @param definition a name for error texts */
+/** @param definition the kind's name in error messages */
 export function customResourceFacts(schema: JSONSchemaProps, definition: string): ObjectNode {
-  const own = new Map<string, Field>([
-    ['apiVersion', fieldOf('apiVersion', { type: 'string' })],
-    ['kind', fieldOf('kind', { type: 'string' })],
-    ['metadata', fieldOf('metadata', metadataNode)],
+  const implicit = new Map<string, Field>([
+    ['apiVersion', plainField('apiVersion', { type: 'string' })],
+    ['kind', plainField('kind', { type: 'string' })],
+    ['metadata', plainField('metadata', metadataNode)],
   ]);
-  return objectNode({ ...schema, type: 'object' }, definition, own);
+  return objectNode({ ...schema, type: 'object' }, definition, implicit);
 }
 
-function objectNode(schema: JSONSchemaProps, definition: string, own: ReadonlyMap<string, Field>): ObjectNode {
+function objectNode(schema: JSONSchemaProps, definition: string, implicit: ReadonlyMap<string, Field>): ObjectNode {
   const fields = new Map<string, Field>();
   for (const [name, property] of Object.entries(schema.properties ?? {})) fields.set(name, schemaField(name, property));
-  for (const [name, field] of own) fields.set(name, field);
+  for (const [name, field] of implicit) fields.set(name, field);
   return {
     type: 'object',
     definition,
@@ -29,18 +29,18 @@ function objectNode(schema: JSONSchemaProps, definition: string, own: ReadonlyMa
 
 function schemaField(name: string, schema: JSONSchemaProps): Field {
   const listType = schema['x-kubernetes-list-type'];
-  const { default: preset } = schema;
-  const isScalar = typeof preset === 'string' || isJsonNumber(preset) || typeof preset === 'boolean';
+  const { default: defaultValue } = schema;
+  const isScalar = typeof defaultValue === 'string' || isJsonNumber(defaultValue) || typeof defaultValue === 'boolean';
   return {
-    ...fieldOf(name, schemaNode(schema, name)),
+    ...plainField(name, schemaNode(schema, name)),
     ...(listType === 'atomic' || listType === 'set' || listType === 'map' ? { listType } : {}),
     listMapKeys: schema['x-kubernetes-list-map-keys'] ?? [],
     ...mapType(schema),
-    ...(isScalar ? { default: preset } : {}),
+    ...(isScalar ? { default: defaultValue } : {}),
   };
 }
 
-function fieldOf(name: string, node: SchemaNode): Field {
+function plainField(name: string, node: SchemaNode): Field {
   return {
     name,
     node,
@@ -70,8 +70,8 @@ function schemaNode(schema: JSONSchemaProps, name: string): SchemaNode {
       return { type: 'integer', format: 'int64' };
     case 'array': {
       const { items } = schema;
-      const isOne = items !== undefined && !Array.isArray(items);
-      return { type: 'array', items: isOne ? schemaNode(items as JSONSchemaProps, name) : { type: 'any' } };
+      const isSingle = items !== undefined && !Array.isArray(items);
+      return { type: 'array', items: isSingle ? schemaNode(items as JSONSchemaProps, name) : { type: 'any' } };
     }
     case 'object':
       return structNode(schema, name);
@@ -86,8 +86,8 @@ function structNode(schema: JSONSchemaProps, name: string): SchemaNode {
     return { type: 'map', values: schemaNode(additionalProperties, name) };
   }
   if (schema['x-kubernetes-embedded-resource'] === true) {
-    const own = ['apiVersion', 'kind'].map((field) => [field, fieldOf(field, { type: 'string' })] as const);
-    return objectNode(schema, name, new Map([...own, ['metadata', fieldOf('metadata', metadataNode)]]));
+    const implicit = ['apiVersion', 'kind'].map((field) => [field, plainField(field, { type: 'string' })] as const);
+    return objectNode(schema, name, new Map([...implicit, ['metadata', plainField('metadata', metadataNode)]]));
   }
   if (properties === undefined && schema['x-kubernetes-preserve-unknown-fields'] === true) return { type: 'any' };
   return objectNode(schema, name, new Map());

@@ -1,10 +1,11 @@
-// Where a custom kind keeps what a Scale shows.
+// The scale subresource of a custom resource: reading, writing and validating the fields that it maps.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/registry/customresource/validator.go.
 import { type ApiObject, type CustomResourceDefinitionVersion, type FieldError, invalidValue } from '@wherry/api';
 import { goText, isInt64, isJsonNumber, isObject, type Json, ownValue } from '@wherry/formats';
 
-/** A field in an object, by the names that lead to it. */
+/** A field of the object, addressed by a path of property names. */
 export interface ScaleField {
-  /** As the definition writes it: `.spec.replicas`. */
+  /** As written in the CRD: `.spec.replicas`. */
   readonly path: string;
   readonly names: readonly string[];
 }
@@ -36,7 +37,7 @@ export function readField({ names }: ScaleField, object: ApiObject): Json | unde
   return value;
 }
 
-/** The object with another value there. */
+/** A copy of the object with the field set to `value`. */
 export function withField({ names }: ScaleField, object: ApiObject, value: Json): ApiObject {
   const set = (part: Json | undefined, [name, ...rest]: readonly string[]): Json =>
     name === undefined
@@ -47,26 +48,26 @@ export function withField({ names }: ScaleField, object: ApiObject, value: Json)
 
 const INT32_MAX = 2 ** 31 - 1;
 
-export function checkReplicas(findings: FieldError[], field: ScaleField, object: ApiObject): void {
-  const wall = wallBefore(field, object);
-  if (wall !== undefined) {
-    const detail = `${field.path} accessor error: ${goText(wall)} is of the type ${goTypeOf(wall)}, expected map[string]interface{}`;
-    findings.push(invalidValue(field.path, 0, detail));
+export function validateReplicas(errors: FieldError[], field: ScaleField, object: ApiObject): void {
+  const nonObject = nonObjectOnPath(field, object);
+  if (nonObject !== undefined) {
+    const detail = `${field.path} accessor error: ${goText(nonObject)} is of the type ${goTypeName(nonObject)}, expected map[string]interface{}`;
+    errors.push(invalidValue(field.path, 0, detail));
     return;
   }
   const replicas = readField(field, object);
   if (replicas === undefined) return;
   if (!isInt64(replicas)) {
-    const detail = `${field.path} accessor error: ${goText(replicas)} is of the type ${goTypeOf(replicas)}, expected int64`;
-    findings.push(invalidValue(field.path, 0, detail));
-  } else if (replicas < 0) findings.push(invalidValue(field.path, replicas, 'should be a non-negative integer'));
+    const detail = `${field.path} accessor error: ${goText(replicas)} is of the type ${goTypeName(replicas)}, expected int64`;
+    errors.push(invalidValue(field.path, 0, detail));
+  } else if (replicas < 0) errors.push(invalidValue(field.path, replicas, 'should be a non-negative integer'));
   else if (replicas > INT32_MAX) {
-    findings.push(invalidValue(field.path, replicas, `should be less than or equal to ${INT32_MAX}`));
+    errors.push(invalidValue(field.path, replicas, `should be less than or equal to ${INT32_MAX}`));
   }
 }
 
-/** What stands where there should be an object that has the field. */
-function wallBefore({ names }: ScaleField, object: ApiObject): Json | undefined {
+/** The first value on the path to the field that is present but not an object. */
+function nonObjectOnPath({ names }: ScaleField, object: ApiObject): Json | undefined {
   let value = object as unknown as Json | undefined;
   for (const name of names) {
     if (value === undefined) return undefined;
@@ -76,7 +77,7 @@ function wallBefore({ names }: ScaleField, object: ApiObject): Json | undefined 
   return undefined;
 }
 
-function goTypeOf(value: Json): string {
+function goTypeName(value: Json): string {
   if (isJsonNumber(value)) return isInt64(value) ? 'int64' : 'float64';
   if (typeof value === 'boolean') return 'bool';
   if (typeof value === 'string') return 'string';

@@ -1,4 +1,6 @@
-// What a schema makes of a custom kind: the strategy of one version.
+// The strategy of one version of a custom resource, derived from its schema.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/registry/customresource/strategy.go;
+// k8s.io/apiextensions-apiserver/pkg/registry/customresource/status_strategy.go.
 import {
   type ApiObject,
   type CustomResourceDefinitionVersion,
@@ -10,28 +12,28 @@ import {
 import type { JsonObject } from '@wherry/formats';
 import type { Strategy, UpdateStrategy } from '../../strategy/strategy.ts';
 import { isQualifiedFinalizer } from '../../validation/finalizers.ts';
-import { checkRules, type RuledPlace, ruledPlace, rulesNotChecked } from '../schema/cel-validation.ts';
-import { checkEmbedded, checkRepeated } from '../schema/extension-validation.ts';
+import { compileRuleTree, type RuleNode, rulesNotChecked, validateRules } from '../schema/cel-validation.ts';
+import { validateEmbeddedResources, validateListTypes } from '../schema/extension-validation.ts';
 import type { StructuralSchema } from '../schema/structural.ts';
-import { checkValue } from '../schema/value-validation.ts';
+import { validateValue } from '../schema/value-validation.ts';
 import { customColumns } from './columns.ts';
-import { checkReplicas, parseScaleFields, type ScaleFields } from './scale.ts';
+import { parseScaleFields, type ScaleFields, validateReplicas } from './scale.ts';
 
 export function customResourceStrategy(
   version: CustomResourceDefinitionVersion,
   structure: StructuralSchema,
 ): Strategy {
   const scale = parseScaleFields(version);
-  const rules = rulesOf(structure);
-  const check = (object: ApiObject, old?: ApiObject): FieldError[] => {
-    const findings: FieldError[] = [];
-    checkValue(findings, structure, asJson(object), '', old && asJson(old));
+  const cel = celValidator(structure);
+  const validate = (object: ApiObject, old?: ApiObject): FieldError[] => {
+    const errors: FieldError[] = [];
+    validateValue(errors, structure, asJson(object), '', old && asJson(old));
     if (scale !== undefined) {
-      checkReplicas(findings, scale.specReplicas, object);
-      checkReplicas(findings, scale.statusReplicas, object);
+      validateReplicas(errors, scale.specReplicas, object);
+      validateReplicas(errors, scale.statusReplicas, object);
     }
-    checkEmbedded(findings, structure, asJson(object));
-    return findings;
+    validateEmbeddedResources(errors, structure, asJson(object));
+    return errors;
   };
   return {
     generation: true,
@@ -40,20 +42,19 @@ export function customResourceStrategy(
     prepareForCreate: (object) => object,
     prepareForUpdate: (next) => next,
     validate: (object) => {
-      const findings = check(object);
-      checkRepeated(findings, structure, asJson(object));
-      rules.check(findings, object);
-      return findings;
+      const errors = validate(object);
+      validateListTypes(errors, structure, asJson(object));
+      cel.validate(errors, object);
+      return errors;
     },
     validateUpdate: (next, old) => {
-      const findings = check(next, old);
-      // What was repeated before there was a rule against it may stay.
-      checkIfNew(findings, structure, next, old);
-      rules.check(findings, next, old);
-      return findings;
+      const errors = validate(next, old);
+      validateListTypesRatcheting(errors, structure, next, old);
+      cel.validate(errors, next, old);
+      return errors;
     },
-    warnings: (object, old) => [...finalizerWarnings(object, old), ...rules.warningsOf(object)],
-    subresources: { status: statusStrategy(scale, structure, rules) },
+    warnings: (object, old) => [...finalizerWarnings(object, old), ...cel.warningsFor(object)],
+    subresources: { status: statusStrategy(scale, structure, cel) },
     fieldSelectors: selectableFields(version),
     columns: customColumns(version.additionalPrinterColumns),
   };
@@ -68,37 +69,41 @@ function finalizerWarnings({ metadata }: ApiObject, old: ApiObject | undefined):
   return added.map((finalizer) => `metadata.finalizers: ${JSON.stringify(finalizer)}: ${advice}`);
 }
 
-interface Rules {
-  check(findings: FieldError[], next: ApiObject, old?: ApiObject): void;
-  /** What is wrong with an object that was checked, but was so before. */
-  warningsOf(object: ApiObject): readonly string[];
+interface CelValidator {
+  validate(errors: FieldError[], next: ApiObject, old?: ApiObject): void;
+  /** The ratcheted errors from the validation of this object. */
+  warningsFor(object: ApiObject): readonly string[];
 }
 
-function rulesOf({ schema }: StructuralSchema): Rules {
-  // Many definitions are there, few of their objects are written: expressions are compiled when the first one is.
-  let compiled: { readonly place: RuledPlace | undefined } | undefined;
-  const warned = new WeakMap<ApiObject, readonly string[]>();
+function celValidator({ schema }: StructuralSchema): CelValidator {
+  // Compiled on the first write, because a cluster has many CRDs and writes objects of few.
+  let compiled: { readonly tree: RuleNode | undefined } | undefined;
+  const warningsByObject = new WeakMap<ApiObject, readonly string[]>();
   return {
-    check: (findings, next, old) => {
-      compiled ??= { place: ruledPlace(schema, true) };
-      if (compiled.place === undefined) return;
+    validate: (errors, next, old) => {
+      compiled ??= { tree: compileRuleTree(schema, true) };
+      if (compiled.tree === undefined) return;
       const warnings: string[] = [];
-      // What it lacks is told by the registry, and stands in the way of rules as well.
+      // The registry reports the missing name. Like other missing fields, it prevents the evaluation of rules.
       if (!next.metadata?.name) {
-        findings.push(rulesNotChecked);
+        errors.push(rulesNotChecked);
         return;
       }
-      checkRules(findings, compiled.place, asJson(next), old && asJson(old), warnings);
-      if (warnings.length > 0) warned.set(next, warnings);
+      validateRules(errors, compiled.tree, asJson(next), old && asJson(old), warnings);
+      if (warnings.length > 0) warningsByObject.set(next, warnings);
     },
-    warningsOf: (object) => warned.get(object) ?? [],
+    warningsFor: (object) => warningsByObject.get(object) ?? [],
   };
 }
 
-function statusStrategy(scale: ScaleFields | undefined, structure: StructuralSchema, rules: Rules): UpdateStrategy {
+function statusStrategy(
+  scale: ScaleFields | undefined,
+  structure: StructuralSchema,
+  cel: CelValidator,
+): UpdateStrategy {
   const status = structure.properties.get('status');
   return {
-    // A write of the status changes nothing else, not even labels.
+    // A status update changes nothing else, not even labels.
     prepareForUpdate: (next, old) => {
       const { managedFields, resourceVersion } = next.metadata ?? {};
       const { managedFields: _managed, resourceVersion: _revision, ...metadata } = old.metadata ?? {};
@@ -110,27 +115,33 @@ function statusStrategy(scale: ScaleFields | undefined, structure: StructuralSch
       return { ...next, metadata: kept };
     },
     validateUpdate: (next, old) => {
-      const findings: FieldError[] = [];
+      const errors: FieldError[] = [];
       const value = asJson(next)['status'];
       if (status !== undefined && value !== undefined) {
-        checkValue(findings, status, value, 'status', asJson(old)['status']);
+        validateValue(errors, status, value, 'status', asJson(old)['status']);
       }
-      if (scale !== undefined) checkReplicas(findings, scale.statusReplicas, next);
-      checkEmbedded(findings, structure, asJson(next));
-      checkIfNew(findings, structure, next, old);
-      rules.check(findings, next, old);
-      return findings;
+      if (scale !== undefined) validateReplicas(errors, scale.statusReplicas, next);
+      validateEmbeddedResources(errors, structure, asJson(next));
+      validateListTypesRatcheting(errors, structure, next, old);
+      cel.validate(errors, next, old);
+      return errors;
     },
   };
 }
 
-function checkIfNew(findings: FieldError[], structure: StructuralSchema, next: ApiObject, old: ApiObject): void {
+/** Ratchets list types: duplicates are accepted if the old object had any. */
+function validateListTypesRatcheting(
+  errors: FieldError[],
+  structure: StructuralSchema,
+  next: ApiObject,
+  old: ApiObject,
+): void {
   const found: FieldError[] = [];
-  checkRepeated(found, structure, asJson(next));
+  validateListTypes(found, structure, asJson(next));
   if (found.length === 0) return;
   const before: FieldError[] = [];
-  checkRepeated(before, structure, asJson(old));
-  if (before.length === 0) findings.push(...found);
+  validateListTypes(before, structure, asJson(old));
+  if (before.length === 0) errors.push(...found);
 }
 
 function asJson(object: ApiObject): JsonObject {

@@ -1,4 +1,7 @@
-// What becomes of a CustomResourceDefinition: whether it has its names, may be served, and is well formed.
+// The status of a CRD: its accepted names, and the conditions NamesAccepted, Established and API approval.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/controller/status/naming_controller.go;
+// k8s.io/apiextensions-apiserver/pkg/controller/establish/establishing_controller.go;
+// k8s.io/apiextensions-apiserver/pkg/controller/apiapproval/apiapproval_controller.go.
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionCondition,
@@ -7,7 +10,7 @@ import type {
 } from '@wherry/api';
 import { semanticEqual } from '../../validation/equality.ts';
 
-/** Keeps a definition until its objects are gone. */
+/** Keeps a CRD until its custom resources are deleted. */
 export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io';
 
 export type CrdCondition = Omit<CustomResourceDefinitionCondition, 'lastTransitionTime'>;
@@ -16,14 +19,14 @@ export function isCrdConditionTrue({ status }: CustomResourceDefinition, type: s
   return status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') === true;
 }
 
-/** Its objects can be asked for. */
+/** Whether the API server serves the CRD's resources. */
 export function isCrdServed(definition: CustomResourceDefinition): boolean {
   return isCrdConditionTrue(definition, 'NamesAccepted') || isCrdConditionTrue(definition, 'Established');
 }
 
 /**
- * The status that a definition should have; undefined when it has it.
- * @param others all other definitions of its group
+ * The status that a CRD should have; undefined if it already has it.
+ * @param others all other CRDs of its group
  * @param now RFC 3339
  */
 export function nextCrdStatus(
@@ -51,13 +54,13 @@ export function nextCrdStatus(
         : { type: 'Established', status: 'False', reason: 'NotAccepted', message: 'not all names are accepted' },
     );
   }
-  const approval = approvalOf(definition);
+  const approval = approvalCondition(definition);
   if (approval !== undefined) set(approval);
   const next = { ...status, acceptedNames: names, conditions, storedVersions: status?.storedVersions ?? [] };
   return status !== undefined && semanticEqual(next, status) ? undefined : next;
 }
 
-/** The list with a condition; the time is that of its last change of status. */
+/** Sets a condition. Its `lastTransitionTime` changes only when its status does. */
 export function withCrdCondition(
   conditions: readonly CustomResourceDefinitionCondition[],
   next: CrdCondition,
@@ -65,16 +68,18 @@ export function withCrdCondition(
 ): readonly CustomResourceDefinitionCondition[] {
   const old = conditions.find(({ type }) => type === next.type);
   const lastTransitionTime = old?.status === next.status ? (old.lastTransitionTime ?? now) : now;
-  const made = { ...next, lastTransitionTime };
-  if (old === undefined) return [...conditions, made];
-  return semanticEqual(old, made) ? conditions : conditions.map((condition) => (condition === old ? made : condition));
+  const stamped = { ...next, lastTransitionTime };
+  if (old === undefined) return [...conditions, stamped];
+  return semanticEqual(old, stamped)
+    ? conditions
+    : conditions.map((condition) => (condition === old ? stamped : condition));
 }
 
 const noNames: CustomResourceDefinitionNames = { plural: '', kind: '' };
 
-/** A definition keeps the names that it has, and gets those that no other of its group has. */
+/** A CRD keeps its accepted names, and gets each requested name that no other CRD of its group holds. */
 function acceptNames(
-  wanted: CustomResourceDefinitionNames,
+  requested: CustomResourceDefinitionNames,
   accepted: CustomResourceDefinitionNames,
   others: readonly CustomResourceDefinition[],
 ): { readonly names: CustomResourceDefinitionNames; readonly conflict: CrdCondition | undefined } {
@@ -85,25 +90,31 @@ function acceptNames(
   const kinds = new Set(taken.flatMap(({ kind, listKind }) => [kind, listKind]));
   const names: Record<string, unknown> = { ...accepted };
   let conflict: CrdCondition | undefined;
-  const refuse = (reason: string, message: string): void => {
+  const setConflict = (reason: string, message: string): void => {
     conflict = { type: 'NamesAccepted', status: 'False', reason, message };
   };
-  const take = (field: 'plural' | 'singular' | 'kind' | 'listKind', used: ReadonlySet<string | undefined>): void => {
-    const name = wanted[field];
+  const accept = (field: 'plural' | 'singular' | 'kind' | 'listKind', used: ReadonlySet<string | undefined>): void => {
+    const name = requested[field];
     if (name === accepted[field] || !used.has(name)) names[field] = name;
-    else refuse(`${field.charAt(0).toUpperCase()}${field.slice(1)}Conflict`, inUse(name));
+    else setConflict(`${field.charAt(0).toUpperCase()}${field.slice(1)}Conflict`, inUse(name));
   };
-  take('plural', resources);
-  take('singular', resources);
-  const own = new Set(accepted.shortNames);
-  const lost = (wanted.shortNames ?? []).filter((name) => !own.has(name) && resources.has(name));
-  if (lost.length === 0) names['shortNames'] = wanted.shortNames;
-  else refuse('ShortNamesConflict', lost.length === 1 ? inUse(lost[0]) : `[${lost.map(inUse).join(', ')}]`);
-  take('kind', kinds);
-  take('listKind', kinds);
-  names['categories'] = wanted.categories;
-  const given = Object.entries(names).filter(([, value]) => value !== undefined);
-  return { names: Object.fromEntries(given) as unknown as CustomResourceDefinitionNames, conflict };
+  accept('plural', resources);
+  accept('singular', resources);
+  const acceptedShortNames = new Set(accepted.shortNames);
+  const conflicting = (requested.shortNames ?? []).filter(
+    (name) => !acceptedShortNames.has(name) && resources.has(name),
+  );
+  if (conflicting.length === 0) names['shortNames'] = requested.shortNames;
+  else
+    setConflict(
+      'ShortNamesConflict',
+      conflicting.length === 1 ? inUse(conflicting[0]) : `[${conflicting.map(inUse).join(', ')}]`,
+    );
+  accept('kind', kinds);
+  accept('listKind', kinds);
+  names['categories'] = requested.categories;
+  const defined = Object.entries(names).filter(([, value]) => value !== undefined);
+  return { names: Object.fromEntries(defined) as unknown as CustomResourceDefinitionNames, conflict };
 }
 
 function inUse(name: string | undefined): string {
@@ -112,8 +123,8 @@ function inUse(name: string | undefined): string {
 
 export const APPROVAL_ANNOTATION = 'api-approved.kubernetes.io';
 
-/** Whether the Kubernetes project agrees with what is defined in its groups. */
-export function approvalOf({ metadata, spec }: CustomResourceDefinition): CrdCondition | undefined {
+/** The API approval condition; undefined outside the protected groups k8s.io and kubernetes.io. */
+export function approvalCondition({ metadata, spec }: CustomResourceDefinition): CrdCondition | undefined {
   if (!isProtectedGroup(spec.group)) return undefined;
   const type = 'KubernetesAPIApprovalPolicyConformant';
   const value = metadata?.annotations?.[APPROVAL_ANNOTATION] ?? '';

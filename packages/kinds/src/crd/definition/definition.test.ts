@@ -2,7 +2,7 @@
 import type { APIService, CustomResourceDefinition, CustomResourceDefinitionSpec, JSONSchemaProps } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { apiServiceStrategy } from '../../apiregistration/api-service.ts';
-import { created, createRefusals, row, subresourceRefusals, updateRefusals } from '../../testing/validation-cases.ts';
+import { created, createErrors, row, subresourceErrors, updateErrors } from '../../testing/validation-cases.ts';
 import { customResourceDefinitionStrategy } from './strategy.ts';
 
 describe('an APIService', () => {
@@ -37,8 +37,8 @@ describe('an APIService', () => {
         'spec.insecureSkipTLSVerify: Invalid value: true: local APIServices may not have insecureSkipTLSVerify',
       ],
     ],
-  ])('%s', (_name, object, refusals) => {
-    expect(createRefusals(apiServiceStrategy, object)).toEqual(refusals);
+  ])('%s', (_name, object, expectedErrors) => {
+    expect(createErrors(apiServiceStrategy, object)).toEqual(expectedErrors);
   });
 
   it('shows whether it is available', () => {
@@ -46,7 +46,7 @@ describe('an APIService', () => {
     const shown = { Service: 'Local', Available: 'False (Gone)' };
     expect(row(apiServiceStrategy, { ...service({}), status })).toMatchObject(shown);
     const odd = { ...service({}), status: { conditions: [{ type: 'Available', status: 'Maybe' }] } };
-    expect(subresourceRefusals(apiServiceStrategy, 'status', service({}), odd)).toEqual([
+    expect(subresourceErrors(apiServiceStrategy, 'status', service({}), odd)).toEqual([
       'status.conditions[0].status: Unsupported value: "Maybe": supported values: "True", "False", "Unknown"',
     ]);
   });
@@ -104,8 +104,8 @@ describe('a CustomResourceDefinition', () => {
         'spec.conversion.conversionReviewVersions: Required value',
       ],
     ],
-  ])('%s', (_name, object, refusals) => {
-    expect(createRefusals(customResourceDefinitionStrategy, object)).toEqual(refusals);
+  ])('%s', (_name, object, expectedErrors) => {
+    expect(createErrors(customResourceDefinitionStrategy, object)).toEqual(expectedErrors);
   });
 
   const spec = 'spec.validation.openAPIV3Schema.properties[spec]';
@@ -226,25 +226,25 @@ describe('a CustomResourceDefinition', () => {
       ],
     ],
     ['no type at all', {}, ['spec.validation.openAPIV3Schema.type: Required value: must not be empty at the root']],
-  ])('whose schema has %s', (_name, schema, refusals) => {
-    expect(createRefusals(customResourceDefinitionStrategy, definition({}, schema))).toEqual(refusals);
+  ])('whose schema has %s', (_name, schema, expectedErrors) => {
+    expect(createErrors(customResourceDefinitionStrategy, definition({}, schema))).toEqual(expectedErrors);
   });
 
-  it('keeps its scope once objects can be stored', () => {
+  it('has an immutable scope once established', () => {
     const conditions = [{ type: 'Established', status: 'True' }];
     const old = { ...definition({}), status: { conditions } };
     const next = definition({ scope: 'Cluster' });
-    expect(updateRefusals(customResourceDefinitionStrategy, definition({}), next)).toEqual([]);
-    expect(updateRefusals(customResourceDefinitionStrategy, old, next)).toEqual([
+    expect(updateErrors(customResourceDefinitionStrategy, definition({}), next)).toEqual([]);
+    expect(updateErrors(customResourceDefinitionStrategy, old, next)).toEqual([
       'spec.scope: Invalid value: "Cluster": field is immutable',
     ]);
   });
 
-  it('keeps the versions in which objects may be stored', () => {
+  it('must keep every version in storedVersions', () => {
     const old = created(customResourceDefinitionStrategy, definition({}));
     const versions = [{ name: 'v2', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }];
     expect(
-      updateRefusals(customResourceDefinitionStrategy, old, {
+      updateErrors(customResourceDefinitionStrategy, old, {
         ...old,
         ...definition({ versions }),
         status: old.status ?? {},

@@ -1,11 +1,12 @@
+// Upstream: k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition/strategy.go.
 import type { CustomResourceDefinition, CustomResourceDefinitionStatus } from '@wherry/api';
-import { strategyOf } from '../../strategy/define.ts';
+import { defineStrategy } from '../../strategy/define.ts';
 import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
 import { CLEANUP_FINALIZER, withCrdCondition } from './conditions.ts';
-import { unknownFormats } from './format-warnings.ts';
-import { checkDefinitionUpdate, checkNames, checkNewDefinition } from './validation.ts';
+import { unrecognizedFormatWarnings } from './format-warnings.ts';
+import { validateDefinitionUpdate, validateNames, validateNewDefinition } from './validation.ts';
 
-export const customResourceDefinitionStrategy = strategyOf<CustomResourceDefinition>({
+export const customResourceDefinitionStrategy = defineStrategy<CustomResourceDefinition>({
   validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
@@ -13,10 +14,10 @@ export const customResourceDefinitionStrategy = strategyOf<CustomResourceDefinit
   prepareForCreate: (definition) => withStoredVersion({ ...definition, status: newStatus }),
   prepareForUpdate: withStoredVersion,
   markForDeletion: markForCleanup,
-  checkCreate: checkNewDefinition,
-  warnings: ({ spec }) => unknownFormats(spec.versions),
-  checkUpdate: checkDefinitionUpdate,
-  checkStatus: (findings, { status }) => checkNames(findings, status?.acceptedNames ?? {}, 'status.acceptedNames'),
+  validateCreate: validateNewDefinition,
+  warnings: ({ spec }) => unrecognizedFormatWarnings(spec.versions),
+  validateChange: validateDefinitionUpdate,
+  validateStatus: (errors, { status }) => validateNames(errors, status?.acceptedNames ?? {}, 'status.acceptedNames'),
 });
 
 const newStatus: CustomResourceDefinitionStatus = {
@@ -25,7 +26,7 @@ const newStatus: CustomResourceDefinitionStatus = {
   storedVersions: [],
 };
 
-/** Objects may be stored in every version that was the one to store, until somebody has rewritten them. */
+/** Adds the storage version to `storedVersions`, where it stays until a migration removes it. */
 function withStoredVersion(definition: CustomResourceDefinition): CustomResourceDefinition {
   const { spec, status = newStatus } = definition;
   const storage = spec.versions.find((version) => version.storage)?.name;
@@ -34,7 +35,7 @@ function withStoredVersion(definition: CustomResourceDefinition): CustomResource
   return { ...definition, status: { ...status, storedVersions: [...storedVersions, storage] } };
 }
 
-/** Its objects go first. */
+/** Adds the cleanup finalizer, so that the custom resources are deleted before their CRD. */
 function markForCleanup(definition: CustomResourceDefinition, now: string): CustomResourceDefinition {
   const { metadata, status = newStatus } = definition;
   const { finalizers = [] } = metadata ?? {};

@@ -1,7 +1,9 @@
+// Upstream: k8s.io/apimachinery/pkg/version/helpers.go, CompareKubeAwareVersionStrings.
+
 const kubernetesVersion = /^v(\d+)(?:(alpha|beta)(\d+))?$/;
 const stages = ['alpha', 'beta', undefined];
 
-/** Sorts versions as clients prefer them: v10, v2, v1, v11beta2, v3beta1, v12alpha1, and then whatever else, by name. */
+/** Sorts by version priority: v10, v2, v1, v11beta2, v3beta1, v12alpha1, then all other names alphabetically. */
 export function compareVersionPriority(left: string, right: string): number {
   const [a, b] = [kubernetesVersion.exec(left), kubernetesVersion.exec(right)];
   if (a === null || b === null) return a === b ? (left < right ? -1 : Number(left !== right)) : a === null ? 1 : -1;
@@ -10,9 +12,9 @@ export function compareVersionPriority(left: string, right: string): number {
     Number(major),
     Number(minor ?? 0),
   ];
-  const [mine, theirs] = [parts(a), parts(b)];
-  for (const [index, part] of mine.entries()) {
-    const other = theirs[index] ?? 0;
+  const [leftParts, rightParts] = [parts(a), parts(b)];
+  for (const [index, part] of leftParts.entries()) {
+    const other = rightParts[index] ?? 0;
     if (part !== other) return other - part;
   }
   return 0;

@@ -1,4 +1,5 @@
-// Whether values keep the rules of their schema. Texts and what they are about are upstream's.
+// Evaluates the CEL rules of a schema (x-kubernetes-validations) against a value.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go.
 import {
   duplicate,
   type FieldError,
@@ -15,32 +16,32 @@ import { type CompiledRule, compileRules } from './cel-compilation.ts';
 import { fieldPathIn } from './field-path.ts';
 import { oldField, oldItems } from './ratcheting.ts';
 
-/** A place in a schema that has rules, or has them below it. */
-export interface RuledPlace {
+/** A schema node that has rules, or a descendant with rules. */
+export interface RuleNode {
   readonly schema: JSONSchemaProps;
   readonly declaration: Declaration | undefined;
-  readonly rules: readonly PlacedRule[];
-  readonly properties: ReadonlyMap<string, RuledPlace>;
-  readonly values: RuledPlace | undefined;
-  readonly items: RuledPlace | undefined;
+  readonly rules: readonly NodeRule[];
+  readonly properties: ReadonlyMap<string, RuleNode>;
+  readonly values: RuleNode | undefined;
+  readonly items: RuleNode | undefined;
 }
 
-interface PlacedRule extends CompiledRule {
-  /** Of the field that its failure is about, from the value. */
+interface NodeRule extends CompiledRule {
+  /** The rule's `fieldPath`, relative to the value, in the notation of error paths. */
   readonly field: string;
 }
 
-/** @returns undefined if there is nothing to check */
-export function ruledPlace(schema: JSONSchemaProps, isRoot = false): RuledPlace | undefined {
-  const below = (inner: JSONSchemaProps | boolean | readonly JSONSchemaProps[] | undefined): RuledPlace | undefined =>
-    typeof inner === 'object' && !Array.isArray(inner) ? ruledPlace(inner as JSONSchemaProps) : undefined;
-  const properties = new Map<string, RuledPlace>();
+/** Compiles the rules of a schema and its descendants; undefined if there are none. */
+export function compileRuleTree(schema: JSONSchemaProps, isRoot = false): RuleNode | undefined {
+  const child = (inner: JSONSchemaProps | boolean | readonly JSONSchemaProps[] | undefined): RuleNode | undefined =>
+    typeof inner === 'object' && !Array.isArray(inner) ? compileRuleTree(inner as JSONSchemaProps) : undefined;
+  const properties = new Map<string, RuleNode>();
   for (const [name, property] of Object.entries(schema.properties ?? {})) {
-    const place = ruledPlace(property);
-    if (place !== undefined) properties.set(name, place);
+    const node = compileRuleTree(property);
+    if (node !== undefined) properties.set(name, node);
   }
-  const values = below(schema.additionalProperties);
-  const items = below(schema.items);
+  const values = child(schema.additionalProperties);
+  const items = child(schema.items);
   const hasRules = (schema['x-kubernetes-validations'] ?? []).length > 0;
   if (!hasRules && properties.size === 0 && values === undefined && items === undefined) return undefined;
   const compiled = hasRules ? compileRules(schema, isRoot) : undefined;
@@ -51,7 +52,7 @@ export function ruledPlace(schema: JSONSchemaProps, isRoot = false): RuledPlace 
   return { schema, declaration: compiled?.declaration, rules, properties, values, items };
 }
 
-/** What the rules of one object may cost together, in the units of expressions: about a second. */
+/** The runtime cost budget for all rules of one object, in CEL cost units: about a second. */
 const BUDGET = 10_000_000;
 const MESSAGE_BYTES_MAX = 5 * 1024;
 
@@ -60,7 +61,7 @@ export const rulesNotChecked = invalidValue(
   null,
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
 );
-const blocking: ReadonlySet<FieldError['type']> = new Set([
+const blockingErrorTypes: ReadonlySet<FieldError['type']> = new Set([
   'FieldValueNotSupported',
   'FieldValueRequired',
   'FieldValueTooLong',
@@ -69,80 +70,85 @@ const blocking: ReadonlySet<FieldError['type']> = new Set([
 ]);
 
 /**
- * Appends to what the schema found: rules may rely on what that checks.
- *
- * @param old what the value was before, if this is an update
- * @param warnings get what is wrong with parts that were wrong before
+ * Appends the rules' errors. Rules may rely on types, required fields and size limits, so none is evaluated if `errors`
+ * already has a violation of those.
+ * @param old the value before the update, if any
+ * @param warnings receives ratcheted errors: those about values that the update does not change
  */
-export function checkRules(
-  findings: FieldError[],
-  place: RuledPlace,
+export function validateRules(
+  errors: FieldError[],
+  node: RuleNode,
   value: Json,
   old?: Json,
   warnings: string[] = [],
   path = '',
 ): void {
-  if (findings.some(({ type }) => blocking.has(type))) {
-    findings.push(rulesNotChecked);
+  if (errors.some(({ type }) => blockingErrorTypes.has(type))) {
+    errors.push(rulesNotChecked);
     return;
   }
-  new RuleCheck(findings, warnings).check(place, value, { old, nearest: { value, old } }, path);
+  new RuleValidator(errors, warnings).validate(node, value, { old, nearest: { value, old } }, path);
 }
 
-interface Past {
-  /** Undefined: there was none, or nobody can tell. */
+interface Correlation {
+  /** Undefined if there was no old value, or it cannot be correlated. */
   readonly old: Json | undefined;
-  /** The innermost value around, or this one, of which it can be told. */
+  /** This value or its nearest ancestor that has a correlated old value. Ratcheting compares that pair. */
   readonly nearest: { readonly value: Json; readonly old: Json | undefined };
 }
 
-class RuleCheck {
-  readonly #findings: FieldError[];
+class RuleValidator {
+  readonly #errors: FieldError[];
   readonly #warnings: string[];
   #budget = BUDGET;
 
-  constructor(findings: FieldError[], warnings: string[]) {
-    this.#findings = findings;
+  constructor(errors: FieldError[], warnings: string[]) {
+    this.#errors = errors;
     this.#warnings = warnings;
   }
 
-  check(place: RuledPlace, value: Json, past: Past, path: string): void {
+  validate(node: RuleNode, value: Json, correlation: Correlation, path: string): void {
     if (value === null) return;
-    if (place.rules.length > 0) this.#checkPlace(place, value, past, path);
+    if (node.rules.length > 0) this.#validateNode(node, value, correlation, path);
     if (Array.isArray(value)) {
-      if (place.items === undefined) return;
-      const before = oldItems(place.schema, past.old);
+      if (node.items === undefined) return;
+      const before = oldItems(node.schema, correlation.old);
       for (const [position, item] of (value as Json[]).entries()) {
-        this.#checkPart(place.items, item, before(item), past, `${path}[${position}]`);
+        this.#validateChild(node.items, item, before(item), correlation, `${path}[${position}]`);
       }
     } else if (isObject(value)) {
-      for (const [name, part] of Object.entries(value)) {
-        const field = place.properties.get(name);
-        const below = field ?? place.values;
-        if (below === undefined) continue;
+      for (const [name, childValue] of Object.entries(value)) {
+        const field = node.properties.get(name);
+        const child = field ?? node.values;
+        if (child === undefined) continue;
         const at = field === undefined ? `${path}[${name}]` : path === '' ? name : `${path}.${name}`;
-        this.#checkPart(below, part, oldField(past.old, name), past, at);
+        this.#validateChild(child, childValue, oldField(correlation.old, name), correlation, at);
       }
     }
   }
 
-  #checkPart(place: RuledPlace, value: Json, old: Json | undefined, { nearest }: Past, path: string): void {
+  #validateChild(node: RuleNode, value: Json, old: Json | undefined, { nearest }: Correlation, path: string): void {
     if (this.#budget < 0) return;
-    this.check(place, value, { old, nearest: old === undefined ? nearest : { value, old } }, path);
+    this.validate(node, value, { old, nearest: old === undefined ? nearest : { value, old } }, path);
   }
 
-  #checkPlace({ schema, declaration, rules }: RuledPlace, value: Json, { old, nearest }: Past, path: string): void {
+  #validateNode(
+    { schema, declaration, rules }: RuleNode,
+    value: Json,
+    { old, nearest }: Correlation,
+    path: string,
+  ): void {
     const type = schema.type ?? '';
-    const refuse = (detail: string): void => {
-      this.#findings.push(invalidValue(path || '<nil>', type, detail));
+    const addError = (detail: string): void => {
+      this.#errors.push(invalidValue(path || '<nil>', type, detail));
     };
     const self = fromJson(value, declaration);
     const before = old === undefined || old === null ? undefined : fromJson(old, declaration);
-    for (const one of rules) {
-      const { rule, condition, isTransition } = one;
+    for (const compiledRule of rules) {
+      const { rule, condition, isTransition } = compiledRule;
       if (isTransition && before === undefined && rule.optionalOldSelf !== true) continue;
       if ('refusal' in condition) {
-        refuse(`rule compile error: ${condition.refusal}`);
+        addError(`rule compile error: ${condition.refusal}`);
         continue;
       }
       const oldSelf = rule.optionalOldSelf === true ? new Optional(before) : before;
@@ -150,37 +156,37 @@ class RuleCheck {
       const outcome = condition.program.evaluate(variables);
       this.#budget -= outcome.cost;
       if (this.#budget < 0) {
-        refuse('validation failed due to running out of cost budget, no further validation rules will be run');
+        addError('validation failed due to running out of cost budget, no further validation rules will be run');
         return;
       }
       if ('failure' in outcome) {
-        refuse(failureText(outcome.failure, outcome.costExceeded, shortText(rule)));
+        addError(failureText(outcome.failure, outcome.costExceeded, messageOrRule(rule)));
         if (!outcome.costExceeded) continue;
         this.#budget = -1;
         return;
       }
       if (outcome.value === true) continue;
-      const { field } = one;
+      const { field } = compiledRule;
       const at = path === '' || field === '' ? path + field : `${path}.${field}`;
-      const finding = findingOf(rule, at || '<nil>', type, this.#messageOf(one, variables));
-      const wasSo = !isTransition && nearest.old !== undefined && jsonEqual(nearest.old, nearest.value);
-      if (wasSo) this.#warnings.push(fieldErrorText(finding));
-      else this.#findings.push(finding);
+      const fieldError = ruleError(rule, at || '<nil>', type, this.#failureMessage(compiledRule, variables));
+      const isRatcheted = !isTransition && nearest.old !== undefined && jsonEqual(nearest.old, nearest.value);
+      if (isRatcheted) this.#warnings.push(fieldErrorText(fieldError));
+      else this.#errors.push(fieldError);
     }
   }
 
-  #messageOf({ rule, message }: CompiledRule, variables: Readonly<Record<string, Value>>): string {
-    const plain = rule.message ? shortText(rule) : `failed rule: ${shortText(rule)}`;
-    if (message === undefined || 'refusal' in message) return plain;
+  #failureMessage({ rule, message }: CompiledRule, variables: Readonly<Record<string, Value>>): string {
+    const fallback = rule.message ? messageOrRule(rule) : `failed rule: ${messageOrRule(rule)}`;
+    if (message === undefined || 'refusal' in message) return fallback;
     const outcome = message.program.evaluate(variables);
     this.#budget -= outcome.cost;
-    if ('failure' in outcome || typeof outcome.value !== 'string') return plain;
+    if ('failure' in outcome || typeof outcome.value !== 'string') return fallback;
     const text = outcome.value.trim();
-    return text === '' || text.includes('\n') || Buffer.byteLength(text) > MESSAGE_BYTES_MAX ? plain : text;
+    return text === '' || text.includes('\n') || Buffer.byteLength(text) > MESSAGE_BYTES_MAX ? fallback : text;
   }
 }
 
-function shortText({ rule, message }: ValidationRule): string {
+function messageOrRule({ rule, message }: ValidationRule): string {
   return (message || rule).trim();
 }
 
@@ -194,7 +200,7 @@ function failureText(failure: string, costExceeded: boolean, rule: string): stri
   return `${failure} evaluating rule: ${rule}`;
 }
 
-function findingOf({ reason }: ValidationRule, path: string, type: string, detail: string): FieldError {
+function ruleError({ reason }: ValidationRule, path: string, type: string, detail: string): FieldError {
   switch (reason) {
     case 'FieldValueForbidden':
       return forbiddenField(path, detail);

@@ -1,4 +1,5 @@
-// Where a rule says that its failure is: `.spec.a`, `['odd.name']`.
+// The `fieldPath` of a CEL rule: `.spec.a`, `['odd.name']`.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go, ValidFieldPath.
 import type { JSONSchemaProps } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 
@@ -15,25 +16,25 @@ const escapes: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-/** The same path as errors write it; undefined if the schema has no such place. */
+/** Converts it to the notation of error paths; undefined if the schema has no such field. */
 export function fieldPathIn(schema: JSONSchemaProps, path: string): string | undefined {
-  let place: Place | undefined = { schema, text: '' };
+  let position: Position | undefined = { schema, text: '' };
   step.lastIndex = 0;
   for (let at = 0; at < path.length; at = step.lastIndex) {
     const match = step.exec(path);
     const name = match?.[1] ?? unescaped(match?.[2]);
-    place = name === undefined ? undefined : below(place, name);
-    if (place === undefined) return undefined;
+    position = name === undefined ? undefined : descend(position, name);
+    if (position === undefined) return undefined;
   }
-  return place.text;
+  return position.text;
 }
 
-interface Place {
+interface Position {
   readonly schema: JSONSchemaProps;
   readonly text: string;
 }
 
-function below({ schema: { properties, additionalProperties }, text }: Place, name: string): Place | undefined {
+function descend({ schema: { properties, additionalProperties }, text }: Position, name: string): Position | undefined {
   const field = ownValue(properties, name);
   if (field !== undefined) return { schema: field, text: text === '' ? name : `${text}.${name}` };
   const isMap = properties === undefined && typeof additionalProperties === 'object';

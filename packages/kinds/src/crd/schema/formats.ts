@@ -1,10 +1,11 @@
-// The formats that schemas of custom resources may ask of texts. Others mean nothing to the server.
+// The string formats that are validated in custom resources. Any other format is ignored.
+// Upstream: k8s.io/kube-openapi/pkg/validation/strfmt/default.go.
 import { ownValue, parseCidr, parseIp } from '@wherry/formats';
 
 type Format = (text: string) => boolean;
 
-/** Upstream takes `date-time` and `datetime` for one. Undefined: a format that is not checked. */
-export function formatOf(name: string): Format | undefined {
+/** Undefined for an unknown format. Hyphens are ignored, as upstream: `date-time` is `datetime`. */
+export function formatValidator(name: string): Format | undefined {
   return ownValue(formats, name.replaceAll('-', ''));
 }
 
@@ -51,7 +52,7 @@ const formats: Readonly<Record<string, Format>> = {
 };
 
 function isUri(text: string): boolean {
-  // A path on a server is a request's URI too; of absolute ones only the beginning is asked for.
+  // As Go's `url.ParseRequestURI`: an absolute path or an absolute URI.
   return text.startsWith('/') ? !/[\s\p{Cc}]/u.test(text) : /^[a-z][a-z0-9+.-]*:/i.test(text) && URL.canParse(text);
 }
 
@@ -79,7 +80,7 @@ function isDateTime(text: string): boolean {
   return hour <= '23' && minute <= '59' && second <= '59';
 }
 
-/** As Go writes durations, or as `3 days`. */
+/** A Go duration, or one in words such as `3 days`. */
 function isDuration(text: string): boolean {
   return (
     /^[+-]?(?:0|(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+)$/.test(text) ||

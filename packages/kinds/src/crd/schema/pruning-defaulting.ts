@@ -1,14 +1,17 @@
-// Makes a value fit the form of its schema: what is unknown goes, what is missing gets its default.
+// Pruning and defaulting: removes the fields that a structural schema does not specify, and fills in its defaults.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning/algorithm.go;
+// k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go;
+// k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta/algorithm.go.
 import { decodeObject, facts, type ObjectNode } from '@wherry/api';
 import { type Json, jsonEqual, privateCopy, setOwn } from '@wherry/formats';
 import type { StructuralSchema } from './structural.ts';
 
-type Bag = Record<string, Json>;
-/** A field, a place in a list, or a key of a map. */
+type MutableObject = Record<string, Json>;
+/** A property name, map key or list index. */
 type Step = string | number;
 
-/** What every object has, whatever its schema says. */
-const ownFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata']);
+/** The fields that every resource has, whether or not its schema specifies them. */
+const resourceFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata']);
 
 export const metadataNode = ((): ObjectNode => {
   const node = facts.definition('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta')?.node;
@@ -16,126 +19,132 @@ export const metadataNode = ((): ObjectNode => {
   return node;
 })();
 
-/** What defaults may add to one object: each item of a long list can get a long one. No more can be stored. */
+/**
+ * The most that defaults may add to one object, which is also the most that can be stored. Each item of a long list can
+ * get a long default.
+ */
 const DEFAULTS_BYTES_MAX = 3 * 1024 * 1024;
 
-/** `prune`: what is missing stays so. */
+/** 'prune' applies no defaults. */
 export type CoercionMode = 'prune and default' | 'prune';
 
-/** One walk through an object. Changes it in place; only parts that lose fields are made anew. */
+/**
+ * Prunes and defaults one object in a single walk. It modifies the object in place, but replaces any part that loses
+ * fields: use the returned value.
+ */
 export class SchemaCoercer {
-  /** Fields that the schema does not have, as paths. */
+  /** The paths of the pruned fields. */
   readonly unknown: string[] = [];
-  /** The same, of the metadata of embedded objects. */
+  /** The paths of the fields pruned from the metadata of embedded resources. */
   readonly unknownEmbedded: string[] = [];
-  /** Go's text for metadata that is none. */
+  /** The first error: an embedded resource is malformed, or the defaults exceed their limit. */
   error: string | undefined;
-  /** The object is another now. */
+  /** Whether anything was pruned or defaulted. */
   changed = false;
   readonly #path: Step[] = [];
-  #fills: boolean;
+  #appliesDefaults: boolean;
   #defaultsBytes = 0;
 
   constructor(mode: CoercionMode = 'prune and default') {
-    this.#fills = mode === 'prune and default';
+    this.#appliesDefaults = mode === 'prune and default';
   }
 
-  /** @param object as a whole: its own apiVersion, kind and metadata are left alone */
-  root(structure: StructuralSchema, object: Bag): Bag {
+  /** Coerces a whole resource. Its apiVersion, kind and metadata are left alone. */
+  root(structure: StructuralSchema, object: MutableObject): MutableObject {
     return this.#object(structure, object, true);
   }
 
-  /** @param value any part of an object */
+  /** Coerces any part of a resource. */
   value(structure: StructuralSchema, value: Json): Json {
     if (typeof value !== 'object' || value === null) return value;
-    if (!Array.isArray(value)) return this.#object(structure, value as Bag, structure.isEmbedded);
+    if (!Array.isArray(value)) return this.#object(structure, value as MutableObject, structure.isEmbedded);
     const { items } = structure;
     if (items === undefined) return value;
     const list = value as Json[];
     for (let position = 0; position < list.length; position += 1) {
-      const given = list[position] as Json;
-      if (typeof given !== 'object') continue;
+      const current = list[position] as Json;
+      if (typeof current !== 'object') continue;
       this.#path.push(position);
-      const settled = given === null ? this.#instead(items) : this.value(items, given);
-      if (settled !== undefined && settled !== given) list[position] = settled;
+      const coerced = current === null ? this.#replaceNull(items) : this.value(items, current);
+      if (coerced !== undefined && coerced !== current) list[position] = coerced;
       this.#path.pop();
     }
     return list;
   }
 
-  #object(structure: StructuralSchema, object: Bag, isWhole: boolean): Bag {
-    const { properties, values, keepsUnknown, presets } = structure;
-    let dropped: Set<string> | undefined;
+  #object(structure: StructuralSchema, object: MutableObject, isResource: boolean): MutableObject {
+    const { properties, values, preservesUnknownFields, propertyDefaults } = structure;
+    let pruned: Set<string> | undefined;
     for (const name in object) {
-      if (isWhole && ownFields.has(name)) continue;
-      const below = properties.get(name) ?? values;
-      if (below === undefined) {
-        if (keepsUnknown) continue;
-        if (!ownFields.has(name) || this.#path.length > 0) this.unknown.push(this.#pathTo(name));
-        dropped = (dropped ?? new Set()).add(name);
+      if (isResource && resourceFields.has(name)) continue;
+      const child = properties.get(name) ?? values;
+      if (child === undefined) {
+        if (preservesUnknownFields) continue;
+        if (!resourceFields.has(name) || this.#path.length > 0) this.unknown.push(this.#pathTo(name));
+        pruned = (pruned ?? new Set()).add(name);
         continue;
       }
-      const given = object[name] as Json;
-      if (typeof given !== 'object') continue;
+      const current = object[name] as Json;
+      if (typeof current !== 'object') continue;
       this.#path.push(name);
-      const settled = given === null && !below.isNullable ? this.#instead(below) : this.value(below, given);
+      const coerced = current === null && !child.isNullable ? this.#replaceNull(child) : this.value(child, current);
       this.#path.pop();
-      if (settled === undefined) dropped = (dropped ?? new Set()).add(name);
-      else if (settled !== given) object[name] = settled;
+      if (coerced === undefined) pruned = (pruned ?? new Set()).add(name);
+      else if (coerced !== current) object[name] = coerced;
     }
-    const kept = dropped === undefined ? object : this.#without(object, dropped);
-    for (const [name, preset] of this.#fills ? presets : []) {
+    const kept = pruned === undefined ? object : this.#without(object, pruned);
+    for (const [name, defaultValue] of this.#appliesDefaults ? propertyDefaults : []) {
       if (Object.hasOwn(kept, name)) continue;
       this.changed = true;
-      const below = properties.get(name) as StructuralSchema;
-      setOwn(kept, name, this.#defaulted(below, preset, name));
+      const child = properties.get(name) as StructuralSchema;
+      setOwn(kept, name, this.#defaulted(child, defaultValue, name));
     }
-    if (isWhole && this.#path.length > 0) this.#embedded(kept);
+    if (isResource && this.#path.length > 0) this.#coerceEmbeddedMeta(kept);
     return kept;
   }
 
-  /** What takes the place of a null that may not be; undefined: nothing does. */
-  #instead(structure: StructuralSchema): Json | undefined {
+  /** The replacement for a null: null if nullable, else the default. Undefined if there is none. */
+  #replaceNull(structure: StructuralSchema): Json | undefined {
     if (structure.isNullable) return null;
-    if (structure.preset === undefined || !this.#fills) return undefined;
+    if (structure.defaultValue === undefined || !this.#appliesDefaults) return undefined;
     this.changed = true;
-    return this.#defaulted(structure, structure.preset, '');
+    return this.#defaulted(structure, structure.defaultValue, '');
   }
 
-  #defaulted(structure: StructuralSchema, preset: Json, name: string): Json {
-    this.#defaultsBytes += name.length + JSON.stringify(preset).length + '"":,'.length;
+  #defaulted(structure: StructuralSchema, defaultValue: Json, name: string): Json {
+    this.#defaultsBytes += name.length + JSON.stringify(defaultValue).length + '"":,'.length;
     if (this.#defaultsBytes > DEFAULTS_BYTES_MAX) {
       this.error ??= `the defaults of its schema add more than ${DEFAULTS_BYTES_MAX} bytes`;
-      this.#fills = false;
+      this.#appliesDefaults = false;
     }
-    return this.value(structure, privateCopy(preset));
+    return this.value(structure, privateCopy(defaultValue));
   }
 
-  #embedded(object: Bag): void {
+  #coerceEmbeddedMeta(object: MutableObject): void {
     for (const name of ['apiVersion', 'kind']) {
       const value = object[name];
       if (value === undefined || typeof value === 'string') continue;
       this.error ??= `${this.#pathTo(name)}: Invalid value: ${JSON.stringify(value)}: must be a string`;
     }
-    const given = object['metadata'];
-    if (given === undefined) return;
-    const { object: metadata, strictProblems, error } = decodeMetadata(privateCopy(given));
+    const current = object['metadata'];
+    if (current === undefined) return;
+    const { object: metadata, strictProblems, error } = decodeMetadata(privateCopy(current));
     if (error !== undefined) {
-      this.error ??= `${this.#pathTo('metadata')}: Invalid value: ${JSON.stringify(given)}: ${error}`;
+      this.error ??= `${this.#pathTo('metadata')}: Invalid value: ${JSON.stringify(current)}: ${error}`;
       return;
     }
     for (const problem of strictProblems) {
       this.unknownEmbedded.push(`${this.#pathTo('metadata')}.${/^unknown field "(.*)"$/.exec(problem)?.[1] ?? ''}`);
     }
-    if (jsonEqual(metadata as Json, given)) return;
+    if (jsonEqual(metadata as Json, current)) return;
     this.changed = true;
     object['metadata'] = metadata as Json;
   }
 
-  #without(object: Bag, dropped: ReadonlySet<string>): Bag {
+  #without(object: MutableObject, pruned: ReadonlySet<string>): MutableObject {
     this.changed = true;
-    const kept: Bag = {};
-    for (const name in object) if (!dropped.has(name)) setOwn(kept, name, object[name] as Json);
+    const kept: MutableObject = {};
+    for (const name in object) if (!pruned.has(name)) setOwn(kept, name, object[name] as Json);
     return kept;
   }
 
@@ -149,7 +158,7 @@ export class SchemaCoercer {
   }
 }
 
-/** Takes ownership of the value. */
+/** May modify `value`. */
 export function decodeMetadata(value: Json): ReturnType<typeof decodeObject> {
   return decodeObject(metadataNode, value, { fieldValidation: 'Strict' });
 }

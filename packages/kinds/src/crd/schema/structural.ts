@@ -1,30 +1,35 @@
-// A structural schema as objects are walked by it: read once per generation of its definition.
+// A structural schema, prepared for walking objects. It is built once per generation of its CRD.
+// Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/structural.go.
 import type { JSONSchemaProps } from '@wherry/api';
 import type { Json } from '@wherry/formats';
 
 export interface StructuralSchema {
   readonly schema: JSONSchemaProps;
   readonly properties: ReadonlyMap<string, StructuralSchema>;
-  /** Those of `properties` that have a default. */
-  readonly presets: readonly (readonly [name: string, value: Json])[];
-  /** Of the values of a map; undefined: there are no keys but `properties`. */
+  /** The properties that have a default, with that default. */
+  readonly propertyDefaults: readonly (readonly [name: string, value: Json])[];
+  /** The schema of `additionalProperties`; undefined if there are none. */
   readonly values: StructuralSchema | undefined;
   readonly items: StructuralSchema | undefined;
-  /** Taken where a null is given that may not be. */
-  readonly preset: Json | undefined;
+  /** The default, which also replaces a null where the schema is not nullable. */
+  readonly defaultValue: Json | undefined;
   readonly isNullable: boolean;
-  /** What is not in the schema stays. */
-  readonly keepsUnknown: boolean;
-  /** Has apiVersion, kind and metadata of its own. */
+  /** x-kubernetes-preserve-unknown-fields. */
+  readonly preservesUnknownFields: boolean;
+  /** x-kubernetes-embedded-resource. */
   readonly isEmbedded: boolean;
-  /** JSON types of its values; empty: any. */
+  /** The allowed JSON types; empty allows any. */
   readonly types: readonly string[];
-  readonly alternatives: Alternatives | undefined;
-  /** It or something below it is embedded, a set or a map: most schemas have none, and need no walk for them. */
-  readonly isRuled: boolean;
+  readonly junctors: Junctors | undefined;
+  /**
+   * Whether this node or a descendant is an embedded resource or a list of type set or map. Most schemas have none,
+   * which saves a walk.
+   */
+  readonly needsExtensionValidation: boolean;
 }
 
-export interface Alternatives {
+/** The logical junctors, as upstream calls them. */
+export interface Junctors {
   readonly anyOf: readonly StructuralSchema[];
   readonly oneOf: readonly StructuralSchema[];
   readonly allOf: readonly StructuralSchema[];
@@ -33,10 +38,10 @@ export interface Alternatives {
 
 export function toStructuralSchema(schema: JSONSchemaProps): StructuralSchema {
   const properties = new Map(
-    Object.entries(schema.properties ?? {}).map(([name, one]) => [name, toStructuralSchema(one)]),
+    Object.entries(schema.properties ?? {}).map(([name, child]) => [name, toStructuralSchema(child)]),
   );
-  const { additionalProperties, items: given } = schema;
-  const items = given === undefined || isList(given) ? undefined : toStructuralSchema(given);
+  const { additionalProperties, items: itemsSchema } = schema;
+  const items = itemsSchema === undefined || isList(itemsSchema) ? undefined : toStructuralSchema(itemsSchema);
   const values =
     typeof additionalProperties === 'object'
       ? toStructuralSchema(additionalProperties)
@@ -45,29 +50,35 @@ export function toStructuralSchema(schema: JSONSchemaProps): StructuralSchema {
         : undefined;
   const isEmbedded = schema['x-kubernetes-embedded-resource'] === true;
   const listType = schema['x-kubernetes-list-type'];
-  const below = [...properties.values(), values, items];
+  const children = [...properties.values(), values, items];
   return {
     schema,
     properties,
-    presets: [...properties].flatMap(([name, { preset }]) => (preset === undefined ? [] : [[name, preset] as const])),
+    propertyDefaults: [...properties].flatMap(([name, { defaultValue }]) =>
+      defaultValue === undefined ? [] : [[name, defaultValue] as const],
+    ),
     values,
     items,
-    preset: schema.default === null ? undefined : (schema.default as Json | undefined),
+    defaultValue: schema.default === null ? undefined : (schema.default as Json | undefined),
     isNullable: schema.nullable === true,
-    keepsUnknown: schema['x-kubernetes-preserve-unknown-fields'] === true,
+    preservesUnknownFields: schema['x-kubernetes-preserve-unknown-fields'] === true,
     isEmbedded,
-    isRuled: isEmbedded || listType === 'set' || listType === 'map' || below.some((one) => one?.isRuled === true),
-    types: typesOf(schema),
-    alternatives: alternativesOf(schema),
+    needsExtensionValidation:
+      isEmbedded ||
+      listType === 'set' ||
+      listType === 'map' ||
+      children.some((child) => child?.needsExtensionValidation === true),
+    types: allowedTypes(schema),
+    junctors: toJunctors(schema),
   };
 }
 
-function typesOf({ type = '', 'x-kubernetes-int-or-string': isEither }: JSONSchemaProps): readonly string[] {
-  if (isEither === true) return ['integer', 'string'];
+function allowedTypes({ type = '', 'x-kubernetes-int-or-string': isIntOrString }: JSONSchemaProps): readonly string[] {
+  if (isIntOrString === true) return ['integer', 'string'];
   return type === '' ? [] : [type];
 }
 
-function alternativesOf({ anyOf = [], oneOf = [], allOf = [], not }: JSONSchemaProps): Alternatives | undefined {
+function toJunctors({ anyOf = [], oneOf = [], allOf = [], not }: JSONSchemaProps): Junctors | undefined {
   if (anyOf.length + oneOf.length + allOf.length === 0 && not === undefined) return undefined;
   return {
     anyOf: anyOf.map(toStructuralSchema),
@@ -77,6 +88,6 @@ function alternativesOf({ anyOf = [], oneOf = [], allOf = [], not }: JSONSchemaP
   };
 }
 
-function isList(items: JSONSchemaProps | readonly JSONSchemaProps[]): items is readonly JSONSchemaProps[] {
+export function isList(items: JSONSchemaProps['items']): items is readonly JSONSchemaProps[] {
   return Array.isArray(items);
 }

@@ -1,4 +1,6 @@
-// Whether values are what their schema says. Texts, their order and what they are about are those of upstream's validator.
+// Validates a value against its OpenAPI schema, with upstream's messages, paths and order.
+// Upstream: k8s.io/kube-openapi/pkg/validation/validate/schema.go;
+// k8s.io/apiextensions-apiserver/pkg/apiserver/validation/ratcheting.go.
 import {
   type FieldError,
   forbiddenField,
@@ -11,52 +13,54 @@ import {
 } from '@wherry/api';
 import { patternOf, SEARCH_STEPS_MAX } from '@wherry/cel';
 import { isInt64, isJsonNumber, type Json, type JsonObject, jsonEqual } from '@wherry/formats';
-import { formatOf } from './formats.ts';
+import { formatValidator } from './formats.ts';
 import { oldField, oldItems } from './ratcheting.ts';
 import type { StructuralSchema } from './structural.ts';
 
-/** With so many findings the rest of a value is not looked at. */
-const FINDINGS_MAX = 100;
-/** Values times the schemas that each is held against, for one object. Ten entries of an enum count as one. */
+/** Validation stops after this many errors. */
+const ERRORS_MAX = 100;
+/** The work limit for one object. A step is one value against one schema, or ten entries of an enum. */
 const STEPS_MAX = 4_000_000;
-/** Of the steps of a pattern's search few are ever taken. */
+/** Pattern steps are a worst case that a search rarely reaches, so they are discounted. */
 const SEARCH_STEPS_PER_STEP = 100;
 
 class TooCostly extends Error {}
 
-/** What one schema finds, and how much of it was right: of several that fail the best is told. */
-interface Verdict {
-  readonly findings: FieldError[];
+/**
+ * The errors for one schema, and how many checks passed. If all alternatives fail, the one with the most is reported.
+ */
+interface Result {
+  readonly errors: FieldError[];
   matches: number;
 }
 
 /**
- * @param base path of the value; '' for a whole object
- * @param old what it was before an update: parts that were wrong before may stay as they are
+ * @param base the path of `value`; '' for a whole object
+ * @param old the value before the update, for ratcheting: an invalid part that has not changed is accepted
  */
-export function checkValue(
-  findings: FieldError[],
+export function validateValue(
+  errors: FieldError[],
   structure: StructuralSchema,
   value: Json,
   base = '',
   old?: Json,
 ): void {
-  let verdict: Verdict = { findings: [], matches: 0 };
+  let result: Result = { errors: [], matches: 0 };
   try {
-    new ValueCheck(base).check(structure, value, verdict);
-    // Few objects have such parts, so only what is wrong is compared.
-    if (verdict.findings.length > 0 && old !== undefined) {
-      verdict = { findings: [], matches: 0 };
-      new ValueCheck(base).check(structure, value, verdict, old);
+    new ValueValidator(base).validate(structure, value, result);
+    // Ratcheting needs comparisons, so it is a second pass that only invalid objects pay for.
+    if (result.errors.length > 0 && old !== undefined) {
+      result = { errors: [], matches: 0 };
+      new ValueValidator(base).validate(structure, value, result, old);
     }
-    findings.push(...verdict.findings);
+    errors.push(...result.errors);
   } catch (error) {
     if (!(error instanceof TooCostly)) throw error;
-    findings.push(forbiddenField(error.message, 'too costly to validate: too many or too long values for its schema'));
+    errors.push(forbiddenField(error.message, 'too costly to validate: too many or too long values for its schema'));
   }
 }
 
-class ValueCheck {
+class ValueValidator {
   readonly #base: string;
   readonly #steps: (string | number)[] = [];
   #cost = 0;
@@ -65,26 +69,26 @@ class ValueCheck {
     this.#base = base;
   }
 
-  check(structure: StructuralSchema, value: Json, verdict: Verdict, old?: Json): void {
+  validate(structure: StructuralSchema, value: Json, result: Result, old?: Json): void {
     const { schema } = structure;
-    const known = verdict.findings.length;
-    if (known >= FINDINGS_MAX) return;
+    const errorsBefore = result.errors.length;
+    if (errorsBefore >= ERRORS_MAX) return;
     this.#charge(1 + ((schema.enum?.length ?? 0) + (schema.required?.length ?? 0)) / 10);
-    this.#checkType(structure, value, verdict);
+    this.#validateType(structure, value, result);
     if (value !== null) {
-      if (structure.alternatives !== undefined) this.#checkAlternatives(structure, value, verdict);
-      if (typeof value === 'string') this.#checkText(structure, value, verdict);
-      else if (isJsonNumber(value)) this.#checkNumber(structure, value, verdict);
-      else if (Array.isArray(value)) this.#checkList(structure, value, verdict, old);
+      if (structure.junctors !== undefined) this.#validateJunctors(structure, value, result);
+      if (typeof value === 'string') this.#validateString(structure, value, result);
+      else if (isJsonNumber(value)) this.#validateNumber(structure, value, result);
+      else if (Array.isArray(value)) this.#validateList(structure, value, result, old);
     }
     if (schema.enum !== undefined && schema.enum.length > 0)
-      this.#checkChoice(schema.enum as readonly Json[], value, verdict);
+      this.#validateEnum(schema.enum as readonly Json[], value, result);
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
-      this.#checkObject(structure, value as JsonObject, verdict, old);
+      this.#validateObject(structure, value as JsonObject, result, old);
     }
-    const wasSo = verdict.findings.length > known && old !== undefined && jsonEqual(value, old);
-    if (wasSo) verdict.findings.length = known;
-    verdict.matches += 2;
+    const isRatcheted = result.errors.length > errorsBefore && old !== undefined && jsonEqual(value, old);
+    if (isRatcheted) result.errors.length = errorsBefore;
+    result.matches += 2;
   }
 
   #charge(steps: number): void {
@@ -92,214 +96,220 @@ class ValueCheck {
     if (this.#cost > STEPS_MAX) throw new TooCostly(this.#path || '<nil>');
   }
 
-  #fitsPattern(source: string, text: string): boolean {
+  #matchesPattern(source: string, text: string): boolean {
     const pattern = patternOf(source);
     const steps = pattern.size * text.length;
     this.#charge(steps > SEARCH_STEPS_MAX ? Number.POSITIVE_INFINITY : steps / SEARCH_STEPS_PER_STEP);
     return pattern.programFor(text).test(text);
   }
 
-  #add({ findings }: Verdict, error: FieldError): void {
-    // A finding costs as much as many values without one, also where an alternative makes it moot.
+  #add({ errors }: Result, error: FieldError): void {
+    // An error costs far more than a valid value, even if a matching alternative discards it later.
     this.#charge(10 + error.message.length / 100);
-    if (findings.length >= FINDINGS_MAX) return;
-    const isKnown = findings.some(({ field, message }) => field === error.field && message === error.message);
-    if (!isKnown) findings.push(error);
+    if (errors.length >= ERRORS_MAX) return;
+    const isDuplicate = errors.some(({ field, message }) => field === error.field && message === error.message);
+    if (!isDuplicate) errors.push(error);
   }
 
-  /** In the object. */
+  /** The current path, from the root of the object. */
   get #path(): string {
-    const inner = this.#inner;
-    return this.#base === '' || inner === '' || inner.startsWith('[') ? this.#base + inner : `${this.#base}.${inner}`;
+    const relativePath = this.#relativePath;
+    return this.#base === '' || relativePath === '' || relativePath.startsWith('[')
+      ? this.#base + relativePath
+      : `${this.#base}.${relativePath}`;
   }
 
-  /** In the value that is checked: upstream's texts know no more. */
-  get #inner(): string {
+  /** The current path, from the validated value. Upstream's messages quote this one. */
+  get #relativePath(): string {
     let text = '';
     for (const step of this.#steps) text += typeof step === 'number' ? `[${step}]` : text === '' ? step : `.${step}`;
     return text;
   }
 
-  #invalid(verdict: Verdict, value: unknown, text: string): void {
-    this.#add(verdict, invalidValue(this.#path, value, `${this.#inner} in body ${text}`));
+  #invalid(result: Result, value: unknown, text: string): void {
+    this.#add(result, invalidValue(this.#path, value, `${this.#relativePath} in body ${text}`));
   }
 
-  #wrongType(verdict: Verdict, type: string, value: string): void {
-    const text = `${this.#inner} in body must be of type ${type}: ${JSON.stringify(value)}`;
-    this.#add(verdict, typeInvalid(this.#path, value, text));
+  #wrongType(result: Result, type: string, value: string): void {
+    const text = `${this.#relativePath} in body must be of type ${type}: ${JSON.stringify(value)}`;
+    this.#add(result, typeInvalid(this.#path, value, text));
   }
 
-  /** What whole schemas find is about no field. */
-  #unfit(verdict: Verdict, text: string): void {
-    this.#add(verdict, invalidValue(this.#base || '<nil>', '', `"${this.#inner}" ${text}`));
+  /** An error of allOf, anyOf, oneOf or not. Upstream reports these at the base path. */
+  #junctorError(result: Result, text: string): void {
+    this.#add(result, invalidValue(this.#base || '<nil>', '', `"${this.#relativePath}" ${text}`));
   }
 
-  #checkType({ schema, isNullable, types }: StructuralSchema, value: Json, verdict: Verdict): void {
+  #validateType({ schema, isNullable, types }: StructuralSchema, value: Json, result: Result): void {
     if (types.length === 0) return;
     const type = typeOf(value);
-    const fits =
+    const hasType =
       types.includes(type) ||
       (type === 'integer' && types.includes('number')) ||
       (type === 'null' && isNullable) ||
-      // What has a format may be anything that is written as a text.
-      (schema.format !== undefined && formatOf(schema.format) !== undefined && !isNumeric(types) && type === 'array');
-    if (fits) {
-      verdict.matches += 1;
+      // As upstream, a schema with a string format does not reject an array.
+      (schema.format !== undefined &&
+        formatValidator(schema.format) !== undefined &&
+        !isNumeric(types) &&
+        type === 'array');
+    if (hasType) {
+      result.matches += 1;
       return;
     }
-    // What is written as a text of some form is called by that form.
-    const isFormed = schema.format !== undefined && formatOf(schema.format) !== undefined && !isNumeric(types);
-    if (isFormed && type !== 'string' && type !== 'null') {
-      this.#wrongType(verdict, schema.format ?? '', numberFormats[type] ?? '');
-    } else this.#wrongType(verdict, types.join(','), type);
+    // With a string format, upstream's message names the format instead of the type.
+    const hasStringFormat =
+      schema.format !== undefined && formatValidator(schema.format) !== undefined && !isNumeric(types);
+    if (hasStringFormat && type !== 'string' && type !== 'null') {
+      this.#wrongType(result, schema.format ?? '', numberFormats[type] ?? '');
+    } else this.#wrongType(result, types.join(','), type);
   }
 
-  #checkText({ schema }: StructuralSchema, value: string, verdict: Verdict): void {
+  #validateString({ schema }: StructuralSchema, value: string, result: Result): void {
     const { maxLength, minLength, format, pattern } = schema;
     if (maxLength !== undefined && lengthExceeds(value, Number(maxLength))) {
-      this.#add(verdict, tooLong(this.#path, Number(maxLength)));
+      this.#add(result, tooLong(this.#path, Number(maxLength)));
     } else if (minLength !== undefined && minLength > 0 && !lengthExceeds(value, Number(minLength) - 1)) {
-      this.#invalid(verdict, value, `should be at least ${minLength} chars long`);
-    } else if (pattern !== undefined && !this.#fitsPattern(pattern, value)) {
-      this.#invalid(verdict, value, `should match '${pattern}'`);
+      this.#invalid(result, value, `should be at least ${minLength} chars long`);
+    } else if (pattern !== undefined && !this.#matchesPattern(pattern, value)) {
+      this.#invalid(result, value, `should match '${pattern}'`);
     }
-    if (format === undefined || formatOf(format)?.(value) !== false) return;
-    this.#wrongType(verdict, format, value);
+    if (format === undefined || formatValidator(format)?.(value) !== false) return;
+    this.#wrongType(result, format, value);
   }
 
-  #checkNumber({ schema }: StructuralSchema, value: number | bigint, verdict: Verdict): void {
+  #validateNumber({ schema }: StructuralSchema, value: number | bigint, result: Result): void {
     const { exclusiveMaximum, exclusiveMinimum } = schema;
-    // These are float64, whatever digits their JSON has.
+    // The bounds are float64 upstream, however many digits their JSON has.
     const multipleOf = schema.multipleOf && Number(schema.multipleOf);
     const minimum = schema.minimum && Number(schema.minimum);
     const maximum = schema.maximum && Number(schema.maximum);
     if (multipleOf !== undefined && !isMultiple(value, multipleOf)) {
-      this.#invalid(verdict, value, `should be a multiple of ${multipleOf}`);
+      this.#invalid(result, value, `should be a multiple of ${multipleOf}`);
     }
     if (minimum !== undefined && (exclusiveMinimum === true ? value <= minimum : value < minimum)) {
       this.#invalid(
-        verdict,
+        result,
         value,
         `should be greater than ${exclusiveMinimum === true ? '' : 'or equal to '}${minimum}`,
       );
     }
     if (maximum !== undefined && (exclusiveMaximum === true ? value >= maximum : value > maximum)) {
-      this.#invalid(verdict, value, `should be less than ${exclusiveMaximum === true ? '' : 'or equal to '}${maximum}`);
+      this.#invalid(result, value, `should be less than ${exclusiveMaximum === true ? '' : 'or equal to '}${maximum}`);
     }
-    verdict.matches += 1;
+    result.matches += 1;
   }
 
-  #checkList({ schema, items }: StructuralSchema, value: readonly Json[], verdict: Verdict, old?: Json): void {
+  #validateList({ schema, items }: StructuralSchema, value: readonly Json[], result: Result, old?: Json): void {
     const { minItems, maxItems } = schema;
     if (items !== undefined) {
       const before = old === undefined ? undefined : oldItems(schema, old);
       for (let position = 0; position < value.length; position += 1) {
         this.#steps.push(position);
         const item = value[position] as Json;
-        this.check(items, item, verdict, before?.(item));
+        this.validate(items, item, result, before?.(item));
         this.#steps.pop();
       }
     }
     const size = value.length;
     if (minItems !== undefined && size < minItems)
-      this.#invalid(verdict, size, `should have at least ${minItems} items`);
-    if (maxItems !== undefined && size > maxItems) this.#add(verdict, tooMany(this.#path, size, Number(maxItems)));
-    verdict.matches += 1;
+      this.#invalid(result, size, `should have at least ${minItems} items`);
+    if (maxItems !== undefined && size > maxItems) this.#add(result, tooMany(this.#path, size, Number(maxItems)));
+    result.matches += 1;
   }
 
-  #checkChoice(choices: readonly Json[], value: Json, verdict: Verdict): void {
+  #validateEnum(choices: readonly Json[], value: Json, result: Result): void {
     if (choices.some((choice) => choice !== null && jsonEqual(choice, value))) return;
     const texts = choices.map((choice) => (typeof choice === 'string' ? choice : JSON.stringify(choice)));
-    this.#add(verdict, notSupported(this.#path, value, texts));
+    this.#add(result, notSupported(this.#path, value, texts));
   }
 
-  #checkObject(
+  #validateObject(
     { schema, properties, values }: StructuralSchema,
     value: JsonObject,
-    verdict: Verdict,
+    result: Result,
     old?: Json,
   ): void {
-    const { minProperties, maxProperties, required: needed } = schema;
+    const { minProperties, maxProperties, required: requiredNames } = schema;
     if (minProperties !== undefined || maxProperties !== undefined) {
       const size = Object.keys(value).length;
       if (minProperties !== undefined && size < minProperties) {
-        this.#invalid(verdict, size, `should have at least ${minProperties} properties`);
+        this.#invalid(result, size, `should have at least ${minProperties} properties`);
       }
       if (maxProperties !== undefined && size > maxProperties) {
-        this.#add(verdict, tooMany(this.#path, size, Number(maxProperties)));
+        this.#add(result, tooMany(this.#path, size, Number(maxProperties)));
       }
     }
     for (const name in value) {
-      const below = properties.get(name) ?? values;
-      if (below === undefined) continue;
+      const child = properties.get(name) ?? values;
+      if (child === undefined) continue;
       this.#steps.push(name);
-      this.check(below, value[name] as Json, verdict, oldField(old, name));
+      this.validate(child, value[name] as Json, result, oldField(old, name));
       this.#steps.pop();
     }
-    for (const name of needed ?? []) {
+    for (const name of requiredNames ?? []) {
       if (Object.hasOwn(value, name)) continue;
       this.#steps.push(name);
-      this.#add(verdict, required(this.#path));
+      this.#add(result, required(this.#path));
       this.#steps.pop();
     }
   }
 
-  #checkAlternatives({ alternatives }: StructuralSchema, value: Json, verdict: Verdict): void {
-    const { anyOf, oneOf, allOf, not } = alternatives ?? noAlternatives;
+  #validateJunctors({ junctors }: StructuralSchema, value: Json, result: Result): void {
+    const { anyOf, oneOf, allOf, not } = junctors ?? noJunctors;
     if (anyOf.length > 0) {
-      const verdicts = anyOf.map((one) => this.#verdictOf(one, value));
-      const fitting = verdicts.find(isGood);
-      if (fitting === undefined) this.#unfit(verdict, 'must validate at least one schema (anyOf)');
-      this.#merge(verdict, fitting ?? best(verdicts));
+      const results = anyOf.map((each) => this.#resultFor(each, value));
+      const valid = results.find(isValid);
+      if (valid === undefined) this.#junctorError(result, 'must validate at least one schema (anyOf)');
+      this.#merge(result, valid ?? best(results));
     }
     if (oneOf.length > 0) {
-      const verdicts = oneOf.map((one) => this.#verdictOf(one, value));
-      const fitting = verdicts.filter(isGood);
-      if (fitting.length === 1) {
-        this.#merge(verdict, fitting[0]);
+      const results = oneOf.map((each) => this.#resultFor(each, value));
+      const valid = results.filter(isValid);
+      if (valid.length === 1) {
+        this.#merge(result, valid[0]);
       } else {
-        const found = fitting.length === 0 ? 'Found none valid' : `Found ${fitting.length} valid alternatives`;
-        this.#unfit(verdict, `must validate one and only one schema (oneOf). ${found}`);
-        if (fitting.length === 0) this.#merge(verdict, best(verdicts));
+        const found = valid.length === 0 ? 'Found none valid' : `Found ${valid.length} valid alternatives`;
+        this.#junctorError(result, `must validate one and only one schema (oneOf). ${found}`);
+        if (valid.length === 0) this.#merge(result, best(results));
       }
     }
     if (allOf.length > 0) {
-      const verdicts = allOf.map((one) => this.#verdictOf(one, value));
-      for (const one of verdicts) this.#merge(verdict, one);
-      const fitting = verdicts.filter(isGood).length;
-      if (fitting < allOf.length) {
-        this.#unfit(verdict, `must validate all the schemas (allOf)${fitting === 0 ? '. None validated' : ''}`);
+      const results = allOf.map((each) => this.#resultFor(each, value));
+      for (const each of results) this.#merge(result, each);
+      const valid = results.filter(isValid).length;
+      if (valid < allOf.length) {
+        this.#junctorError(result, `must validate all the schemas (allOf)${valid === 0 ? '. None validated' : ''}`);
       }
     }
-    if (not !== undefined && isGood(this.#verdictOf(not, value))) {
-      this.#unfit(verdict, 'must not validate the schema (not)');
+    if (not !== undefined && isValid(this.#resultFor(not, value))) {
+      this.#junctorError(result, 'must not validate the schema (not)');
     }
   }
 
-  #verdictOf(structure: StructuralSchema, value: Json): Verdict {
+  #resultFor(structure: StructuralSchema, value: Json): Result {
     this.#charge(3);
-    const verdict: Verdict = { findings: [], matches: 0 };
-    this.check(structure, value, verdict);
-    return verdict;
+    const result: Result = { errors: [], matches: 0 };
+    this.validate(structure, value, result);
+    return result;
   }
 
-  #merge(verdict: Verdict, other: Verdict | undefined): void {
-    for (const finding of other?.findings ?? []) this.#add(verdict, finding);
-    verdict.matches += other?.matches ?? 0;
+  #merge(result: Result, other: Result | undefined): void {
+    for (const fieldError of other?.errors ?? []) this.#add(result, fieldError);
+    result.matches += other?.matches ?? 0;
   }
 }
 
-/** What Go calls numbers in texts about them. */
+/** The names of the number types in upstream's messages. */
 const numberFormats: Readonly<Record<string, string>> = { integer: 'int64', number: 'float64' };
-const noAlternatives = { anyOf: [], oneOf: [], allOf: [], not: undefined };
+const noJunctors = { anyOf: [], oneOf: [], allOf: [], not: undefined };
 
-function isGood({ findings }: Verdict): boolean {
-  return findings.length === 0;
+function isValid({ errors }: Result): boolean {
+  return errors.length === 0;
 }
 
-function best(verdicts: readonly Verdict[]): Verdict | undefined {
-  let found: Verdict | undefined;
-  for (const one of verdicts) if (found === undefined || one.matches > found.matches) found = one;
+function best(results: readonly Result[]): Result | undefined {
+  let found: Result | undefined;
+  for (const each of results) if (found === undefined || each.matches > found.matches) found = each;
   return found;
 }
 
@@ -313,7 +323,7 @@ function isNumeric(types: readonly string[]): boolean {
   return types.includes('integer') || types.includes('number');
 }
 
-/** Characters are counted, not halves of them. */
+/** Counts code points, not UTF-16 units. */
 function lengthExceeds(text: string, lengthMax: number): boolean {
   if (text.length <= lengthMax) return false;
   let length = 0;

@@ -1,4 +1,5 @@
-// Roles for the processes of the control plane and of the nodes.
+// The roles of control plane and node components.
+// Upstream: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go.
 import type { ClusterRole, ClusterRoleBinding } from '@wherry/api';
 import {
   apps,
@@ -28,7 +29,7 @@ function approver(signer: string): ClusterRole {
 }
 
 export const componentRoles: readonly ClusterRole[] = [
-  // With the Node authorizer nobody is bound to this; it narrows each kubelet to what its own pods need.
+  // This role has no subjects when the Node authorizer runs, which limits each kubelet to what its own pods need.
   clusterRole('system:node', [
     reviewTokens,
     rule('create', 'authorization.k8s.io', 'localsubjectaccessreviews subjectaccessreviews'),
@@ -162,7 +163,7 @@ export const componentBindings: readonly ClusterRoleBinding[] = [
   clusterBinding('system:volume-scheduler', [scheduler]),
   clusterBinding('system:service-account-issuer-discovery', [group('system:serviceaccounts')]),
   clusterBinding('system:node', []),
-  // kubeadm's add-ons make these two; here the server does, for the identities that `up` gives out.
+  // kubeadm creates the equivalents of these two. Here the server does, for the identities that `wherry up` issues.
   clusterBinding('system:coredns', [user('system:coredns')]),
   clusterBinding(
     'system:kubelet-api-admin',
@@ -171,5 +172,5 @@ export const componentBindings: readonly ClusterRoleBinding[] = [
   ),
 ];
 
-/** Only for servers that run without the Node authorizer: there kubelets have no other source of rights. */
+/** Only for servers without the Node authorizer, where kubelets have no other source of permissions. */
 export const nodesBinding = clusterBinding('system:node', [group('system:nodes')], 'wherry:nodes');

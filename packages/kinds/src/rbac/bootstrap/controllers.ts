@@ -1,4 +1,5 @@
-// One role per controller, so that each can run with an account of its own (--use-service-account-credentials).
+// One role per controller, so that each can run under its own service account (--use-service-account-credentials).
+// Upstream: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/controller_policy.go.
 import type { ClusterRole, ClusterRoleBinding, PolicyRule } from '@wherry/api';
 import { apps, clusterBinding, clusterRole, core, read, rule, serviceAccount, user, writeEvents } from './rule.ts';
 
@@ -10,7 +11,7 @@ const policy = 'policy';
 const resource = 'resource.k8s.io';
 const storage = 'storage.k8s.io';
 
-/** Controllers that make pods for an owner of theirs need the same of them. */
+/** The pod permissions that workload controllers share. */
 const managePods = rule('create delete list patch watch', core, 'pods');
 
 const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
@@ -252,8 +253,8 @@ export const controllerBindings: readonly ClusterRoleBinding[] = controllers.map
 );
 
 /**
- * Unless told otherwise all our controllers run under the controller manager's own name. Upstream's role for that
- * name cannot do their work, so the name is bound to each of theirs as well: visible, and removable one by one.
+ * By default all of Wherry's controllers run as system:kube-controller-manager. Upstream's role for that user does not
+ * cover their work, so the user is also bound to each controller's role, in bindings that can be removed one by one.
  */
 export const sharedIdentityBindings: readonly ClusterRoleBinding[] = [
   ...controllers.map((name) =>
@@ -263,7 +264,7 @@ export const sharedIdentityBindings: readonly ClusterRoleBinding[] = [
       `wherry:kube-controller-manager:${name}`,
     ),
   ),
-  // Ours approves what kubelets serve with, where upstream leaves that to people.
+  // Wherry's controller manager approves kubelet serving certificates; upstream leaves that to the administrator.
   clusterBinding(
     'system:certificates.k8s.io:kubelet-serving-approver',
     [user('system:kube-controller-manager')],

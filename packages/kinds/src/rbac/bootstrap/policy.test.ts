@@ -1,6 +1,6 @@
 import type { ClusterRole, ObjectMeta, PolicyRule } from '@wherry/api';
 import { describe, expect, it, test } from 'vitest';
-import { createRefusals } from '../../testing/validation-cases.ts';
+import { createErrors } from '../../testing/validation-cases.ts';
 import { clusterRoleBindingStrategy, clusterRoleStrategy, roleBindingStrategy, roleStrategy } from '../strategy.ts';
 import { bootstrapPolicy } from './policy.ts';
 
@@ -31,7 +31,7 @@ describe('the policy of a new cluster', () => {
     ['ClusterRoleBindings', allBindings],
     ['Roles', roles],
     ['RoleBindings', roleBindings],
-  ])('has %s of different names, marked as its own', (_kind, objects) => {
+  ])('has %s with unique names and the bootstrap label', (_kind, objects) => {
     const keys = keysOf(objects);
     expect(new Set(keys).size).toBe(keys.length);
     for (const { metadata } of objects) {
@@ -41,10 +41,10 @@ describe('the policy of a new cluster', () => {
   });
 
   it('is valid', () => {
-    for (const role of clusterRoles) expect(createRefusals(clusterRoleStrategy, role)).toEqual([]);
-    for (const role of roles) expect(createRefusals(roleStrategy, role)).toEqual([]);
-    for (const binding of allBindings) expect(createRefusals(clusterRoleBindingStrategy, binding)).toEqual([]);
-    for (const binding of roleBindings) expect(createRefusals(roleBindingStrategy, binding)).toEqual([]);
+    for (const role of clusterRoles) expect(createErrors(clusterRoleStrategy, role)).toEqual([]);
+    for (const role of roles) expect(createErrors(roleStrategy, role)).toEqual([]);
+    for (const binding of allBindings) expect(createErrors(clusterRoleBindingStrategy, binding)).toEqual([]);
+    for (const binding of roleBindings) expect(createErrors(roleBindingStrategy, binding)).toEqual([]);
   });
 
   it('binds only roles that exist', () => {
@@ -57,7 +57,7 @@ describe('the policy of a new cluster', () => {
     }
   });
 
-  it('has upstream’s roles for people and components', () => {
+  it('has upstream’s roles for users and components', () => {
     const expected = [
       'cluster-admin',
       'admin',

@@ -1,15 +1,16 @@
-// What a new cluster finds in RBAC. The roles and bindings are upstream's; ours are named `wherry:` or system:coredns.
+// The RBAC objects of a new cluster. They are upstream's, except those named `wherry:*` and `system:coredns`.
+// Upstream: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go.
 
-import type { BootstrapPolicy } from '../../strategy/strategy.ts';
 import { componentBindings, componentRoles, nodesBinding } from './components.ts';
 import { controllerBindings, controllerRoles, sharedIdentityBindings } from './controllers.ts';
 import { namespacedBindings, namespacedRoles } from './namespaces.ts';
-import { peopleBindings, peopleRoles } from './users.ts';
+import { userBindings, userRoles } from './users.ts';
 
-export const bootstrapPolicy: BootstrapPolicy = {
-  clusterRoles: [...peopleRoles, ...componentRoles, ...controllerRoles],
-  clusterRoleBindings: [...peopleBindings, ...componentBindings, ...controllerBindings, ...sharedIdentityBindings],
+export const bootstrapPolicy = {
+  clusterRoles: [...userRoles, ...componentRoles, ...controllerRoles],
+  clusterRoleBindings: [...userBindings, ...componentBindings, ...controllerBindings, ...sharedIdentityBindings],
   roles: namespacedRoles,
   roleBindings: namespacedBindings,
+  /** Added only if the Node authorizer is off. */
   withoutNodeAuthorizer: [nodesBinding],
 };

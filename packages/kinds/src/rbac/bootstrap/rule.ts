@@ -1,4 +1,4 @@
-// Short forms for policy: the names in a rule are a set, written in alphabetical order.
+// Builders for the bootstrap policy. The names in a rule are sorted alphabetically.
 import type { ClusterRole, ClusterRoleBinding, ObjectMeta, PolicyRule, Role, RoleBinding, Subject } from '@wherry/api';
 
 export const read = ['get', 'list', 'watch'];
@@ -12,19 +12,19 @@ export const apps = ['apps', 'extensions'];
 
 type Names = readonly string[] | string;
 
-/** `groups` as names of API groups, '' for core; words in one string are separated by spaces. */
+/** The core group is ''. A string of verbs, resources or names holds several, separated by spaces. */
 export function rule(verbs: Names, groups: Names, resources: Names, names?: Names): PolicyRule {
   return {
-    verbs: words(verbs),
+    verbs: sortedNames(verbs),
     apiGroups: typeof groups === 'string' ? [groups] : groups.toSorted(),
-    resources: words(resources),
-    ...(names === undefined ? {} : { resourceNames: words(names) }),
+    resources: sortedNames(resources),
+    ...(names === undefined ? {} : { resourceNames: sortedNames(names) }),
   };
 }
 
-/** Access to paths that are no resources. */
+/** A rule for non-resource URLs. */
 export function urls(verbs: Names, paths: Names): PolicyRule {
-  return { verbs: words(verbs), nonResourceURLs: words(paths) };
+  return { verbs: sortedNames(verbs), nonResourceURLs: sortedNames(paths) };
 }
 
 export const writeEvents = rule('create patch update', coreAndEvents, 'events');
@@ -37,13 +37,13 @@ export function clusterRole(
   return { ...typeMeta('ClusterRole'), metadata: bootstrapMeta(name, labels), rules };
 }
 
-/** A role whose rules are the union of the roles that carry the label; a controller keeps it so. */
+/** An aggregated ClusterRole: its rules are the union of the roles that have the label `selectorLabel`. */
 export function aggregatedRole(
   name: string,
-  collects: string,
+  selectorLabel: string,
   labels: Readonly<Record<string, string>> = {},
 ): ClusterRole {
-  const selector = { matchLabels: { [collects]: 'true' } };
+  const selector = { matchLabels: { [selectorLabel]: 'true' } };
   return { ...clusterRole(name, [], labels), aggregationRule: { clusterRoleSelectors: [selector] } };
 }
 
@@ -92,7 +92,7 @@ function typeMeta(kind: string): { apiVersion: string; kind: string } {
   return { apiVersion: `${rbacGroup}/v1`, kind };
 }
 
-/** The annotation lets the server add what a newer version of itself needs; operators switch it off per role. */
+/** The annotation lets the server add missing permissions at startup. An administrator can set it to false. */
 function bootstrapMeta(name: string, labels: Readonly<Record<string, string>> = {}): ObjectMeta {
   return {
     name,
@@ -101,7 +101,7 @@ function bootstrapMeta(name: string, labels: Readonly<Record<string, string>> = 
   };
 }
 
-function words(names: Names): string[] {
+function sortedNames(names: Names): string[] {
   const list = typeof names === 'string' ? names.split(' ') : [...names];
   return list.sort();
 }

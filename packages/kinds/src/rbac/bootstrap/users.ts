@@ -1,4 +1,5 @@
-// Roles for people and for anybody who can connect.
+// The user-facing roles, and those for all authenticated or unauthenticated clients.
+// Upstream: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go.
 import type { ClusterRole, ClusterRoleBinding } from '@wherry/api';
 import {
   aggregatedRole,
@@ -23,7 +24,7 @@ const workloads =
   'daemonsets deployments deployments/scale replicasets replicasets/scale statefulsets statefulsets/scale';
 const health = '/healthz /livez /readyz';
 
-export const peopleRoles: readonly ClusterRole[] = [
+export const userRoles: readonly ClusterRole[] = [
   clusterRole('cluster-admin', [rule('*', '*', '*'), urls('*', '*')]),
   clusterRole('system:discovery', [
     urls('get', `${health} /api /api/* /apis /apis/* /openapi /openapi/* /version /version/`),
@@ -51,7 +52,7 @@ export const peopleRoles: readonly ClusterRole[] = [
   clusterRole(
     'system:aggregate-to-edit',
     [
-      // What lets its reader act as somebody else is no part of `view`.
+      // Reading these allows privilege escalation, so they are not in `view`.
       rule(read, core, 'pods/attach pods/exec pods/portforward pods/proxy secrets services/proxy'),
       rule('impersonate', core, 'serviceaccounts'),
       rule(write, core, 'pods pods/attach pods/exec pods/portforward pods/proxy'),
@@ -121,7 +122,7 @@ export const peopleRoles: readonly ClusterRole[] = [
 const authenticated = group('system:authenticated');
 const unauthenticated = group('system:unauthenticated');
 
-export const peopleBindings: readonly ClusterRoleBinding[] = [
+export const userBindings: readonly ClusterRoleBinding[] = [
   clusterBinding('cluster-admin', [group('system:masters')]),
   clusterBinding('system:monitoring', [group('system:monitoring')]),
   clusterBinding('system:discovery', [authenticated]),

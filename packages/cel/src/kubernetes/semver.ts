@@ -1,17 +1,18 @@
+// Upstream: k8s.io/apiserver/pkg/cel/library/semverlib.go.
 import { declare, type Overload } from '../functions/declaration.ts';
 import { opaque } from '../types/type.ts';
 import { Failure, OpaqueValue, type Value } from '../values/value.ts';
 
-/** A version of semver.org: three numbers, then what came before the release. What was built does not count. */
+/** A semantic version: three numbers and the pre-release identifiers. Build metadata is ignored. */
 export class SemverValue extends OpaqueValue {
   readonly type = opaque('kubernetes.Semver');
   readonly numbers: readonly bigint[];
-  readonly before: readonly string[];
+  readonly preRelease: readonly string[];
 
-  constructor(numbers: readonly bigint[], before: readonly string[]) {
+  constructor(numbers: readonly bigint[], preRelease: readonly string[]) {
     super();
     this.numbers = numbers;
-    this.before = before;
+    this.preRelease = preRelease;
   }
 
   override equals(other: OpaqueValue): boolean {
@@ -21,10 +22,10 @@ export class SemverValue extends OpaqueValue {
 
 const PARTS = ['major', 'minor', 'patch'];
 
-/** Upstream's texts (those of blang/semver), which name the first part that is wrong. */
+/** The error messages are those of blang/semver, and name the first invalid part. */
 export function parseVersion(text: string): SemverValue | Failure {
   if (text === '') return new Failure('Version string empty');
-  const [, core = '', before, build] = /^([^+-]*)(?:-([^+]*))?(?:\+(.*))?$/s.exec(text) ?? [];
+  const [, core = '', preRelease, build] = /^([^+-]*)(?:-([^+]*))?(?:\+(.*))?$/s.exec(text) ?? [];
   const numbers = core.split('.');
   if (numbers.length !== 3) return new Failure('No Major.Minor.Patch elements found');
   for (const [at, number] of numbers.entries()) {
@@ -35,8 +36,8 @@ export function parseVersion(text: string): SemverValue | Failure {
         `${capital(PARTS[at] as string)} number must not contain leading zeroes ${JSON.stringify(number)}`,
       );
   }
-  const releases = before?.split('.') ?? [];
-  for (const part of releases) {
+  const identifiers = preRelease?.split('.') ?? [];
+  for (const part of identifiers) {
     if (part === '') return new Failure('Prerelease is empty');
     if (/^0\d+$/.test(part))
       return new Failure(`Numeric PreRelease version must not contain leading zeroes ${JSON.stringify(part)}`);
@@ -48,13 +49,13 @@ export function parseVersion(text: string): SemverValue | Failure {
     if (/[^0-9A-Za-z-]/.test(part))
       return new Failure(`Invalid character(s) found in build meta data ${JSON.stringify(part)}`);
   }
-  return new SemverValue(numbers.map(BigInt), releases);
+  return new SemverValue(numbers.map(BigInt), identifiers);
 }
 
 const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-/** Takes "v1.02" too: without the v, the missing numbers and the leading zeros. */
-function parseTolerantly(text: string): SemverValue | Failure {
+/** Also accepts versions such as "v1.02": it drops the v and leading zeros, and adds missing numbers. */
+function parseNormalized(text: string): SemverValue | Failure {
   const [major = '', minor, ...patch] = text.replace(/^v/, '').split('.');
   const parts = [major, minor, patch.length === 0 ? undefined : patch.join('.')].filter((part) => part !== undefined);
   const trimmed = parts.map((part) => (part.length > 1 ? part.replace(/^0+(?=\d)/, '') : part));
@@ -66,18 +67,19 @@ function parseTolerantly(text: string): SemverValue | Failure {
 
 export function compareVersions(one: SemverValue, other: SemverValue): number {
   for (const [at, number] of one.numbers.entries()) {
-    const against = other.numbers[at] as bigint;
-    if (number !== against) return number > against ? 1 : -1;
+    const otherPart = other.numbers[at] as bigint;
+    if (number !== otherPart) return number > otherPart ? 1 : -1;
   }
-  // A release comes after everything that came before it.
-  if (one.before.length === 0 || other.before.length === 0) return Math.sign(other.before.length - one.before.length);
-  for (const [at, part] of one.before.entries()) {
-    const against = other.before[at];
-    if (against === undefined) return 1;
-    const order = comparePart(part, against);
+  // A release is newer than its pre-releases.
+  if (one.preRelease.length === 0 || other.preRelease.length === 0)
+    return Math.sign(other.preRelease.length - one.preRelease.length);
+  for (const [at, part] of one.preRelease.entries()) {
+    const otherPart = other.preRelease[at];
+    if (otherPart === undefined) return 1;
+    const order = comparePart(part, otherPart);
     if (order !== 0) return order;
   }
-  return one.before.length === other.before.length ? 0 : -1;
+  return one.preRelease.length === other.preRelease.length ? 0 : -1;
 }
 
 function comparePart(one: string, other: string): number {
@@ -88,9 +90,9 @@ function comparePart(one: string, other: string): number {
   return (isNumber ? BigInt(one) > BigInt(other) : one > other) ? 1 : -1;
 }
 
-const read = (text: string, tolerantly = false): SemverValue | Failure =>
-  tolerantly ? parseTolerantly(text) : parseVersion(text);
-const isVersion = (text: string, tolerantly = false): Value => read(text, tolerantly) instanceof SemverValue;
+const read = (text: string, normalize = false): SemverValue | Failure =>
+  normalize ? parseNormalized(text) : parseVersion(text);
+const isVersion = (text: string, normalize = false): Value => read(text, normalize) instanceof SemverValue;
 
 export const versionFunctions: readonly Overload[] = declare({
   'semver(string): kubernetes.Semver': (text: string) => read(text),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { shownValue } from './testing/variables.ts';
+import { shownValue } from './testing/shown-value.ts';
 
-/** What the official kube-apiserver v1.34 makes of the language's own functions. */
+/** Results of CEL's standard functions, taken from the official kube-apiserver v1.34. */
 const answers: readonly (readonly [string, string])[] = [
   ['1.0/3.0', '0.3333333333333333'],
   ['1e100', '1e+100'],

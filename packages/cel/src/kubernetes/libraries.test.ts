@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { shownValue } from '../testing/variables.ts';
+import { shownValue } from '../testing/shown-value.ts';
 
-/** What the official kube-apiserver v1.34 makes of Kubernetes' functions. */
+/** Results of Kubernetes' library functions, taken from the official kube-apiserver v1.34. */
 const answers: readonly (readonly [string, string])[] = [
   ['url("https://example.com:80/path?k=a&k=b&c=%20d").getQuery()', '{"c":[" d"], "k":["a", "b"]}'],
   ['url("https://user:pw@example.com/a%2Fb/c d").getEscapedPath()', '/a/b/c%20d'],

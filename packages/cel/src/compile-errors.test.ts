@@ -13,7 +13,7 @@ function refusal(source: string): string | undefined {
   return 'refusal' in compiled ? (compiled.issues ?? compiled.refusal) : undefined;
 }
 
-/** What the official kube-apiserver says to the same expressions in a ValidatingAdmissionPolicy: position and message. */
+/** Position and message from the official kube-apiserver, for the same expressions in a ValidatingAdmissionPolicy. */
 const refused: readonly (readonly [string, ...(readonly string[])])[] = [
   [
     'object ==',
@@ -92,7 +92,7 @@ const refused: readonly (readonly [string, ...(readonly string[])])[] = [
   ],
 ];
 
-describe('what is wrong with an expression', () => {
+describe('compile errors', () => {
   it.each(refused)('%s', (source, ...expected) => {
     const lines = refusal(source)
       ?.split('\n')
@@ -100,13 +100,13 @@ describe('what is wrong with an expression', () => {
     expect(lines?.map((line) => line.slice('ERROR: <input>:'.length))).toEqual(expected);
   });
 
-  it('shows the line and marks the place', () => {
+  it('quote the line and mark the position', () => {
     expect(refusal('true &&\n  "ü" == x')).toBe(
       "ERROR: <input>:2:10: undeclared reference to 'x' (in container '')\n |   \"ü\" == x\n | ...．.....^",
     );
   });
 
-  it('marks signs beyond ASCII with wide ones, and shows tabs as spaces', () => {
+  it('underline non-ASCII characters with full-width marks, and show tabs as spaces', () => {
     expect(refusal('\té')).toContain('\n |  é\n | .＾');
   });
 
@@ -114,7 +114,7 @@ describe('what is wrong with an expression', () => {
     ["object.a == int(string('x'))", "type conversion error from 'string' to 'int'"],
     ['true || uint(-1) == 1u', 'unsigned integer overflow'],
     ["object.a.find('[') == ''", 'error parsing regexp: missing closing ]: `[`'],
-  ])('converts the constants of %s', (source, failure) => {
+  ])('include a failed constant conversion in %s', (source, failure) => {
     expect(refusal(source)).toBe(`program instantiation failed: ${failure}`);
   });
 
@@ -130,7 +130,7 @@ describe('what is wrong with an expression', () => {
     'object == null',
     '1 < 1.0',
     'sign(quantity("1")) == 1',
-  ])('finds nothing wrong with %s', (source) => {
+  ])('are absent for %s', (source) => {
     expect(refusal(source)).toBeUndefined();
   });
 });

@@ -1,10 +1,11 @@
+// Upstream: cel-go, ext/strings.go; k8s.io/apiserver/pkg/cel/library/regex.go.
 import { PATTERN_SIZE_MAX } from '@wherry/api';
 import { type RE2JS, RE2JSException } from 're2js';
 import { ArrayList, characters, Failure, type ListValue, type Value } from '../values/value.ts';
 import { declare, type Overload } from './declaration.ts';
 import { patternOf, patternProblem } from './patterns.ts';
 
-function programOf(source: string, text: string): RE2JS | Failure {
+function compilePattern(source: string, text: string): RE2JS | Failure {
   const pattern = patternOf(source);
   if (pattern.size > PATTERN_SIZE_MAX) return new Failure(patternProblem(source) ?? '');
   try {
@@ -16,7 +17,7 @@ function programOf(source: string, text: string): RE2JS | Failure {
 }
 
 const matches = (text: string, source: string): Value => {
-  const compiled = programOf(source, text);
+  const compiled = compilePattern(source, text);
   return compiled instanceof Failure ? compiled : compiled.test(text);
 };
 
@@ -31,7 +32,7 @@ function characterAt(text: string, index: bigint): Value {
   return all[Number(index)] ?? '';
 }
 
-/** Beyond the end nothing is found; only a place before the start is refused. */
+/** An offset beyond the end finds nothing; only a negative one is an error. */
 function indexOf(text: string, part: string, from: bigint): Value {
   if (part === '') return from;
   if (from < 0n) return outOfRange(from);
@@ -45,11 +46,11 @@ function lastIndexOf(text: string, part: string, from: bigint): Value {
   if (from < 0n) return outOfRange(from);
   const before = [...text].slice(0, Number(from));
   if (before.length < from || before.length === characters(text))
-    return from > before.length ? -1n : lastPlace(text, part, text.length);
-  return lastPlace(text, part, before.join('').length);
+    return from > before.length ? -1n : lastIndexFrom(text, part, text.length);
+  return lastIndexFrom(text, part, before.join('').length);
 }
 
-function lastPlace(text: string, part: string, from: number): bigint {
+function lastIndexFrom(text: string, part: string, from: number): bigint {
   const at = text.lastIndexOf(part, from);
   return at < 0 ? -1n : BigInt(characters(text.slice(0, at)));
 }
@@ -100,14 +101,14 @@ const QUOTED: Readonly<Record<string, string>> = {
   '\\': '\\\\',
   '"': '\\"',
 };
-/** A text as a literal of the language. */
+/** Formats a string as a CEL string literal. */
 export const quote = (text: string): string => `"${text.replace(/[\p{Cc}\\"]/gu, (found) => QUOTED[found] ?? found)}"`;
 
-/** Go's idea of white space, which is not quite JavaScript's. */
-const BLANK = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]';
-const ENDS = new RegExp(`^${BLANK}+|(?<!${BLANK})${BLANK}+$`, 'g');
+/** White space as Go's `unicode.IsSpace` defines it, which differs from JavaScript's. */
+const WHITESPACE = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]';
+const SURROUNDING_WHITESPACE = new RegExp(`^${WHITESPACE}+|(?<!${WHITESPACE})${WHITESPACE}+$`, 'g');
 
-export const textFunctions: readonly Overload[] = declare({
+export const stringFunctions: readonly Overload[] = declare({
   'matches(string, string): bool': matches,
   '(string).matches(string): bool': matches,
   '(string).contains(string): bool': (text: string, part: string) => text.includes(part),
@@ -117,7 +118,7 @@ export const textFunctions: readonly Overload[] = declare({
   '(string).indexOf(string): int': (text: string, part: string) => indexOf(text, part, 0n),
   '(string).indexOf(string, int): int': indexOf,
   '(string).lastIndexOf(string): int': (text: string, part: string) =>
-    part === '' ? BigInt(characters(text)) : lastPlace(text, part, text.length),
+    part === '' ? BigInt(characters(text)) : lastIndexFrom(text, part, text.length),
   '(string).lastIndexOf(string, int): int': lastIndexOf,
   '(string).lowerAscii(): string': lower,
   '(string).upperAscii(): string': upper,
@@ -127,12 +128,12 @@ export const textFunctions: readonly Overload[] = declare({
   '(string).split(string, int): list(string)': split,
   '(string).substring(int): string': (text: string, start: bigint) => substring(text, start, BigInt(characters(text))),
   '(string).substring(int, int): string': substring,
-  '(string).trim(): string': (text: string) => text.replace(ENDS, ''),
+  '(string).trim(): string': (text: string) => text.replace(SURROUNDING_WHITESPACE, ''),
   '(list(string)).join(): string': (list: ListValue) => join(list, ''),
   '(list(string)).join(string): string': join,
   'strings.quote(string): string': quote,
   '(string).find(string): string': (text: string, source: string) => {
-    const compiled = programOf(source, text);
+    const compiled = compilePattern(source, text);
     if (compiled instanceof Failure) return compiled;
     const matcher = compiled.matcher(text);
     return matcher.find() ? (matcher.group() ?? '') : '';
@@ -143,7 +144,7 @@ export const textFunctions: readonly Overload[] = declare({
 });
 
 function findAll(text: string, source: string, limit: bigint): Value {
-  const compiled = programOf(source, text);
+  const compiled = compilePattern(source, text);
   if (compiled instanceof Failure) return compiled;
   const found: string[] = [];
   const matcher = compiled.matcher(text);
