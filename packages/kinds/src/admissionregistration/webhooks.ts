@@ -17,7 +17,7 @@ import { defineStrategy } from '../strategy/define.ts';
 import type { Column, Strategy } from '../strategy/strategy.ts';
 import { validateLabelSelector, validateOneOf, validateRequired, validateSupported } from '../validation/common.ts';
 import { duplicate, type ErrorList, invalid, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
+import { dns1123Subdomain } from '../validation/names.ts';
 import {
   hasKnownReviewVersion,
   validateReviewVersions,
@@ -41,7 +41,6 @@ export const mutatingWebhookStrategy = webhookStrategy<MutatingWebhookConfigurat
 export const validatingWebhookStrategy = webhookStrategy<ValidatingWebhookConfiguration>();
 
 export const validatingAdmissionPolicyStrategy = defineStrategy<ValidatingAdmissionPolicy>({
-  validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
@@ -63,7 +62,6 @@ export const validatingAdmissionPolicyStrategy = defineStrategy<ValidatingAdmiss
 });
 
 export const validatingAdmissionPolicyBindingStrategy = defineStrategy<ValidatingAdmissionPolicyBinding>({
-  validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
@@ -72,7 +70,6 @@ export const validatingAdmissionPolicyBindingStrategy = defineStrategy<Validatin
 });
 
 export const mutatingAdmissionPolicyStrategy = defineStrategy<MutatingAdmissionPolicy>({
-  validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
@@ -96,7 +93,6 @@ export const mutatingAdmissionPolicyStrategy = defineStrategy<MutatingAdmissionP
 });
 
 export const mutatingAdmissionPolicyBindingStrategy = defineStrategy<MutatingAdmissionPolicyBinding>({
-  validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
@@ -106,7 +102,6 @@ export const mutatingAdmissionPolicyBindingStrategy = defineStrategy<MutatingAdm
 
 function webhookStrategy<T extends MutatingWebhookConfiguration | ValidatingWebhookConfiguration>(): Strategy<T> {
   return defineStrategy<T>({
-    validateName: asPrefix(dns1123Subdomain),
     allowUnqualifiedFinalizers: true,
     generation: true,
     allowUnconditionalUpdate: false,

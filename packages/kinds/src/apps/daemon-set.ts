@@ -16,7 +16,6 @@ import {
 } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { validateSelectorImmutable, validateWorkloadTemplate } from './workload.ts';
 
 /** Counts changes of the template. Older tools compare it with a label on the pods. */
@@ -35,7 +34,6 @@ const counters = [
 ] as const;
 
 export const daemonSetStrategy = defineStrategy<DaemonSet>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   validationOnUpdate: 'change first',
   prepareForCreate: (set) => withTemplateGeneration(set, Math.max(1, templateGeneration(set.metadata))),
@@ -70,7 +68,6 @@ export const daemonSetStrategy = defineStrategy<DaemonSet>({
 });
 
 export const controllerRevisionStrategy = defineStrategy<ControllerRevision>({
-  validateName: asPrefix(dns1123Subdomain),
   validateCreate: (errors, revision) => {
     if (revision.data === undefined || revision.data === null) errors.push(required('data', 'data is mandatory'));
     else if (typeof revision.data !== 'object' || Array.isArray(revision.data)) {

@@ -12,12 +12,10 @@ import {
 } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { validateReplicaCounts } from '../validation/replica-status.ts';
 import { validateSelectorImmutable, validateWorkloadSelector, validateWorkloadTemplate } from './workload.ts';
 
 export const deploymentStrategy = defineStrategy<Deployment>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   validateObject: (errors, deployment) => {
     if (deployment.spec !== undefined) validateDeploymentSpec(errors, deployment.spec);
@@ -54,7 +52,6 @@ export const deploymentStrategy = defineStrategy<Deployment>({
 });
 
 export const replicaSetStrategy = defineStrategy<ReplicaSet>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   validateObject: (errors, set) => {
     const { spec } = set;

@@ -5,7 +5,6 @@ import { ageColumn, nameColumn, none, shortList, text, unset } from '../strategy
 import { defineStrategy } from '../strategy/define.ts';
 import { validateNonNegative } from '../validation/common.ts';
 import { required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { validateAutoscaler } from './validation.ts';
 
 const unknown = '<unknown>';
@@ -13,7 +12,6 @@ const shownMax = 2;
 
 /** Receives autoscaling/v2 objects only; v1 is converted first. */
 export const autoscalerStrategy = defineStrategy<HorizontalPodAutoscaler>({
-  validateName: asPrefix(dns1123Subdomain),
   validateCreate: (errors, autoscaler) => {
     if (autoscaler.spec === undefined) errors.push(required('spec.maxReplicas'));
     else validateAutoscaler(errors, autoscaler.spec, 1);

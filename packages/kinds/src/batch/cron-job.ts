@@ -6,7 +6,6 @@ import { ageColumn, count, nameColumn, none, podColumns, selectorText, text, tru
 import { defineStrategy } from '../strategy/define.ts';
 import { validateNonNegative, validateOneOf, validateRequired } from '../validation/common.ts';
 import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { validateJobSpec } from './job-spec.ts';
 
 /** A Job's name is the CronJob's, a dash and the scheduled minute, and must fit into 63 characters. */
@@ -14,7 +13,6 @@ const nameLengthMax = 52;
 const emptySpec: CronJobSpec = { schedule: '', jobTemplate: {} };
 
 export const cronJobStrategy = defineStrategy<CronJob>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   validateCreate: (errors, job) => {
     validateCronJobSpec(errors, job.spec, undefined);

@@ -7,7 +7,7 @@ import { ageColumn, nameColumn, podColumns, selectorText, text } from '../strate
 import { defineStrategy } from '../strategy/define.ts';
 import { validateLabelSelector } from '../validation/common.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Label, dns1123Subdomain } from '../validation/names.ts';
+import { dns1123Label } from '../validation/names.ts';
 import { validateJobSpec } from './job-spec.ts';
 import { validateJobStatus } from './job-status.ts';
 import { validateJobUpdate } from './job-update.ts';
@@ -16,7 +16,6 @@ const uidLabels = ['controller-uid', 'batch.kubernetes.io/controller-uid'] as co
 const nameLabels = ['job-name', 'batch.kubernetes.io/job-name'] as const;
 
 export const jobStrategy = defineStrategy<Job>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   defaultDeletion: 'orphan',
   prepareForCreate: withGeneratedSelector,

@@ -4,14 +4,13 @@ import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { notNegative, validateQualifiedName, validateRequired } from '../validation/common.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
-import { asPrefix, configMapKey, dns1123Subdomain } from '../validation/names.ts';
+import { configMapKey } from '../validation/names.ts';
 import { compareSemantic, isSemanticVersion } from '../validation/semantic-version.ts';
 
 const oldestVersion = 'OldestEmulationVersion';
 const noVersion = '0.0.0';
 
 export const leaseStrategy = defineStrategy<Lease>({
-  validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   allowCreateOnUpdate: true,
   allowUnconditionalUpdate: false,

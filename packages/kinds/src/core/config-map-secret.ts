@@ -6,14 +6,13 @@ import { defineStrategy } from '../strategy/define.ts';
 import { type StringMap, validateImmutable, validateWith } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
-import { asPrefix, configMapKey, dns1123Subdomain } from '../validation/names.ts';
+import { configMapKey } from '../validation/names.ts';
 
 const dataSizeBytesMax = 1024 * 1024;
 const immutableMessage = 'field is immutable when `immutable` is set';
 const serviceAccountNameAnnotation = 'kubernetes.io/service-account.name';
 
 export const configMapStrategy = defineStrategy<ConfigMap>({
-  validateName: asPrefix(dns1123Subdomain),
   validateObject: validateConfigMap,
   validationOnUpdate: 'change first',
   validateChange: (errors, next, old) => validateImmutableData(errors, next, old, ['data', 'binaryData']),
@@ -25,7 +24,6 @@ export const configMapStrategy = defineStrategy<ConfigMap>({
 });
 
 export const secretStrategy = defineStrategy<Secret>({
-  validateName: asPrefix(dns1123Subdomain),
   // An update without a type keeps the old one.
   prepareForUpdate: (next, old) => (next.type || old.type === undefined ? next : { ...next, type: old.type }),
   validateObject: validateSecret,

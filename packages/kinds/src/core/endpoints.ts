@@ -13,13 +13,11 @@ import {
 import { type ErrorList, required } from '../validation/errors.ts';
 import { validateIp, validateNonSpecialIp } from '../validation/ip.ts';
 import { ipWarnings } from '../validation/ip-format.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 
 const protocols = ['SCTP', 'TCP', 'UDP'];
 const shownMax = 3;
 
 export const endpointsStrategy = defineStrategy<Endpoints>({
-  validateName: asPrefix(dns1123Subdomain),
   allowCreateOnUpdate: true,
   validateObject: validateEndpoints,
   warnings: endpointsWarnings,

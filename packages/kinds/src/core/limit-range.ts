@@ -4,7 +4,7 @@ import { ownValue } from '@wherry/formats';
 import { defineStrategy } from '../strategy/define.ts';
 import { validateWith } from '../validation/common.ts';
 import { duplicate, type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain, qualifiedName } from '../validation/names.ts';
+import { qualifiedName } from '../validation/names.ts';
 import { compareQuantities, quantityNumber } from '../validation/quantities.ts';
 import {
   isOvercommitAllowed,
@@ -15,7 +15,6 @@ import {
 const standardTypes = new Set(['Pod', 'Container', 'PersistentVolumeClaim']);
 
 export const limitRangeStrategy = defineStrategy<LimitRange>({
-  validateName: asPrefix(dns1123Subdomain),
   allowCreateOnUpdate: true,
   // LimitRange is the only kind whose name is optional.
   prepareForCreate: (range, { uuid }) =>

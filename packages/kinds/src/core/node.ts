@@ -7,7 +7,6 @@ import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, internal, invalid } from '../validation/errors.ts';
 import { validateCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { validateResourceQuantity } from '../validation/resource-names.ts';
 import { validateTaints } from './scheduling/constraints.ts';
 
@@ -15,7 +14,6 @@ const rolePrefix = 'node-role.kubernetes.io/';
 const onlyOnce = 'except from "" to valid';
 
 export const nodeStrategy = defineStrategy<Node>({
-  validateName: asPrefix(dns1123Subdomain),
   // A kubelet registers its node with the status in the same request.
   acceptsStatus: 'on create',
   prepareForCreate: withoutDynamicConfiguration,

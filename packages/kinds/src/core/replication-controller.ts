@@ -5,13 +5,11 @@ import { ageColumn, count, labelsText, nameColumn, podColumns, text } from '../s
 import { defineStrategy } from '../strategy/define.ts';
 import { validateNonNegative } from '../validation/common.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { validateReplicaCounts } from '../validation/replica-status.ts';
 import { validatePodTemplate } from './pod/validation.ts';
 import { templateWarnings, workloadWarnings } from './pod/warnings.ts';
 
 export const replicationControllerStrategy = defineStrategy<ReplicationController>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   allowCreateOnUpdate: true,
   defaultDeletion: 'orphan',
@@ -33,7 +31,6 @@ export const replicationControllerStrategy = defineStrategy<ReplicationControlle
 });
 
 export const podTemplateStrategy = defineStrategy<PodTemplate>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   allowCreateOnUpdate: true,
   validateObject: (errors, template) => validatePodTemplate(errors, template.template, 'template'),

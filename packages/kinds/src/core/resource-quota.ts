@@ -5,7 +5,6 @@ import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { fieldIsImmutable, type StringMap } from '../validation/common.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import {
   isStandardQuotaResource,
   validateQuotaResourceName,
@@ -37,7 +36,6 @@ const podResources = new Set([
 ]);
 
 export const resourceQuotaStrategy = defineStrategy<ResourceQuota>({
-  validateName: asPrefix(dns1123Subdomain),
   validateObject: (errors, quota) => validateQuotaSpec(errors, quota.spec ?? {}),
   validateChange: (errors, next, old) => {
     const list = (quota: ResourceQuota): string => [...new Set(quota.spec?.scopes ?? [])].sort().join();

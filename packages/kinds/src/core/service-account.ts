@@ -2,12 +2,10 @@
 import type { ServiceAccount } from '@wherry/api';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 
 const mountableAnnotation = 'kubernetes.io/enforce-mountable-secrets';
 
 export const serviceAccountStrategy = defineStrategy<ServiceAccount>({
-  validateName: asPrefix(dns1123Subdomain),
   prepareForCreate: withSecretNamesOnly,
   prepareForUpdate: withSecretNamesOnly,
   warnings: (account, old) => {

@@ -17,7 +17,7 @@ import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type ErrorList, invalid, required, tooMany } from '../validation/errors.ts';
 import { validateIp, validateNonSpecialIp } from '../validation/ip.ts';
 import { ipWarnings, nonCanonicalIpMessage } from '../validation/ip-format.ts';
-import { asPrefix, dns1123Subdomain, labelValue, type NameRule } from '../validation/names.ts';
+import { dns1123Subdomain, labelValue, type NameRule } from '../validation/names.ts';
 
 type SliceEndpoint = EndpointSlice['endpoints'][number];
 type SlicePort = NonNullable<EndpointSlice['ports']>[number];
@@ -31,7 +31,6 @@ const hintsMax = 8;
 const shownMax = 3;
 
 export const endpointSliceStrategy = defineStrategy<EndpointSlice>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   prepareForCreate: withoutTopology,
   validateCreate: (errors, slice) => validateSlice(errors, slice),

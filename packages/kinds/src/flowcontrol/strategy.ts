@@ -3,11 +3,9 @@
 import type { FlowSchema, PriorityLevelConfiguration } from '@wherry/api';
 import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { validateConditionTypes, validateFlowSchema, validatePriorityLevel } from './validation.ts';
 
 export const flowSchemaStrategy = defineStrategy<FlowSchema>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   validateObject: (errors, { metadata, spec }) => validateFlowSchema(errors, spec, metadata?.name ?? ''),
   statusKeepsMetadata: true,
@@ -25,7 +23,6 @@ export const flowSchemaStrategy = defineStrategy<FlowSchema>({
 });
 
 export const priorityLevelStrategy = defineStrategy<PriorityLevelConfiguration>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   validateObject: (errors, { metadata, spec }) => validatePriorityLevel(errors, spec, metadata?.name ?? ''),
   statusKeepsMetadata: true,

@@ -8,7 +8,7 @@ import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { validateCidr } from '../validation/ip.ts';
 import { nonCanonicalCidrMessage, nonCanonicalIpMessage } from '../validation/ip-format.ts';
-import { asPrefix, dns1123Subdomain, pathSegment } from '../validation/names.ts';
+import { pathSegment } from '../validation/names.ts';
 
 const notAnAddress = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 
@@ -55,7 +55,6 @@ export const ipAddressStrategy = defineStrategy<IPAddress>({
 });
 
 export const serviceCidrStrategy = defineStrategy<ServiceCIDR>({
-  validateName: asPrefix(dns1123Subdomain),
   acceptsStatus: 'always',
   validateObject: (errors, { spec }) => validateCidrs(errors, spec?.cidrs ?? []),
   validationOnUpdate: 'change only',

@@ -14,7 +14,6 @@ import {
 } from '../validation/common.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
 import {
-  asPrefix,
   dns1035Label,
   dns1123Label,
   dns1123Subdomain,
@@ -32,7 +31,6 @@ const controllerLengthMax = 250;
 const shownMax = 3;
 
 export const ingressStrategy = defineStrategy<Ingress>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   validateObject: (errors, ingress) => validateIngressSpec(errors, ingress.spec ?? {}),
   validateCreate: (errors, ingress) => {
@@ -58,7 +56,6 @@ export const ingressStrategy = defineStrategy<Ingress>({
 });
 
 export const ingressClassStrategy = defineStrategy<IngressClass>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   validateObject: validateIngressClass,
   validationOnUpdate: 'change first',

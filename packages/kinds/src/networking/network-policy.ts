@@ -7,13 +7,12 @@ import { validateLabelSelector, validatePortNumber, validateSupported, validateW
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { isStrictSubset, validateCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
-import { asPrefix, dns1123Subdomain, portName } from '../validation/names.ts';
+import { portName } from '../validation/names.ts';
 
 const protocols = ['TCP', 'UDP', 'SCTP'];
 const policyTypes = ['Ingress', 'Egress'];
 
 export const networkPolicyStrategy = defineStrategy<NetworkPolicy>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   validateObject: (errors, policy) => validateSpec(errors, policy.spec ?? {}),
   warnings: ({ spec }) => [

@@ -7,10 +7,9 @@ import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { validateImmutable, validateLabels, validateWith } from '../validation/common.ts';
 import { duplicate } from '../validation/errors.ts';
-import { asPrefix, dns1123Label, dns1123Subdomain } from '../validation/names.ts';
+import { dns1123Label } from '../validation/names.ts';
 
 export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
-  validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   allowUnconditionalUpdate: false,
   validateObject: (errors, runtimeClass) => {

@@ -9,7 +9,6 @@ import type { StrategyContext } from '../strategy/strategy.ts';
 import { validateImmutable } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { invalid } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 import { isExtendedResource } from '../validation/resource-names.ts';
 import { configsMax, validateConfiguration, validateDeviceClaim, validateSelectors } from './claim-spec.ts';
 import { validateClaimStatus } from './claim-status.ts';
@@ -17,10 +16,7 @@ import { validateList } from './lists.ts';
 import { validateSlice } from './slice.ts';
 import { validateTaint, validateTaintSelector, withTimeAdded } from './taints.ts';
 
-const nameRule = asPrefix(dns1123Subdomain);
-
 export const deviceClassStrategy = defineStrategy<DeviceClass>({
-  validateName: nameRule,
   generation: true,
   validateObject: (errors, { spec }) => {
     validateSelectors(errors, spec.selectors, 'spec.selectors');
@@ -34,7 +30,6 @@ export const deviceClassStrategy = defineStrategy<DeviceClass>({
 });
 
 export const resourceClaimStrategy = defineStrategy<ResourceClaim>({
-  validateName: nameRule,
   statusKeepsMetadata: true,
   validateObject: (errors, { spec }) => validateDeviceClaim(errors, spec.devices, 'spec.devices'),
   validateChange: (errors, next, old) => {
@@ -45,7 +40,6 @@ export const resourceClaimStrategy = defineStrategy<ResourceClaim>({
 });
 
 export const resourceClaimTemplateStrategy = defineStrategy<ResourceClaimTemplate>({
-  validateName: nameRule,
   validateObject: (errors, { spec }) => {
     validateTemplateMetadata(errors, spec.metadata, 'spec.metadata');
     validateDeviceClaim(errors, spec.spec.devices, 'spec.spec.devices');
@@ -57,7 +51,6 @@ export const resourceClaimTemplateStrategy = defineStrategy<ResourceClaimTemplat
 });
 
 export const resourceSliceStrategy = defineStrategy<ResourceSlice>({
-  validateName: nameRule,
   generation: true,
   prepareForCreate: withTaintTimes,
   prepareForUpdate: (next, _old, context) => withTaintTimes(next, context),
@@ -77,7 +70,6 @@ export const resourceSliceStrategy = defineStrategy<ResourceSlice>({
 });
 
 export const deviceTaintRuleStrategy = defineStrategy<DeviceTaintRule>({
-  validateName: nameRule,
   generation: true,
   prepareForCreate: withTaintTime,
   prepareForUpdate: (next, _old, context) => withTaintTime(next, context),

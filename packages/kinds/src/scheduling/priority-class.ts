@@ -4,7 +4,6 @@ import { ageColumn, count, flag, nameColumn, text } from '../strategy/columns.ts
 import { defineStrategy } from '../strategy/define.ts';
 import { validateImmutable, validateSupported } from '../validation/common.ts';
 import { type ErrorList, forbidden, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
 
 const systemPrefix = 'system-';
 const userPriorityMax = 1_000_000_000;
@@ -16,7 +15,6 @@ export const systemPriorityClasses: readonly PriorityClass[] = [
 ];
 
 export const priorityClassStrategy = defineStrategy<PriorityClass>({
-  validateName: asPrefix(dns1123Subdomain),
   // As upstream, the generation is set to 1 and never incremented.
   prepareForCreate: (priorityClass) => ({
     ...priorityClass,

@@ -14,7 +14,7 @@ import {
 } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, invalid, required } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../validation/names.ts';
+import { dns1123Subdomain } from '../validation/names.ts';
 import { isNegativeQuantity } from '../validation/quantities.ts';
 
 const nodeIdLengthMax = 256;
@@ -23,7 +23,6 @@ const tokenSecondsMin = 600;
 const tokenSecondsMax = 2 ** 32;
 
 export const csiDriverStrategy = defineStrategy<CSIDriver>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: 'changes only',
   allowUnconditionalUpdate: false,
   validateObject: (errors, { spec }) => {
@@ -79,7 +78,6 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
 });
 
 export const csiNodeStrategy = defineStrategy<CSINode>({
-  validateName: asPrefix(dns1123Subdomain),
   allowUnconditionalUpdate: false,
   validateObject: (errors, { spec }) => {
     const names = new Set<string>();
@@ -117,7 +115,6 @@ export const csiNodeStrategy = defineStrategy<CSINode>({
 });
 
 export const csiStorageCapacityStrategy = defineStrategy<CSIStorageCapacity>({
-  validateName: asPrefix(dns1123Subdomain),
   allowUnconditionalUpdate: false,
   validateObject: (errors, capacity) => {
     validateLabelSelector(errors, capacity.nodeTopology, 'nodeTopology');

@@ -19,7 +19,7 @@ import {
 } from '../validation/common.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
-import { asPrefix, dns1123Subdomain, qualifiedName } from '../validation/names.ts';
+import { qualifiedName } from '../validation/names.ts';
 
 const parametersMax = 512;
 const parametersSizeBytesMax = 256 * 1024;
@@ -30,7 +30,6 @@ const defaultClassAnnotations = [
 ];
 
 export const storageClassStrategy = defineStrategy<StorageClass>({
-  validateName: asPrefix(dns1123Subdomain),
   validateObject: (errors, storageClass) => {
     validateProvisioner(errors, storageClass.provisioner, 'provisioner');
     validateParameters(errors, storageClass.parameters, 'parameters');
@@ -72,7 +71,6 @@ export const storageClassStrategy = defineStrategy<StorageClass>({
 });
 
 export const volumeAttributesClassStrategy = defineStrategy<VolumeAttributesClass>({
-  validateName: asPrefix(dns1123Subdomain),
   validateObject: (errors, attributes) => {
     validateProvisioner(errors, attributes.driverName, 'driverName');
     validateParameters(errors, attributes.parameters, 'parameters');
@@ -92,7 +90,6 @@ export const volumeAttributesClassStrategy = defineStrategy<VolumeAttributesClas
 });
 
 export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
-  validateName: asPrefix(dns1123Subdomain),
   statusKeepsMetadata: true,
   allowUnconditionalUpdate: false,
   validateObject: (errors, { spec }) => {

@@ -4,7 +4,7 @@ import type { StorageVersion, StorageVersionMigration } from '@wherry/api';
 import { ageColumn, nameColumn, shortList, text, unset } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { validateImmutable, validateRequired } from '../validation/common.ts';
-import { asPrefix, dns1123Subdomain, pathSegment } from '../validation/names.ts';
+import { asPrefix, pathSegment } from '../validation/names.ts';
 
 const shownMax = 3;
 
@@ -24,7 +24,6 @@ export const storageVersionStrategy = defineStrategy<StorageVersion>({
 });
 
 export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigration>({
-  validateName: asPrefix(dns1123Subdomain),
   validateObject: (errors, { spec }) => {
     validateRequired(errors, spec?.resource?.resource, 'spec.resource.resource', 'resource is required');
     validateRequired(errors, spec?.resource?.version, 'spec.resource.version', 'version is required');

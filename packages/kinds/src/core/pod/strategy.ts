@@ -15,7 +15,6 @@ import { defineStrategy } from '../../strategy/define.ts';
 import type { StrategyContext } from '../../strategy/strategy.ts';
 import type { StringMap } from '../../validation/common.ts';
 import { semanticEqual } from '../../validation/equality.ts';
-import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
 import { appArmorAnnotationPrefix, appArmorOfAnnotation } from './annotations.ts';
 import { podColumnList, podRowConditions } from './columns.ts';
 import { podQosClass } from './qos.ts';
@@ -26,7 +25,6 @@ import { validateNewPod } from './validation.ts';
 import { podWarnings } from './warnings.ts';
 
 export const podStrategy = defineStrategy<Pod>({
-  validateName: asPrefix(dns1123Subdomain),
   generation: true,
   prepareForCreate: prepareNewPod,
   prepareForUpdate: (next) => (next.spec === undefined ? next : { ...next, spec: withPositiveGrace(next.spec) }),

@@ -11,7 +11,7 @@ import { defineStrategy } from '../../strategy/define.ts';
 import { fieldIsImmutable, type StringMap, validateImmutable, validateWith } from '../../validation/common.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
-import { asPrefix, dns1123Subdomain, qualifiedName } from '../../validation/names.ts';
+import { qualifiedName } from '../../validation/names.ts';
 import { compareQuantities, isNegativeQuantity } from '../../validation/quantities.ts';
 import { isNativeResource } from '../../validation/resource-names.ts';
 import { validateClaimSpec } from './claim-spec.ts';
@@ -28,7 +28,6 @@ const resizeStates = [
 ];
 
 export const persistentVolumeClaimStrategy = defineStrategy<PersistentVolumeClaim>({
-  validateName: asPrefix(dns1123Subdomain),
   prepareForCreate: (claim) => ({
     ...withBothDataSources(withSupportedDataSources(claim)),
     status: { phase: 'Pending' },

@@ -21,7 +21,6 @@ import {
 } from '../../validation/common.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
-import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
 import { validateNoBacksteps } from '../../validation/paths.ts';
 import { isNegativeQuantity, isPositiveQuantity } from '../../validation/quantities.ts';
 import { validateNodeSelector } from '../scheduling/affinity.ts';
@@ -102,7 +101,6 @@ const secondSourcePaths: Readonly<Partial<Record<SourceField, string>>> = { ceph
 const sourcePaths: Readonly<Partial<Record<SourceField, string>>> = { gcePersistentDisk: 'persistentDisk' };
 
 export const persistentVolumeStrategy = defineStrategy<PersistentVolume>({
-  validateName: asPrefix(dns1123Subdomain),
   prepareForCreate: (volume, context) => ({
     ...volume,
     status: { phase: 'Pending', lastPhaseTransitionTime: context.now },

@@ -1,13 +1,11 @@
 // Upstream: k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition/strategy.go.
 import type { CustomResourceDefinition, CustomResourceDefinitionStatus } from '@wherry/api';
 import { defineStrategy } from '../../strategy/define.ts';
-import { asPrefix, dns1123Subdomain } from '../../validation/names.ts';
 import { CLEANUP_FINALIZER, withCrdCondition } from './conditions.ts';
 import { unrecognizedFormatWarnings } from './format-warnings.ts';
 import { validateDefinitionUpdate, validateNames, validateNewDefinition } from './validation.ts';
 
 export const customResourceDefinitionStrategy = defineStrategy<CustomResourceDefinition>({
-  validateName: asPrefix(dns1123Subdomain),
   allowUnqualifiedFinalizers: true,
   generation: true,
   allowUnconditionalUpdate: false,
