@@ -1,5 +1,5 @@
 import { ApiClient, LeaderElector, OwnWrites, WorkQueue } from '@wherry/client';
-import { PodActions } from '../../packages/controller-manager/src/clients/pod-control.ts';
+import { PodControl } from '../../packages/controller-manager/src/clients/pod-control.ts';
 import { Cluster } from '../../packages/scheduler/src/cluster/cluster.ts';
 import { VolumeReserver } from '../../packages/scheduler/src/scheduling/volume-reserver.ts';
 import { onlyCuts, type Profile } from './profile.ts';
@@ -87,11 +87,11 @@ const bugs: readonly Bug[] = [
   {
     name: 'a pod of a Job is counted, and still held',
     plant: wrong(
-      PodActions.prototype,
+      PodControl.prototype,
       'patch',
       (right) =>
-        async function (this: PodActions, actor, pod, verb, patch, subresource) {
-          if (verb !== 'release-finalizer') await right.call(this, actor, pod, verb, patch, subresource);
+        async function (this: PodControl, sync, pod, verb, patch, subresource) {
+          if (verb !== 'release-finalizer') await right.call(this, sync, pod, verb, patch, subresource);
         },
     ),
   },

@@ -19,7 +19,7 @@ describe('Service endpoints', () => {
       ports: [{ port: 80, targetPort: 8080, protocol: 'TCP' }],
     },
   };
-  it('follow pods as they come, end and go', async () => {
+  it('follow pods as they start, terminate and are deleted', async () => {
     world = new World(
       'endpointslice-controller',
       'endpoints-controller',
@@ -62,7 +62,7 @@ describe('Service endpoints', () => {
     await world.run(1_000);
     expect(slices()).toEqual([]);
   });
-  it('are shared out among zones when the Service asks for it, as long as there are zones', async () => {
+  it('get zone hints if the Service enables them and nodes have zones', async () => {
     world = new World('endpointslice-controller', 'deployment-controller', 'replicaset-controller');
     for (const zone of ['a', 'b']) {
       await world.client.create(resources.nodes, {
@@ -98,13 +98,13 @@ describe('garbage collector', () => {
     await world.client.create(resources.deployments, deployment('v1', 2));
     await world.run(1_000);
   };
-  it('deletes what a deleted owner leaves', async () => {
+  it('deletes the dependents of a deleted owner', async () => {
     await setup();
     await world.client.delete(resources.deployments, 'web', { namespace: 'ns' });
     await world.run(1_000);
     expect([world.api.list(resources.replicasets), pods()]).toEqual([[], []]);
   });
-  it('foreground: dependents go first', async () => {
+  it('foreground: dependents are deleted first', async () => {
     await setup();
     world.kubeletsRun = false;
     await world.client.delete(resources.deployments, 'web', { namespace: 'ns', propagationPolicy: 'Foreground' });
@@ -133,7 +133,7 @@ describe('garbage collector', () => {
 });
 
 describe('namespaces', () => {
-  it('get an account and the CA, and end with all they hold, pods first', async () => {
+  it('get a ServiceAccount and the CA, and are deleted with their content, pods first', async () => {
     world = new World('serviceaccount-controller', 'root-ca-certificate-publisher-controller', 'namespace-controller');
     await world.client.create(resources.namespaces, {
       metadata: { name: 'ns' },
@@ -167,7 +167,7 @@ describe('namespaces', () => {
 });
 
 describe('nodes', () => {
-  it('get a range, fall silent, lose their pods and come back', async () => {
+  it('get a pod CIDR, become unreachable, have their pods evicted and recover', async () => {
     world = new World('node-ipam-controller', 'node-lifecycle-controller', 'taint-eviction-controller');
     for (const name of ['a', 'b', 'c']) await world.addNode(name);
     await world.run(100);

@@ -85,32 +85,34 @@ const controllers: ReadonlyMap<string, StartController> = new Map<string, StartC
   ['pod-garbage-collector-controller', startPodGc],
 ]);
 
-/** Upstream's: they run only where they are named, as kubeadm does. */
-const offByDefault: ReadonlySet<string> = new Set(['bootstrap-signer-controller', 'token-cleaner-controller']);
+/** Disabled by default, as upstream: they run only when named. kubeadm names them. */
+const disabledByDefault: ReadonlySet<string> = new Set(['bootstrap-signer-controller', 'token-cleaner-controller']);
 
-/** Older names that upstream still takes; kubeadm uses these two. */
+/** Legacy names that upstream still accepts; kubeadm uses these two. */
 const aliases: ReadonlyMap<string, string> = new Map([
   ['bootstrapsigner', 'bootstrap-signer-controller'],
   ['tokencleaner', 'token-cleaner-controller'],
 ]);
 
-const nameOf = (wish: string): string => aliases.get(wish) ?? wish;
+const canonicalName = (entry: string): string => aliases.get(entry) ?? entry;
 
 export function controllerNames(): readonly string[] {
   return [...controllers.keys()];
 }
 
 export function isKnownController(name: string): boolean {
-  return controllers.has(nameOf(name));
+  return controllers.has(canonicalName(name));
 }
 
-/** Controllers that `--controllers` asks for: a name counts more than `*`. */
-export function chosenControllers(wishes: readonly string[]): ReadonlyMap<string, StartController> {
-  const named = new Set(wishes.filter((wish) => !wish.startsWith('-')).map(nameOf));
-  const unwanted = new Set(wishes.filter((wish) => wish.startsWith('-')).map((wish) => nameOf(wish.slice(1))));
+/** The controllers that `--controllers` selects. `name` and `-name` take precedence over `*`. */
+export function chosenControllers(entries: readonly string[]): ReadonlyMap<string, StartController> {
+  const named = new Set(entries.filter((entry) => !entry.startsWith('-')).map(canonicalName));
+  const disabled = new Set(
+    entries.filter((entry) => entry.startsWith('-')).map((entry) => canonicalName(entry.slice(1))),
+  );
   const chosen = [...controllers].filter(([name]) => {
-    if (unwanted.has(name)) return false;
-    return named.has(name) || (named.has('*') && !offByDefault.has(name));
+    if (disabled.has(name)) return false;
+    return named.has(name) || (named.has('*') && !disabledByDefault.has(name));
   });
   return new Map(chosen);
 }

@@ -1,10 +1,10 @@
 import { parseFlags } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
 import { chosenControllers, controllerNames } from './controllers.ts';
-import { flags, optionsOf } from './flags.ts';
+import { flags, parseOptions } from './flags.ts';
 
 const read = (...argv: string[]) =>
-  optionsOf(parseFlags(flags, ['--kubeconfig=x', ...argv]), {
+  parseOptions(parseFlags(flags, ['--kubeconfig=x', ...argv]), {
     rootCa: undefined,
     serviceAccountKey: undefined,
     clusterSigning: undefined,
@@ -28,7 +28,7 @@ describe('optionsOf', () => {
   ])('refuses %s', (_, argv, message) => {
     expect(() => read(...argv)).toThrow(message);
   });
-  it('tells all problems at once', () => {
+  it('reports all problems at once', () => {
     expect(() => read('--node-eviction-rate=x', '--allocate-node-cidrs')).toThrow(
       /--cluster-cidr\n--node-eviction-rate is "x"/,
     );

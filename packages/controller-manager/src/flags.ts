@@ -3,82 +3,133 @@ import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
 import { controllerNames, isKnownController } from './controllers.ts';
 import type { Options } from './runtime/options.ts';
 
-const workers = (count: number, of: string) =>
-  ({ kind: 'integer', default: count, min: 1, max: 1000, help: `${of} worked on at once` }) as const;
+const workers = (count: number, subject: string) =>
+  ({
+    kind: 'integer',
+    default: count,
+    min: 1,
+    max: 1000,
+    help: `number of ${subject} that are reconciled concurrently`,
+  }) as const;
 
-const maskSize = (max: number, of: string) =>
-  ({ kind: 'integer', default: 0, min: 0, max, help: `prefix length of a node's ${of}` }) as const;
+const maskSize = (max: number, subject: string) =>
+  ({ kind: 'integer', default: 0, min: 0, max, help: `prefix length of a node's ${subject}` }) as const;
 
-/** Names, units and defaults as upstream's; durations in milliseconds once parsed. */
+/** Names, units and defaults follow upstream. Durations are in milliseconds once parsed. */
 export const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
-  'bind-address': { kind: 'string', default: '127.0.0.1', help: 'address of health and metrics; upstream: all' },
-  'secure-port': { kind: 'integer', default: 10257, min: 0, max: 65535, help: 'port of health and metrics' },
-  'tls-cert-file': { kind: 'string', optional: true, help: 'certificate for --secure-port; plain HTTP without' },
-  'tls-private-key-file': { kind: 'string', optional: true, help: 'key of --tls-cert-file' },
-  'leader-elect': { kind: 'boolean', default: true, help: 'work only while holding the leader lease' },
+  'bind-address': {
+    kind: 'string',
+    default: '127.0.0.1',
+    help: 'address for health checks and metrics (upstream defaults to 0.0.0.0)',
+  },
+  'secure-port': { kind: 'integer', default: 10257, min: 0, max: 65535, help: 'port for health checks and metrics' },
+  'tls-cert-file': { kind: 'string', optional: true, help: 'certificate for --secure-port; plain HTTP if not set' },
+  'tls-private-key-file': { kind: 'string', optional: true, help: 'private key for --tls-cert-file' },
+  'leader-elect': { kind: 'boolean', default: true, help: 'run controllers only while holding the leader lease' },
   'leader-elect-lease-duration': {
     kind: 'duration',
     default: 15_000,
-    help: 'others take over this long after the last renewal',
+    help: 'how long after the last renewal another candidate may take the lease',
   },
   'leader-elect-renew-deadline': {
     kind: 'duration',
     default: 10_000,
-    help: 'give up after failing to renew for this long',
+    help: 'how long the leader tries to renew the lease before it stops leading',
   },
-  'leader-elect-retry-period': { kind: 'duration', default: 2_000, help: 'between two tries to acquire or renew' },
+  'leader-elect-retry-period': {
+    kind: 'duration',
+    default: 2_000,
+    help: 'interval between attempts to acquire or renew the lease',
+  },
   'leader-elect-resource-name': { kind: 'string', default: 'kube-controller-manager', help: 'name of the lease' },
   'leader-elect-resource-namespace': { kind: 'string', default: 'kube-system', help: 'namespace of the lease' },
   controllers: {
     kind: 'list',
     default: ['*'],
-    help: "controllers to run: '*' all but bootstrap-signer-controller and token-cleaner-controller, 'name' this one, '-name' not this one",
+    help: "controllers to run: '*' enables all except bootstrap-signer-controller and token-cleaner-controller, 'name' enables one, '-name' disables one",
   },
-  'allocate-node-cidrs': { kind: 'boolean', default: false, help: 'give each node a pod CIDR out of --cluster-cidr' },
+  'allocate-node-cidrs': {
+    kind: 'boolean',
+    default: false,
+    help: 'allocate a pod CIDR to each node from --cluster-cidr',
+  },
   'cluster-cidr': {
     kind: 'string',
     optional: true,
-    help: 'addresses of pods, for example 10.244.0.0/16; one range, or one of each IP family, comma separated',
+    help: 'CIDR for pods, for example 10.244.0.0/16; for dual-stack, one of each IP family separated by a comma',
   },
-  'node-cidr-mask-size': maskSize(128, 'pod CIDR in a cluster of one IP family; 0: 24 for IPv4, 64 for IPv6'),
-  'node-cidr-mask-size-ipv4': maskSize(32, 'IPv4 pod CIDR; 0: 24'),
-  'node-cidr-mask-size-ipv6': maskSize(128, 'IPv6 pod CIDR; 0: 64'),
+  'node-cidr-mask-size': maskSize(128, 'pod CIDR in a single-stack cluster; 0 means 24 for IPv4, 64 for IPv6'),
+  'node-cidr-mask-size-ipv4': maskSize(32, 'IPv4 pod CIDR; 0 means 24'),
+  'node-cidr-mask-size-ipv6': maskSize(128, 'IPv6 pod CIDR; 0 means 64'),
   'service-cluster-ip-range': {
     kind: 'string',
     optional: true,
-    help: 'addresses of Services, kept out of node CIDRs; one range, or one of each IP family, comma separated',
+    help: 'CIDR for Services, excluded from node CIDRs; for dual-stack, one of each IP family separated by a comma',
   },
-  'node-monitor-period': { kind: 'duration', default: 5_000, help: 'between two looks at all nodes' },
-  'node-monitor-grace-period': { kind: 'duration', default: 50_000, help: 'a node silent for longer is not ready' },
-  'node-startup-grace-period': { kind: 'duration', default: 60_000, help: 'the same for a node that never reported' },
-  'node-eviction-rate': { kind: 'string', default: '0.1', help: 'nodes a second whose pods are evicted, per zone' },
-  'secondary-node-eviction-rate': { kind: 'string', default: '0.01', help: 'the same in a disrupted large zone' },
-  'unhealthy-zone-threshold': { kind: 'string', default: '0.55', help: 'share of unready nodes that disrupts a zone' },
-  'large-cluster-size-threshold': { kind: 'integer', default: 50, min: 0, help: 'nodes above which a zone is large' },
-  'terminated-pod-gc-threshold': { kind: 'integer', default: 12_500, help: 'ended pods to keep; 0 or less keeps all' },
+  'node-monitor-period': { kind: 'duration', default: 5_000, help: 'interval between health checks of all nodes' },
+  'node-monitor-grace-period': {
+    kind: 'duration',
+    default: 50_000,
+    help: 'time without a heartbeat after which a node is marked unreachable',
+  },
+  'node-startup-grace-period': {
+    kind: 'duration',
+    default: 60_000,
+    help: 'grace period for a node that has never posted its status',
+  },
+  'node-eviction-rate': {
+    kind: 'string',
+    default: '0.1',
+    help: 'nodes per second and zone whose pods are evicted after node failures',
+  },
+  'secondary-node-eviction-rate': {
+    kind: 'string',
+    default: '0.01',
+    help: 'node eviction rate in a large unhealthy zone',
+  },
+  'unhealthy-zone-threshold': {
+    kind: 'string',
+    default: '0.55',
+    help: 'fraction of unready nodes at which a zone is unhealthy',
+  },
+  'large-cluster-size-threshold': {
+    kind: 'integer',
+    default: 50,
+    min: 0,
+    help: 'number of nodes above which a zone is large',
+  },
+  'terminated-pod-gc-threshold': {
+    kind: 'integer',
+    default: 12_500,
+    help: 'number of terminated pods to keep; 0 or less keeps all',
+  },
   'root-ca-file': { kind: 'string', optional: true, help: 'CA bundle to publish in every namespace' },
   'service-account-private-key-file': {
     kind: 'string',
     optional: true,
-    help: 'key that signs the tokens of Secrets (PEM); without it there are none',
+    help: 'private key (PEM) that signs service account tokens in Secrets; none are issued if not set',
   },
-  'cluster-signing-cert-file': { kind: 'string', optional: true, help: 'CA that signs certificate requests' },
-  'cluster-signing-key-file': { kind: 'string', optional: true, help: 'key of --cluster-signing-cert-file' },
+  'cluster-signing-cert-file': {
+    kind: 'string',
+    optional: true,
+    help: 'CA certificate for signing CertificateSigningRequests',
+  },
+  'cluster-signing-key-file': { kind: 'string', optional: true, help: 'private key for --cluster-signing-cert-file' },
   'cluster-signing-duration': {
     kind: 'duration',
     default: 365 * 24 * 3_600_000,
-    help: 'longest life of a certificate that is signed; requests may ask for less',
+    help: 'maximum lifetime of signed certificates; a request may specify less',
   },
   'configure-cloud-routes': {
     kind: 'boolean',
     default: false,
-    help: 'route this host to the pods of each node; upstream asks the cloud to, and by default',
+    help: 'add routes on this host to the pod CIDRs of the nodes (upstream configures cloud routes, and defaults to true)',
   },
   'load-balancer-cidrs': {
     kind: 'list',
     default: [],
-    help: 'addresses for Services of type LoadBalancer, which this host routes to the nodes; none: another provider gives them',
+    help: 'CIDRs for Services of type LoadBalancer, routed from this host to the nodes; leave empty to use another provider',
   },
   'concurrent-deployment-syncs': workers(5, 'Deployments'),
   'concurrent-replicaset-syncs': workers(5, 'ReplicaSets'),
@@ -90,7 +141,7 @@ export const flags = {
   'concurrent-endpoint-syncs': workers(5, 'Services for Endpoints'),
   'concurrent-service-endpoint-syncs': workers(5, 'Services for EndpointSlices'),
   'mirroring-concurrent-service-endpoint-syncs': workers(5, 'Services for mirrored EndpointSlices'),
-  'concurrent-gc-syncs': workers(20, 'objects of the garbage collector'),
+  'concurrent-gc-syncs': workers(20, 'objects in the garbage collector'),
   'concurrent-namespace-syncs': workers(10, 'terminating namespaces'),
   'concurrent-ttl-after-finished-syncs': workers(5, 'finished Jobs'),
   'concurrent-resource-quota-syncs': workers(5, 'ResourceQuotas'),
@@ -98,47 +149,51 @@ export const flags = {
   'horizontal-pod-autoscaler-sync-period': {
     kind: 'duration',
     default: 15_000,
-    help: 'between two looks at an autoscaler',
+    help: 'interval between reconciles of an autoscaler',
   },
   'horizontal-pod-autoscaler-downscale-stabilization': {
     kind: 'duration',
     default: 300_000,
-    help: 'nothing gets smaller than what was asked for within this time',
+    help: 'an autoscaler does not scale below its highest recommendation within this window',
   },
   'horizontal-pod-autoscaler-tolerance': {
     kind: 'string',
     default: '0.1',
-    help: 'how far figures may be from their target before anything is scaled, as a share of it',
+    help: 'minimum relative deviation of a metric from its target that triggers scaling',
   },
   'horizontal-pod-autoscaler-cpu-initialization-period': {
     kind: 'duration',
     default: 300_000,
-    help: 'time after its start in which the CPU figures of a pod count only while it is ready',
+    help: 'period after a pod starts in which its CPU samples count only while it is ready',
   },
   'horizontal-pod-autoscaler-initial-readiness-delay': {
     kind: 'duration',
     default: 30_000,
-    help: 'a pod that became unready within this time of its start has never been ready',
+    help: 'a pod that became unready within this time of its start counts as never having been ready',
   },
-  'resource-quota-sync-period': { kind: 'duration', default: 300_000, help: 'between two counts of a quota usage' },
+  'resource-quota-sync-period': {
+    kind: 'duration',
+    default: 300_000,
+    help: 'interval between full recalculations of quota usage',
+  },
   'namespace-deletion-delay': {
     kind: 'duration',
     default: 5_000,
-    help: 'before the content of a deleted namespace is deleted',
+    help: 'delay before the content of a deleted namespace is deleted',
   },
 } as const satisfies FlagSpec;
 
 export type Flags = FlagValues<typeof flags>;
 
-/** Contents of the files that flags name. */
+/** The contents of the files that flags name. */
 export interface Files {
   readonly rootCa: string | undefined;
   readonly serviceAccountKey: string | undefined;
   readonly clusterSigning: Options['clusterSigning'];
 }
 
-/** @throws Error that lists every setting that makes no sense */
-export function optionsOf(given: Flags, files: Files): Options {
+/** @throws Error that lists every invalid setting */
+export function parseOptions(values: Flags, files: Files): Options {
   const problems: string[] = [];
   const rate = (
     name:
@@ -147,74 +202,74 @@ export function optionsOf(given: Flags, files: Files): Options {
       | 'unhealthy-zone-threshold'
       | 'horizontal-pod-autoscaler-tolerance',
   ): number => {
-    const value = Number(given[name]);
-    if (!Number.isFinite(value) || value < 0) problems.push(`--${name} is "${given[name]}", must be a number from 0`);
+    const value = Number(values[name]);
+    if (!Number.isFinite(value) || value < 0) problems.push(`--${name} is "${values[name]}", must be a number from 0`);
     return value;
   };
-  if (given['leader-elect-renew-deadline'] >= given['leader-elect-lease-duration']) {
+  if (values['leader-elect-renew-deadline'] >= values['leader-elect-lease-duration']) {
     problems.push('--leader-elect-renew-deadline must be shorter than --leader-elect-lease-duration');
   }
-  if (given['leader-elect-retry-period'] * 1.2 >= given['leader-elect-renew-deadline']) {
+  if (values['leader-elect-retry-period'] * 1.2 >= values['leader-elect-renew-deadline']) {
     problems.push('--leader-elect-retry-period times 1.2 must be shorter than --leader-elect-renew-deadline');
   }
   const maskSizes = {
-    single: given['node-cidr-mask-size'],
-    IPv4: given['node-cidr-mask-size-ipv4'],
-    IPv6: given['node-cidr-mask-size-ipv6'],
+    single: values['node-cidr-mask-size'],
+    IPv4: values['node-cidr-mask-size-ipv4'],
+    IPv6: values['node-cidr-mask-size-ipv6'],
   };
-  const { sizes, problem } = nodeMaskSizes(maskSizes, given['cluster-cidr'] ?? '');
+  const { sizes, problem } = nodeMaskSizes(maskSizes, values['cluster-cidr'] ?? '');
   if (problem !== undefined) problems.push(problem);
-  if (given['allocate-node-cidrs'] && given['cluster-cidr'] === undefined) {
+  if (values['allocate-node-cidrs'] && values['cluster-cidr'] === undefined) {
     problems.push('--allocate-node-cidrs needs --cluster-cidr');
   }
-  if (given['cluster-signing-duration'] <= 0) problems.push('--cluster-signing-duration must be longer than 0');
-  for (const entry of given.controllers) {
+  if (values['cluster-signing-duration'] <= 0) problems.push('--cluster-signing-duration must be longer than 0');
+  for (const entry of values.controllers) {
     if (entry !== '*' && !isKnownController(entry.replace(/^-/, ''))) {
       problems.push(`--controllers names "${entry}", known are ${controllerNames().join(', ')}`);
     }
   }
   const options: Options = {
-    clusterCidr: given['cluster-cidr'],
-    serviceCidr: given['service-cluster-ip-range'],
-    allocateNodeCidrs: given['allocate-node-cidrs'],
+    clusterCidr: values['cluster-cidr'],
+    serviceCidr: values['service-cluster-ip-range'],
+    allocateNodeCidrs: values['allocate-node-cidrs'],
     nodeMaskSizes: sizes,
-    nodeMonitorPeriodMs: given['node-monitor-period'],
-    nodeMonitorGracePeriodMs: given['node-monitor-grace-period'],
-    nodeStartupGracePeriodMs: given['node-startup-grace-period'],
+    nodeMonitorPeriodMs: values['node-monitor-period'],
+    nodeMonitorGracePeriodMs: values['node-monitor-grace-period'],
+    nodeStartupGracePeriodMs: values['node-startup-grace-period'],
     nodeEvictionRate: rate('node-eviction-rate'),
     secondaryNodeEvictionRate: rate('secondary-node-eviction-rate'),
     unhealthyZoneThreshold: rate('unhealthy-zone-threshold'),
-    largeClusterSizeThreshold: given['large-cluster-size-threshold'],
-    terminatedPodGcThreshold: given['terminated-pod-gc-threshold'],
-    clusterSigningDurationMs: given['cluster-signing-duration'],
+    largeClusterSizeThreshold: values['large-cluster-size-threshold'],
+    terminatedPodGcThreshold: values['terminated-pod-gc-threshold'],
+    clusterSigningDurationMs: values['cluster-signing-duration'],
     ...files,
-    resourceQuotaSyncPeriodMs: given['resource-quota-sync-period'],
-    namespaceDeletionDelayMs: given['namespace-deletion-delay'],
-    loadBalancerCidrs: given['load-balancer-cidrs'],
+    resourceQuotaSyncPeriodMs: values['resource-quota-sync-period'],
+    namespaceDeletionDelayMs: values['namespace-deletion-delay'],
+    loadBalancerCidrs: values['load-balancer-cidrs'],
     autoscaling: {
-      syncPeriodMs: given['horizontal-pod-autoscaler-sync-period'],
-      downscaleStabilizationMs: given['horizontal-pod-autoscaler-downscale-stabilization'],
+      syncPeriodMs: values['horizontal-pod-autoscaler-sync-period'],
+      downscaleStabilizationMs: values['horizontal-pod-autoscaler-downscale-stabilization'],
       tolerance: rate('horizontal-pod-autoscaler-tolerance'),
-      cpuInitializationMs: given['horizontal-pod-autoscaler-cpu-initialization-period'],
-      initialReadinessDelayMs: given['horizontal-pod-autoscaler-initial-readiness-delay'],
+      cpuInitializationMs: values['horizontal-pod-autoscaler-cpu-initialization-period'],
+      initialReadinessDelayMs: values['horizontal-pod-autoscaler-initial-readiness-delay'],
     },
-    configureCloudRoutes: given['configure-cloud-routes'],
+    configureCloudRoutes: values['configure-cloud-routes'],
     concurrent: {
-      deployment: given['concurrent-deployment-syncs'],
-      replicaSet: given['concurrent-replicaset-syncs'],
-      replicationController: given['concurrent-rc-syncs'],
-      statefulSet: given['concurrent-statefulset-syncs'],
-      daemonSet: given['concurrent-daemonset-syncs'],
-      job: given['concurrent-job-syncs'],
-      cronJob: given['concurrent-cron-job-syncs'],
-      endpoint: given['concurrent-endpoint-syncs'],
-      serviceEndpoint: given['concurrent-service-endpoint-syncs'],
-      mirroringServiceEndpoint: given['mirroring-concurrent-service-endpoint-syncs'],
-      garbageCollector: given['concurrent-gc-syncs'],
-      namespace: given['concurrent-namespace-syncs'],
-      ttlAfterFinished: given['concurrent-ttl-after-finished-syncs'],
-      resourceQuota: given['concurrent-resource-quota-syncs'],
-      horizontalPodAutoscaler: given['concurrent-horizontal-pod-autoscaler-syncs'],
+      deployment: values['concurrent-deployment-syncs'],
+      replicaSet: values['concurrent-replicaset-syncs'],
+      replicationController: values['concurrent-rc-syncs'],
+      statefulSet: values['concurrent-statefulset-syncs'],
+      daemonSet: values['concurrent-daemonset-syncs'],
+      job: values['concurrent-job-syncs'],
+      cronJob: values['concurrent-cron-job-syncs'],
+      endpoint: values['concurrent-endpoint-syncs'],
+      serviceEndpoint: values['concurrent-service-endpoint-syncs'],
+      mirroringServiceEndpoint: values['mirroring-concurrent-service-endpoint-syncs'],
+      garbageCollector: values['concurrent-gc-syncs'],
+      namespace: values['concurrent-namespace-syncs'],
+      ttlAfterFinished: values['concurrent-ttl-after-finished-syncs'],
+      resourceQuota: values['concurrent-resource-quota-syncs'],
+      horizontalPodAutoscaler: values['concurrent-horizontal-pod-autoscaler-syncs'],
     },
   };
   if (problems.length > 0) throw new Error(problems.join('\n'));

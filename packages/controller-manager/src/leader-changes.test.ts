@@ -4,7 +4,7 @@ import { deployment, job } from './testing/objects.ts';
 import { World } from './testing/world.ts';
 
 // The leader dies after its first write, after its second, and so on until it lives through everything, the answer to
-// the last write lost each time. Whoever takes over must bring the same end.
+// the last write lost each time. The next leader must reach the same final state.
 
 interface Scenario {
   readonly controllers: readonly string[];
@@ -19,7 +19,7 @@ interface Scenario {
 const image = ({ spec }: Pod): string => spec?.containers[0]?.image ?? '';
 const scope = { namespace: 'ns' };
 
-/** A status without what differs from run to run: times, and names made of chance. */
+/** A status without what differs from run to run: times, and random names. */
 function settled(status: unknown): unknown {
   return JSON.parse(JSON.stringify(status), (key, value: unknown) => (/Time$/.test(key) ? undefined : value));
 }
@@ -121,7 +121,7 @@ const indexed: Scenario = {
   }),
 };
 
-describe('a leader that dies after any of its writes changes nothing about the end', () => {
+describe('a leader that dies after any of its writes does not change the final state', () => {
   it.each([
     ['rollout', rollout],
     ['StatefulSet update', statefulUpdate],

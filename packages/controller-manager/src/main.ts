@@ -4,20 +4,20 @@ import { dirname, resolve } from 'node:path';
 import { type ApiClient, createClient, LeaderElector, loadKubeconfig, type ServerConnection } from '@wherry/client';
 import { Health, type Host, runDaemon, startOpsServer } from '@wherry/daemon';
 import { chosenControllers } from './controllers.ts';
-import { type Files, type Flags, flags, optionsOf } from './flags.ts';
+import { type Files, type Flags, flags, parseOptions } from './flags.ts';
 import { startControllers } from './manager.ts';
 import { runHostCommand } from './runtime/host-commands.ts';
 
 const NAME = 'kube-controller-manager';
-/** More requests at once cost the API server memory, and are answered no sooner. */
+/** More concurrent requests cost the API server memory without completing sooner. */
 const CONNECTIONS_MAX = 32;
 
 runDaemon({ name: NAME, flags, start });
 
-async function start(given: Flags, host: Host): Promise<void> {
+async function start(values: Flags, host: Host): Promise<void> {
   const { scope, logger, metrics } = host;
-  const options = optionsOf(given, readFiles(given));
-  const connection = connectionOf(given.kubeconfig);
+  const options = parseOptions(values, readFiles(values));
+  const connection = loadConnection(values.kubeconfig);
   const client = createClient(
     { ...connection, faults: host.faults, userAgent: NAME, connectionsMax: CONNECTIONS_MAX },
     metrics,
@@ -26,68 +26,68 @@ async function start(given: Flags, host: Host): Promise<void> {
   const health = new Health();
   const leading = metrics.gauge('leader_election_master_status', 'Whether this process leads', ['name']);
   leading.set({ name: NAME }, 0);
-  const tls = servingPair(given);
+  const tls = readServingCertificate(values);
   const ops = await startOpsServer({
-    host: given['bind-address'],
-    port: given['secure-port'],
+    host: values['bind-address'],
+    port: values['secure-port'],
     health,
     metrics,
     ...(tls !== undefined && { tls }),
   });
   scope.onClose(() => ops.close());
   logger.info({ address: ops.address }, 'serving health and metrics');
-  const controllers = chosenControllers(given.controllers);
+  const controllers = chosenControllers(values.controllers);
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
     startControllers({ ...host, client, options, controllers, runHostCommand });
   };
-  if (!given['leader-elect']) {
+  if (!values['leader-elect']) {
     lead();
     return;
   }
-  // A client of its own, as upstream's: a renewal must not wait behind thousands of pods that are being created.
-  const electing = createClient({ ...connection, faults: host.faults, userAgent: `${NAME}/leader-election` });
-  scope.onClose(() => electing.close());
-  elect(given, host, electing, lead);
+  // A separate client, as upstream: lease renewals must not queue behind thousands of pod creations.
+  const electionClient = createClient({ ...connection, faults: host.faults, userAgent: `${NAME}/leader-election` });
+  scope.onClose(() => electionClient.close());
+  elect(values, host, electionClient, lead);
 }
 
-/** On a lost lease everything ends at once: another leader may be at work already. */
-function elect(given: Flags, host: Host, client: ApiClient, lead: () => void): void {
+/** Losing the lease stops all controllers at once, because another leader may already be running. */
+function elect(values: Flags, host: Host, client: ApiClient, lead: () => void): void {
   const { clock, random, logger, scope } = host;
   const elector = new LeaderElector({
     client,
     clock,
     random,
     logger,
-    namespace: given['leader-elect-resource-namespace'],
-    name: given['leader-elect-resource-name'],
+    namespace: values['leader-elect-resource-namespace'],
+    name: values['leader-elect-resource-name'],
     identity: `${hostname()}_${random.uuid()}`,
-    leaseDurationMs: given['leader-elect-lease-duration'],
-    renewDeadlineMs: given['leader-elect-renew-deadline'],
-    retryPeriodMs: given['leader-elect-retry-period'],
+    leaseDurationMs: values['leader-elect-lease-duration'],
+    renewDeadlineMs: values['leader-elect-renew-deadline'],
+    retryPeriodMs: values['leader-elect-retry-period'],
   });
   elector.run(scope, lead, (reason) => host.restart(`leader election lost: ${reason}`));
 }
 
-function connectionOf(path: string): ServerConnection {
+function loadConnection(path: string): ServerConnection {
   const folder = dirname(path);
   const read = (file: string): string => readFileSync(resolve(folder, file), 'utf8');
   return loadKubeconfig(readFileSync(path), read).connection;
 }
 
-function readFiles(given: Flags): Files {
+function readFiles(values: Flags): Files {
   const text = (path: string | undefined) => (path === undefined ? undefined : readFileSync(path, 'utf8'));
-  const cert = text(given['cluster-signing-cert-file']);
-  const key = text(given['cluster-signing-key-file']);
+  const cert = text(values['cluster-signing-cert-file']);
+  const key = text(values['cluster-signing-key-file']);
   return {
-    rootCa: text(given['root-ca-file']),
-    serviceAccountKey: text(given['service-account-private-key-file']),
+    rootCa: text(values['root-ca-file']),
+    serviceAccountKey: text(values['service-account-private-key-file']),
     clusterSigning: cert === undefined || key === undefined ? undefined : { cert, key },
   };
 }
 
-function servingPair(given: Flags): { readonly cert: string; readonly key: string } | undefined {
-  const { 'tls-cert-file': cert, 'tls-private-key-file': key } = given;
+function readServingCertificate(values: Flags): { readonly cert: string; readonly key: string } | undefined {
+  const { 'tls-cert-file': cert, 'tls-private-key-file': key } = values;
   if (cert === undefined || key === undefined) return undefined;
   return { cert: readFileSync(cert, 'utf8'), key: readFileSync(key, 'utf8') };
 }

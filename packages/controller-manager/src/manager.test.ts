@@ -277,7 +277,7 @@ describe('DaemonSet', () => {
 });
 
 describe('CronJob', () => {
-  it('starts each Job once and lets old ones go, however often it is restarted', async () => {
+  it('starts each Job once and deletes old ones, however often it is restarted', async () => {
     world = new World('cronjob-controller', 'job-controller', 'ttl-after-finished-controller');
     world.outcome = () => ({ phase: 'Succeeded', ready: false });
     const jobTemplate = {

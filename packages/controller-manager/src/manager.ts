@@ -12,7 +12,7 @@ export interface ManagerOptions {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  /** Closes when leadership ends: all caches and workers live in it. */
+  /** Closes when leadership ends; it owns all informers and workers. */
   readonly scope: Scope;
   readonly options: Options;
   readonly runHostCommand: RunHostCommand;

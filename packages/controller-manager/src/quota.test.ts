@@ -7,7 +7,7 @@ afterEach(() => world.close());
 
 const used = () => world.api.list(resources.resourcequotas)[0]?.status?.used;
 
-it('a quota is counted when it appears, when objects go, and not when they come', async () => {
+it('a quota is counted when it appears, when objects are deleted, and not when they are created', async () => {
   world = new World('resourcequota-controller');
   const map = (name: string) => ({ metadata: { name, namespace: 'ns' } });
   await world.client.create(resources.configmaps, map('a'));
@@ -63,7 +63,7 @@ it.each([
   expect(used()).toEqual({ [resource.resource]: '0' });
 });
 
-it('a quota counts what it can while an extension server is silent', async () => {
+it('a quota counts what it can while an aggregated API server is unavailable', async () => {
   world = new World('resourcequota-controller');
   const { api } = world;
   const answer = api.request.bind(api);
@@ -87,7 +87,7 @@ it('a quota counts what it can while an extension server is silent', async () =>
   expect(used()).toEqual({ configmaps: '1' });
 });
 
-it('a deleted claim goes when its last pod is gone', async () => {
+it('a deleted claim is removed when its last pod is gone', async () => {
   world = new World('persistentvolumeclaim-protection-controller');
   world.kubeletsRun = false;
   const claim: PersistentVolumeClaim = { metadata: { name: 'data', namespace: 'ns' } };

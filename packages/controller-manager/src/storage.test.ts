@@ -37,7 +37,7 @@ describe('claims and volumes', () => {
     expect(reasons()).toContain('FailedBinding');
   });
 
-  it('part when the claim goes', async () => {
+  it('are unbound when the claim is deleted', async () => {
     world = new World('persistentvolume-binder-controller');
     await createVolume(volume('v'));
     await createClaim('a');
@@ -56,7 +56,7 @@ describe('claims and volumes', () => {
   });
 });
 
-it('a pod does not come back to the claim that goes with its predecessor', async () => {
+it('a re-created pod does not use a claim that is being deleted with its predecessor', async () => {
   world = new World('statefulset-controller');
   const set = {
     metadata: { name: 'db', namespace: 'ns' },
@@ -108,7 +108,7 @@ it('a pod with an ephemeral volume gets its claim, and no other', async () => {
   ]);
 });
 
-it('a claim that has grown is told for whom it waits', async () => {
+it('an expanded claim gets an ExternalExpanding event', async () => {
   world = new World('persistentvolume-binder-controller', 'persistentvolume-expander-controller');
   await createVolume(volume('v'));
   await createClaim('a');

@@ -30,21 +30,39 @@ import { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 import { type SchedulingSettings, startScheduling } from './start-scheduling.ts';
 
 const flags = {
-  config: { kind: 'string', optional: true, help: 'KubeSchedulerConfiguration; what it says counts more than flags' },
+  config: { kind: 'string', optional: true, help: 'KubeSchedulerConfiguration file; its settings override flags' },
   kubeconfig: { kind: 'string', optional: true, help: 'kubeconfig of the API server' },
   'bind-address': { kind: 'string', default: '0.0.0.0', help: 'address of /healthz, /livez, /readyz and /metrics' },
-  'secure-port': { kind: 'integer', default: 10259, min: 0, max: 65535, help: 'port of the same' },
-  'tls-cert-file': { kind: 'string', optional: true, help: 'certificate of that port; plain HTTP without' },
-  'tls-private-key-file': { kind: 'string', optional: true, help: 'key of that certificate' },
+  'secure-port': {
+    kind: 'integer',
+    default: 10259,
+    min: 0,
+    max: 65535,
+    help: 'port for health checks, metrics and /attempts',
+  },
+  'tls-cert-file': { kind: 'string', optional: true, help: 'certificate for --secure-port; plain HTTP if not set' },
+  'tls-private-key-file': { kind: 'string', optional: true, help: 'private key for --tls-cert-file' },
   'client-ca-file': {
     kind: 'string',
     optional: true,
-    help: 'authority of client certificates that open /attempts; tokens do too',
+    help: 'CA for client certificates on /attempts; bearer tokens are accepted too',
   },
   'leader-elect': { kind: 'boolean', default: true, help: 'schedule only while holding the lease' },
-  'leader-elect-lease-duration': { kind: 'duration', default: 15_000, help: 'others take over after this long' },
-  'leader-elect-renew-deadline': { kind: 'duration', default: 10_000, help: 'give up leadership after this long' },
-  'leader-elect-retry-period': { kind: 'duration', default: 2_000, help: 'time between tries' },
+  'leader-elect-lease-duration': {
+    kind: 'duration',
+    default: 15_000,
+    help: 'how long after the last renewal another candidate may take the lease',
+  },
+  'leader-elect-renew-deadline': {
+    kind: 'duration',
+    default: 10_000,
+    help: 'how long the leader tries to renew the lease before it stops leading',
+  },
+  'leader-elect-retry-period': {
+    kind: 'duration',
+    default: 2_000,
+    help: 'interval between attempts to acquire or renew the lease',
+  },
   'leader-elect-resource-name': { kind: 'string', default: 'kube-scheduler', help: 'name of the lease' },
   'leader-elect-resource-namespace': { kind: 'string', default: 'kube-system', help: 'namespace of the lease' },
 } as const satisfies FlagSpec;
@@ -52,7 +70,7 @@ const flags = {
 type Flags = FlagValues<typeof flags>;
 
 const NAME = 'kube-scheduler';
-/** More requests at once cost the API server memory, and are answered no sooner. */
+/** More concurrent requests cost the API server memory without completing sooner. */
 const CONNECTIONS_MAX = 32;
 
 runDaemon({ name: NAME, flags, start });
@@ -60,7 +78,7 @@ runDaemon({ name: NAME, flags, start });
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, scope);
-  const connection = connectionOf(settings.kubeconfig);
+  const connection = loadConnection(settings.kubeconfig);
   const client = createClient(
     { ...connection, faults: host.faults, userAgent: NAME, connectionsMax: CONNECTIONS_MAX },
     metrics,
@@ -84,32 +102,32 @@ async function start(flags: Flags, host: Host): Promise<void> {
     health,
     metrics,
     extra: attemptsEndpoint(attempts, new DelegatedAccess(client, clock)),
-    ...tlsOf(flags),
+    ...tlsOptions(flags),
   });
   scope.onClose(() => ops.close());
   const { election } = settings;
-  if (!election.isWanted) {
+  if (!election.enabled) {
     scheduling.lead();
     return;
   }
-  // A client of its own, as upstream's: a renewal must not wait behind thousands of pods that are being bound.
-  const electing = createClient({ ...connection, faults: host.faults, userAgent: `${NAME}/leader-election` });
-  scope.onClose(() => electing.close());
+  // A separate client, as upstream: lease renewals must not queue behind thousands of bindings.
+  const electionClient = createClient({ ...connection, faults: host.faults, userAgent: `${NAME}/leader-election` });
+  scope.onClose(() => electionClient.close());
   const elector = new LeaderElector({
-    client: electing,
+    client: electionClient,
     clock,
     random,
     logger,
     identity: `${hostname()}_${random.uuid()}`,
     ...election.lease,
   });
-  // It starts from a clean picture; going on as a follower would keep assumptions that did not come true.
+  // Restart after losing the lease: a follower must not keep pods that were assumed but never bound.
   elector.run(scope, scheduling.lead, (reason) => host.restart(reason));
 }
 
 interface Settings extends SchedulingSettings {
   readonly kubeconfig: string;
-  readonly election: { readonly isWanted: boolean; readonly lease: LeaseSettings };
+  readonly election: { readonly enabled: boolean; readonly lease: LeaseSettings };
 }
 
 type LeaseSettings = Pick<
@@ -118,7 +136,7 @@ type LeaseSettings = Pick<
 >;
 
 async function readSettings(flags: Flags, scope: Scope): Promise<Settings> {
-  // Most schedulers have no file: what reads one is loaded only for it.
+  // Most schedulers have no configuration file, so its parser is loaded on demand.
   const read =
     flags.config === undefined
       ? undefined
@@ -135,7 +153,7 @@ async function readSettings(flags: Flags, scope: Scope): Promise<Settings> {
     extenders: connected.map(({ extender }) => extender),
     limits: { ...QUEUE_LIMITS, ...read?.limits },
     election: {
-      isWanted: leaderElection.leaderElect ?? flags['leader-elect'],
+      enabled: leaderElection.leaderElect ?? flags['leader-elect'],
       lease: {
         namespace: leaderElection.resourceNamespace ?? flags['leader-elect-resource-namespace'],
         name: leaderElection.resourceName ?? flags['leader-elect-resource-name'],
@@ -147,15 +165,15 @@ async function readSettings(flags: Flags, scope: Scope): Promise<Settings> {
   };
 }
 
-function connectionOf(path: string): ServerConnection {
+function loadConnection(path: string): ServerConnection {
   return loadKubeconfig(readFileSync(path), (file) => readFileSync(resolve(dirname(path), file), 'utf8')).connection;
 }
 
-function tlsOf(flags: Flags): Pick<OpsServerOptions, 'tls'> {
+function tlsOptions(flags: Flags): Pick<OpsServerOptions, 'tls'> {
   const cert = flags['tls-cert-file'];
   const key = flags['tls-private-key-file'];
   if (cert === undefined || key === undefined) return {};
-  const authority = flags['client-ca-file'];
-  const clientCa = authority === undefined ? {} : { clientCa: readFileSync(authority, 'utf8') };
+  const caFile = flags['client-ca-file'];
+  const clientCa = caFile === undefined ? {} : { clientCa: readFileSync(caFile, 'utf8') };
   return { tls: { cert: readFileSync(cert, 'utf8'), key: readFileSync(key, 'utf8'), ...clientCa } };
 }

@@ -2,7 +2,7 @@ import { resources } from '@wherry/api';
 import type { ApiClient, InformerFactory, SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { Cluster } from './cluster/cluster.ts';
-import { withHeldRequests } from './cluster/effective-requests.ts';
+import { withEffectiveRequests } from './cluster/effective-requests.ts';
 import { projectNode, projectPod, projectService, projectWorkload } from './cluster/projections.ts';
 import { Storage } from './cluster/storage.ts';
 import { BY_NAMESPACE, workloadSelector } from './cluster/workload-selectors.ts';
@@ -18,10 +18,10 @@ import { Scheduler } from './scheduling/scheduler.ts';
 import { createSchedulerMetrics } from './scheduling/scheduler-metrics.ts';
 import { Reservations, VolumeReserver } from './scheduling/volume-reserver.ts';
 
-/** Finished pods take no room on a node; the server need not send them. */
+/** Terminated pods use no resources on a node, so they are not watched. */
 const UNFINISHED = 'status.phase!=Succeeded,status.phase!=Failed';
 
-/** What a configuration file decides. */
+/** The settings from the configuration file. */
 export interface SchedulingSettings {
   readonly profiles: readonly Profile[];
   readonly extenders: readonly Extender[];
@@ -44,25 +44,27 @@ export interface SchedulingOptions {
 
 export interface Scheduling {
   hasSynced(): boolean;
-  /** Starts to place pods once the caches are complete. */
+  /** Starts scheduling once the caches have synced. */
   lead(): void;
 }
 
-/** Joins caches, queue, framework and binder. The caches fill at once, so that a standby takes over without a pause. */
+/**
+ * Wires informers, queue, framework and binder. Informers start at once, so that a standby can take over without delay.
+ */
 export function startScheduling(options: SchedulingOptions): Scheduling {
   const { client, informers, events, clock, random, logger, scope, attempts } = options;
   const { profiles, extenders, limits } = options.settings;
   const metrics = createSchedulerMetrics(options.metrics);
-  // Extenders are sent pods and nodes whole.
-  const isWhole = extenders.length > 0;
+  // Extenders receive whole pods and nodes, so those are not projected.
+  const hasExtenders = extenders.length > 0;
   const namespaced = {
     [BY_NAMESPACE]: (object: { metadata?: { namespace?: string } }) => [object.metadata?.namespace ?? ''],
   };
   const pods = informers.informer(resources.pods, {
     fieldSelector: UNFINISHED,
-    project: isWhole ? withHeldRequests : projectPod,
+    project: hasExtenders ? withEffectiveRequests : projectPod,
   });
-  const nodes = informers.informer(resources.nodes, isWhole ? {} : { project: projectNode });
+  const nodes = informers.informer(resources.nodes, hasExtenders ? {} : { project: projectNode });
   const namespaces = informers.informer(resources.namespaces);
   const workloads = {
     services: informers.informer(resources.services, { project: projectService, indexers: namespaced }),
@@ -79,7 +81,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   const failures = new FailureReporter({ client, events, clock, logger, scope });
   const cluster = new Cluster({
     queue,
-    surroundings: {
+    listers: {
       namespaceLabels: (namespace) => namespaces.get(namespace)?.metadata?.labels,
       workloadSelector: (pod) => workloadSelector(pod, workloads),
       storage,
@@ -88,7 +90,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
     clock,
     logger,
     wake: () => scheduler.wake(),
-    settled: (key) => failures.forget(key),
+    onResolved: (key) => failures.forget(key),
   });
   const binder = new Binder({ client, cluster, queue, events, extenders, failures, metrics, clock, logger });
   const preemptor = new Preemptor({ client, cluster, queue, budgets, events, clock, random, logger, scope });
@@ -120,8 +122,8 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   nodes.onChange((change) => cluster.onNode(change));
   pods.onChange((change) => cluster.onPod(change));
   storage.onEvent((event) => {
-    cluster.happened(event);
-    reserver.look();
+    cluster.onEvent(event);
+    reserver.notify();
   });
   namespaces.onChange(({ kind }) => {
     if (kind === 'updated') cluster.table.counts.forgetNamespaces();

@@ -4,7 +4,7 @@ import type { Clock } from '@wherry/daemon';
 import { type Checkpoint, checkpoints, type VerticalPodAutoscaler } from './api/types.ts';
 import type { ContainerHistory } from './history/container-history.ts';
 
-/** Keeps histories in the API, where the next process finds them. */
+/** Saves histories as VerticalPodAutoscalerCheckpoint objects, so that they survive a restart. */
 export class CheckpointStore {
   readonly #client: ApiClient;
   readonly #clock: Clock;
@@ -39,7 +39,7 @@ export class CheckpointStore {
     }
   }
 
-  /** Removes those of autoscalers that are gone, and of containers that are forgotten. */
+  /** Deletes the checkpoints of deleted autoscalers and of expired containers. */
   async collect(
     autoscalers: Informer<VerticalPodAutoscaler>,
     containersOf: (key: string) => ReadonlyMap<string, ContainerHistory> | undefined,

@@ -8,7 +8,7 @@ const number = (value: string, help: string) => ({ kind: 'string', default: valu
 const duration = (ms: number, help: string) => ({ kind: 'duration', default: ms, help }) as const;
 const quantity = (help: string) => ({ kind: 'string', optional: true, help }) as const;
 
-/** Those of upstream's three processes, with upstream's defaults. */
+/** The flags of upstream's recommender, updater and admission controller, with their defaults. */
 export const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
   'bind-address': { kind: 'string', default: '0.0.0.0', help: 'address to listen on' },
@@ -23,57 +23,68 @@ export const flags = {
   'tls-private-key': { kind: 'string', help: 'key of the serving certificate (PEM)' },
   'client-ca-file': {
     kind: 'string',
-    help: 'CA that signed the serving certificate (PEM): API servers are told of it',
+    help: 'CA that signed the serving certificate (PEM); registered as the caBundle of the webhook',
   },
-  'register-webhook': { kind: 'boolean', default: true, help: 'tell API servers to ask here about new pods' },
+  'register-webhook': { kind: 'boolean', default: true, help: 'create or update the MutatingWebhookConfiguration' },
   'webhook-address': {
     kind: 'string',
     optional: true,
-    help: 'where API servers reach it; the bind address when not given',
+    help: 'address at which API servers reach the webhook; defaults to --bind-address',
   },
   'webhook-timeout-seconds': {
     kind: 'integer',
     default: 30,
     min: 1,
     max: 30,
-    help: 'how long API servers wait for it',
+    help: 'how long API servers wait for the webhook',
   },
 
-  'recommender-name': { kind: 'string', default: 'default', help: 'which autoscalers get recommendations from here' },
+  'recommender-name': {
+    kind: 'string',
+    default: 'default',
+    help: 'name by which autoscalers select this recommender in spec.recommenders',
+  },
   'recommender-interval': duration(60_000, 'how often usage is read and recommendations are made'),
   'checkpoints-gc-interval': duration(600_000, 'how often checkpoints without an autoscaler are removed'),
   'target-cpu-percentile': number('0.9', 'percentile of CPU usage to recommend'),
   'target-memory-percentile': number('0.9', 'percentile of memory peaks to recommend'),
-  'recommendation-lower-bound-cpu-percentile': number('0.5', 'the same for the lower bound'),
-  'recommendation-lower-bound-memory-percentile': number('0.5', 'the same for the lower bound'),
-  'recommendation-upper-bound-cpu-percentile': number('0.95', 'the same for the upper bound'),
-  'recommendation-upper-bound-memory-percentile': number('0.95', 'the same for the upper bound'),
-  'recommendation-margin-fraction': number('0.15', 'share of the usage that is added to it'),
-  'pod-recommendation-min-cpu-millicores': number('25', 'least CPU to recommend for a pod'),
-  'pod-recommendation-min-memory-mb': number('250', 'least memory to recommend for a pod (MiB)'),
-  'container-recommendation-max-allowed-cpu': quantity('most CPU to recommend for a container without a maximum'),
-  'container-recommendation-max-allowed-memory': quantity('most memory to recommend for one without a maximum'),
-  'confidence-interval-cpu': duration(24 * hourMs, 'how long a history must be for bounds close to the target'),
-  'confidence-interval-memory': duration(24 * hourMs, 'the same for memory'),
-  'round-cpu-millicores': { kind: 'integer', default: 1, min: 1, help: 'CPU is rounded up to a multiple of it' },
-  'round-memory-bytes': { kind: 'integer', default: 1, min: 1, help: 'memory is rounded up to a multiple of it' },
+  'recommendation-lower-bound-cpu-percentile': number('0.5', 'percentile of CPU usage for the lower bound'),
+  'recommendation-lower-bound-memory-percentile': number('0.5', 'percentile of memory peaks for the lower bound'),
+  'recommendation-upper-bound-cpu-percentile': number('0.95', 'percentile of CPU usage for the upper bound'),
+  'recommendation-upper-bound-memory-percentile': number('0.95', 'percentile of memory peaks for the upper bound'),
+  'recommendation-margin-fraction': number('0.15', 'fraction of the usage that is added as a safety margin'),
+  'pod-recommendation-min-cpu-millicores': number('25', 'minimum CPU to recommend for a pod'),
+  'pod-recommendation-min-memory-mb': number('250', 'minimum memory to recommend for a pod (MiB)'),
+  'container-recommendation-max-allowed-cpu': quantity('maximum CPU to recommend for a container without maxAllowed'),
+  'container-recommendation-max-allowed-memory': quantity(
+    'maximum memory to recommend for a container without maxAllowed',
+  ),
+  'confidence-interval-cpu': duration(24 * hourMs, 'length of CPU history at which the confidence is 1'),
+  'confidence-interval-memory': duration(24 * hourMs, 'length of history at which the confidence for memory is 1'),
+  'round-cpu-millicores': { kind: 'integer', default: 1, min: 1, help: 'CPU is rounded up to a multiple of this' },
+  'round-memory-bytes': { kind: 'integer', default: 1, min: 1, help: 'memory is rounded up to a multiple of this' },
   'cpu-histogram-decay-half-life': duration(24 * hourMs, 'age at which a sample of CPU usage counts half'),
   'memory-histogram-decay-half-life': duration(24 * hourMs, 'age at which a memory peak counts half'),
-  'memory-aggregation-interval': duration(24 * hourMs, 'time of which the highest memory usage counts'),
+  'memory-aggregation-interval': duration(24 * hourMs, 'length of the interval for which one memory peak is recorded'),
   'memory-aggregation-interval-count': {
     kind: 'integer',
     default: 8,
     min: 1,
-    help: 'after as many such intervals without a sample a container is forgotten',
+    help: 'number of intervals without a sample after which the history of a container is dropped',
   },
-  'oom-bump-up-ratio': number('1.2', 'how much more memory is recommended after a kill for want of it'),
-  'oom-min-bump-up-bytes': number('104857600', 'the same in bytes; the larger counts'),
+  'oom-bump-up-ratio': number('1.2', 'factor by which memory is raised after an OOM kill'),
+  'oom-min-bump-up-bytes': number('104857600', 'minimum increase of memory after an OOM kill, in bytes'),
 
   'updater-interval': duration(60_000, 'how often pods are updated'),
-  'min-replicas': { kind: 'integer', default: 2, min: 1, help: 'live pods that a workload needs to be updated' },
+  'min-replicas': {
+    kind: 'integer',
+    default: 2,
+    min: 1,
+    help: 'minimum number of live pods that a workload needs for its pods to be updated',
+  },
   'eviction-tolerance': number(
     '0.5',
-    'share of a workload that may be away for an update, if that is more than one pod',
+    'fraction of the replicas that may be disrupted for updates, if that is more than one pod',
   ),
   'eviction-rate-limit': number('-1', 'pods updated per second; no limit with 0 or less'),
   'eviction-rate-burst': {
@@ -82,12 +93,15 @@ export const flags = {
     min: 1,
     help: 'pods that may be updated at once under that limit',
   },
-  'pod-update-threshold': number('0.1', 'pods whose requests differ by a smaller share are left alone'),
+  'pod-update-threshold': number(
+    '0.1',
+    'pods whose requests differ from the target by a smaller fraction are not updated',
+  ),
   'in-recommendation-bounds-eviction-lifetime-threshold': duration(
     12 * hourMs,
     'age at which pods are updated although their requests are within the bounds',
   ),
-  'evict-after-oom-threshold': duration(600_000, 'a kill for want of memory so soon after the start has a pod updated'),
+  'evict-after-oom-threshold': duration(600_000, 'a pod that is OOM-killed within this time of its start is updated'),
 } as const satisfies FlagSpec;
 
 export type Flags = FlagValues<typeof flags>;
@@ -99,8 +113,8 @@ export interface Settings {
   readonly rate: { readonly perSecond: number; readonly burst: number };
 }
 
-/** @throws Error that names every flag whose value is no number */
-export function settingsOf(flags: Flags): Settings {
+/** @throws Error that lists every flag whose value is not a number */
+export function parseSettings(flags: Flags): Settings {
   const problems: string[] = [];
   const numberOf = (name: keyof Flags): number => {
     const value = Number(flags[name]);

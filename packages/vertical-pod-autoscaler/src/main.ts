@@ -6,11 +6,11 @@ import { createClient, EventRecorder, InformerFactory, loadKubeconfig } from '@w
 import { Health, type Host, pause, runDaemon, startOpsServer } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { autoscalers as autoscalerResource } from './api/types.ts';
-import { type Flags, flags, settingsOf } from './flags.ts';
+import { type Flags, flags, parseSettings } from './flags.ts';
 import { podCache } from './pods.ts';
-import { Pace } from './rate-limiter.ts';
+import { RateLimiter } from './rate-limiter.ts';
 import { Recommender } from './recommender.ts';
-import { type Door, register } from './registration.ts';
+import { register, type WebhookEndpoint } from './registration.ts';
 import { Updater } from './updater.ts';
 import { webhookListener } from './webhook.ts';
 
@@ -20,7 +20,7 @@ const retryMs = 1000;
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
-  const settings = settingsOf(flags);
+  const settings = parseSettings(flags);
   const read = (path: string) => readFileSync(resolve(dirname(flags.kubeconfig), path), 'utf8');
   const { connection } = loadKubeconfig(readFileSync(flags.kubeconfig), read);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'vertical-pod-autoscaler' });
@@ -35,7 +35,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   health.addReady('informer-sync', () =>
     [autoscalers, pods, ranges].every(({ hasSynced }) => hasSynced) ? undefined : 'caches have not synced',
   );
-  const door = await startOpsServer({
+  const server = await startOpsServer({
     host: flags['bind-address'],
     port: flags.port,
     tls: { cert: readFileSync(flags['tls-cert-file'], 'utf8'), key: readFileSync(flags['tls-private-key'], 'utf8') },
@@ -43,7 +43,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     metrics,
     extra: webhookListener({ ...common, signal: scope.signal }),
   });
-  scope.onClose(() => door.close());
+  scope.onClose(() => server.close());
 
   const recommender = new Recommender({
     ...common,
@@ -59,7 +59,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     events: new EventRecorder({ client, clock, logger, scope, component: 'vpa-updater' }),
     intervalMs: flags['updater-interval'],
     settings: settings.update,
-    pace: new Pace(settings.rate, clock),
+    rateLimiter: new RateLimiter(settings.rate, clock),
   });
   const address = flags['webhook-address'] ?? flags['bind-address'];
   scope.run('update', async (signal) => {
@@ -68,18 +68,18 @@ async function start(flags: Flags, host: Host): Promise<void> {
         register(
           client,
           {
-            url: `https://${formatHostPort(address, door.address.port)}`,
+            url: `https://${formatHostPort(address, server.address.port)}`,
             authority: readFileSync(flags['client-ca-file'], 'utf8'),
             timeoutSeconds: flags['webhook-timeout-seconds'],
-          } satisfies Door,
+          } satisfies WebhookEndpoint,
           signal,
         ),
       );
     }
-    // Not before: an evicted pod's successor would get the same requests again.
+    // Start only after the webhook is registered: an evicted pod's replacement would otherwise get the old requests.
     await updater.run(signal);
   });
-  logger.info({ address, port: door.address.port }, 'serving autoscaling.k8s.io');
+  logger.info({ address, port: server.address.port }, 'serving autoscaling.k8s.io');
 }
 
 async function keepRegistering({ clock, logger }: Host, signal: AbortSignal, attempt: () => Promise<void>) {

@@ -1,7 +1,7 @@
 import { type Pod, quantityValue } from '@wherry/api';
 import type { Change, Informer } from '@wherry/client';
 
-/** A container that was killed for want of memory. */
+/** An OOM kill of a container. */
 export interface Oom {
   readonly podUid: string;
   readonly container: string;
@@ -9,10 +9,10 @@ export interface Oom {
   readonly requestedBytes: number;
 }
 
-/** Not yet taken; the oldest are dropped. */
+/** Most kills that are buffered; the oldest are dropped. */
 const waitingMax = 5000;
 
-/** Remembers such kills until they are taken. */
+/** Buffers the OOM kills seen in pod updates until `take` is called. */
 export class OomWatch {
   #seen: Oom[] = [];
 
@@ -35,7 +35,8 @@ function newOoms({ object, previous }: Change<Pod>): readonly Oom[] {
   return (object.status?.containerStatuses ?? []).flatMap(({ name, restartCount, lastState }) => {
     const { reason, finishedAt = '' } = lastState?.terminated ?? {};
     if (reason !== 'OOMKilled' || restartCount <= (before.get(name) ?? restartCount)) return [];
-    const memory = previous?.spec?.containers.find((one) => one.name === name)?.resources?.requests?.['memory'] ?? '0';
+    const memory =
+      previous?.spec?.containers.find((container) => container.name === name)?.resources?.requests?.['memory'] ?? '0';
     const podUid = object.metadata?.uid ?? '';
     return [{ podUid, container: name, atMs: Date.parse(finishedAt), requestedBytes: quantityValue(memory) }];
   });

@@ -55,8 +55,8 @@ test.each<[string, string, string, string | undefined]>([
     'db',
     'Cannot read targetRef. Reason: unhandled targetRef example.com/v1 / Database / db',
   ],
-])('problemOf %s %s %s', async (apiVersion, kind, name, expected) => {
-  const found = await owners().problemOf('ns', { apiVersion, kind, name });
+])('validateTarget %s %s %s', async (apiVersion, kind, name, expected) => {
+  const found = await owners().validateTarget('ns', { apiVersion, kind, name });
   expect(found?.split(', last error')[0]).toBe(expected);
 });
 

@@ -12,7 +12,7 @@ import { targetKey } from './recommendation/target.ts';
 
 type Reference = Pick<OwnerReference, 'kind' | 'name'> & { readonly apiVersion?: string };
 
-/** What all kinds of controllers have, and scales. */
+/** The fields read from a workload controller or a scale subresource. */
 interface Controller extends ApiObject {
   readonly spec?: { readonly replicas?: number };
   readonly status?: { readonly numberReady?: number };
@@ -30,15 +30,15 @@ const wellKnown: Readonly<Record<string, Resource<Controller>>> = Object.fromEnt
   ].map((resource) => [resource.kind, resource as Resource<Controller>]),
 );
 
-/** Also for kinds that nobody serves, or that have no scale. */
+/** A 404 also results if the kind is not served or has no scale subresource. */
 const isMissing = (error: unknown): boolean => statusErrorOf(error)?.code === 404;
 
-/** Owners of owners; more would be a circle. */
+/** Limits the walk up the owner references, which may contain a cycle. */
 const depthMax = 10;
 
 /**
- * Finds whose pods are whose, by asking the API server: a pod may be admitted before any cache knows its ReplicaSet. Each
- * controller is asked for once, so an instance serves one round of work, or one pod.
+ * Resolves the controllers of pods through the API server, because a pod may be admitted before any cache has its
+ * ReplicaSet. Results are memoized, so use one instance for one pass or one admission review.
  */
 export class Owners {
   readonly #client: ApiClient;
@@ -51,20 +51,20 @@ export class Owners {
     this.#signal = signal;
   }
 
-  /** The target that an autoscaler must name for this pod: the topmost of its controllers that can be one. */
+  /** The target key that an autoscaler must name for this pod: its topmost well-known or scalable controller. */
   async targetOf({ metadata }: Pod, namespace: string): Promise<string | undefined> {
     const owner = controllerOf(metadata);
     const top = owner && (await this.#topmost(namespace, owner));
     return top && targetKey(top);
   }
 
-  /** How many pods a controller wants that was passed on the way to a target. @returns undefined for Jobs */
+  /** The desired replicas of a controller that `targetOf` has visited; undefined for Jobs. */
   replicasOf(uid: string): number | undefined {
     return this.#replicas.get(uid);
   }
 
-  /** Why a target cannot be scaled, in upstream's words; undefined when it can. */
-  async problemOf(namespace: string, target: Reference): Promise<string | undefined> {
+  /** Upstream's message if the target is unsupported; otherwise undefined. */
+  async validateTarget(namespace: string, target: Reference): Promise<string | undefined> {
     try {
       await this.#get(namespace, target);
     } catch (error) {
@@ -90,7 +90,7 @@ export class Owners {
         top = next;
         next = controllerOf(controller.metadata);
       } catch (error) {
-        // It is gone, or of a kind that nobody can scale: whoever was found below it counts.
+        // The owner is gone or not scalable, so the last controller found is the topmost.
         if (!isMissing(error)) throw error;
         return top;
       }
@@ -98,7 +98,7 @@ export class Owners {
     return top;
   }
 
-  /** @throws StatusError also for what has no scale */
+  /** @throws StatusError, also if the kind has no scale subresource */
   #get(namespace: string, reference: Reference): Promise<Controller> {
     const key = `${namespace}/${targetKey(reference)}`;
     const known = this.#found.get(key);
@@ -123,16 +123,16 @@ export class Owners {
 
   async #resourceOf(apiVersion: string, kind: string): Promise<Resource<Controller>> {
     const path = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
-    const answer = await this.#client.raw({
+    const response = await this.#client.raw({
       method: 'GET',
       path,
       headers: { accept: 'application/json' },
       signal: this.#signal,
     });
-    const { resources: served } = JSON.parse((await readBody(answer)).toString()) as {
+    const { resources: served } = JSON.parse((await readBody(response)).toString()) as {
       readonly resources: readonly { readonly name: string; readonly kind: string }[];
     };
-    const found = served.find((one) => one.kind === kind && !one.name.includes('/'));
+    const found = served.find((entry) => entry.kind === kind && !entry.name.includes('/'));
     const [version = '', group = ''] = apiVersion.split('/').reverse();
     return { group, version, resource: found?.name ?? kind.toLowerCase(), kind, namespaced: true };
   }

@@ -3,7 +3,7 @@ import type { InformerOptions } from '@wherry/client';
 
 export const BY_NAMESPACE = 'namespace';
 
-/** Of each pod what is needed to tell its controller, its requests, and whether it is well. */
+/** Keeps only the pod fields needed for ownership, requests and health. */
 export const podCache: InformerOptions<Pod> = {
   indexers: { [BY_NAMESPACE]: ({ metadata }) => [metadata?.namespace ?? ''] },
   project: ({ metadata = {}, spec, status }) => {

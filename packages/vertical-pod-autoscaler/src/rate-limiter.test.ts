@@ -1,6 +1,6 @@
 import { VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
-import { Pace, type Rate } from './rate-limiter.ts';
+import { type Rate, RateLimiter } from './rate-limiter.ts';
 
 test.each<[Rate, number[]]>([
   [{ perSecond: -1, burst: 1 }, [0, 0, 0, 0]],
@@ -8,11 +8,11 @@ test.each<[Rate, number[]]>([
   [{ perSecond: 1, burst: 3 }, [0, 0, 0, 1000]],
 ])('with %j work goes on after %j ms', async (rate, expected) => {
   const clock = new VirtualClock();
-  const pace = new Pace(rate, clock);
+  const rateLimiter = new RateLimiter(rate, clock);
   const times: number[] = [];
   const work = async () => {
     for (const _ of expected) {
-      await pace.next(new AbortController().signal);
+      await rateLimiter.next(new AbortController().signal);
       times.push(clock.monotonicMs());
     }
   };

@@ -1,17 +1,17 @@
 import type { Clock } from '@wherry/daemon';
 
 export interface Rate {
-  /** No limit with 0 or less. */
+  /** 0 or less disables the limit. */
   readonly perSecond: number;
-  /** As many may go at once after a pause. */
+  /** The size of the token bucket. */
   readonly burst: number;
 }
 
-/** Lets work go on at a limited rate. */
-export class Pace {
+/** A token bucket rate limiter. */
+export class RateLimiter {
   readonly #rate: Rate;
   readonly #clock: Clock;
-  /** When the last of the work let through so far would have been due without a burst. */
+  /** When the last admitted call would have been due without a burst. */
   #dueMs = -Infinity;
 
   constructor(rate: Rate, clock: Clock) {

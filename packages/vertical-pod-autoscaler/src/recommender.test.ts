@@ -3,13 +3,13 @@ import type { Change, Informer } from '@wherry/client';
 import { parseFlags, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import type { AutoscalerStatus, Checkpoint, VerticalPodAutoscaler } from './api/types.ts';
-import { flags, settingsOf } from './flags.ts';
+import { flags, parseSettings } from './flags.ts';
 import { Recommender } from './recommender.ts';
 import { scriptedClient } from './testing/scripted-client.ts';
 
 const minuteMs = 60_000;
 const MiB = 1024 ** 2;
-const settings = settingsOf(
+const settings = parseSettings(
   parseFlags(flags, ['--kubeconfig=-', '--tls-cert-file=-', '--tls-private-key=-', '--client-ca-file=-']),
 );
 const owner = (kind: string, name: string) => ({
@@ -68,7 +68,7 @@ class World {
     return () => stop.abort();
   }
 
-  /** Its container is killed for want of memory. */
+  /** Its container is OOM-killed. */
   killForMemory(): void {
     const killed = status(1, new Date(this.clock.now()).toISOString());
     const object = { ...pod, status: { ...pod.status, containerStatuses: [killed] } };
@@ -124,7 +124,7 @@ test('Recommender writes what pods use into the status, and a new one knows what
   expect(world.target()).toEqual({ cpu: '587m', memory: '511772986' });
 });
 
-test('Recommender asks for more memory after a kill for want of it', async () => {
+test('Recommender asks for more memory after an OOM kill', async () => {
   const world = new World();
   const stop = world.start();
   await world.clock.advance(2 * minuteMs);

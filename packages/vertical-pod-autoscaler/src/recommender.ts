@@ -19,7 +19,7 @@ export interface RecommenderOptions {
   readonly client: ApiClient;
   readonly autoscalers: Informer<VerticalPodAutoscaler>;
   readonly pods: Informer<Pod>;
-  /** Which autoscalers are served. */
+  /** --recommender-name, which autoscalers select in spec.recommenders. */
   readonly name: string;
   readonly intervalMs: number;
   readonly checkpointsGcIntervalMs: number;
@@ -29,21 +29,21 @@ export interface RecommenderOptions {
   readonly logger: Logger;
 }
 
-/** What is known of the pods of one autoscaler. */
-interface Known {
-  /** By name. */
+/** The recommender's state for one autoscaler. */
+interface AutoscalerState {
+  /** By container name. */
   readonly containers: Map<string, ContainerHistory>;
-  /** By `pod uid/name`. */
+  /** By `<pod uid>/<container name>`. */
   running: ReadonlyMap<string, RunningContainer>;
 }
 
-/** Watches what pods use and writes what they should ask for into the status of their autoscalers. */
+/** Samples the usage of pods and writes recommendations to the status of their autoscalers. */
 export class Recommender {
   readonly #options: RecommenderOptions;
   readonly #checkpoints: CheckpointStore;
   readonly #ooms: OomWatch;
   /** By the key of the autoscaler. */
-  readonly #known = new Map<string, Known>();
+  readonly #states = new Map<string, AutoscalerState>();
 
   constructor(options: RecommenderOptions) {
     this.#options = options;
@@ -58,13 +58,13 @@ export class Recommender {
     let collectedMs = clock.monotonicMs();
     do {
       try {
-        // Never before: a history that began anew would be written over the old one.
+        // Restore first, or an empty history would overwrite the checkpoint.
         if (!isRestored) await this.#restore(signal);
         isRestored = true;
-        await this.#round(signal);
+        await this.#runOnce(signal);
         if (clock.monotonicMs() - collectedMs < checkpointsGcIntervalMs) continue;
         collectedMs = clock.monotonicMs();
-        await this.#checkpoints.collect(autoscalers, (key) => this.#known.get(key)?.containers, signal);
+        await this.#checkpoints.collect(autoscalers, (key) => this.#states.get(key)?.containers, signal);
       } catch (error) {
         if (signal.aborted) return;
         logger.warn({ err: error }, 'cannot make recommendations');
@@ -76,34 +76,39 @@ export class Recommender {
     for (const { metadata, spec, status } of await this.#checkpoints.list(signal)) {
       const key = `${metadata?.namespace}/${spec?.vpaObjectName}`;
       if (this.#options.autoscalers.get(key) === undefined) continue;
-      this.#of(key).containers.set(spec?.containerName ?? '', new ContainerHistory(this.#options.history, status));
+      this.#stateFor(key).containers.set(
+        spec?.containerName ?? '',
+        new ContainerHistory(this.#options.history, status),
+      );
     }
   }
 
-  #of(key: string): Known {
-    const known = this.#known.get(key) ?? { containers: new Map(), running: new Map() };
-    this.#known.set(key, known);
-    return known;
+  #stateFor(key: string): AutoscalerState {
+    const state = this.#states.get(key) ?? { containers: new Map(), running: new Map() };
+    this.#states.set(key, state);
+    return state;
   }
 
-  async #round(signal: AbortSignal): Promise<void> {
+  async #runOnce(signal: AbortSignal): Promise<void> {
     const { client, autoscalers, name, logger } = this.#options;
     const served = autoscalers.list().filter(({ spec }) => {
       const { recommenders = [] } = spec ?? {};
-      return recommenders.length === 0 ? name === 'default' : recommenders.some((one) => one.name === name);
+      return recommenders.length === 0
+        ? name === 'default'
+        : recommenders.some((recommender) => recommender.name === name);
     });
     const keys = new Set(served.map(objectKey));
-    for (const key of this.#known.keys()) if (!keys.has(key)) this.#known.delete(key);
+    for (const key of this.#states.keys()) if (!keys.has(key)) this.#states.delete(key);
     const ooms = this.#ooms.take();
     const owners = new Owners(client, signal);
-    for (const [namespace, own] of Map.groupBy(served, ({ metadata }) => metadata?.namespace ?? '')) {
+    for (const [namespace, inNamespace] of Map.groupBy(served, ({ metadata }) => metadata?.namespace ?? '')) {
       const pods = await this.#podsByTarget(namespace, owners);
       const usage = await this.#usageIn(namespace, signal);
-      for (const autoscaler of own) {
+      for (const autoscaler of inNamespace) {
         try {
-          await this.#serve(autoscaler, owners, pods, usage, ooms, signal);
+          await this.#updateRecommendation(autoscaler, owners, pods, usage, ooms, signal);
         } catch (error) {
-          // Deleted meanwhile, most likely. The others have their turn.
+          // Most likely the autoscaler was deleted. Continue with the others.
           if (signal.aborted) throw error;
           logger.warn({ err: error, key: objectKey(autoscaler) }, 'cannot write a recommendation');
         }
@@ -120,18 +125,18 @@ export class Recommender {
     return found;
   }
 
-  /** Without figures the old recommendations stay. */
+  /** If metrics are unavailable, the recommendations keep their current history. */
   async #usageIn(namespace: string, signal: AbortSignal): Promise<ReadonlyMap<string, Usage>> {
     try {
       return await readUsage(this.#options.client, namespace, signal);
     } catch (error) {
       if (signal.aborted) throw error;
-      this.#options.logger.warn({ err: error, namespace }, 'cannot read what pods use: is there a metrics-server?');
+      this.#options.logger.warn({ err: error, namespace }, 'cannot read pod metrics: is there a metrics-server?');
       return new Map();
     }
   }
 
-  async #serve(
+  async #updateRecommendation(
     autoscaler: VerticalPodAutoscaler,
     owners: Owners,
     podsByTarget: ReadonlyMap<string, readonly Pod[]>,
@@ -142,33 +147,38 @@ export class Recommender {
     const { client, clock, estimate, history } = this.#options;
     const { name = '', namespace = '' } = autoscaler.metadata ?? {};
     const target = autoscaler.spec?.targetRef;
-    const unsupported = target === undefined ? 'targetRef not defined' : await owners.problemOf(namespace, target);
+    const unsupported = target === undefined ? 'targetRef not defined' : await owners.validateTarget(namespace, target);
     const pods = (target && unsupported === undefined && podsByTarget.get(targetKey(target))) || [];
-    const known = this.#of(objectKey(autoscaler));
-    this.#learn(known, pods, usage, ooms);
+    const state = this.#stateFor(objectKey(autoscaler));
+    this.#addSamples(state, pods, usage, ooms);
     const nowMs = clock.now();
-    for (const [container, its] of known.containers) {
-      if (its.isExpired(nowMs, history)) known.containers.delete(container);
+    for (const [container, containerHistory] of state.containers) {
+      if (containerHistory.isExpired(nowMs, history)) state.containers.delete(container);
     }
-    const recommendations = recommend(autoscaler, known.containers, estimate);
+    const recommendations = recommend(autoscaler, state.containers, estimate);
     const findings = { recommendations, hasPods: pods.length > 0, unsupported };
     const status = statusAfter(autoscaler.status, findings, rfc3339(nowMs));
     if (!isDeepStrictEqual(status, autoscaler.status)) {
       const patch = [{ op: 'add', path: '/status', value: status }];
       await client.patch(resource, name, patch, { namespace, subresource: 'status', type: 'json', signal });
     }
-    await this.#checkpoints.save(autoscaler, known.containers, signal);
+    await this.#checkpoints.save(autoscaler, state.containers, signal);
   }
 
-  #learn(known: Known, pods: readonly Pod[], usage: ReadonlyMap<string, Usage>, ooms: readonly Oom[]): void {
+  #addSamples(
+    state: AutoscalerState,
+    pods: readonly Pod[],
+    usage: ReadonlyMap<string, Usage>,
+    ooms: readonly Oom[],
+  ): void {
     const { history: settings } = this.#options;
     const running = new Map<string, RunningContainer>();
     for (const { metadata, spec } of pods) {
       for (const { name } of spec?.containers ?? []) {
-        const history = known.containers.get(name) ?? new ContainerHistory(settings);
-        known.containers.set(name, history);
+        const history = state.containers.get(name) ?? new ContainerHistory(settings);
+        state.containers.set(name, history);
         const key = `${metadata?.uid}/${name}`;
-        const container = known.running.get(key) ?? new RunningContainer(settings);
+        const container = state.running.get(key) ?? new RunningContainer(settings);
         running.set(key, container);
         const used = usage.get(`${metadata?.name}/${name}`);
         if (used !== undefined) container.add(history, used);
@@ -176,11 +186,11 @@ export class Recommender {
     }
     for (const { podUid, container, requestedBytes, atMs } of ooms) {
       const key = `${podUid}/${container}`;
-      const history = known.containers.get(container);
-      // Its pod may be gone since.
-      const killed = running.get(key) ?? known.running.get(key);
+      const history = state.containers.get(container);
+      // The killed container's pod may be gone by now.
+      const killed = running.get(key) ?? state.running.get(key);
       if (history !== undefined) killed?.addOom(history, requestedBytes, atMs);
     }
-    known.running = running;
+    state.running = running;
   }
 }

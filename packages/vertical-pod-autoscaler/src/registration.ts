@@ -2,20 +2,23 @@ import { isNotFound, type MutatingWebhookConfiguration, resources } from '@wherr
 import type { ApiClient } from '@wherry/client';
 import { GROUP } from './api/types.ts';
 
-export interface Door {
+export interface WebhookEndpoint {
   readonly url: string;
-  /** PEM: signed the door's certificate. */
+  /** The CA that signed the serving certificate, as PEM. */
   readonly authority: string;
   readonly timeoutSeconds: number;
 }
 
-/** Tells API servers to ask at this door, and to go on when nobody answers. */
-export async function register(client: ApiClient, door: Door, signal: AbortSignal): Promise<void> {
+/**
+ * Creates or updates the MutatingWebhookConfiguration. With failurePolicy Ignore, pods are admitted if the webhook is
+ * down.
+ */
+export async function register(client: ApiClient, endpoint: WebhookEndpoint, signal: AbortSignal): Promise<void> {
   const name = 'vpa-webhook-config';
   const webhooks: MutatingWebhookConfiguration['webhooks'] = [
     {
       name: 'vpa.k8s.io',
-      clientConfig: { url: door.url, caBundle: Buffer.from(door.authority).toString('base64') },
+      clientConfig: { url: endpoint.url, caBundle: Buffer.from(endpoint.authority).toString('base64') },
       rules: [
         { operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] },
         {
@@ -28,7 +31,7 @@ export async function register(client: ApiClient, door: Door, signal: AbortSigna
       failurePolicy: 'Ignore',
       sideEffects: 'None',
       admissionReviewVersions: ['v1'],
-      timeoutSeconds: door.timeoutSeconds,
+      timeoutSeconds: endpoint.timeoutSeconds,
     },
   ];
   try {

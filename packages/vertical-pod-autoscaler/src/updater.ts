@@ -1,3 +1,4 @@
+// Upstream: vertical-pod-autoscaler/pkg/updater/logic/updater.go.
 import { type ApiObject, isPodActive, type LimitRange, objectKey, type Pod, resources } from '@wherry/api';
 import { type ApiClient, type EventRecorder, type Informer, logPlan } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
@@ -5,10 +6,10 @@ import { resourcePatches } from './admission/pod-patches.ts';
 import type { VerticalPodAutoscaler } from './api/types.ts';
 import { Owners } from './owners.ts';
 import { BY_NAMESPACE } from './pods.ts';
-import type { Pace } from './rate-limiter.ts';
-import { type Ranges, rangesOf } from './recommendation/limits.ts';
+import type { RateLimiter } from './rate-limiter.ts';
+import { mergeLimitRanges, type Ranges } from './recommendation/limits.ts';
 import { updateModeOf } from './recommendation/policy.ts';
-import { inCharge } from './recommendation/target.ts';
+import { controllingAutoscaler } from './recommendation/target.ts';
 import { planUpdates, type Update, type UpdateSettings } from './update/plan.ts';
 
 export interface UpdaterOptions {
@@ -19,12 +20,12 @@ export interface UpdaterOptions {
   readonly events: EventRecorder;
   readonly intervalMs: number;
   readonly settings: UpdateSettings;
-  readonly pace: Pace;
+  readonly rateLimiter: RateLimiter;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** Gives running pods the requests that are recommended: resizes them, or evicts them for others to take their place. */
+/** Applies recommendations to running pods, by resizing them in place or by evicting them. */
 export class Updater {
   readonly #options: UpdaterOptions;
 
@@ -37,7 +38,7 @@ export class Updater {
     await Promise.all([autoscalers.synced(signal), pods.synced(signal), ranges.synced(signal)]);
     while (await pause(clock, intervalMs, signal)) {
       try {
-        await this.#round(signal);
+        await this.#runOnce(signal);
       } catch (error) {
         if (signal.aborted) return;
         logger.warn({ err: error }, 'cannot update pods');
@@ -45,49 +46,51 @@ export class Updater {
     }
   }
 
-  async #round(signal: AbortSignal): Promise<void> {
+  async #runOnce(signal: AbortSignal): Promise<void> {
     const { client, autoscalers, pods, ranges, settings, clock } = this.#options;
-    const active = autoscalers.list().filter((one) => !['Off', 'Initial'].includes(updateModeOf(one)));
+    const active = autoscalers.list().filter((autoscaler) => !['Off', 'Initial'].includes(updateModeOf(autoscaler)));
     const owners = new Owners(client, signal);
-    for (const [namespace, own] of Map.groupBy(active, ({ metadata }) => metadata?.namespace ?? '')) {
+    for (const [namespace, inNamespace] of Map.groupBy(active, ({ metadata }) => metadata?.namespace ?? '')) {
       const controlled = new Map<VerticalPodAutoscaler, Pod[]>();
       const live = pods.byIndex(BY_NAMESPACE, namespace).filter((pod) => isPodActive(pod) && pod.spec?.nodeName !== '');
       for (const pod of live) {
         const target = await owners.targetOf(pod, namespace);
-        const autoscaler = target && inCharge(own, target);
+        const autoscaler = target && controllingAutoscaler(inNamespace, target);
         if (autoscaler) controlled.set(autoscaler, [...(controlled.get(autoscaler) ?? []), pod]);
       }
-      const allowed = rangesOf(ranges.list().filter(({ metadata }) => metadata?.namespace === namespace));
+      const allowed = mergeLimitRanges(ranges.list().filter(({ metadata }) => metadata?.namespace === namespace));
       const replicasOf = (uid: string) => owners.replicasOf(uid);
-      for (const [autoscaler, its] of controlled) {
+      for (const [autoscaler, controlledPods] of controlled) {
         const nowMs = clock.now();
-        for (const update of planUpdates({ autoscaler, pods: its, replicasOf, ranges: allowed, settings, nowMs })) {
-          await this.#carryOut(autoscaler, update, allowed, signal);
+        for (const update of planUpdates({
+          autoscaler,
+          pods: controlledPods,
+          replicasOf,
+          ranges: allowed,
+          settings,
+          nowMs,
+        })) {
+          await this.#apply(autoscaler, update, allowed, signal);
         }
       }
     }
   }
 
-  async #carryOut(
-    autoscaler: VerticalPodAutoscaler,
-    update: Update,
-    ranges: Ranges,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const { pace, logger } = this.#options;
-    await pace.next(signal);
+  async #apply(autoscaler: VerticalPodAutoscaler, update: Update, ranges: Ranges, signal: AbortSignal): Promise<void> {
+    const { rateLimiter, logger } = this.#options;
+    await rateLimiter.next(signal);
     const pod = objectKey(update.pod);
     try {
       if (update.verb === 'resize' && (await this.#resize(autoscaler, update, ranges, signal))) return;
       await this.#evict(autoscaler, update, signal);
     } catch (error) {
       if (signal.aborted) throw error;
-      // A PodDisruptionBudget forbids it, or somebody else was faster: the next round looks again.
+      // A PodDisruptionBudget denied the eviction, or the pod is gone. The next pass retries.
       logger.info({ err: error, pod }, 'cannot evict a pod');
     }
   }
 
-  /** @returns false when the API does not take it, for example because the pod's QoS class would change */
+  /** @returns false if the API server rejects the resize, for example because the QoS class would change */
   async #resize(
     autoscaler: VerticalPodAutoscaler,
     update: Update,

@@ -10,15 +10,15 @@ interface PodMetricsList {
   }[];
 }
 
-/** What the containers of a namespace use now. @returns by `pod/container` */
+/** The current usage of a namespace's containers from metrics.k8s.io, by `<pod>/<container>`. */
 export async function readUsage(
   client: ApiClient,
   namespace: string,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, Usage>> {
   const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods`;
-  const answer = await client.raw({ method: 'GET', path, headers: { accept: 'application/json' }, signal });
-  const { items = [] } = JSON.parse((await readBody(answer)).toString()) as PodMetricsList;
+  const response = await client.raw({ method: 'GET', path, headers: { accept: 'application/json' }, signal });
+  const { items = [] } = JSON.parse((await readBody(response)).toString()) as PodMetricsList;
   const found = new Map<string, Usage>();
   for (const { metadata, timestamp = '', containers = [] } of items) {
     for (const { name, usage } of containers) {

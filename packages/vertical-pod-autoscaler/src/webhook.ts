@@ -1,22 +1,22 @@
-// Where API servers ask about new pods and about autoscalers.
+// The mutating admission webhook for pods and VerticalPodAutoscalers.
 import type { IncomingMessage, RequestListener } from 'node:http';
 import type { ApiObject, LimitRange, Pod } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
 import { admissionPatches, type JsonPatch } from './admission/pod-patches.ts';
-import { problemOf } from './admission/validation.ts';
+import { validateAutoscaler } from './admission/validation.ts';
 import type { VerticalPodAutoscaler } from './api/types.ts';
 import { Owners } from './owners.ts';
-import { rangesOf } from './recommendation/limits.ts';
+import { mergeLimitRanges } from './recommendation/limits.ts';
 import { updateModeOf } from './recommendation/policy.ts';
-import { inCharge } from './recommendation/target.ts';
+import { controllingAutoscaler } from './recommendation/target.ts';
 
 export interface WebhookOptions {
   readonly client: ApiClient;
   readonly autoscalers: Informer<VerticalPodAutoscaler>;
   readonly ranges: Informer<LimitRange>;
   readonly logger: Logger;
-  /** Ends questions to the API server that a review needs. */
+  /** Aborts the API requests that a review makes. */
   readonly signal: AbortSignal;
 }
 
@@ -32,28 +32,28 @@ interface Review {
   };
 }
 
-interface Verdict {
+interface ReviewResult {
   readonly problem?: string | undefined;
   readonly patches?: readonly JsonPatch[];
 }
 
-/** An object of the API's largest size, and the old one, in their envelope. */
+/** Enough for an AdmissionReview with an object and an oldObject of maximum size. */
 const bodyBytesMax = 8 * 1024 * 1024;
 
 export function webhookListener(options: WebhookOptions): RequestListener {
   return (incoming, response) => {
-    answer(options, incoming).then(
+    handleReview(options, incoming).then(
       (review) => response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(review)),
       (error: unknown) => {
-        // API servers go on without an answer (failurePolicy Ignore): no pod waits for its autoscaler.
-        options.logger.warn({ err: error }, 'cannot answer a review');
+        // With failurePolicy Ignore, the API server admits the object unchanged.
+        options.logger.warn({ err: error }, 'cannot handle an admission review');
         response.writeHead(500, { 'content-type': 'text/plain' }).end(String(error));
       },
     );
   };
 }
 
-async function answer(options: WebhookOptions, incoming: IncomingMessage): Promise<object> {
+async function handleReview(options: WebhookOptions, incoming: IncomingMessage): Promise<object> {
   const { apiVersion, kind, request } = JSON.parse(await readText(incoming)) as Review;
   const { problem, patches = [] } =
     request.resource.resource === 'pods' ? await reviewPod(options, request) : reviewAutoscaler(request);
@@ -69,21 +69,24 @@ async function answer(options: WebhookOptions, incoming: IncomingMessage): Promi
   return { apiVersion, kind, response };
 }
 
-async function reviewPod(options: WebhookOptions, { object, namespace = '' }: Review['request']): Promise<Verdict> {
+async function reviewPod(
+  options: WebhookOptions,
+  { object, namespace = '' }: Review['request'],
+): Promise<ReviewResult> {
   const { client, autoscalers, ranges, signal } = options;
   const inNamespace = ({ metadata }: ApiObject) => metadata?.namespace === namespace;
-  const active = autoscalers.list().filter((one) => inNamespace(one) && updateModeOf(one) !== 'Off');
+  const active = autoscalers.list().filter((candidate) => inNamespace(candidate) && updateModeOf(candidate) !== 'Off');
   if (active.length === 0) return {};
   const pod = object as Pod;
   const target = await new Owners(client, signal).targetOf(pod, namespace);
-  const autoscaler = target && inCharge(active, target);
+  const autoscaler = target && controllingAutoscaler(active, target);
   if (!autoscaler) return {};
-  return { patches: admissionPatches(pod, autoscaler, rangesOf(ranges.list().filter(inNamespace))) };
+  return { patches: admissionPatches(pod, autoscaler, mergeLimitRanges(ranges.list().filter(inNamespace))) };
 }
 
-function reviewAutoscaler({ object, operation }: Review['request']): Verdict {
+function reviewAutoscaler({ object, operation }: Review['request']): ReviewResult {
   const autoscaler = object as VerticalPodAutoscaler;
-  const problem = problemOf(autoscaler, operation === 'CREATE');
+  const problem = validateAutoscaler(autoscaler, operation === 'CREATE');
   if (problem !== undefined || autoscaler.spec?.updatePolicy !== undefined) return { problem };
   return { patches: [{ op: 'add', path: '/spec/updatePolicy', value: { updateMode: 'Recreate' } }] };
 }

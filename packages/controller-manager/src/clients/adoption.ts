@@ -1,11 +1,12 @@
+// Upstream: pkg/controller/controller_ref_manager.go, RecheckDeletionTimestamp.
 import type { ApiObject, Resource } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Owner } from '../pods/ownership.ts';
 
 /**
- * Asks the server before an owner adopts. Its cache may not show yet that it was deleted and its dependents orphaned;
- * adopting them again would have the garbage collector delete them.
- * @throws when the owner is gone, replaced or being deleted
+ * Rereads an owner from the API server before it adopts. The cache may not show yet that the owner was deleted and its
+ * dependents orphaned; adopting them again would make the garbage collector delete them.
+ * @throws if the owner is gone, replaced or being deleted
  */
 export async function confirmCanAdopt<T extends ApiObject>(
   client: ApiClient,

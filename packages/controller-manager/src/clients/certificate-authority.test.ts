@@ -25,7 +25,7 @@ async function newAuthority() {
   return { cert: certificate.toString('pem'), key: x509.PemConverter.encode(der, 'PRIVATE KEY') };
 }
 
-it('reads a request and signs what it asks for, no longer than it lives itself', async () => {
+it('signs a request with its subject, and caps the lifetime at the expiry of the CA', async () => {
   const wish = await x509.Pkcs10CertificateRequestGenerator.create({
     name: 'O=team, CN=me',
     keys: await newKeys(),

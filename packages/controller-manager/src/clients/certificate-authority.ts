@@ -1,13 +1,14 @@
-// The certificate library looks its parts up through reflection metadata, which must exist before it loads.
+// Upstream: pkg/controller/certificates/authority/authority.go and policies.go.
+// @peculiar/x509 needs the reflect-metadata polyfill, so that must load first.
 import 'reflect-metadata';
 import { createPrivateKey, webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
 import type { Random } from '@wherry/daemon';
 
-/** Certificates begin a little earlier than now, for hosts whose clocks are behind. */
+/** notBefore is backdated by this much, for hosts whose clocks are behind. */
 const CLOCK_SKEW_MS = 5 * 60_000;
-/** Of certificates that live shorter than this, the time before now is not taken off at the end (upstream's). */
-const SHORT_LIFE_MS = 8 * 3_600_000;
+/** For lifetimes shorter than this, the backdating is not subtracted from notAfter, as upstream. */
+const SHORT_LIFETIME_MS = 8 * 3_600_000;
 const SERIAL_BYTES = 16;
 
 const KEY_USAGES: Readonly<Record<string, x509.KeyUsageFlags>> = {
@@ -27,7 +28,7 @@ const EXTENDED_USAGES: Readonly<Record<string, string>> = {
   'ocsp signing': x509.ExtendedKeyUsage.ocspSigning,
 };
 
-/** What a PKCS#10 request asks for. */
+/** The subject and alternative names of a PKCS#10 request. */
 export interface RequestedSubject {
   readonly commonName: string;
   readonly organizations: readonly string[];
@@ -37,7 +38,7 @@ export interface RequestedSubject {
   readonly uris: readonly string[];
 }
 
-/** Reads the PEM of a PKCS#10 request. @throws when it is none, or its signature is not by its own key */
+/** Parses a PEM PKCS#10 request. @throws if it is malformed or its self-signature is invalid */
 export async function readRequest(
   pem: string,
 ): Promise<{ request: x509.Pkcs10CertificateRequest; subject: RequestedSubject }> {
@@ -61,7 +62,7 @@ function alternativeNames(request: x509.Pkcs10CertificateRequest): x509.SubjectA
   return request.extensions.find((extension) => extension instanceof x509.SubjectAlternativeNameExtension);
 }
 
-/** The cluster's CA, as far as it signs what people and kubelets ask for. */
+/** Signs certificate requests with the cluster CA. */
 export class CertificateAuthority {
   readonly #certificate: x509.X509Certificate;
   readonly #key: webcrypto.CryptoKey;
@@ -93,25 +94,25 @@ export class CertificateAuthority {
     return new CertificateAuthority(new x509.X509Certificate(pair.cert), imported, random);
   }
 
-  /** @returns PEM; it ends no later than the authority itself */
+  /** @returns the certificate as PEM; it expires no later than the CA */
   async sign(
     request: x509.Pkcs10CertificateRequest,
     usages: readonly string[],
     nowMs: number,
-    lifeMs: number,
+    lifetimeMs: number,
   ): Promise<string> {
     const flags = usages.reduce((all, usage) => all | (KEY_USAGES[usage] ?? 0), 0);
     const extended = usages.map((usage) => EXTENDED_USAGES[usage]).filter((usage) => usage !== undefined);
     const names = alternativeNames(request);
     const extensions: x509.Extension[] = [
       new x509.BasicConstraintsExtension(false, undefined, true),
-      // One without any usage makes the certificate invalid (RFC 5280, 4.2.1.3).
+      // An empty keyUsage extension makes the certificate invalid (RFC 5280, 4.2.1.3).
       ...(flags === 0 ? [] : [new x509.KeyUsagesExtension(flags, true)]),
       ...(extended.length > 0 ? [new x509.ExtendedKeyUsageExtension(extended)] : []),
       await x509.AuthorityKeyIdentifierExtension.create(this.#certificate.publicKey),
       ...(names === undefined ? [] : [names]),
     ];
-    const endMs = nowMs + (lifeMs < SHORT_LIFE_MS ? lifeMs : lifeMs - CLOCK_SKEW_MS);
+    const endMs = nowMs + (lifetimeMs < SHORT_LIFETIME_MS ? lifetimeMs : lifetimeMs - CLOCK_SKEW_MS);
     const serial = this.#random.bytes(SERIAL_BYTES);
     const certificate = await x509.X509CertificateGenerator.create({
       serialNumber: Buffer.from(serial.with(0, (serial[0] ?? 0) & 0x7f || 1)).toString('hex'),

@@ -2,7 +2,7 @@ import type { IpFamily } from '@wherry/formats';
 import { type HostRoute, parseRoutes, ROUTE_PROTOCOL } from '../routes/host-routes.ts';
 import type { RunHostCommand } from '../runtime/host-commands.ts';
 
-/** Routes with our mark in this host's kernel. */
+/** The routes in this host's kernel that carry ROUTE_PROTOCOL. */
 export async function presentRoutes(
   run: RunHostCommand,
   families: ReadonlySet<IpFamily>,
@@ -15,7 +15,7 @@ export async function presentRoutes(
   return routes;
 }
 
-/** @param commands of `routeCommands`; none is no change */
+/** @param commands from `routeCommands` @returns false if there are none */
 export async function changeRoutes(run: RunHostCommand, commands: string): Promise<boolean> {
   if (commands === '') return false;
   await run('ip', ['-force', '-batch', '-'], `${commands}\n`);

@@ -2,7 +2,7 @@ import { ApiClient } from '@wherry/client';
 import { expect, it } from 'vitest';
 import { LivePods } from './live-pods.ts';
 
-it('answers whoever asks while a list is under way with the next one, which they share', async () => {
+it('gives callers that arrive during a list one shared next list', async () => {
   const lists: string[] = [];
   const answers: ((names: readonly string[]) => void)[] = [];
   async function* text(names: readonly string[]): AsyncGenerator<Uint8Array> {
@@ -17,7 +17,7 @@ it('answers whoever asks while a list is under way with the next one, which they
     close: async () => undefined,
   });
   const pods = new LivePods(client, new AbortController().signal);
-  const names = async (namespace: string) => (await pods.of(namespace)).map(({ metadata }) => metadata?.name);
+  const names = async (namespace: string) => (await pods.list(namespace)).map(({ metadata }) => metadata?.name);
   const asked = [names('ns'), names('ns'), names('ns'), names('other')];
   expect(lists).toEqual(['/api/v1/namespaces/ns/pods', '/api/v1/namespaces/other/pods']);
   answers[0]?.(['old']);

@@ -2,8 +2,8 @@ import { type Pod, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 
 /**
- * The pods of a namespace as the server has them now, for decisions that cannot be taken back. Many want to know that at
- * once when a namespace goes: whoever asks before a list has begun shares it, so that a thousand questions cost a few.
+ * Lists a namespace's pods from the API server, for irreversible decisions that must not trust a cache. Callers that
+ * arrive before a list starts share it, so deleting a namespace with a thousand claims costs only a few lists.
  */
 export class LivePods {
   readonly #client: ApiClient;
@@ -16,22 +16,22 @@ export class LivePods {
     this.#signal = signal;
   }
 
-  /** Not older than the call. */
-  of(namespace: string): Promise<readonly Pod[]> {
+  /** The pods, from a list that started after this call. */
+  list(namespace: string): Promise<readonly Pod[]> {
     const running = this.#running.get(namespace);
-    if (running === undefined) return this.#list(namespace);
+    if (running === undefined) return this.#fetch(namespace);
     const known = this.#next.get(namespace);
     if (known !== undefined) return known;
     const begin = (): Promise<readonly Pod[]> => {
       this.#next.delete(namespace);
-      return this.#list(namespace);
+      return this.#fetch(namespace);
     };
     const next = running.then(begin, begin);
     this.#next.set(namespace, next);
     return next;
   }
 
-  #list(namespace: string): Promise<readonly Pod[]> {
+  #fetch(namespace: string): Promise<readonly Pod[]> {
     const list = async (): Promise<readonly Pod[]> => {
       try {
         return (await this.#client.list(resources.pods, { namespace, signal: this.#signal })).items;

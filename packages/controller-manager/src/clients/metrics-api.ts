@@ -1,8 +1,9 @@
+// Upstream: pkg/controller/podautoscaler/metrics/client.go.
 import { compileLabelSelector, formatLabelFilter, type LabelSelector, milliValue, StatusError } from '@wherry/api';
 import { type ApiClient, readBody } from '@wherry/client';
 import { parseDuration } from '@wherry/formats';
 
-/** Of metrics.k8s.io: what a pod's containers use. */
+/** The usage of a pod's containers, from metrics.k8s.io. */
 export interface ContainerUsages {
   readonly pod: string;
   readonly atMs: number;
@@ -10,7 +11,7 @@ export interface ContainerUsages {
   readonly containers: readonly { readonly name: string; readonly usage: Readonly<Record<string, string>> }[];
 }
 
-/** Of custom.metrics.k8s.io; in thousandths. */
+/** A value from custom.metrics.k8s.io, in milli-units. */
 export interface ObjectValue {
   readonly object: string;
   readonly value: number;
@@ -35,12 +36,12 @@ interface MetricValueList {
   }[];
 }
 
-/** Upstream's, where an adapter names none. */
-const windowMsUsual = 60_000;
-/** Adapters serve one or the other. */
-const customVersions = ['v1beta2', 'v1beta1'] as const;
+/** Upstream's default if an adapter reports no window. */
+const WINDOW_MS_DEFAULT = 60_000;
+/** An adapter may serve either version. */
+const CUSTOM_VERSIONS = ['v1beta2', 'v1beta1'] as const;
 
-/** Reads the three APIs that autoscalers live on. Errors are upstream's texts, for they end up in conditions. */
+/** Reads the resource, custom and external metrics APIs. Errors use upstream's messages, which appear in conditions. */
 export class MetricsApi {
   readonly #client: ApiClient;
 
@@ -48,21 +49,21 @@ export class MetricsApi {
     this.#client = client;
   }
 
-  /** @param selector as text */
-  async ofPods(namespace: string, selector: string, signal: AbortSignal): Promise<readonly ContainerUsages[]> {
+  /** @param selector a label selector in query syntax */
+  async podMetrics(namespace: string, selector: string, signal: AbortSignal): Promise<readonly ContainerUsages[]> {
     const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods?${new URLSearchParams({ labelSelector: selector })}`;
     const { items = [] } = await this.#read<PodMetricsList>('resource', 'pods.metrics.k8s.io', path, signal);
     if (items.length === 0) throw new Error('no metrics returned from resource metrics API');
     return items.map(({ metadata, timestamp = '', window = '', containers = [] }) => ({
       pod: metadata?.name ?? '',
       atMs: Date.parse(timestamp),
-      windowMs: parseDuration(window) ?? windowMsUsual,
+      windowMs: parseDuration(window) ?? WINDOW_MS_DEFAULT,
       containers,
     }));
   }
 
   /** @param objects `pods/*`, `services/web`, `ingresses.networking.k8s.io/main`, or empty for the namespace itself */
-  async ofObjects(
+  async objectMetrics(
     namespace: string,
     objects: string,
     metric: string,
@@ -71,21 +72,21 @@ export class MetricsApi {
   ): Promise<readonly ObjectValue[]> {
     const query = new URLSearchParams();
     if (selectors.objects !== undefined) query.set('labelSelector', selectors.objects);
-    if (selectors.metric !== undefined) query.set('metricLabelSelector', textOf(selectors.metric));
-    const where = objects === '' ? `metrics/${metric}` : `${objects}/${metric}`;
-    const { items = [] } = await this.#custom(`namespaces/${namespace}/${where}?${query}`, signal);
+    if (selectors.metric !== undefined) query.set('metricLabelSelector', formatSelector(selectors.metric));
+    const metricPath = objects === '' ? `metrics/${metric}` : `${objects}/${metric}`;
+    const { items = [] } = await this.#custom(`namespaces/${namespace}/${metricPath}?${query}`, signal);
     if (items.length === 0) throw new Error('no metrics returned from custom metrics API');
     return items.map(({ describedObject, timestamp = '', windowSeconds, value }) => ({
       object: describedObject?.name ?? '',
       value: milliValue(value),
       atMs: Date.parse(timestamp),
-      windowMs: windowSeconds === undefined ? windowMsUsual : windowSeconds * 1000,
+      windowMs: windowSeconds === undefined ? WINDOW_MS_DEFAULT : windowSeconds * 1000,
     }));
   }
 
   async #custom(path: string, signal: AbortSignal): Promise<MetricValueList> {
     let problem: unknown;
-    for (const version of customVersions) {
+    for (const version of CUSTOM_VERSIONS) {
       try {
         return await this.#read(
           'custom',
@@ -100,14 +101,14 @@ export class MetricsApi {
     throw problem;
   }
 
-  /** All values of a metric from outside of the cluster, in thousandths. */
+  /** All values of an external metric, in milli-units. */
   async external(
     namespace: string,
     metric: string,
     selector: LabelSelector | undefined,
     signal: AbortSignal,
   ): Promise<readonly number[]> {
-    const query = selector === undefined ? '' : `?${new URLSearchParams({ labelSelector: textOf(selector) })}`;
+    const query = selector === undefined ? '' : `?${new URLSearchParams({ labelSelector: formatSelector(selector) })}`;
     const path = `/apis/external.metrics.k8s.io/v1beta1/namespaces/${namespace}/${metric}${query}`;
     const { items = [] } = await this.#read<MetricValueList>(
       'external',
@@ -119,25 +120,29 @@ export class MetricsApi {
     return items.map(({ value }) => milliValue(value));
   }
 
-  async #read<T>(api: string, what: string, path: string, signal: AbortSignal): Promise<T> {
+  async #read<T>(api: string, resource: string, path: string, signal: AbortSignal): Promise<T> {
     try {
       const response = await this.#client.raw({ method: 'GET', path, headers: { accept: 'application/json' }, signal });
       return JSON.parse((await readBody(response)).toString()) as T;
     } catch (error) {
-      throw new Error(`unable to fetch metrics from ${api} metrics API: ${clientWords(error, what)}`, { cause: error });
+      throw new Error(`unable to fetch metrics from ${api} metrics API: ${clientGoMessage(error, resource)}`, {
+        cause: error,
+      });
     }
   }
 }
 
-function textOf(selector: LabelSelector): string {
+function formatSelector(selector: LabelSelector): string {
   return formatLabelFilter(compileLabelSelector(selector));
 }
 
-/** client-go's words for answers that are no Status: those of an API that nobody serves, or serves now. */
-function clientWords(error: unknown, what: string): string {
+/**
+ * client-go's messages for responses that are not a Status, which occur when the API is not registered or unavailable.
+ */
+function clientGoMessage(error: unknown, resource: string): string {
   if (!(error instanceof StatusError) || error.reason !== 'Unknown')
     return error instanceof Error ? error.message : String(error);
-  if (error.code === 404) return `the server could not find the requested resource (get ${what})`;
-  if (error.code === 503) return `the server is currently unable to handle the request (get ${what})`;
+  if (error.code === 404) return `the server could not find the requested resource (get ${resource})`;
+  if (error.code === 503) return `the server is currently unable to handle the request (get ${resource})`;
   return error.message;
 }

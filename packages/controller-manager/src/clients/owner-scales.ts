@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/disruption/disruption.go, finders.
 import {
   type ApiObject,
   controllerOf,
@@ -11,19 +12,19 @@ import {
 import type { ControllerContext } from '../runtime/context.ts';
 import { findScalable } from '../runtime/discovery.ts';
 
-/** How many replicas an owner of pods wants. */
+/** The desired replicas of a pod's controller. */
 export interface OwnerScale {
-  /** Its uid. */
+  /** The controller's uid. */
   readonly owner: string;
   readonly replicas: number;
 }
 
-/** Nobody says how many replicas such an owner wants. */
+/** The desired replicas of a controller cannot be determined. */
 export class UnknownScale extends Error {}
 
 type Scaled = ApiObject & { readonly spec?: { readonly replicas?: number } };
 
-/** Finds out what the owners of pods want: built-in kinds are in the caches, others are asked for their scale. */
+/** Looks up the scale of pods' controllers: built-in kinds in the caches, others through the scale subresource. */
 export class OwnerScales {
   readonly #context: ControllerContext;
   /** Custom resources that can be scaled, by apiVersion and kind. */
@@ -33,7 +34,7 @@ export class OwnerScales {
     this.#context = context;
   }
 
-  /** @throws UnknownScale when an owner is gone, or of a kind that cannot be scaled */
+  /** @throws UnknownScale if a controller is gone or has no scale subresource */
   async of(pods: readonly Pod[], signal: AbortSignal): Promise<(pod: Pod) => OwnerScale | undefined> {
     const scales = new Map<string, OwnerScale>();
     for (const { metadata } of pods) {
@@ -52,26 +53,28 @@ export class OwnerScales {
     switch (`${owner.apiVersion} ${owner.kind}`) {
       case 'apps/v1 ReplicaSet': {
         const set = caches.of(resources.replicasets).get(key);
-        // Its Deployment decides.
-        const above = controllerOf(set?.metadata);
+        // A ReplicaSet that belongs to a Deployment uses the Deployment's scale.
+        const parent = controllerOf(set?.metadata);
         const deployment =
-          above?.kind === 'Deployment' ? caches.of(resources.deployments).get(`${namespace}/${above.name}`) : undefined;
+          parent?.kind === 'Deployment'
+            ? caches.of(resources.deployments).get(`${namespace}/${parent.name}`)
+            : undefined;
         return set?.metadata?.uid === owner.uid ? scaleOf(deployment ?? set) : undefined;
       }
       case 'apps/v1 StatefulSet':
-        return sameScale(caches.of(resources.statefulsets).get(key), owner);
+        return scaleIfSameUid(caches.of(resources.statefulsets).get(key), owner);
       case 'v1 ReplicationController':
-        return sameScale(caches.of(resources.replicationcontrollers).get(key), owner);
+        return scaleIfSameUid(caches.of(resources.replicationcontrollers).get(key), owner);
       default:
-        return this.#ask(namespace, owner, signal);
+        return this.#fetchScale(namespace, owner, signal);
     }
   }
 
-  async #ask(namespace: string, owner: OwnerReference, signal: AbortSignal): Promise<OwnerScale | undefined> {
+  async #fetchScale(namespace: string, owner: OwnerReference, signal: AbortSignal): Promise<OwnerScale | undefined> {
     const { client } = this.#context;
     const resource = await this.#resourceOf(owner, signal);
     try {
-      return sameScale(await client.get(resource, owner.name, { namespace, subresource: 'scale', signal }), owner);
+      return scaleIfSameUid(await client.get(resource, owner.name, { namespace, subresource: 'scale', signal }), owner);
     } catch (error) {
       if (isNotFound(error)) return undefined;
       throw error;
@@ -86,8 +89,8 @@ export class OwnerScales {
     if (found === undefined)
       throw new UnknownScale(`no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`);
     if (!found.scales) {
-      const called = found.group === '' ? found.resource : `${found.resource}.${found.group}`;
-      throw new UnknownScale(`${called} does not implement the scale subresource`);
+      const qualifiedName = found.group === '' ? found.resource : `${found.resource}.${found.group}`;
+      throw new UnknownScale(`${qualifiedName} does not implement the scale subresource`);
     }
     const resource = found as Resource as Resource<Scale>;
     this.#scalable.set(name, resource);
@@ -95,8 +98,8 @@ export class OwnerScales {
   }
 }
 
-/** Another owner under the same name says nothing about these pods. */
-function sameScale(object: Scaled | undefined, owner: OwnerReference): OwnerScale | undefined {
+/** Undefined if the object is gone or was re-created under the same name. */
+function scaleIfSameUid(object: Scaled | undefined, owner: OwnerReference): OwnerScale | undefined {
   return object?.metadata?.uid === owner.uid ? scaleOf(object) : undefined;
 }
 

@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/controller_utils.go, RealPodControl.
+
 import {
   isConflict,
   isInvalid,
@@ -8,115 +10,123 @@ import {
   type Pod,
   resources,
 } from '@wherry/api';
-import type { EventRecorder, PlanRecord } from '@wherry/client';
+import type { EventRecorder } from '@wherry/client';
 import { adoptionPatch, type Owner, releasePatch } from '../pods/ownership.ts';
 import type { ControllerContext } from '../runtime/context.ts';
-import type { Keyed } from '../runtime/controller.ts';
+import { errorMessage } from '../runtime/context.ts';
+import type { Action, Controller } from '../runtime/controller.ts';
 
-type Action = PlanRecord['actions'][number];
-
-/** On whose behalf pods are changed. */
-export interface Actor {
-  /** Key of the owner in the controller's queue. */
+/** The state of one reconcile, shared by the writes that it makes. */
+export interface SyncContext {
+  /** The owner's key in the work queue. */
   readonly key: string;
-  /** What events are about. */
+  /** The object on which events are recorded. */
   readonly regarding: ObjectReference;
   readonly signal: AbortSignal;
-  /** Collects what was done, for the log. */
+  /** Collects the completed writes for the plan log. */
   readonly done: Action[];
 }
 
-/** How events tell of pods; most controllers say it alike. */
-export interface Wording {
+/** The event messages for pods. The StatefulSet controller has its own. */
+export interface PodEventMessages {
   created(pod: string, owner: string): string;
   notCreated(pod: string, owner: string, error: string): string;
   deleted(pod: string, owner: string): string;
   notDeleted(pod: string, owner: string, error: string): string;
 }
 
-const PLAIN: Wording = {
+const DEFAULT_MESSAGES: PodEventMessages = {
   created: (pod) => `Created pod: ${pod}`,
   notCreated: (_pod, _owner, error) => `Error creating: ${error}`,
   deleted: (pod) => `Deleted pod: ${pod}`,
   notDeleted: (_pod, _owner, error) => `Error deleting: ${error}`,
 };
 
-/** Creates, deletes, adopts and releases pods with upstream's events, and remembers the writes. */
-export class PodActions {
+/** Creates, deletes, adopts and releases pods, records upstream's events, and tracks the writes in `OwnWrites`. */
+export class PodControl {
   readonly #context: ControllerContext;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #recorder: EventRecorder;
-  readonly #wording: Wording;
+  readonly #messages: PodEventMessages;
 
-  constructor(context: ControllerContext, keyed: Keyed, recorder: EventRecorder, wording: Wording = PLAIN) {
+  constructor(
+    context: ControllerContext,
+    controller: Controller,
+    recorder: EventRecorder,
+    messages: PodEventMessages = DEFAULT_MESSAGES,
+  ) {
     this.#context = context;
-    this.#keyed = keyed;
+    this.#controller = controller;
     this.#recorder = recorder;
-    this.#wording = wording;
+    this.#messages = messages;
   }
 
-  async create(actor: Actor, pod: Pod): Promise<Pod> {
+  async create(sync: SyncContext, pod: Pod): Promise<Pod> {
     const { client, caches } = this.#context;
     let created: Pod;
     try {
-      created = await client.create(resources.pods, pod, { signal: actor.signal });
+      created = await client.create(resources.pods, pod, { signal: sync.signal });
     } catch (error) {
-      // A namespace that is going away refuses everything; that is no news to its objects.
+      // A terminating namespace rejects all creations; upstream records no event for that.
       if (!isNamespaceTerminating(error)) {
-        const message = this.#wording.notCreated(pod.metadata?.name ?? '', actor.regarding.name ?? '', textOf(error));
-        this.#recorder.event(actor.regarding, 'Warning', 'FailedCreate', message);
+        const message = this.#messages.notCreated(
+          pod.metadata?.name ?? '',
+          sync.regarding.name ?? '',
+          errorMessage(error),
+        );
+        this.#recorder.event(sync.regarding, 'Warning', 'FailedCreate', message);
       }
       throw error;
     }
-    this.#keyed.own.wrote(actor.key, caches.pods, created.metadata?.resourceVersion);
-    actor.done.push({ verb: 'create', key: podKey(created), resourceVersion: created.metadata?.resourceVersion });
-    const message = this.#wording.created(created.metadata?.name ?? '', actor.regarding.name ?? '');
-    this.#recorder.event(actor.regarding, 'Normal', 'SuccessfulCreate', message);
+    this.#controller.ownWrites.wrote(sync.key, caches.pods, created.metadata?.resourceVersion);
+    sync.done.push({ verb: 'create', key: podKey(created), resourceVersion: created.metadata?.resourceVersion });
+    const message = this.#messages.created(created.metadata?.name ?? '', sync.regarding.name ?? '');
+    this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulCreate', message);
     return created;
   }
 
-  /** A pod that is gone already counts as deleted. */
-  async delete(actor: Actor, pod: Pod): Promise<void> {
+  /** Succeeds if the pod is already gone. */
+  async delete(sync: SyncContext, pod: Pod): Promise<void> {
     const { client, caches } = this.#context;
     const { name = '', namespace = '', uid = '' } = pod.metadata ?? {};
     try {
-      await client.delete(resources.pods, name, { namespace, preconditions: { uid }, signal: actor.signal });
+      await client.delete(resources.pods, name, { namespace, preconditions: { uid }, signal: sync.signal });
     } catch (error) {
-      // A conflict here is another pod under the same name.
+      // A conflict means that another pod has the name now.
       if (isNotFound(error) || isConflict(error)) return;
-      const message = this.#wording.notDeleted(name, actor.regarding.name ?? '', textOf(error));
-      this.#recorder.event(actor.regarding, 'Warning', 'FailedDelete', message);
+      const message = this.#messages.notDeleted(name, sync.regarding.name ?? '', errorMessage(error));
+      this.#recorder.event(sync.regarding, 'Warning', 'FailedDelete', message);
       throw error;
     }
-    this.#keyed.own.deleted(actor.key, caches.pods, objectKey(pod), uid);
-    actor.done.push({ verb: 'delete', key: podKey(pod) });
-    const message = this.#wording.deleted(name, actor.regarding.name ?? '');
-    this.#recorder.event(actor.regarding, 'Normal', 'SuccessfulDelete', message);
+    this.#controller.ownWrites.deleted(sync.key, caches.pods, objectKey(pod), uid);
+    sync.done.push({ verb: 'delete', key: podKey(pod) });
+    const message = this.#messages.deleted(name, sync.regarding.name ?? '');
+    this.#recorder.event(sync.regarding, 'Normal', 'SuccessfulDelete', message);
   }
 
-  async adopt(actor: Actor, owner: Owner, pod: Pod, finalizers: readonly string[] = []): Promise<void> {
-    await this.patch(actor, pod, 'adopt', adoptionPatch(owner, pod.metadata?.uid ?? '', finalizers));
+  async adopt(sync: SyncContext, owner: Owner, pod: Pod, finalizers: readonly string[] = []): Promise<void> {
+    await this.patch(sync, pod, 'adopt', adoptionPatch(owner, pod.metadata?.uid ?? '', finalizers));
   }
 
-  async release(actor: Actor, ownerUid: string, pod: Pod, finalizers: readonly string[] = []): Promise<void> {
-    await this.patch(actor, pod, 'release', releasePatch([ownerUid], pod.metadata?.uid ?? '', finalizers));
+  async release(sync: SyncContext, ownerUid: string, pod: Pod, finalizers: readonly string[] = []): Promise<void> {
+    await this.patch(sync, pod, 'release', releasePatch([ownerUid], pod.metadata?.uid ?? '', finalizers));
   }
 
-  /** Strategic merge patch; a pod that is gone or another one by now is left alone. */
-  async patch(actor: Actor, pod: Pod, verb: string, patch: object, subresource?: string): Promise<void> {
+  /** Applies a strategic merge patch. Does nothing if the pod is gone or was re-created. */
+  async patch(sync: SyncContext, pod: Pod, verb: string, patch: object, subresource?: string): Promise<void> {
     const { client, caches } = this.#context;
     const { name = '', namespace = '' } = pod.metadata ?? {};
     try {
       const patched = await client.patch(resources.pods, name, patch, {
         namespace,
         type: 'strategic',
-        signal: actor.signal,
+        signal: sync.signal,
         ...(subresource !== undefined && { subresource }),
       });
-      this.#keyed.own.wrote(actor.key, caches.pods, patched.metadata?.resourceVersion);
-      actor.done.push({ verb, key: podKey(pod), resourceVersion: patched.metadata?.resourceVersion });
+      this.#controller.ownWrites.wrote(sync.key, caches.pods, patched.metadata?.resourceVersion);
+      sync.done.push({ verb, key: podKey(pod), resourceVersion: patched.metadata?.resourceVersion });
     } catch (error) {
-      // A uid in the patch that is not the stored one is refused as invalid or as a conflict.
+      // A patch with a stale uid is rejected as Invalid or Conflict.
       if (!isNotFound(error) && !isInvalid(error) && !isConflict(error)) throw error;
     }
   }
@@ -124,8 +134,4 @@ export class PodActions {
 
 function podKey(pod: Pod): string {
   return `pods/${objectKey(pod)}`;
-}
-
-export function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -3,25 +3,28 @@ import type { Informer } from '@wherry/client';
 import { adoptionPatch, type Owner } from '../pods/ownership.ts';
 import { canonicalJson } from '../pods/template-hash.ts';
 import type { CurrentRevision } from '../revisions/revisions.ts';
-import { actOnEach } from '../runtime/batches.ts';
+import { forEachConcurrently } from '../runtime/batches.ts';
 import type { ControllerContext } from '../runtime/context.ts';
-import type { Keyed } from '../runtime/controller.ts';
-import type { Actor } from './pod-control.ts';
+import type { Controller } from '../runtime/controller.ts';
+import type { SyncContext } from './pod-control.ts';
 
-/** Keeps a set's history of templates as ControllerRevisions. */
-export class RevisionActions {
+/** Creates, adopts and deletes the ControllerRevisions of a StatefulSet or DaemonSet. */
+export class RevisionControl {
   readonly #context: ControllerContext;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #cache: Informer<ControllerRevision>;
 
-  constructor(context: ControllerContext, keyed: Keyed) {
+  constructor(context: ControllerContext, controller: Controller) {
     this.#context = context;
-    this.#keyed = keyed;
+    this.#controller = controller;
     this.#cache = context.caches.of(resources.controllerrevisions);
   }
 
-  /** @returns false when the revision's name is taken by another template: the owner must salt its hash anew */
-  async ensure(actor: Actor, step: CurrentRevision['step'] & { readonly of: ControllerRevision }): Promise<boolean> {
+  /** @returns false on a hash collision: the owner must increment its collisionCount */
+  async ensure(
+    sync: SyncContext,
+    step: CurrentRevision['step'] & { readonly of: ControllerRevision },
+  ): Promise<boolean> {
     const { client } = this.#context;
     const { name = '', namespace = '' } = step.of.metadata ?? {};
     switch (step.kind) {
@@ -29,48 +32,48 @@ export class RevisionActions {
         return true;
       case 'renumber': {
         const patch = { revision: step.number };
-        const options = { namespace, signal: actor.signal };
-        this.#wrote(actor, 'renumber', await client.patch(resources.controllerrevisions, name, patch, options));
+        const options = { namespace, signal: sync.signal };
+        this.#wrote(sync, 'renumber', await client.patch(resources.controllerrevisions, name, patch, options));
         return true;
       }
       case 'create':
         try {
-          const created = await client.create(resources.controllerrevisions, step.of, { signal: actor.signal });
-          this.#wrote(actor, 'create', created);
+          const created = await client.create(resources.controllerrevisions, step.of, { signal: sync.signal });
+          this.#wrote(sync, 'create', created);
           return true;
         } catch (error) {
           if (!isAlreadyExists(error)) throw error;
-          const found = await client.get(resources.controllerrevisions, name, { namespace, signal: actor.signal });
+          const found = await client.get(resources.controllerrevisions, name, { namespace, signal: sync.signal });
           const ours = controllerOf(found.metadata)?.uid === controllerOf(step.of.metadata)?.uid;
           return ours && canonicalJson(found.data) === canonicalJson(step.of.data);
         }
     }
   }
 
-  async adopt(actor: Actor, owner: Owner, revision: ControllerRevision): Promise<void> {
+  async adopt(sync: SyncContext, owner: Owner, revision: ControllerRevision): Promise<void> {
     const { name = '', namespace = '', uid = '' } = revision.metadata ?? {};
-    const options = { namespace, type: 'strategic', signal: actor.signal } as const;
+    const options = { namespace, type: 'strategic', signal: sync.signal } as const;
     const patch = adoptionPatch(owner, uid);
-    this.#wrote(actor, 'adopt', await this.#context.client.patch(resources.controllerrevisions, name, patch, options));
+    this.#wrote(sync, 'adopt', await this.#context.client.patch(resources.controllerrevisions, name, patch, options));
   }
 
-  async prune(actor: Actor, revisions: readonly ControllerRevision[]): Promise<void> {
-    await actOnEach(revisions, async (revision) => {
+  async prune(sync: SyncContext, revisions: readonly ControllerRevision[]): Promise<void> {
+    await forEachConcurrently(revisions, async (revision) => {
       const { name = '', namespace = '', uid = '' } = revision.metadata ?? {};
       try {
-        const options = { namespace, preconditions: { uid }, signal: actor.signal };
+        const options = { namespace, preconditions: { uid }, signal: sync.signal };
         await this.#context.client.delete(resources.controllerrevisions, name, options);
-        this.#keyed.own.deleted(actor.key, this.#cache, objectKey(revision), uid);
-        actor.done.push({ verb: 'delete', key: `controllerrevisions/${objectKey(revision)}` });
+        this.#controller.ownWrites.deleted(sync.key, this.#cache, objectKey(revision), uid);
+        sync.done.push({ verb: 'delete', key: `controllerrevisions/${objectKey(revision)}` });
       } catch (error) {
         if (!isNotFound(error)) throw error;
       }
     });
   }
 
-  #wrote(actor: Actor, verb: string, written: ControllerRevision): void {
+  #wrote(sync: SyncContext, verb: string, written: ControllerRevision): void {
     const { resourceVersion } = written.metadata ?? {};
-    this.#keyed.own.wrote(actor.key, this.#cache, resourceVersion);
-    actor.done.push({ verb, key: `controllerrevisions/${objectKey(written)}`, resourceVersion });
+    this.#controller.ownWrites.wrote(sync.key, this.#cache, resourceVersion);
+    sync.done.push({ verb, key: `controllerrevisions/${objectKey(written)}`, resourceVersion });
   }
 }

@@ -1,6 +1,6 @@
 import { claimNameOf, type Pod } from '@wherry/api';
 
-/** Names of the claims that a pod uses, those that its ephemeral volumes own among them. */
+/** The names of the claims that a pod uses, including those of its ephemeral volumes. */
 export function claimsOf(pod: Pod): readonly string[] {
   return (pod.spec?.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? []);
 }

@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/controller_ref_manager.go.
 import {
   type ApiObject,
   controllerOf,
@@ -13,20 +14,20 @@ export interface Owner {
   readonly name: string;
   readonly namespace: string;
   readonly uid: string;
-  /** A controller that is being deleted takes nothing new and lets go of nothing. */
+  /** An owner that is being deleted neither adopts nor releases. */
   readonly deleting: boolean;
 }
 
-/** The object as an owner; its kind is known by who asks, cached objects do not carry it. */
+/** The caller supplies apiVersion and kind, because cached objects do not carry them. */
 export function ownerOf(apiVersion: string, kind: string, object: ApiObject): Owner {
   const { name = '', namespace = '', uid = '', deletionTimestamp } = object.metadata ?? {};
   return { apiVersion, kind, name, namespace, uid, deleting: deletionTimestamp !== undefined };
 }
 
 export interface Claim<T extends ApiObject> {
-  /** Owned and matching; what the plan may count. */
+  /** Owned and matching the selector. */
   readonly owned: readonly T[];
-  /** Matching orphans to take. They count only once the cache shows them taken. */
+  /** Matching orphans. They count as owned only once the cache shows the adoption. */
   readonly adopt: readonly T[];
   /** Owned, but no longer matching. */
   readonly release: readonly T[];
@@ -62,7 +63,7 @@ export function controllerReference(owner: Owner): OwnerReference {
   };
 }
 
-/** Strategic merge patch that makes `owner` the controller; the uid makes it miss a re-created object. */
+/** A strategic merge patch that makes `owner` the controller. The uid makes it fail on a re-created object. */
 export function adoptionPatch(owner: Owner, uid: string, finalizers: readonly string[] = []): object {
   return {
     metadata: {

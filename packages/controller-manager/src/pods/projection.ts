@@ -1,6 +1,6 @@
 import type { Affinity, Container, ContainerStatus, Pod, PodAffinity, PodSpec, PodStatus, Volume } from '@wherry/api';
 
-/** Annotations that controllers read; the rest may be large and is not kept. */
+/** The annotations that controllers read. Others can be large and are dropped. */
 const KEPT_ANNOTATIONS: readonly string[] = [
   'controller.kubernetes.io/pod-deletion-cost',
   'batch.kubernetes.io/job-completion-index',
@@ -8,7 +8,7 @@ const KEPT_ANNOTATIONS: readonly string[] = [
   'batch.kubernetes.io/job-index-ignored-failure-count',
 ];
 
-/** What controllers read of a pod: about a fifth of it. */
+/** Keeps only the pod fields that controllers read, to save cache memory. */
 export function projectPod(pod: Pod): Pod {
   return {
     ...(pod.metadata !== undefined && { metadata: projectMetadata(pod.metadata) }),
@@ -38,12 +38,12 @@ function projectSpec(spec: PodSpec): PodSpec {
     ...(spec.hostNetwork === true && { hostNetwork: true }),
     ...(spec.affinity !== undefined && { affinity: projectAffinity(spec.affinity) }),
     ...(volumes !== undefined && { volumes: volumes.flatMap(projectVolume) }),
-    ...projectQuotaFacts(spec),
+    ...projectQuotaFields(spec),
   };
 }
 
-/** What quotas measure beside containers. */
-function projectQuotaFacts({
+/** The pod-level fields that quota evaluation reads. */
+function projectQuotaFields({
   resources,
   overhead,
   activeDeadlineSeconds,
@@ -62,7 +62,7 @@ function projectVolume({ name, persistentVolumeClaim, ephemeral }: Volume): read
   return ephemeral === undefined ? [] : [{ name, ephemeral: {} }];
 }
 
-/** Of affinity between pods only what reaches into other namespaces, which quotas can forbid. */
+/** Of inter-pod affinity, keeps only the cross-namespace terms, which a quota scope can match. */
 function projectAffinity({ nodeAffinity, podAffinity, podAntiAffinity }: Affinity): Affinity {
   return {
     ...(nodeAffinity !== undefined && { nodeAffinity }),

@@ -1,10 +1,11 @@
+// Upstream: pkg/controller/controller_utils.go, ActivePodsWithRanks.
 import { type ContainerStatus, isPodReady, type Pod } from '@wherry/api';
 import { readySinceMs, timeMs } from './readiness.ts';
 
-/** Annotation by which a user says which pod of a set is cheaper to lose. */
+/** Pods with a lower cost are deleted first on scale-down. */
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 
-/** A pod and how many active pods of the same family share its node. */
+/** A pod, with the number of related active pods on its node. */
 export interface RankedPod {
   readonly pod: Pod;
   readonly rank: number;
@@ -13,8 +14,8 @@ export interface RankedPod {
 const PHASE_ORDER: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
 
 /**
- * Chooses which active pods a set gives up, in upstream's order: those that cost least to lose first. Ages are
- * compared on a logarithmic scale, so that among pods of similar age the choice is spread and not always the newest.
+ * Chooses the pods to delete on scale-down, in upstream's order. Ages are compared on a logarithmic scale, so that
+ * among pods of similar age the choice is spread and not always the newest.
  */
 export function podsToDelete(active: readonly Pod[], related: readonly Pod[], count: number, nowMs: number): Pod[] {
   if (count >= active.length) return [...active];
@@ -28,7 +29,7 @@ export function podsToDelete(active: readonly Pod[], related: readonly Pod[], co
   return ranked.slice(0, count).map((entry) => entry.pod);
 }
 
-/** Negative when `left` should go before `right`. */
+/** Negative if `left` should be deleted before `right`. */
 export function compareForDeletion(left: RankedPod, right: RankedPod, nowMs: number): number {
   const steps: readonly (() => number)[] = [
     () => Number(isAssigned(left.pod)) - Number(isAssigned(right.pod)),
@@ -53,7 +54,7 @@ function compareReadyTime(left: Pod, right: Pod, nowMs: number): number {
   return compareAge(readySinceMs(left), readySinceMs(right), left, right, nowMs);
 }
 
-/** Younger first by power of two of the age; same power: by uid, which is as good as random. */
+/** Younger first, by the base-2 logarithm of the age. Ties are broken by uid, which is effectively random. */
 function compareAge(
   left: number | undefined,
   right: number | undefined,
@@ -68,7 +69,7 @@ function compareAge(
 }
 
 function agePower(sinceMs: number | undefined, nowMs: number): number {
-  // Upstream measures in nanoseconds; a missing or future time counts as just now.
+  // Upstream measures in nanoseconds. A missing or future time sorts as the youngest.
   if (sinceMs === undefined || sinceMs >= nowMs) return -1;
   return Math.floor(Math.log2((nowMs - sinceMs) * 1e6));
 }
@@ -81,7 +82,7 @@ function phaseOrder(pod: Pod): number {
   return PHASE_ORDER[pod.status?.phase ?? 'Pending'] ?? 0;
 }
 
-/** An unreadable cost counts as none. */
+/** An invalid cost counts as 0. */
 function deletionCost(pod: Pod): number {
   const text = pod.metadata?.annotations?.[DELETION_COST];
   if (text === undefined || !/^-?(0|[1-9]\d*)$/.test(text)) return 0;

@@ -5,7 +5,7 @@ export function readySinceMs(pod: Pod): number | undefined {
   return timeMs(getCondition(pod.status?.conditions, 'Ready')?.lastTransitionTime);
 }
 
-/** Milliseconds until the first of these pods that is ready but not yet available becomes so. */
+/** Milliseconds until the next ready pod has passed minReadySeconds and becomes available. */
 export function nextAvailabilityMs(pods: readonly Pod[], minReadySeconds: number, nowMs: number): number | undefined {
   if (minReadySeconds === 0) return undefined;
   let next: number | undefined;
@@ -23,7 +23,7 @@ export function isPodTerminating(pod: Pod): boolean {
   return !isPodTerminal(pod) && pod.metadata?.deletionTimestamp !== undefined;
 }
 
-/** The API's Time or MicroTime in milliseconds. */
+/** Parses a metav1.Time or MicroTime to milliseconds. */
 export function timeMs(time: string | undefined): number | undefined {
   if (time === undefined) return undefined;
   const parsed = Date.parse(time);

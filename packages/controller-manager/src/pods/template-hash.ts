@@ -1,19 +1,19 @@
 import type { PodTemplateSpec } from '@wherry/api';
 import { fnv1a32 } from '@wherry/formats';
 
-/** Upstream's alphabet for hashes in names: no vowels and no look-alikes. */
+/** Upstream's alphabet for hashes in names: no vowels and no easily confused characters. */
 const SAFE_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 /**
- * Hash of a pod template for names and the pod-template-hash label: 32-bit FNV-1a over JSON with sorted keys, digits
- * mapped to the safe alphabet. Differs from upstream's value (which hashes Go's memory layout) but is as stable.
- * @param collisionCount salts the hash after a clash of names
+ * The hash of a pod template, for names and the pod-template-hash label: 32-bit FNV-1a of its canonical JSON. The value
+ * differs from upstream's, which hashes a dump of the Go struct, but is as stable.
+ * @param collisionCount changes the hash after a name collision
  */
 export function templateHash(template: PodTemplateSpec, collisionCount: number | undefined): string {
   return safeHash(canonicalJson(template) + (collisionCount === undefined ? '' : `#${collisionCount}`));
 }
 
-/** Any text as a short hash that may stand in a name. */
+/** A short hash of any text that is safe in an object name. */
 export function safeHash(text: string): string {
   return safeEncode(String(fnv1a32(text)));
 }
@@ -25,8 +25,8 @@ function safeEncode(text: string): string {
 }
 
 /**
- * JSON that is equal exactly when the values mean the same to the API: sorted keys, and absent, null, and empty
- * lists and maps alike left out, as upstream's semantic equality has it.
+ * JSON that is equal for semantically equal API values, as in upstream's equality.Semantic: keys are sorted, and null,
+ * empty lists and empty maps are omitted.
  */
 export function canonicalJson(value: unknown): string {
   return JSON.stringify(prune(value)) ?? 'null';

@@ -1,7 +1,10 @@
 import type { Pod, PodTemplateSpec } from '@wherry/api';
 import { controllerReference, type Owner } from './ownership.ts';
 
-/** A pod as a controller creates it from its template; the server makes the name unique. */
+/**
+ * The pod that a controller creates from its template (upstream's GetPodFromTemplate). The API server generates the
+ * name.
+ */
 export function podFromTemplate(template: PodTemplateSpec, owner: Owner): Pod {
   const { labels, annotations, finalizers } = template.metadata ?? {};
   return {

@@ -1,13 +1,14 @@
+// Upstream: pkg/controller/history/controller_history.go.
 import type { ControllerRevision, PodTemplateSpec } from '@wherry/api';
 import { byNumericValue, nextInt64, withSortedKeys } from '@wherry/formats';
 import { controllerReference, type Owner } from '../pods/ownership.ts';
 import { timeMs } from '../pods/readiness.ts';
 import { canonicalJson, hashedName, safeHash } from '../pods/template-hash.ts';
 
-/** Revisions kept besides those in use. */
+/** The default of revisionHistoryLimit. */
 const HISTORY_LIMIT_DEFAULT = 10;
 
-/** A strategic merge patch of the owner that brings a template back; kubectl rollout reads it. */
+/** A strategic merge patch that restores the template on the owner; `kubectl rollout` reads it. */
 interface RevisionData {
   readonly spec?: { readonly template?: PodTemplateSpec & { readonly $patch?: string } };
 }
@@ -15,15 +16,15 @@ interface RevisionData {
 export interface RevisionInput {
   readonly owner: Owner;
   readonly template: PodTemplateSpec;
-  /** Label under which the revision carries its hash. */
+  /** The label that holds the revision's hash. */
   readonly hashLabel: string;
   readonly annotations: Readonly<Record<string, string>> | undefined;
   readonly collisionCount: number | undefined;
-  /** Those the owner has. */
+  /** The revisions that the owner has. */
   readonly existing: readonly ControllerRevision[];
 }
 
-/** The revision of the present template, and what it takes to have it. */
+/** The revision of the current template, and the write that it needs. */
 export interface CurrentRevision {
   readonly revision: ControllerRevision;
   readonly step:
@@ -38,7 +39,10 @@ export function byRevisionNumber(left: ControllerRevision, right: ControllerRevi
   return created(left) - created(right) || (left.metadata?.name ?? '').localeCompare(right.metadata?.name ?? '');
 }
 
-/** A template that was current before becomes the newest again; a new one is added. */
+/**
+ * Finds the revision of the current template. An older equal revision is renumbered to be the newest; otherwise one is
+ * created.
+ */
 export function findCurrentRevision(input: RevisionInput): CurrentRevision {
   const sorted = [...input.existing].sort(byRevisionNumber);
   const wanted = canonicalJson(templateData(input.template));
@@ -46,14 +50,14 @@ export function findCurrentRevision(input: RevisionInput): CurrentRevision {
   const last = sorted.at(-1);
   const number = nextInt64(last?.revision ?? 0);
   const same = equal.at(-1);
-  // An owner that is being deleted writes no history: its revisions may just have been orphaned.
+  // An owner that is being deleted writes no revisions: its own may just have been orphaned.
   if (input.owner.deleting) return { revision: same ?? buildRevision(input, number), step: { kind: 'none' } };
   if (same === undefined) return { revision: buildRevision(input, number), step: { kind: 'create' } };
   if (same === last) return { revision: same, step: { kind: 'none' } };
   return { revision: { ...same, revision: number }, step: { kind: 'renumber', number } };
 }
 
-/** In upstream's order: clients find out by its bytes which revision is the present one. */
+/** Keys are in upstream's order, because kubectl compares the bytes to find the current revision. */
 function templateData(template: PodTemplateSpec): Readonly<Record<string, unknown>> {
   return { spec: { template: withSortedKeys({ ...template, $patch: 'replace' }) } };
 }
@@ -61,7 +65,7 @@ function templateData(template: PodTemplateSpec): Readonly<Record<string, unknow
 function buildRevision(input: RevisionInput, number: number | bigint): ControllerRevision {
   const { owner, template, hashLabel, annotations, collisionCount = 0 } = input;
   const data = templateData(template);
-  // A count of 0 is none: the same template must get the same name before and after the first status.
+  // Treat 0 as unset, so that a template gets the same name before and after the first status write.
   const hash = safeHash(canonicalJson(data) + (collisionCount === 0 ? '' : `#${collisionCount}`));
   return {
     apiVersion: 'apps/v1',
@@ -78,13 +82,13 @@ function buildRevision(input: RevisionInput, number: number | bigint): Controlle
   };
 }
 
-/** The template that a revision stands for. */
+/** The pod template stored in a revision. */
 export function templateOf(revision: ControllerRevision): PodTemplateSpec {
   const { $patch: _, ...template } = (revision.data as RevisionData | undefined)?.spec?.template ?? {};
   return template;
 }
 
-/** The oldest revisions beyond the limit that nobody uses. */
+/** The oldest unused revisions beyond the limit. */
 export function surplusRevisions(
   existing: readonly ControllerRevision[],
   isLive: (revision: ControllerRevision) => boolean,

@@ -1,16 +1,16 @@
 import type { NodeStatus } from '@wherry/api';
 import { familyOf, type IpFamily } from '@wherry/formats';
 
-/** Where this host sends packets for an address (`192.0.2.1`) or a network (`10.244.1.0/24`). */
+/** A route on this host to an address (`192.0.2.1`) or a network (`10.244.1.0/24`). */
 export interface HostRoute {
   readonly destination: string;
   readonly via: string;
 }
 
-/** Marks our routes in the kernel. Another cluster on this host has the same mark and other destinations. */
+/** The protocol number that marks Wherry's routes in the kernel. All clusters on a host share it. */
 export const ROUTE_PROTOCOL = 88;
 
-/** Input of `ip -batch` that turns the present routes into the wanted ones; empty when nothing is to be done. */
+/** The input for `ip -batch` that turns the present routes into the wanted ones; empty if they are equal. */
 export function routeCommands(present: readonly HostRoute[], wanted: readonly HostRoute[]): string {
   const keep = new Set(wanted.map(({ destination }) => destination));
   const has = new Map(present.map(({ destination, via }) => [destination, via]));
@@ -24,7 +24,7 @@ export function routeCommands(present: readonly HostRoute[], wanted: readonly Ho
   ].join('\n');
 }
 
-/** Reads `ip -json route show proto 88`. */
+/** Parses the output of `ip -json route show proto 88`. */
 export function parseRoutes(json: string): readonly HostRoute[] {
   const parsed: unknown = json.trim() === '' ? [] : JSON.parse(json);
   if (!Array.isArray(parsed)) return [];
@@ -34,9 +34,7 @@ export function parseRoutes(json: string): readonly HostRoute[] {
   });
 }
 
-/**
- * A node's address of a family; undefined for simulated nodes: they have loopback addresses, where no pod answers.
- */
+/** A node's InternalIP of one family. Undefined for hollow nodes, whose loopback addresses lead to no pods. */
 export function nodeAddress(status: NodeStatus | undefined, family: IpFamily): string | undefined {
   const found = status?.addresses?.find(
     ({ type, address }) => type === 'InternalIP' && familyOf(address) === family,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { actOnEach, slowStart } from './batches.ts';
+import { forEachConcurrently, slowStart } from './batches.ts';
 
 describe('slowStart', () => {
   it('doubles its batches', async () => {
@@ -26,9 +26,9 @@ describe('slowStart', () => {
 });
 
 describe('actOnEach', () => {
-  it('does all although one fails, then tells of it', async () => {
+  it('runs all calls although one fails, then throws', async () => {
     const done: number[] = [];
-    const acting = actOnEach([1, 2, 3], async (item) => {
+    const acting = forEachConcurrently([1, 2, 3], async (item) => {
       if (item === 2) throw new Error('two');
       done.push(item);
     });
@@ -38,7 +38,7 @@ describe('actOnEach', () => {
   it('never has more than 32 under way', async () => {
     let now = 0;
     let most = 0;
-    await actOnEach(Array.from({ length: 200 }), async () => {
+    await forEachConcurrently(Array.from({ length: 200 }), async () => {
       most = Math.max(most, ++now);
       await new Promise((resolve) => setImmediate(resolve));
       now--;

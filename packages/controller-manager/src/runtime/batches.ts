@@ -1,16 +1,16 @@
-/** Requests one controller key has under way at once: each holds a connection of its own. */
+/** Most concurrent requests of one reconcile; each holds a connection. */
 const PARALLEL_MAX = 32;
 
 export interface BatchResult {
   readonly succeeded: number;
-  /** The first failure; what came after its batch was not tried. */
+  /** The first failure. Later batches were not attempted. */
   readonly failure: unknown;
   readonly failed: boolean;
 }
 
 /**
- * Calls `act` for 0 … count-1 in batches of 1, 2, 4, …: where the first fails (a quota, a broken template), the
- * other hundreds need not be tried.
+ * Calls `act` for 0 … count-1 in batches of 1, 2, 4, … and stops after a batch with a failure (upstream's
+ * slowStartBatch). An exceeded quota or an invalid template then costs one request instead of hundreds.
  */
 export async function slowStart(count: number, act: (index: number) => Promise<void>): Promise<BatchResult> {
   let done = 0;
@@ -27,8 +27,8 @@ export async function slowStart(count: number, act: (index: number) => Promise<v
   return { succeeded, failure: undefined, failed: false };
 }
 
-/** Acts on all items, some at a time; resolves when all have ended, and throws the first failure then. */
-export async function actOnEach<T>(items: readonly T[], act: (item: T) => Promise<unknown>): Promise<void> {
+/** Calls `act` for every item with bounded concurrency. Waits for all calls, then throws the first failure. */
+export async function forEachConcurrently<T>(items: readonly T[], act: (item: T) => Promise<unknown>): Promise<void> {
   const failure = (await settleEach(items, act)).find((result) => result.status === 'rejected');
   if (failure !== undefined) throw failure.reason;
 }
@@ -39,7 +39,7 @@ async function settleEach<T>(
 ): Promise<readonly PromiseSettledResult<unknown>[]> {
   const results: PromiseSettledResult<unknown>[] = [];
   const left = items.values();
-  const lane = async (): Promise<void> => {
+  const worker = async (): Promise<void> => {
     for (const item of left) {
       try {
         results.push({ status: 'fulfilled', value: await act(item) });
@@ -48,6 +48,6 @@ async function settleEach<T>(
       }
     }
   };
-  await Promise.all(Array.from({ length: Math.min(PARALLEL_MAX, items.length) }, lane));
+  await Promise.all(Array.from({ length: Math.min(PARALLEL_MAX, items.length) }, worker));
   return results;
 }

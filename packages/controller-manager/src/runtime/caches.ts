@@ -14,7 +14,7 @@ import { type Informer, type InformerFactory, type InformerOptions, withoutManag
 import { claimsOf } from '../pods/claims.ts';
 import { projectPod } from '../pods/projection.ts';
 
-/** Names of the indexes that owners' caches have. */
+/** Index names. This one indexes objects by the uid of their controller. */
 export const BY_CONTROLLER = 'controller';
 export const BY_NAMESPACE = 'namespace';
 /** Objects without a controller, by namespace. */
@@ -23,7 +23,7 @@ export const BY_NODE = 'node';
 export const BY_SERVICE = 'service';
 /** Pods by the keys of the claims that they use. */
 export const BY_CLAIM = 'claim';
-/** Pods that hold the Job tracking finalizer, by the key of their Job (or by namespace when they have none). */
+/** Pods with the Job tracking finalizer, by the key of their Job, or by namespace if they have none. */
 export const BY_TRACKING_JOB = 'trackingJob';
 
 export const JOB_TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
@@ -38,12 +38,12 @@ const orphans = (object: ApiObject): readonly string[] =>
 const owned = { [BY_CONTROLLER]: byController, [ORPHANS]: orphans };
 
 /**
- * The process's one informer of each resource, made when the first controller asks for it. Caches hold projections:
- * never write a whole cached pod, node, config map or secret back, patch it.
+ * One shared informer for each resource, created on first use (client-go's SharedInformerFactory). Caches hold
+ * projections, so never update a cached Pod, Node, ConfigMap or Secret as a whole: patch it.
  */
 export class Caches {
   readonly #factory: InformerFactory;
-  readonly #made = new Map<string, Informer<ApiObject>>();
+  readonly #informers = new Map<string, Informer<ApiObject>>();
 
   constructor(factory: InformerFactory) {
     this.#factory = factory;
@@ -53,19 +53,19 @@ export class Caches {
     return this.of(resources.pods);
   }
 
-  /** The shared cache of a built-in resource; `ServedResources` has those of custom ones. */
+  /** The informer of a built-in resource. `ServedResources` has those of custom resources. */
   of<T extends ApiObject>(resource: Resource<T>): Informer<T> {
     const key = `${resource.group}/${resource.resource}`;
-    const known = this.#made.get(key);
+    const known = this.#informers.get(key);
     if (known !== undefined) return known as unknown as Informer<T>;
     const options = CACHED[key] as unknown as InformerOptions<T> | undefined;
-    const made = this.#factory.informer(resource, options ?? { project: metadataOnly });
-    this.#made.set(key, made as unknown as Informer<ApiObject>);
-    return made;
+    const informer = this.#factory.informer(resource, options ?? { project: metadataOnly });
+    this.#informers.set(key, informer as unknown as Informer<ApiObject>);
+    return informer;
   }
 }
 
-/** What is kept of resources whose content controllers read; of all others only metadata is kept. */
+/** Projections and indexes of the resources whose content controllers read. Other resources keep only metadata. */
 const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.pods, {
     project: projectPod,
@@ -90,8 +90,8 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.volumeattachments, {}),
   ...cached(resources.csidrivers, {}),
   ...cached(resources.configmaps, {
-    // Only the published CA and what hosts that join are told is ever read.
-    project: (map) => (isRead(map) ? map : metadataOnly(map)),
+    // Controllers read only kube-root-ca.crt and cluster-info.
+    project: (map) => (isReadByControllers(map) ? map : metadataOnly(map)),
   }),
   ...cached(resources.replicasets, { indexers: owned }),
   ...cached(resources.replicationcontrollers, { indexers: { [BY_NAMESPACE]: byNamespace } }),
@@ -111,7 +111,7 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.certificatesigningrequests, {}),
   ...cached(resources.validatingadmissionpolicies, {}),
   ...cached(resources.secrets, {
-    // Secret data stays out of this process, but for the tokens it must look after.
+    // Keep secret data out of this process, except for the tokens that it manages.
     project: (secret) =>
       secret.type === 'bootstrap.kubernetes.io/token' || secret.type === 'kubernetes.io/service-account-token'
         ? secret
@@ -126,7 +126,7 @@ function cached<T extends ApiObject>(
   return { [`${resource.group}/${resource.resource}`]: options as unknown as InformerOptions<never> };
 }
 
-function isRead({ metadata }: ConfigMap): boolean {
+function isReadByControllers({ metadata }: ConfigMap): boolean {
   const { namespace, name } = metadata ?? {};
   return name === 'kube-root-ca.crt' || (namespace === 'kube-public' && name === 'cluster-info');
 }

@@ -6,7 +6,7 @@ import type { RunHostCommand } from './host-commands.ts';
 import type { Options } from './options.ts';
 import type { ServedResources } from './served-resources.ts';
 
-/** What every controller is given. */
+/** The dependencies that all controllers share. */
 export interface ControllerContext {
   readonly client: ApiClient;
   readonly caches: Caches;
@@ -16,11 +16,11 @@ export interface ControllerContext {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly queues: QueueMetrics;
-  /** Lives as long as this process leads. */
+  /** Closes when this process stops leading. */
   readonly scope: Scope;
   readonly options: Options;
   readonly runHostCommand: RunHostCommand;
-  /** Of upstream's component name, for example `deployment-controller`. */
+  /** The event recorder for one of upstream's component names, for example `deployment-controller`. */
   recorder(component: string): EventRecorder;
 }
 
@@ -29,15 +29,17 @@ export type StartController = (context: ControllerContext) => void;
 
 export function recorders(base: Omit<ControllerContext, 'recorder' | 'served'>): (component: string) => EventRecorder {
   const { client, clock, logger, scope } = base;
-  const made = new Map<string, EventRecorder>();
+  const byComponent = new Map<string, EventRecorder>();
   return (component) => {
-    const recorder = made.get(component) ?? new EventRecorder({ client, clock, logger, scope, component });
-    made.set(component, recorder);
+    const recorder = byComponent.get(component) ?? new EventRecorder({ client, clock, logger, scope, component });
+    byComponent.set(component, recorder);
     return recorder;
   };
 }
 
-/** What an event about the object says it is about; objects from caches carry no kind of their own. */
+/**
+ * The involvedObject of an event. The caller supplies apiVersion and kind, because cached objects do not carry them.
+ */
 export function referenceTo(apiVersion: string, kind: string, object: ApiObject): ObjectReference {
   const { name, namespace, uid, resourceVersion } = object.metadata ?? {};
   return {
@@ -48,4 +50,9 @@ export function referenceTo(apiVersion: string, kind: string, object: ApiObject)
     ...(uid !== undefined && { uid }),
     ...(resourceVersion !== undefined && { resourceVersion }),
   };
+}
+
+/** The text of an error for an event or a condition. */
+export function errorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }

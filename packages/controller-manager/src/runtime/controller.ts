@@ -1,3 +1,4 @@
+// Upstream: controller-runtime's pkg/reconcile/reconcile.go and pkg/internal/controller/controller.go.
 import { type ApiObject, objectKey } from '@wherry/api';
 import {
   type BackoffLimits,
@@ -13,63 +14,88 @@ import {
 import type { Logger } from '@wherry/daemon';
 import type { ControllerContext } from './context.ts';
 
-export type KeyedContext = Pick<ControllerContext, 'clock' | 'logger' | 'queues' | 'scope'>;
+/**
+ * Moves the cluster towards the desired state of one key, usually an object's `namespace/name`. It reads the caches,
+ * calls the pure function in `plan.ts`, and writes the result to the API server.
+ *
+ * The `Controller` guarantees:
+ * - It is level-based. A call gets only the key, not the event that queued it, and several events may be merged into
+ *   one call. The object may be gone by then.
+ * - Calls for one key never overlap. A key that is queued during its call is reconciled again afterwards.
+ * - The first call comes after the informers passed to `run` have synced.
+ * - The caches include the writes recorded for this key in `ownWrites`; until then the call is deferred, for at most
+ *   five minutes. This replaces upstream's expectations. Other writers' changes may still be missing.
+ * - `signal` aborts when the process stops leading.
+ *
+ * A reconciler must:
+ * - be idempotent, and safe to interrupt after any write, because a new leader starts from the API objects alone;
+ * - record its writes in `ownWrites`, and log them with `logPlan`;
+ * - never modify cached objects, which all controllers share;
+ * - confirm with the API server before an irreversible action that rests on an object's absence from a cache.
+ *
+ * Its result decides the next call:
+ * - `undefined`: none until a watch queues the key. There is no periodic resync.
+ * - `{ requeueAfterMs }`: after that delay at the latest.
+ * - A thrown error: a retry with exponential back-off for the key, which any successful call resets.
+ * - A thrown `TerminalError`: it is logged and not retried.
+ */
+export type Reconciler = (key: string, signal: AbortSignal) => Promise<Outcome | undefined>;
 
-/** The part of a controller that is the same for all: a queue of keys, workers, and own writes awaited. */
-export class Keyed {
+/** A completed write, as the plan log records it. */
+export type Action = PlanRecord['actions'][number];
+
+export type RuntimeContext = Pick<ControllerContext, 'clock' | 'logger' | 'queues' | 'scope'>;
+
+/** Limits the length of a log line for a very large workload. Callers list the owner first, so it is always kept. */
+const LOGGED_INPUTS_MAX = 100;
+const LOGGED_CAUSES_MAX = 8;
+
+/** Maps watch events to keys in a work queue, and runs a `Reconciler` on them. */
+export class Controller {
   readonly queue: WorkQueue;
-  readonly own: OwnWrites;
+  readonly ownWrites: OwnWrites;
   readonly logger: Logger;
-  readonly #context: KeyedContext;
+  readonly #context: RuntimeContext;
   readonly #name: string;
-  /** Versions of the changes for which keys wait in the queue, and for which they are being looked at. */
-  readonly #waiting = new Map<string, string[]>();
-  readonly #woken = new Map<string, readonly string[]>();
+  /** The resourceVersions of the changes that queued each waiting key. */
+  readonly #queuedCauses = new Map<string, string[]>();
+  /** Those causes, moved here while the key is being reconciled. */
+  readonly #activeCauses = new Map<string, readonly string[]>();
 
-  constructor(context: KeyedContext, name: string, backoff: BackoffLimits = {}) {
+  constructor(context: RuntimeContext, name: string, backoff: BackoffLimits = {}) {
     this.#context = context;
     this.#name = name;
     this.logger = context.logger.child({ controller: name });
     this.queue = new WorkQueue(context.clock, backoff);
-    this.own = new OwnWrites(context.clock, this.logger, (key) => this.queue.add(key));
+    this.ownWrites = new OwnWrites(context.clock, this.logger, (key) => this.queue.add(key));
   }
 
-  /** Queues a key for every object of the informer, now and whenever it changes. */
-  follow<T extends ApiObject>(
-    informer: Informer<T>,
-    keysOf: (change: Change<T>) => Iterable<string | undefined>,
-  ): void {
+  /** Queues the keys that `keysOf` returns for each cached object and each later change (controller-runtime's Watches). */
+  watch<T extends ApiObject>(informer: Informer<T>, keysOf: (change: Change<T>) => Iterable<string | undefined>): void {
     const stop = informer.onChange((change) => {
-      for (const key of keysOf(change)) if (key !== undefined) this.wake(key, change.object);
+      for (const key of keysOf(change)) if (key !== undefined) this.enqueue(key, change.object);
     });
     this.#context.scope.onClose(stop);
   }
 
-  /** Queues a key because an object has changed; its plan is logged with that cause. */
-  wake(key: string, changed: ApiObject | undefined): void {
+  /** Queues each object's own key (controller-runtime's For). */
+  watchPrimary(informer: Informer<ApiObject>): void {
+    this.watch(informer, (change) => [change.key]);
+  }
+
+  /** Queues a key, and remembers the changed object as the cause for the plan log. */
+  enqueue(key: string, changed: ApiObject | undefined): void {
     const version = changed?.metadata?.resourceVersion;
-    const versions = this.#waiting.get(key) ?? [];
-    if (version !== undefined && versions.length < LOGGED_WAKES_MAX) this.#waiting.set(key, [...versions, version]);
+    const causes = this.#queuedCauses.get(key) ?? [];
+    if (version !== undefined && causes.length < LOGGED_CAUSES_MAX) this.#queuedCauses.set(key, [...causes, version]);
     this.queue.add(key);
   }
 
-  /** Queues each object's own key. */
-  followOwn<T extends ApiObject>(informer: Informer<T>): void {
-    this.follow(informer, (change) => [change.key]);
-  }
-
-  /**
-   * Begins once the caches are filled: a plan made on half a cache would undo what it cannot see. A key whose own
-   * writes are not yet in the caches waits; it is queued again by itself.
-   */
-  run(
-    workers: number,
-    caches: readonly Informer<ApiObject>[],
-    reconcile: (key: string, signal: AbortSignal) => Promise<Outcome | undefined>,
-  ): void {
+  /** Starts the workers once `informers` have synced: a plan made from a partial cache would undo what it cannot see. */
+  run(workers: number, informers: readonly Informer<ApiObject>[], reconcile: Reconciler): void {
     const { scope, queues, clock } = this.#context;
     scope.run(`start ${this.#name}`, async (signal) => {
-      await Promise.all(caches.map((cache) => cache.synced(signal)));
+      await Promise.all(informers.map((informer) => informer.synced(signal)));
       runWorkers({
         name: this.#name,
         queue: this.queue,
@@ -78,21 +104,25 @@ export class Keyed {
         logger: this.#context.logger,
         metrics: { queues, clock },
         reconcile: async (key, workerSignal) => {
-          if (!this.own.settled(key)) return undefined;
-          this.#woken.set(key, this.#waiting.get(key) ?? []);
-          this.#waiting.delete(key);
+          // OwnWrites queues the key again when the caches have caught up.
+          if (!this.ownWrites.settled(key)) return undefined;
+          this.#activeCauses.set(key, this.#queuedCauses.get(key) ?? []);
+          this.#queuedCauses.delete(key);
           try {
             return await reconcile(key, workerSignal);
           } finally {
-            this.#woken.delete(key);
+            this.#activeCauses.delete(key);
           }
         },
       });
     });
   }
 
-  /** Logs a plan that was carried out. @param queuedAs its key in the queue, where that is not for people */
-  acted(key: string, inputs: readonly ApiObject[], why: string, actions: PlanRecord['actions'], queuedAs = key): void {
+  /**
+   * Logs the inputs, the reason and the writes of a reconcile for `wherry why`; nothing if there were no writes.
+   * @param queueKey the key in the queue, if it differs from the one shown to users
+   */
+  logPlan(key: string, inputs: readonly ApiObject[], why: string, actions: readonly Action[], queueKey = key): void {
     if (actions.length === 0) return;
     const versions = inputs.slice(0, LOGGED_INPUTS_MAX).map((input) => ({
       key: objectKey(input),
@@ -102,18 +132,9 @@ export class Keyed {
       controller: this.#name,
       key,
       inputs: versions,
-      wokenBy: this.#woken.get(queuedAs),
+      wokenBy: this.#activeCauses.get(queueKey),
       why,
       actions,
     });
   }
-}
-
-/** A plan of a very large set would otherwise make very long lines; the owner always comes first. */
-const LOGGED_INPUTS_MAX = 100;
-const LOGGED_WAKES_MAX = 8;
-
-/** An informer of any kind, where only its readiness matters. */
-export function anyCache<T extends ApiObject>(informer: Informer<T>): Informer<ApiObject> {
-  return informer as unknown as Informer<ApiObject>;
 }

@@ -1,7 +1,7 @@
 import { type ApiObject, parseGroupVersion, type Resource, resourceTable } from '@wherry/api';
 import { type ApiClient, readBody } from '@wherry/client';
 
-/** A resource as the server tells of it, in its group's preferred version. */
+/** A resource from discovery, in the most preferred version that serves it. */
 export interface DiscoveredResource extends Resource {
   readonly verbs: readonly string[];
   /** It has a scale subresource. */
@@ -10,7 +10,7 @@ export interface DiscoveredResource extends Resource {
 
 export interface Discovered {
   readonly resources: readonly DiscoveredResource[];
-  /** Group versions whose resources could not be learned. */
+  /** Group versions whose discovery failed. */
   readonly failed: readonly string[];
 }
 
@@ -33,7 +33,7 @@ interface AggregatedList {
 
 const ACCEPT = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
-/** What the server serves now, custom resources included. */
+/** The resources that the API server serves now, including custom ones. */
 export async function discover(client: ApiClient, signal: AbortSignal): Promise<Discovered> {
   const [core, groups] = await Promise.all([fetch(client, '/api', signal), fetch(client, '/apis', signal)]);
   const resources: DiscoveredResource[] = [];
@@ -41,9 +41,10 @@ export async function discover(client: ApiClient, signal: AbortSignal): Promise<
   for (const { metadata, versions } of [...(core.items ?? []), ...(groups.items ?? [])]) {
     const group = metadata?.name ?? '';
     const seen = new Set<string>();
-    // Versions come in the order of preference; a resource counts in the first that has it.
+    // Versions are listed in order of preference; the first that serves a resource is used.
     for (const { version, freshness, resources: served } of versions ?? []) {
-      // Of a silent server the last known resources are told. Where nothing could be deleted, nothing is missed.
+      // An unavailable aggregated API is listed as Stale with its last known resources. That is harmless if none
+      // supports delete.
       const isHarmless = served?.length !== 0 && served?.every(({ verbs = [] }) => !verbs.includes('delete')) === true;
       if (freshness === 'Stale' && !isHarmless) failed.push(group === '' ? version : `${group}/${version}`);
       for (const { resource, scope, verbs = [], responseKind, subresources } of served ?? []) {
@@ -63,7 +64,7 @@ async function fetch(client: ApiClient, path: string, signal: AbortSignal): Prom
   return JSON.parse((await readBody(response)).toString('utf8')) as AggregatedList;
 }
 
-/** Finds the resource behind an apiVersion and kind, as an owner reference names it. */
+/** The resource for an apiVersion and kind, as in an owner reference. */
 export function resourceOfKind(
   discovered: readonly DiscoveredResource[],
   apiVersion: string,
@@ -77,25 +78,29 @@ export function resourceOfKind(
   return exact ?? discovered.find(matches);
 }
 
-/** The resource of a kind, and whether it can be scaled; built-in kinds need no question to the server. */
+/**
+ * The resource of a kind, and whether it has a scale subresource. Uses discovery only for kinds that are not built in.
+ */
 export async function findScalable(
   client: ApiClient,
   { apiVersion, kind }: { readonly apiVersion: string; readonly kind: string },
   signal: AbortSignal,
 ): Promise<(Resource & { readonly scales: boolean }) | undefined> {
   const { group, version } = parseGroupVersion(apiVersion) ?? { group: '', version: '' };
-  const builtIn = resourceTable.find((one) => one.group === group && one.version === version && one.kind === kind);
+  const builtIn = resourceTable.find(
+    (entry) => entry.group === group && entry.version === version && entry.kind === kind,
+  );
   if (builtIn !== undefined) return { ...builtIn, scales: builtIn.subresources.some(({ name }) => name === 'scale') };
-  return (await discover(client, signal)).resources.find((one) => one.group === group && one.kind === kind);
+  return (await discover(client, signal)).resources.find((entry) => entry.group === group && entry.kind === kind);
 }
 
-/** Events come and go in masses, own nothing and are owned by nothing. */
+/** Events are numerous and have neither owners nor dependents. */
 export function isEvents(resource: Resource): boolean {
   return resource.resource === 'events' && (resource.group === '' || resource.group === 'events.k8s.io');
 }
 
-/** The group a resource is best watched in: events and ingresses of two groups are the same objects. */
-export function collectable(resource: DiscoveredResource): boolean {
+/** Whether the garbage collector can watch and delete objects of the resource. */
+export function isCollectable(resource: DiscoveredResource): boolean {
   const needed = ['delete', 'list', 'watch'];
   return !isEvents(resource) && needed.every((verb) => resource.verbs.includes(verb));
 }

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 
 const OUTPUT_BYTES_MAX = 1 << 20;
 
-/** Runs a program of this host. @returns what it printed @throws Error with its complaint when it fails */
+/** Runs a program on this host. @returns its stdout @throws Error with its stderr if it fails */
 export type RunHostCommand = (program: string, args: readonly string[], input?: string) => Promise<string>;
 
 export const runHostCommand: RunHostCommand = (program, args, input = '') =>
@@ -22,7 +22,7 @@ export const runHostCommand: RunHostCommand = (program, args, input = '') =>
       if (code === 0) resolve(output.stdout);
       else failed(output.stderr.trim() || `exit code ${code}`);
     });
-    // A program that ends early closes its input; its exit code tells why.
+    // A program that exits early closes stdin; its exit code reports the failure.
     child.stdin.on('error', () => child.stdin.destroy());
     child.stdin.end(input);
   });

@@ -2,7 +2,7 @@ import type { IpFamily } from '@wherry/formats';
 
 /** The controllers' settings; see flags.ts for the flags, units and defaults. */
 export interface Options {
-  /** One range, or one of each IP family with a comma between them; so is what follows. */
+  /** One CIDR, or one of each IP family separated by a comma. `serviceCidr` has the same form. */
   readonly clusterCidr: string | undefined;
   readonly serviceCidr: string | undefined;
   readonly allocateNodeCidrs: boolean;
@@ -10,10 +10,10 @@ export interface Options {
   readonly nodeMonitorPeriodMs: number;
   readonly nodeMonitorGracePeriodMs: number;
   readonly nodeStartupGracePeriodMs: number;
-  /** Nodes a second whose pods are evicted, per zone. */
+  /** Nodes per second and zone whose pods are evicted. */
   readonly nodeEvictionRate: number;
   readonly secondaryNodeEvictionRate: number;
-  /** Share of unready nodes from which a zone counts as disrupted. */
+  /** The fraction of unready nodes at which a zone counts as partially disrupted. */
   readonly unhealthyZoneThreshold: number;
   readonly largeClusterSizeThreshold: number;
   readonly terminatedPodGcThreshold: number;
@@ -23,10 +23,12 @@ export interface Options {
   readonly clusterSigning: { readonly cert: string; readonly key: string } | undefined;
   readonly clusterSigningDurationMs: number;
   readonly resourceQuotaSyncPeriodMs: number;
-  /** Between seeing a namespace deleted and deleting its content: clients that delete it themselves finish first. */
+  /**
+   * Delay before the content of a deleted namespace is deleted, so that clients that delete it themselves finish first.
+   */
   readonly namespaceDeletionDelayMs: number;
   readonly configureCloudRoutes: boolean;
-  /** Addresses for Services of type LoadBalancer, which this host routes to nodes; none: no such provider here. */
+  /** CIDRs for Services of type LoadBalancer; empty disables the built-in provider. */
   readonly loadBalancerCidrs: readonly string[];
   readonly autoscaling: Autoscaling;
   readonly concurrent: ConcurrentSyncs;

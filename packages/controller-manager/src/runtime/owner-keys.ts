@@ -1,8 +1,25 @@
-import { type ApiObject, type LabelSelector, labelSelectorMatches, objectKey } from '@wherry/api';
-import type { Informer } from '@wherry/client';
+import { type ApiObject, controllerOf, type LabelSelector, labelSelectorMatches, objectKey } from '@wherry/api';
+import type { Change, Informer } from '@wherry/client';
 
-/** Keys of the owners in the object's namespace that would adopt it. An empty selector adopts nothing. */
-export function orphanOwners<T extends ApiObject>(
+/**
+ * The keys to queue when a dependent changes (controller-runtime's Owns): its controller of this kind before and after
+ * the change, and the owners that could adopt it if it is an orphan.
+ */
+export function ownerKeys<T extends ApiObject>(
+  { object, previous }: Change<ApiObject>,
+  kind: string,
+  owners: Informer<T>,
+  selectorOf: (owner: T) => LabelSelector | undefined,
+): readonly string[] {
+  const keys = [object, previous].flatMap((version) => {
+    const owner = controllerOf(version?.metadata);
+    return owner?.kind === kind ? [`${object.metadata?.namespace ?? ''}/${owner.name}`] : [];
+  });
+  return controllerOf(object.metadata) === undefined ? [...keys, ...orphanOwners(owners, object, selectorOf)] : keys;
+}
+
+/** The keys of the owners whose selector matches an orphan in their namespace. An empty selector matches nothing. */
+function orphanOwners<T extends ApiObject>(
   cache: Informer<T>,
   object: ApiObject,
   selectorOf: (object: T) => LabelSelector | undefined,

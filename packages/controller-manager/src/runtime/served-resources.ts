@@ -2,65 +2,66 @@ import { type ApiObject, type Resource, resources, resourceTable } from '@wherry
 import { type Change, type Informer, InformerCache, type InformerFactory } from '@wherry/client';
 import { metadataOnly } from './caches.ts';
 import type { ControllerContext } from './context.ts';
-import { Keyed, type KeyedContext } from './controller.ts';
-import { collectable, type DiscoveredResource, discover } from './discovery.ts';
+import { Controller, type RuntimeContext } from './controller.ts';
+import { type DiscoveredResource, discover, isCollectable } from './discovery.ts';
 
-/** How often to ask what is served (upstream's period). */
+/** The discovery period, as upstream. */
 const RESYNC_MS = 30_000;
-/** After a change of a CustomResourceDefinition or an APIService; changes in this time share one request. */
-const GATHER_MS = 1_000;
+/** Delay of the discovery after a CustomResourceDefinition or APIService changes; it batches changes. */
+const BATCH_MS = 1_000;
 const KEY = 'discovery';
 
 type Handler = (resource: DiscoveredResource, change: Change<ApiObject>) => void;
 
 interface Watched {
-  /** As it was last served. */
+  /** The version that was last served. */
   resource: DiscoveredResource;
   readonly cache: Informer<ApiObject>;
-  /** Undefined for built-in resources, whose caches are shared and never stop. */
-  readonly own: InformerCache<ApiObject> | undefined;
-  /** Undefined while it is not served. */
+  /** Undefined for built-in resources, which use the shared informers. */
+  readonly customCache: InformerCache<ApiObject> | undefined;
+  /** Undefined while the resource is not served. */
   reflector: AbortController | undefined;
 }
 
 /**
- * Follows discovery, and watches every resource whose objects can be deleted. The cache of a custom resource holds
- * metadata only, which is the same in all versions: when another version is served, the same cache is fed from that.
- * When none is served its watch stops, and objects that it still has are not reported as deleted, for they may exist.
+ * Polls discovery and watches every resource that supports delete, for the garbage collector, quotas and namespaces. A
+ * custom resource's cache holds only metadata, which is the same in all versions, so one cache survives a change of the
+ * served version. If no version is served, the watch stops without reporting the cached objects as deleted: they may
+ * still exist.
  */
 export class ServedResources {
-  readonly #context: KeyedContext & Pick<ControllerContext, 'client' | 'caches'>;
+  readonly #context: RuntimeContext & Pick<ControllerContext, 'client' | 'caches'>;
   readonly #factory: InformerFactory;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #watched = new Map<string, Watched>();
   readonly #handlers: Handler[] = [];
   readonly #discovered = Promise.withResolvers<void>();
   #resources: readonly DiscoveredResource[] = [];
 
-  constructor(context: KeyedContext & Pick<ControllerContext, 'client' | 'caches'>, factory: InformerFactory) {
+  constructor(context: RuntimeContext & Pick<ControllerContext, 'client' | 'caches'>, factory: InformerFactory) {
     this.#context = context;
     this.#factory = factory;
-    this.#keyed = new Keyed(context, KEY, { baseMs: 250, maxMs: 5_000 });
+    this.#controller = new Controller(context, KEY, { baseMs: 250, maxMs: 5_000 });
   }
 
-  /** All that the last discovery found. */
+  /** The result of the last discovery. */
   get resources(): readonly DiscoveredResource[] {
     return this.#resources;
   }
 
-  /** Calls back for each object of each watched resource and for every change. To be called as a controller starts. */
+  /** Registers a handler for every object of every watched resource. Call it when the controller starts. */
   onChange(handler: Handler): void {
     if (this.#handlers.push(handler) > 1) return;
     this.#context.scope.signal.addEventListener('abort', () => this.#discovered.resolve(), { once: true });
-    this.#keyed.queue.add(KEY);
-    this.#keyed.run(1, [], async (_, signal) => {
-      this.#follow((await discover(this.#context.client, signal)).resources);
+    this.#controller.queue.add(KEY);
+    this.#controller.run(1, [], async (_, signal) => {
+      this.#syncWatches((await discover(this.#context.client, signal)).resources);
       this.#discovered.resolve();
       return { requeueAfterMs: RESYNC_MS };
     });
   }
 
-  /** The caches that there are once the first discovery has ended. */
+  /** The informers of all watched resources, once the first discovery has finished. */
   async caches(): Promise<readonly Informer<ApiObject>[]> {
     await this.#discovered.promise;
     return [...this.#watched.values()].map(({ cache }) => cache);
@@ -72,17 +73,17 @@ export class ServedResources {
     return new Map(served.map(({ resource, cache }) => [resource, cache]));
   }
 
-  /** The resource in the version that is served now. */
+  /** The resource in its currently served version. */
   current(resource: Resource): Resource {
     return this.#watched.get(keyOf(resource))?.resource ?? resource;
   }
 
-  #follow(discovered: readonly DiscoveredResource[]): void {
+  #syncWatches(discovered: readonly DiscoveredResource[]): void {
     this.#resources = discovered;
-    const served = new Map(discovered.filter(collectable).map((resource) => [keyOf(resource), resource]));
+    const served = new Map(discovered.filter(isCollectable).map((resource) => [keyOf(resource), resource]));
     for (const [key, watched] of this.#watched) {
       const next = served.get(key);
-      if (watched.own === undefined || isSame(next, watched.resource)) continue;
+      if (watched.customCache === undefined || isSame(next, watched.resource)) continue;
       watched.reflector?.abort();
       watched.reflector = undefined;
       if (next !== undefined) watched.resource = next;
@@ -90,19 +91,24 @@ export class ServedResources {
     }
     for (const [key, resource] of served) {
       const watched = this.#watched.get(key) ?? this.#add(resource);
-      if (watched.own === undefined || watched.reflector !== undefined) continue;
+      if (watched.customCache === undefined || watched.reflector !== undefined) continue;
       watched.reflector = new AbortController();
-      this.#factory.feed(watched.own, resource, watched.reflector.signal);
+      this.#factory.feed(watched.customCache, resource, watched.reflector.signal);
     }
   }
 
   #add(resource: DiscoveredResource): Watched {
     const key = keyOf(resource);
-    const own = BUILT_IN.has(key) ? undefined : new InformerCache<ApiObject>({}, metadataOnly);
-    const watched: Watched = { resource, own, cache: own ?? this.#context.caches.of(resource), reflector: undefined };
+    const customCache = BUILT_IN.has(key) ? undefined : new InformerCache<ApiObject>({}, metadataOnly);
+    const watched: Watched = {
+      resource,
+      customCache,
+      cache: customCache ?? this.#context.caches.of(resource),
+      reflector: undefined,
+    };
     this.#watched.set(key, watched);
     watched.cache.onChange((change) => {
-      if (DEFINING.has(key)) this.#keyed.queue.addAfter(KEY, GATHER_MS);
+      if (API_DEFINITIONS.has(key)) this.#controller.queue.addAfter(KEY, BATCH_MS);
       for (const handler of this.#handlers) handler(watched.resource, change);
     });
     return watched;
@@ -111,7 +117,9 @@ export class ServedResources {
 
 const keyOf = ({ group, resource }: Pick<Resource, 'group' | 'resource'>): string => `${group}/${resource}`;
 const BUILT_IN: ReadonlySet<string> = new Set(resourceTable.map(keyOf));
-const DEFINING: ReadonlySet<string> = new Set([resources.customresourcedefinitions, resources.apiservices].map(keyOf));
+const API_DEFINITIONS: ReadonlySet<string> = new Set(
+  [resources.customresourcedefinitions, resources.apiservices].map(keyOf),
+);
 
 function isSame(left: Resource | undefined, right: Resource): boolean {
   return left?.version === right.version && left.kind === right.kind && left.namespaced === right.namespaced;

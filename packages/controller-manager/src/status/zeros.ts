@@ -1,8 +1,8 @@
 import { canonicalJson } from '../pods/template-hash.ts';
 
 /**
- * Leaves counts of zero out of a status, where upstream's encoding does: clients compare and print what is stored.
- * @param fields counts that are optional in upstream's types
+ * Omits zero counts from a status where upstream's `omitempty` does, because clients compare and print what is stored.
+ * @param fields the counts that are optional in upstream's type
  */
 export function omitZeros<T extends object>(status: T, fields: readonly (keyof T & string)[]): T {
   const kept = Object.entries(status).filter(
@@ -11,7 +11,7 @@ export function omitZeros<T extends object>(status: T, fields: readonly (keyof T
   return Object.fromEntries(kept) as T;
 }
 
-/** Whether two statuses say the same; a missing count is zero. */
+/** Whether two statuses are equal, treating a missing count as zero. */
 export function sameStatus(next: object, old: object | undefined): boolean {
   if (old === undefined) return false;
   const meaningful = (status: object) =>

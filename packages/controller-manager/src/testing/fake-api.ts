@@ -20,17 +20,17 @@ interface Watcher {
   push(line: string): void;
 }
 
-/** One change, for watches that begin later. */
-interface Happened {
+/** A recorded watch event, replayed to watches that start later. */
+interface RecordedEvent {
   readonly revision: number;
   readonly collection: string;
   readonly namespace: string;
   readonly line: string;
 }
 
-function concerns(happened: Happened, watcher: Watcher): boolean {
-  if (happened.collection !== watcher.collection) return false;
-  return watcher.namespace === '' || watcher.namespace === happened.namespace;
+function matches(event: RecordedEvent, watcher: Watcher): boolean {
+  if (event.collection !== watcher.collection) return false;
+  return watcher.namespace === '' || watcher.namespace === event.namespace;
 }
 
 interface Target {
@@ -40,23 +40,23 @@ interface Target {
   readonly subresource: string;
 }
 
-type Stored = ApiObject & { readonly spec?: Record<string, unknown>; readonly status?: unknown };
+type FakeObject = ApiObject & { readonly spec?: Record<string, unknown>; readonly status?: unknown };
 
 /**
- * An API server in memory for tests of the shells: CRUD, watches, resource versions and finalizers as the real one
- * has them, without admission, defaults or validation. Pods that are deleted stay until their grace is cut to zero.
+ * An in-memory API server for controller tests: CRUD, watches, resourceVersions and finalizers, but no admission,
+ * defaulting or validation. A deleted pod stays until its grace period is set to zero.
  */
 export class FakeApi implements Transport {
   readonly #clock: Clock;
   readonly #random: Random;
-  readonly #objects = new Map<string, Stored>();
+  readonly #objects = new Map<string, FakeObject>();
   readonly #watchers = new Set<Watcher>();
-  readonly #history: Happened[] = [];
-  /** Requests that changed something, for example `POST pods ns`. */
+  readonly #history: RecordedEvent[] = [];
+  /** The write requests, for example `POST pods ns`. */
   readonly writes: string[] = [];
-  /** Thrown instead of the next write that matches. */
+  /** Returns the error with which a write fails, if any. */
   fail: ((request: string) => StatusError | undefined) | undefined;
-  /** Paths of APIs that extension servers have, and what they answer. */
+  /** Handlers of aggregated APIs, by path. */
   readonly extensions = new Map<string, (query: URLSearchParams) => object>();
   /** Custom resources, each in the one version that is served. */
   custom: readonly Resource[] = [];
@@ -96,10 +96,10 @@ export class FakeApi implements Transport {
         if (target.subresource === 'scale') return json(200, scaleOf(this.#get(target)));
         return json(200, target.name === '' ? this.#listOf(target) : this.#get(target));
       }
-      const told = `${request.method} ${target.resource.resource}${target.subresource && `/${target.subresource}`} ${target.name}`;
-      const failure = this.fail?.(told);
+      const summary = `${request.method} ${target.resource.resource}${target.subresource && `/${target.subresource}`} ${target.name}`;
+      const failure = this.fail?.(summary);
       if (failure !== undefined) throw failure;
-      this.writes.push(told.trim());
+      this.writes.push(summary.trim());
       return json(200, this.#write(request.method, target, body, request.headers?.['content-type'] ?? ''));
     } catch (error) {
       if (error instanceof StatusError) return json(error.code, error.status);
@@ -112,24 +112,24 @@ export class FakeApi implements Transport {
   #write(method: ApiRequest['method'], target: Target, body: unknown, contentType: string): ApiObject | Status {
     switch (method) {
       case 'POST':
-        return this.#create(target, body as Stored);
+        return this.#create(target, body as FakeObject);
       case 'PUT':
         if (target.subresource === 'scale') {
-          const replicas = (body as Stored).spec?.['replicas'];
+          const replicas = (body as FakeObject).spec?.['replicas'];
           return scaleOf(this.#update(target, (old) => ({ ...old, spec: { ...old.spec, replicas } })));
         }
-        return this.#update(target, () => body as Stored);
+        return this.#update(target, () => body as FakeObject);
       case 'PATCH':
         return this.#update(target, (old) => {
           const merge = contentType.includes('strategic') ? strategicPatch : mergePatch;
-          return merge(old, body) as Stored;
+          return merge(old, body) as FakeObject;
         });
       default:
         return this.#delete(target, (body ?? {}) as DeleteBody);
     }
   }
 
-  #create(target: Target, object: Stored): Stored {
+  #create(target: Target, object: FakeObject): FakeObject {
     const given = object.metadata ?? {};
     const name = given.name ?? `${given.generateName ?? ''}${randomSuffix(this.#random)}`;
     const full = { ...target, name };
@@ -145,7 +145,7 @@ export class FakeApi implements Transport {
     return this.#store(full, { ...object, metadata }, 'ADDED');
   }
 
-  #update(target: Target, change: (old: Stored) => Stored): Stored {
+  #update(target: Target, change: (old: FakeObject) => FakeObject): FakeObject {
     const old = this.#get(target);
     const next = change(old);
     const { resourceVersion, uid } = next.metadata ?? {};
@@ -153,7 +153,7 @@ export class FakeApi implements Transport {
       throw conflict(target.resource, target.name, 'the object has been modified');
     }
     if (uid !== undefined && uid !== old.metadata?.uid) throw conflict(target.resource, target.name, 'uid mismatch');
-    const merged: Stored =
+    const merged: FakeObject =
       target.subresource === 'status'
         ? {
             ...old,
@@ -167,22 +167,24 @@ export class FakeApi implements Transport {
         : { ...next, ...(old.status !== undefined && { status: old.status }) };
     const respecified = JSON.stringify(merged.spec) !== JSON.stringify(old.spec);
     const generation = (old.metadata?.generation ?? 0) + Number(respecified);
-    const stored: Stored = { ...merged, metadata: { ...merged.metadata, generation } };
+    const stored: FakeObject = { ...merged, metadata: { ...merged.metadata, generation } };
     if (
       JSON.stringify({ ...stored, metadata: { ...stored.metadata, resourceVersion: '' } }) ===
       JSON.stringify({ ...old, metadata: { ...old.metadata, resourceVersion: '' } })
     ) {
       return old;
     }
-    if (this.#isDone(stored)) return this.#remove(target, stored);
+    if (this.#canRemove(stored)) return this.#remove(target, stored);
     return this.#store(target, stored, 'MODIFIED');
   }
 
-  /** Being deleted, and nothing holds it any more. */
-  #isDone({ metadata, spec }: Stored): boolean {
-    const held = [...(metadata?.finalizers ?? []), ...((spec?.['finalizers'] as string[] | undefined) ?? [])];
+  /** Whether the object is being deleted and has no finalizers or grace period left. */
+  #canRemove({ metadata, spec }: FakeObject): boolean {
+    const finalizers = [...(metadata?.finalizers ?? []), ...((spec?.['finalizers'] as string[] | undefined) ?? [])];
     return (
-      metadata?.deletionTimestamp !== undefined && held.length === 0 && (metadata.deletionGracePeriodSeconds ?? 0) === 0
+      metadata?.deletionTimestamp !== undefined &&
+      finalizers.length === 0 &&
+      (metadata.deletionGracePeriodSeconds ?? 0) === 0
     );
   }
 
@@ -206,7 +208,7 @@ export class FakeApi implements Transport {
       options.propagationPolicy ?? 'Background'
     ];
     const graceful = target.resource.resource === 'pods' && old.spec?.['nodeName'] !== undefined;
-    const stored: Stored = {
+    const stored: FakeObject = {
       ...old,
       metadata: {
         ...old.metadata,
@@ -215,34 +217,34 @@ export class FakeApi implements Transport {
         finalizers: [...others, ...added],
       },
     };
-    if (this.#isDone(stored)) return this.#remove(target, stored);
+    if (this.#canRemove(stored)) return this.#remove(target, stored);
     return this.#store(target, stored, 'MODIFIED');
   }
 
-  #remove(target: Target, object: Stored): Stored {
+  #remove(target: Target, object: FakeObject): FakeObject {
     this.#objects.delete(keyOf(target));
     const metadata = { ...object.metadata, resourceVersion: String(++this.#revision) };
-    this.#tell(target, 'DELETED', { ...object, metadata });
+    this.#broadcast(target, 'DELETED', { ...object, metadata });
     return object;
   }
 
-  #store(target: Target, object: Stored, type: 'ADDED' | 'MODIFIED'): Stored {
+  #store(target: Target, object: FakeObject, type: 'ADDED' | 'MODIFIED'): FakeObject {
     const metadata = { ...object.metadata, resourceVersion: String(++this.#revision) };
     const stored = { ...object, metadata };
     this.#objects.set(keyOf(target), stored);
-    this.#tell(target, type, stored);
+    this.#broadcast(target, type, stored);
     return stored;
   }
 
-  #tell(target: Target, type: string, object: Stored): void {
+  #broadcast(target: Target, type: string, object: FakeObject): void {
     const line = `${JSON.stringify({ type, object })}\n`;
     const { namespace } = target;
-    const happened = { revision: this.#revision, collection: collectionOf(target.resource), namespace, line };
-    this.#history.push(happened);
-    for (const watcher of this.#watchers) if (concerns(happened, watcher)) watcher.push(line);
+    const event = { revision: this.#revision, collection: collectionOf(target.resource), namespace, line };
+    this.#history.push(event);
+    for (const watcher of this.#watchers) if (matches(event, watcher)) watcher.push(line);
   }
 
-  #get(target: Target): Stored {
+  #get(target: Target): FakeObject {
     const found = this.#objects.get(keyOf(target));
     if (found === undefined) throw notFound(target.resource, target.name);
     return found;
@@ -265,7 +267,7 @@ export class FakeApi implements Transport {
       },
     };
     this.#watchers.add(watcher);
-    const missed = this.#history.filter((happened) => happened.revision > since && concerns(happened, watcher));
+    const missed = this.#history.filter((event) => event.revision > since && matches(event, watcher));
     lines.push(...missed.map(({ line }) => line));
     const watchers = this.#watchers;
     async function* body(): AsyncGenerator<Uint8Array> {
@@ -317,7 +319,7 @@ function parse(path: string, custom: readonly Resource[]): Target {
   return { resource, namespace, name, subresource };
 }
 
-function scaleOf({ metadata, spec, status }: Stored): Stored {
+function scaleOf({ metadata, spec, status }: FakeObject): FakeObject {
   const { replicas = 0 } = (status ?? {}) as { readonly replicas?: number };
   const labels = (spec?.['selector'] as { matchLabels?: Record<string, string> } | undefined)?.matchLabels ?? {};
   const selector = Object.entries(labels).map(([key, value]) => `${key}=${value}`);

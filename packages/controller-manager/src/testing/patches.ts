@@ -15,7 +15,7 @@ export function mergePatch(target: unknown, patch: unknown): unknown {
   return result;
 }
 
-/** As much of strategic merge as controllers send. */
+/** The subset of strategic merge patch that controllers use. */
 export function strategicPatch(target: unknown, patch: unknown, field = ''): unknown {
   if (Array.isArray(patch) && MERGE_KEYS[field] !== undefined) return mergeLists(target, patch, MERGE_KEYS[field]);
   if (Array.isArray(patch) && field === 'finalizers') {

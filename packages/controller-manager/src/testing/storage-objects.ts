@@ -1,6 +1,6 @@
 import type { ObjectMeta, PersistentVolume, PersistentVolumeClaim } from '@wherry/api';
 
-/** A claim of 1Gi that wants no class, as the server would store it. */
+/** A 1Gi claim without a storage class, as the API server would store it. */
 export function claim(
   name: string,
   spec: PersistentVolumeClaim['spec'] = {},
@@ -18,7 +18,7 @@ export function claim(
   };
 }
 
-/** An available volume that is kept when its claim goes. */
+/** An available volume with the Retain policy. */
 export function volume(name: string, spec: PersistentVolume['spec'] = {}, metadata: ObjectMeta = {}): PersistentVolume {
   return {
     metadata: { name, ...metadata },

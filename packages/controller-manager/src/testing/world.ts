@@ -57,7 +57,7 @@ export const testOptions: Options = {
   },
 };
 
-/** Controllers on a fake API server and a virtual clock, with just enough of a scheduler and kubelet for pods to live. */
+/** Controllers on a fake API server and a virtual clock, with a minimal scheduler and kubelet. */
 export class World {
   readonly clock = new VirtualClock();
   readonly api: FakeApi;
@@ -66,14 +66,14 @@ export class World {
   #scope: Scope;
   readonly #controllers: readonly string[];
   #pods = 0;
-  /** What a pod comes to when it is started; Running and ready by default. */
+  /** The state that a started pod reaches; Running and ready by default. */
   outcome: (pod: Pod) => { readonly phase: string; readonly ready: boolean } = () => ({
     phase: 'Running',
     ready: true,
   });
-  /** What programs of the host answer; none is run. */
+  /** The output of host commands; none is really run. */
   hostCommand: (program: string, args: readonly string[], input?: string) => string = () => '';
-  /** The nodes' kubelets work: pods start and end. */
+  /** Whether the fake kubelet starts and terminates pods. */
   kubeletsRun = true;
 
   constructor(...controllers: readonly string[]) {
@@ -83,10 +83,10 @@ export class World {
     this.#scope = this.#start();
   }
 
-  /** Writes (events aside) that the present controllers still get through; the answer to the last one is lost. */
+  /** Writes (except events) until the controllers crash. The last one succeeds, but its response is lost. */
   writesLeft = Number.POSITIVE_INFINITY;
 
-  #mortal(): Transport {
+  #crashingTransport(): Transport {
     return {
       request: async (request) => {
         if (this.writesLeft <= 0) throw new Error('the controllers are dead');
@@ -104,7 +104,7 @@ export class World {
       throw new Error(`${work} failed`, { cause: error });
     });
     startControllers({
-      client: new ApiClient(this.#mortal()),
+      client: new ApiClient(this.#crashingTransport()),
       clock: this.clock,
       random: this.#random,
       logger: silentLogger,
@@ -117,7 +117,7 @@ export class World {
     return scope;
   }
 
-  /** The controllers die in whatever they were doing, and others take over. */
+  /** Stops the controllers wherever they are and starts new ones, as after a leader change. */
   async restart(): Promise<void> {
     await this.close();
     this.writesLeft = Number.POSITIVE_INFINITY;
@@ -136,16 +136,16 @@ export class World {
     await this.client.create(resources.nodes, node);
   }
 
-  /** Lets time pass; pods are bound, started and ended along the way. */
+  /** Advances the clock, while pods are bound, started and terminated. */
   async run(ms: number, stepMs = 100): Promise<void> {
     for (let passed = 0; passed < ms; passed += stepMs) {
       await this.clock.advance(stepMs);
-      if (this.kubeletsRun) for (const pod of this.api.list(resources.pods)) await this.#tend(pod);
+      if (this.kubeletsRun) for (const pod of this.api.list(resources.pods)) await this.#runKubelet(pod);
     }
     await this.clock.advance(0);
   }
 
-  async #tend(pod: Pod): Promise<void> {
+  async #runKubelet(pod: Pod): Promise<void> {
     const { name = '', namespace = '', deletionTimestamp } = pod.metadata ?? {};
     if (deletionTimestamp !== undefined && pod.metadata?.deletionGracePeriodSeconds !== 0) {
       await this.client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0 });

@@ -1,14 +1,15 @@
+// Upstream: pkg/scheduler/backend/cache/cache.go and pkg/scheduler/eventhandlers.go.
 import { isPodTerminal, type LabelFilter, type Labels, type Node, objectKey, type Pod } from '@wherry/api';
 import type { Change } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
 import { NodeTable } from '../framework/node-table.ts';
 import { Nominations } from '../framework/nominations.ts';
 import type { ClusterEvent, ClusterView } from '../framework/plugin.ts';
-import { type PodInfo, podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo, type PodInfo } from '../framework/pod-info.ts';
 import type { StorageView } from '../framework/storage-view.ts';
 import type { SchedulingQueue } from '../queue/scheduling-queue.ts';
 
-export interface Surroundings {
+export interface Listers {
   namespaceLabels(namespace: string): Labels | undefined;
   workloadSelector(pod: PodInfo): LabelFilter | undefined;
   readonly storage: StorageView;
@@ -16,25 +17,27 @@ export interface Surroundings {
 
 export interface ClusterOptions {
   readonly queue: SchedulingQueue;
-  readonly surroundings: Surroundings;
-  /** Whose pods are ours. */
+  readonly listers: Listers;
+  /** The scheduler names whose pods this process schedules. */
   readonly schedulerNames: ReadonlySet<string>;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** The queue may have something to do. */
+  /** Called when a pod in the queue may have become ready. */
   readonly wake: () => void;
-  /** The pod has a node for sure, or is gone. */
-  readonly settled: (key: string) => void;
+  /** Called when a pod is known to be bound, or is gone. */
+  readonly onResolved: (key: string) => void;
 }
 
 interface Placed {
   readonly info: PodInfo;
   readonly nodeName: string;
-  /** Given a node by us, and the API server has not said so yet. */
+  /** Assumed on the node; the API server has not confirmed the binding yet. */
   readonly assumed: boolean;
 }
 
-/** What the API server says and what we assume of nodes and pods; feeds the queue with pods and events. */
+/**
+ * The scheduler cache: nodes and pods from informers, plus assumed pods. It feeds pods and cluster events to the queue.
+ */
 export class Cluster implements ClusterView {
   readonly table = new NodeTable();
   readonly nominations = new Nominations();
@@ -46,30 +49,30 @@ export class Cluster implements ClusterView {
   }
 
   namespaceLabels(namespace: string): Labels | undefined {
-    return this.#options.surroundings.namespaceLabels(namespace);
+    return this.#options.listers.namespaceLabels(namespace);
   }
 
   workloadSelector(pod: PodInfo): LabelFilter | undefined {
-    return this.#options.surroundings.workloadSelector(pod);
+    return this.#options.listers.workloadSelector(pod);
   }
 
   get storage(): StorageView {
-    return this.#options.surroundings.storage;
+    return this.#options.listers.storage;
   }
 
-  /** Counts the pod on the node from now on, before the API server knows. */
+  /** Counts the pod on the node before its binding is written. */
   assume(info: PodInfo, nodeName: string): void {
     this.nominations.delete(info.key);
     this.table.addPod(info, nodeName);
     this.#placed.set(info.key, { info, nodeName, assumed: true });
   }
 
-  /** The assumption did not come true; does nothing once the API server has confirmed it. */
+  /** Undoes `assume` after a failed binding. Does nothing if the API server has confirmed the binding. */
   forget(info: PodInfo): void {
     const placed = this.#placed.get(info.key);
     if (placed === undefined || !placed.assumed || placed.info.uid !== info.uid) return;
     this.#unplace(info.key, placed);
-    this.happened({ kind: 'pod-left', pod: info });
+    this.onEvent({ kind: 'pod-left', pod: info });
   }
 
   isPlaced(info: PodInfo): boolean {
@@ -81,9 +84,9 @@ export class Cluster implements ClusterView {
       this.table.removeNode(object.metadata?.name ?? '');
       return;
     }
-    if (previous !== undefined && schedulingFacts(previous) === schedulingFacts(object)) return;
+    if (previous !== undefined && nodeFingerprint(previous) === nodeFingerprint(object)) return;
     this.table.setNode(object);
-    this.happened(
+    this.onEvent(
       previous === undefined ? { kind: 'node-added', node: object } : { kind: 'node-changed', node: object, previous },
     );
   }
@@ -93,34 +96,38 @@ export class Cluster implements ClusterView {
     const placed = this.#placed.get(key);
     if (kind === 'deleted' || isPodTerminal(object)) {
       this.#options.queue.remove(key);
-      this.#giveUpRoom(key);
-      this.#options.settled(key);
+      this.#clearNomination(key);
+      this.#options.onResolved(key);
       if (placed === undefined || placed.info.uid !== object.metadata?.uid) return;
       this.#unplace(key, placed);
-      this.happened({ kind: 'pod-left', pod: placed.info });
+      this.onEvent({ kind: 'pod-left', pod: placed.info });
       return;
     }
     const nodeName = object.spec?.nodeName ?? '';
     if (nodeName !== '') {
-      this.#options.settled(key);
+      this.#options.onResolved(key);
       this.#onPlacedPod(object, nodeName, placed);
-    } else if (this.#isOurs(object)) this.#onPendingPod(object, previous, placed);
+    } else if (this.#isResponsibleFor(object)) this.#onPendingPod(object, previous, placed);
     else {
       this.#options.queue.remove(key);
-      this.#giveUpRoom(key);
+      this.#clearNomination(key);
     }
   }
 
   #onPlacedPod(pod: Pod, nodeName: string, placed: Placed | undefined): void {
     const { queue, logger } = this.#options;
-    if (placed !== undefined && placed.nodeName === nodeName && podFacts(placed.info.pod) === podFacts(pod)) {
+    if (
+      placed !== undefined &&
+      placed.nodeName === nodeName &&
+      podFingerprint(placed.info.pod) === podFingerprint(pod)
+    ) {
       if (!placed.assumed) return;
       this.#placed.set(placed.info.key, { ...placed, assumed: false });
       queue.remove(placed.info.key);
-      this.happened({ kind: 'pod-placed', pod: placed.info });
+      this.onEvent({ kind: 'pod-placed', pod: placed.info });
       return;
     }
-    const info = podInfoOf(pod);
+    const info = newPodInfo(pod);
     this.nominations.delete(info.key);
     if (placed !== undefined) {
       if (placed.nodeName !== nodeName) {
@@ -135,35 +142,37 @@ export class Cluster implements ClusterView {
     this.#placed.set(info.key, { info, nodeName, assumed: false });
     queue.remove(info.key);
     const isNew = placed === undefined || placed.assumed;
-    this.happened(
-      isNew ? { kind: 'pod-placed', pod: info } : { kind: 'pod-changed', pod: info, previous: placed.info },
-    );
+    this.onEvent(isNew ? { kind: 'pod-placed', pod: info } : { kind: 'pod-changed', pod: info, previous: placed.info });
   }
 
   #onPendingPod(pod: Pod, previous: Pod | undefined, placed: Placed | undefined): void {
     const { queue, clock, wake } = this.#options;
-    // We are binding it: what it was before is no news. A new pod under the old name is.
+    // The pod is assumed, so this update predates its binding. A new pod with the same name is handled normally.
     if (placed !== undefined && placed.info.uid === pod.metadata?.uid) return;
-    // Our own condition on it, for one, changes nothing.
-    if (previous !== undefined && podFacts(previous) === podFacts(pod) && this.#isOurs(previous)) {
+    // Ignore updates that do not affect scheduling, such as the scheduler's own PodScheduled condition.
+    if (
+      previous !== undefined &&
+      podFingerprint(previous) === podFingerprint(pod) &&
+      this.#isResponsibleFor(previous)
+    ) {
       if (previous.status?.nominatedNodeName === pod.status?.nominatedNodeName) return;
     }
-    const info = podInfoOf(pod);
+    const info = newPodInfo(pod);
     const nominatedNode = pod.status?.nominatedNodeName ?? '';
-    if (nominatedNode === '') this.#giveUpRoom(info.key);
+    if (nominatedNode === '') this.#clearNomination(info.key);
     else this.nominations.set(info, nominatedNode);
     queue.update(info, clock.monotonicMs());
     wake();
   }
 
-  /** Room that was kept for a pending pod is there for others: to them it is as if the pod had left its node. */
-  #giveUpRoom(key: string): void {
+  /** Removes a pod's nomination. For other pods this frees resources, as if the pod had left the node. */
+  #clearNomination(key: string): void {
     const pod = this.nominations.delete(key);
-    if (pod !== undefined) this.happened({ kind: 'pod-left', pod });
+    if (pod !== undefined) this.onEvent({ kind: 'pod-left', pod });
   }
 
-  /** Gated pods are not looked at before their gates are gone; pods that are being deleted never. */
-  #isOurs(pod: Pod): boolean {
+  /** Whether to queue the pod: it names one of our profiles, has no scheduling gates and is not being deleted. */
+  #isResponsibleFor(pod: Pod): boolean {
     return (
       this.#options.schedulerNames.has(pod.spec?.schedulerName ?? 'default-scheduler') &&
       (pod.spec?.schedulingGates ?? []).length === 0 &&
@@ -176,20 +185,20 @@ export class Cluster implements ClusterView {
     this.#placed.delete(key);
   }
 
-  /** Tries refused pods again that the event may help. */
-  happened(event: ClusterEvent): void {
+  /** Requeues the unschedulable pods that the event may make schedulable. */
+  onEvent(event: ClusterEvent): void {
     const { queue, clock, wake } = this.#options;
     if (queue.onEvent(event, clock.monotonicMs()) > 0) wake();
   }
 }
 
-/** Heartbeats change a node every few seconds; only this matters here. */
-function schedulingFacts({ metadata, spec, status }: Node): string {
+/** The node fields that affect scheduling; heartbeats do not change them. */
+function nodeFingerprint({ metadata, spec, status }: Node): string {
   return JSON.stringify([metadata?.labels, spec, status?.allocatable, status?.images]);
 }
 
-/** What of a pod decides where it may be and who may be near it; its status does not. */
-function podFacts({ metadata, spec }: Pod): string {
+/** The pod fields that affect its own or other pods' placement; the status does not. */
+function podFingerprint({ metadata, spec }: Pod): string {
   const { nodeName: _, ...rest } = spec ?? {};
   return JSON.stringify([metadata?.uid, metadata?.labels, metadata?.deletionTimestamp !== undefined, rest]);
 }

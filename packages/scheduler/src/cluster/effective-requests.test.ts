@@ -1,7 +1,7 @@
 import type { Pod, PodCondition } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { pod } from '../testing/cluster-builder.ts';
-import { withHeldRequests } from './effective-requests.ts';
+import { withEffectiveRequests } from './effective-requests.ts';
 
 const resized = (wanted: string, actual: string, conditions: readonly PodCondition[] = []): Pod => {
   const status = { name: 'main', image: 'app:1', imageID: '', ready: true, restartCount: 0 };
@@ -19,5 +19,5 @@ it.each([
   ['can never grow', resized('64', '1', [infeasible]), '1'],
   ['stays', resized('1', '1'), '1'],
 ])('a pod that %s holds the larger share', (_, given, cpu) => {
-  expect(withHeldRequests(given).spec?.containers[0]?.resources?.requests).toEqual({ cpu });
+  expect(withEffectiveRequests(given).spec?.containers[0]?.resources?.requests).toEqual({ cpu });
 });

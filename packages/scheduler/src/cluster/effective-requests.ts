@@ -3,20 +3,21 @@ import { type Container, type ContainerStatus, compareQuantities, getCondition, 
 type Amounts = Readonly<Record<string, string>>;
 
 /**
- * A running pod with what its node holds for it: while containers are being resized in place that is the larger of
- * what is wanted and what they still have, and only the latter when the node can never grant the wish (KEP-1287).
+ * The pod with the requests that its node must account for (KEP-1287). During an in-place resize these are the maximum
+ * of the spec and the status; if the resize is infeasible, the status alone.
  */
-export function withHeldRequests(pod: Pod): Pod {
+export function withEffectiveRequests(pod: Pod): Pod {
   const { spec, status } = pod;
   const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
   if (spec === undefined || statuses.every((each) => each.resources === undefined && !each.allocatedResources)) {
     return pod;
   }
   const isInfeasible = getCondition(status?.conditions, 'PodResizePending')?.reason === 'Infeasible';
-  const held = (container: Container): Container => {
-    const own = statuses.find(({ name }) => name === container.name);
+  const effective = (container: Container): Container => {
+    const containerStatus = statuses.find(({ name }) => name === container.name);
     const wanted = container.resources?.requests;
-    const requests = own === undefined ? wanted : heldOf(own, isInfeasible ? undefined : wanted);
+    const requests =
+      containerStatus === undefined ? wanted : maxRequests(containerStatus, isInfeasible ? undefined : wanted);
     return requests === undefined || sameAmounts(requests, wanted)
       ? container
       : { ...container, resources: { ...container.resources, requests } };
@@ -26,21 +27,21 @@ export function withHeldRequests(pod: Pod): Pod {
     ...pod,
     spec: {
       ...spec,
-      containers: containers.map(held),
-      ...(initContainers !== undefined && { initContainers: initContainers.map(held) }),
+      containers: containers.map(effective),
+      ...(initContainers !== undefined && { initContainers: initContainers.map(effective) }),
     },
   };
 }
 
-function heldOf({ resources, allocatedResources }: ContainerStatus, wanted: Amounts | undefined): Amounts {
-  const held: Record<string, string> = {};
+function maxRequests({ resources, allocatedResources }: ContainerStatus, wanted: Amounts | undefined): Amounts {
+  const effective: Record<string, string> = {};
   for (const amounts of [wanted, resources?.requests, allocatedResources]) {
     for (const [name, amount] of Object.entries(amounts ?? {})) {
-      const known = held[name];
-      if (known === undefined || compareQuantities(amount, known) > 0) held[name] = amount;
+      const known = effective[name];
+      if (known === undefined || compareQuantities(amount, known) > 0) effective[name] = amount;
     }
   }
-  return held;
+  return effective;
 }
 
 function sameAmounts(left: Amounts, right: Amounts = {}): boolean {

@@ -1,9 +1,9 @@
 import type { ApiObject, Container, LabelSelector, Node, Pod, PodSpec, Service, Volume } from '@wherry/api';
-import { withHeldRequests } from './effective-requests.ts';
+import { withEffectiveRequests } from './effective-requests.ts';
 
-/** Keeps of a pod what scheduling reads: a cluster's pods are most of this process's memory. */
+/** Keeps only the fields that scheduling reads: pods take most of this process's memory. */
 export function projectPod(pod: Pod): Pod {
-  const { metadata, spec, status } = withHeldRequests(pod);
+  const { metadata, spec, status } = withEffectiveRequests(pod);
   const { annotations: _annotations, ...keptMetadata } = metadata ?? {};
   if (spec === undefined) return { ...pod, metadata: keptMetadata };
   const {
@@ -31,7 +31,7 @@ export function projectPod(pod: Pod): Pod {
   };
 }
 
-/** Only volumes with a claim have a say in where a pod can be. */
+/** Only volumes with a claim affect scheduling. */
 function projectVolumes(volumes: readonly Volume[] = []): Pick<PodSpec, 'volumes'> {
   const claimed = volumes.flatMap(({ name, persistentVolumeClaim, ephemeral }): Volume[] => {
     if (persistentVolumeClaim !== undefined) return [{ name, persistentVolumeClaim }];
@@ -70,7 +70,7 @@ export function projectService({ metadata, spec }: Service): Service {
   };
 }
 
-/** A ReplicaSet, StatefulSet or ReplicationController, as far as it says which pods are its own. */
+/** The selector of a ReplicaSet, StatefulSet or ReplicationController. */
 export interface Workload extends ApiObject {
   readonly spec?: { readonly selector?: LabelSelector | Readonly<Record<string, string>> };
 }

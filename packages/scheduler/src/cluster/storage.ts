@@ -14,11 +14,11 @@ import {
 import type { Informer, InformerFactory } from '@wherry/client';
 import type { ClusterEvent } from '../framework/plugin.ts';
 import type { ReservedVolumes, StorageView } from '../framework/storage-view.ts';
-import { placeOf, placesFor } from './volume-index.ts';
+import { candidateIndexKeys, volumeIndexKey } from './volume-index.ts';
 
-const BY_PLACE = 'place';
+const BY_INDEX_KEY = 'place';
 
-/** What the API server says of storage. */
+/** The informers for storage objects, as a StorageView. */
 export class Storage implements StorageView {
   readonly claims: Informer<PersistentVolumeClaim>;
   readonly volumes: Informer<PersistentVolume>;
@@ -32,7 +32,7 @@ export class Storage implements StorageView {
     this.reserved = reserved;
     this.claims = informers.informer(resources.persistentvolumeclaims);
     this.volumes = informers.informer(resources.persistentvolumes, {
-      indexers: { [BY_PLACE]: (volume) => [placeOf(volume)] },
+      indexers: { [BY_INDEX_KEY]: (volume) => [volumeIndexKey(volume)] },
     });
     this.#classes = informers.informer(resources.storageclasses);
     this.#csiNodes = informers.informer(resources.csinodes);
@@ -71,7 +71,7 @@ export class Storage implements StorageView {
   }
 
   volumesFor(claim: PersistentVolumeClaim, node: Node): readonly PersistentVolume[] {
-    return placesFor(claim, node).flatMap((place) => this.volumes.byIndex(BY_PLACE, place));
+    return candidateIndexKeys(claim, node).flatMap((key) => this.volumes.byIndex(BY_INDEX_KEY, key));
   }
 
   storageClass(name: string): StorageClass | undefined {
@@ -82,15 +82,15 @@ export class Storage implements StorageView {
     return this.#csiNodes.get(name);
   }
 
-  hasRoom(claim: PersistentVolumeClaim, { provisioner }: StorageClass, node: Node): boolean {
+  hasCapacity(claim: PersistentVolumeClaim, { provisioner }: StorageClass, node: Node): boolean {
     const wanted = claim.spec?.resources?.requests?.['storage'];
     if (wanted === undefined || this.#drivers.get(provisioner)?.spec.storageCapacity !== true) return true;
     return this.#capacities.list().some(({ storageClassName, nodeTopology, maximumVolumeSize, capacity }) => {
-      const room = maximumVolumeSize ?? capacity;
+      const available = maximumVolumeSize ?? capacity;
       return (
         storageClassName === claimClass(claim) &&
-        room !== undefined &&
-        compareQuantities(room, wanted) >= 0 &&
+        available !== undefined &&
+        compareQuantities(available, wanted) >= 0 &&
         nodeTopology !== undefined &&
         labelSelectorMatches(nodeTopology, node.metadata?.labels)
       );

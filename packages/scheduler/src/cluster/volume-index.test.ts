@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { node } from '../testing/cluster-builder.ts';
 import { claim, volume } from '../testing/storage-objects.ts';
-import { placeOf, placesFor } from './volume-index.ts';
+import { candidateIndexKeys, volumeIndexKey } from './volume-index.ts';
 
-it('leads to what is kept for the claim, what is free everywhere, and what is free on the node', () => {
+it('finds the volumes that are pre-bound to the claim, unrestricted, or local to the node', () => {
   const kept = (name: string) => ({ claimRef: { namespace: 'default', name } });
   const terms = ['n1', 'n2'].map((host) => ({
     matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [host] }],
@@ -17,7 +17,7 @@ it('leads to what is kept for the claim, what is free everywhere, and what is fr
     volume('mine', 'n2', kept('c')),
     volume('somebodys', 'n1', kept('d')),
   ];
-  const places = placesFor(claim('c'), node('n1', { labels: { 'kubernetes.io/hostname': 'n1' } }));
-  const found = volumes.filter((one) => places.includes(placeOf(one))).map(({ metadata }) => metadata?.name);
+  const places = candidateIndexKeys(claim('c'), node('n1', { labels: { 'kubernetes.io/hostname': 'n1' } }));
+  const found = volumes.filter((one) => places.includes(volumeIndexKey(one))).map(({ metadata }) => metadata?.name);
   expect(found).toEqual(['anywhere', 'here', 'on-both', 'mine']);
 });

@@ -1,4 +1,4 @@
-// Where volumes are kept, so that a claim and a node lead to the few that come into question, however many there are.
+// Index keys for PersistentVolumes, so that finding the candidates for a claim on a node does not scan all volumes.
 import {
   claimClass,
   type Node,
@@ -10,27 +10,30 @@ import {
 
 const HOSTNAME = 'kubernetes.io/hostname';
 
-/** The place of a volume: with its claim, or among the free ones of its class, which may be on one host only. */
-export function placeOf(volume: PersistentVolume): string {
+/**
+ * A volume is indexed by its class and its claim or, if it is unclaimed, by its class and the one host it is limited
+ * to.
+ */
+export function volumeIndexKey(volume: PersistentVolume): string {
   const { claimRef } = volume.spec ?? {};
   const storageClass = volumeClass(volume);
-  if (claimRef !== undefined) return keptFor(storageClass, `${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`);
-  return freeAt(storageClass, onlyHost(volume));
+  if (claimRef !== undefined) return claimedKey(storageClass, `${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`);
+  return unclaimedKey(storageClass, onlyHost(volume));
 }
 
-/** All places in which there may be a volume for the claim that the node can use. */
-export function placesFor(claim: PersistentVolumeClaim, node: Node): readonly string[] {
+/** The index keys of all volumes that the claim might bind to on the node. */
+export function candidateIndexKeys(claim: PersistentVolumeClaim, node: Node): readonly string[] {
   const storageClass = claimClass(claim);
   const host = node.metadata?.labels?.[HOSTNAME];
-  const places = [keptFor(storageClass, objectKey(claim)), freeAt(storageClass, undefined)];
-  return host === undefined ? places : [...places, freeAt(storageClass, host)];
+  const keys = [claimedKey(storageClass, objectKey(claim)), unclaimedKey(storageClass, undefined)];
+  return host === undefined ? keys : [...keys, unclaimedKey(storageClass, host)];
 }
 
-const keptFor = (storageClass: string, claimKey: string): string => `class ${storageClass} for ${claimKey}`;
-const freeAt = (storageClass: string, host: string | undefined): string =>
+const claimedKey = (storageClass: string, claimKey: string): string => `class ${storageClass} for ${claimKey}`;
+const unclaimedKey = (storageClass: string, host: string | undefined): string =>
   host === undefined ? `class ${storageClass}` : `class ${storageClass} on ${host}`;
 
-/** The one host that a local volume is for, as provisioners write it. */
+/** The hostname in a local volume's node affinity, if it allows exactly one. */
 function onlyHost({ spec }: PersistentVolume): string | undefined {
   const [term, ...others] = spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   const named = term?.matchExpressions?.find(({ key, operator }) => key === HOSTNAME && operator === 'In');

@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/helper/spread.go, DefaultSelector.
 import {
   compileLabelSelector,
   controllerOf,
@@ -24,7 +25,7 @@ export interface WorkloadInformers {
   readonly replicationControllers: Informer<ReplicationController>;
 }
 
-/** Who belongs together with a pod: what its services and its controller select. Undefined when there are none. */
+/** The combined selector of a pod's Services and controller; undefined if it has neither. */
 export function workloadSelector(pod: PodInfo, informers: WorkloadInformers): LabelFilter | undefined {
   const filters: LabelFilter[] = [];
   for (const service of informers.services.byIndex(BY_NAMESPACE, pod.namespace)) {

@@ -1,6 +1,6 @@
 import type { PluginArguments } from '../plugins/arguments.ts';
 
-/** Upstream's KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1), as far as it means something here. */
+/** The fields of upstream's KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1) that have an effect here. */
 export interface SchedulerConfiguration {
   readonly apiVersion: 'kubescheduler.config.k8s.io/v1';
   readonly kind: 'KubeSchedulerConfiguration';
@@ -10,7 +10,9 @@ export interface SchedulerConfiguration {
   readonly podInitialBackoffSeconds?: number;
   /** @default 10 */
   readonly podMaxBackoffSeconds?: number;
-  /** Of all nodes, how many must be found feasible before the best is chosen. @default 0: the cluster's size decides */
+  /**
+   * The search stops after this percentage of all nodes is found feasible. @default 0, which adapts to the cluster size
+   */
   readonly percentageOfNodesToScore?: number;
   readonly profiles?: readonly ProfileConfiguration[];
   readonly extenders?: readonly ExtenderConfiguration[];
@@ -59,14 +61,14 @@ export interface ProfileConfiguration {
   }[];
 }
 
-/** Another program that has a say, asked over HTTP. */
+/** A scheduler extender: an HTTP service that filters, scores, preempts or binds. */
 export interface ExtenderConfiguration {
   readonly urlPrefix: string;
   readonly filterVerb?: string;
   readonly preemptVerb?: string;
   readonly prioritizeVerb?: string;
   readonly bindVerb?: string;
-  /** Of its scores (0…10 each). */
+  /** Multiplies the extender's scores (0…10). */
   readonly weight?: number;
   readonly enableHTTPS?: boolean;
   readonly tlsConfig?: {
@@ -81,17 +83,17 @@ export interface ExtenderConfiguration {
   };
   /** @default 5s */
   readonly httpTimeout?: string;
-  /** It knows the nodes and is sent only names. */
+  /** The extender caches nodes, so it is sent only their names. */
   readonly nodeCacheCapable?: boolean;
-  /** Only pods that ask for one of these concern it; all pods when there are none. */
+  /** The extender is called only for pods that request one of these; for all pods if empty. */
   readonly managedResources?: readonly { readonly name: string; readonly ignoredByScheduler?: boolean }[];
-  /** Pods are placed without it when it does not answer. */
+  /** Scheduling continues without the extender if it fails. */
   readonly ignorable?: boolean;
 }
 
 export const DEFAULT_SCHEDULER_NAME = 'default-scheduler';
 
-/** Everything that is wrong with a configuration, in one go. */
+/** Lists all problems of a configuration. */
 export class ConfigurationError extends Error {
   override readonly name = 'ConfigurationError';
   readonly problems: readonly string[];

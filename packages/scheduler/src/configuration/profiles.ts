@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/runtime/framework.go, NewFramework.
 import type { Profile, WeightedScorePlugin } from '../framework/plugin.ts';
 import type { PluginArguments } from '../plugins/arguments.ts';
 import { type PluginParts, registry } from '../plugins/registry.ts';
@@ -9,55 +10,55 @@ import {
   type PluginSet,
   type ProfileConfiguration,
 } from './configuration.ts';
-import { argumentProblems } from './validate-arguments.ts';
+import { validateArguments } from './validate-arguments.ts';
 
 interface Enabled {
   readonly name: string;
-  /** Undefined: the plugin's own. */
+  /** Undefined if the configuration sets none. */
   readonly weight: number | undefined;
 }
 
-/** What holds for all profiles of a file. */
+/** The settings that apply to all profiles of a file. */
 export interface CommonSettings {
   readonly percentageOfNodesToScore?: number | undefined;
-  /** Left to extenders. */
+  /** Resources that extenders manage. */
   readonly ignoredResources?: readonly string[];
 }
 
-/** Extension points at which plugins can be chosen; the others belong to plugins that are always there. */
-const CHOSEN = ['filter', 'score', 'postFilter', 'reserve'] as const;
+/** The extension points at which plugins can be configured. The others have only built-in behaviour. */
+const CONFIGURABLE_POINTS = ['filter', 'score', 'postFilter', 'reserve'] as const;
 
 /**
- * The profile that a configuration describes, upstream's default plugins unless it says otherwise.
+ * Builds a profile from upstream's default plugins and the configuration's changes to them.
  * @throws ConfigurationError with all problems
  */
 export function makeProfile(configuration: ProfileConfiguration = {}, common: CommonSettings = {}): Profile {
-  const problems = [...mistakes(configuration), ...argumentProblems(configuration)];
+  const problems = [...validatePlugins(configuration), ...validateArguments(configuration)];
   if (problems.length > 0) throw new ConfigurationError(problems);
   const { plugins = {}, pluginConfig = [] } = configuration;
-  const everywhere = mergeDefaults(plugins.multiPoint);
-  const made = new Map<string, PluginParts>();
+  const multiPoint = mergeDefaults(plugins.multiPoint);
+  const instances = new Map<string, PluginParts>();
   const partsOf = (name: string): PluginParts => {
-    const known = made.get(name);
+    const known = instances.get(name);
     if (known !== undefined) return known;
     const given = pluginConfig.find((entry) => entry.name === name)?.args;
     const args = name === 'NodeResourcesFit' ? withIgnored(given, common.ignoredResources) : given;
     const parts = registry.get(name)?.make(args) ?? {};
-    made.set(name, parts);
+    instances.set(name, parts);
     return parts;
   };
-  const at = (point: (typeof CHOSEN)[number]): readonly Enabled[] =>
-    enabledAt(everywhere, plugins[point]).filter(({ name }) => partsOf(name)[point] !== undefined);
-  const filters = at('filter')
+  const pluginsAt = (point: (typeof CONFIGURABLE_POINTS)[number]): readonly Enabled[] =>
+    enabledAt(multiPoint, plugins[point]).filter(({ name }) => partsOf(name)[point] !== undefined);
+  const filters = pluginsAt('filter')
     .map(({ name }) => partsOf(name).filter)
     .filter((filter) => filter !== undefined);
-  const scores = at('score').flatMap(({ name, weight }): WeightedScorePlugin[] => {
+  const scores = pluginsAt('score').flatMap(({ name, weight }): WeightedScorePlugin[] => {
     const plugin = partsOf(name).score;
-    // No weight, or none to speak of, counts as one.
+    // A missing or zero weight counts as 1.
     return plugin === undefined ? [] : [{ plugin, weight: weight || 1 }];
   });
-  const [preemption] = at('postFilter').map(({ name }) => partsOf(name).postFilter);
-  const [volumes] = at('reserve').map(({ name }) => partsOf(name).reserve);
+  const [preemption] = pluginsAt('postFilter').map(({ name }) => partsOf(name).postFilter);
+  const [volumes] = pluginsAt('reserve').map(({ name }) => partsOf(name).reserve);
   return {
     schedulerName: configuration.schedulerName ?? DEFAULT_SCHEDULER_NAME,
     filters,
@@ -80,23 +81,29 @@ function isDisabled({ disabled = [] }: PluginSet, name: string): boolean {
   return disabled.some((entry) => entry.name === name || entry.name === '*');
 }
 
-/** The default set without what is disabled; a default that is enabled anew keeps its place and gets the new weight. */
+/**
+ * The default plugins minus the disabled ones. A default that is enabled again keeps its position and takes the new
+ * weight.
+ */
 function mergeDefaults(custom: PluginSet = {}): readonly Enabled[] {
   const enabled = custom.enabled ?? [];
   const defaults = [...registry].flatMap(([name, { weight }]): Enabled[] => {
     if (isDisabled(custom, name)) return [];
-    const anew = enabled.find((entry) => entry.name === name);
-    return [{ name, weight: anew === undefined ? weight : anew.weight }];
+    const override = enabled.find((entry) => entry.name === name);
+    return [{ name, weight: override === undefined ? weight : override.weight }];
   });
   const others = enabled.filter(({ name }) => !defaults.some((entry) => entry.name === name));
   return [...defaults, ...others.map(({ name, weight }) => ({ name, weight }))];
 }
 
-/** Upstream's order: what is enabled at the point and everywhere, then everywhere only, then at the point only. */
-function enabledAt(everywhere: readonly Enabled[], own: PluginSet = {}): readonly Enabled[] {
+/**
+ * Upstream's order: plugins enabled both at the point and in multiPoint, then only in multiPoint, then only at the
+ * point.
+ */
+function enabledAt(multiPoint: readonly Enabled[], own: PluginSet = {}): readonly Enabled[] {
   const explicit = (own.enabled ?? []).map(({ name, weight }): Enabled => ({ name, weight }));
   const isExplicit = ({ name }: Enabled): boolean => explicit.some((entry) => entry.name === name);
-  const inherited = everywhere.filter(({ name }) => !isDisabled(own, name));
+  const inherited = multiPoint.filter(({ name }) => !isDisabled(own, name));
   const isInherited = ({ name }: Enabled): boolean => inherited.some((entry) => entry.name === name);
   return [
     ...explicit.filter(isInherited),
@@ -105,7 +112,7 @@ function enabledAt(everywhere: readonly Enabled[], own: PluginSet = {}): readonl
   ];
 }
 
-function mistakes({ plugins = {}, pluginConfig = [] }: ProfileConfiguration): readonly string[] {
+function validatePlugins({ plugins = {}, pluginConfig = [] }: ProfileConfiguration): readonly string[] {
   const problems: string[] = [];
   for (const point of ['multiPoint', ...EXTENSION_POINTS] as const) {
     const { enabled = [], disabled = [] } = plugins[point] ?? {};
@@ -129,7 +136,7 @@ function mistakes({ plugins = {}, pluginConfig = [] }: ProfileConfiguration): re
   return problems;
 }
 
-/** Disabled in one place to be enabled in the same or another. */
+/** Whether a disabled plugin is enabled again at some extension point. */
 function isReplaced(
   point: ExtensionPoint | 'multiPoint',
   name: string,

@@ -37,7 +37,7 @@ profiles:
     expect(limits).toEqual({ backoffMsMin: 2_000, backoffMsMax: 10_000 });
   });
 
-  it('gives volumes as long as it is told', () => {
+  it('applies bindTimeoutSeconds', () => {
     const boundWithin = (text: string) => readConfiguration(`${head}${text}`).profiles[0]?.volumes?.bindTimeoutMs;
     expect(boundWithin(configOf('VolumeBinding', 'bindTimeoutSeconds: 30'))).toBe(30_000);
     expect(boundWithin('')).toBe(600_000);

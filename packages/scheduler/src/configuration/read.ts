@@ -13,8 +13,8 @@ export interface ReadConfiguration {
 }
 
 /**
- * Reads the file of `--config`.
- * @throws ConfigurationError with every mistake in it
+ * Parses and validates the `--config` file.
+ * @throws ConfigurationError with all problems
  */
 export function readConfiguration(source: Source): ReadConfiguration {
   const read = readYaml(source).value;
@@ -30,39 +30,39 @@ export function readConfiguration(source: Source): ReadConfiguration {
     );
   }
   const configuration = read as SchedulerConfiguration;
-  const { podInitialBackoffSeconds: initial = 1, podMaxBackoffSeconds: most = 10 } = configuration;
+  const { podInitialBackoffSeconds: initial = 1, podMaxBackoffSeconds: max = 10 } = configuration;
   const problems = [
-    ...(most < initial ? ['podMaxBackoffSeconds must be at least podInitialBackoffSeconds'] : []),
-    ...extenderProblems(configuration),
+    ...(max < initial ? ['podMaxBackoffSeconds must be at least podInitialBackoffSeconds'] : []),
+    ...validateExtenders(configuration),
   ];
-  const profiles = profilesOf(configuration, problems);
+  const profiles = buildProfiles(configuration, problems);
   if (problems.length > 0) throw new ConfigurationError(problems);
-  return { configuration, profiles, limits: { backoffMsMin: initial * 1000, backoffMsMax: most * 1000 } };
+  return { configuration, profiles, limits: { backoffMsMin: initial * 1000, backoffMsMax: max * 1000 } };
 }
 
-function profilesOf(configuration: SchedulerConfiguration, problems: string[]): readonly Profile[] {
+function buildProfiles(configuration: SchedulerConfiguration, problems: string[]): readonly Profile[] {
   const { profiles = [{}], extenders = [], percentageOfNodesToScore } = configuration;
-  // What an extender manages alone is none of our filters' business.
+  // NodeResourcesFit ignores the resources that extenders mark ignoredByScheduler.
   const ignored = extenders.flatMap(({ managedResources = [] }) =>
     managedResources.filter(({ ignoredByScheduler }) => ignoredByScheduler === true).map(({ name }) => name),
   );
-  const made: Profile[] = [];
+  const built: Profile[] = [];
   profiles.forEach((profile, index) => {
     try {
-      made.push(makeProfile(profile, { percentageOfNodesToScore, ignoredResources: ignored }));
+      built.push(makeProfile(profile, { percentageOfNodesToScore, ignoredResources: ignored }));
     } catch (error) {
       if (!(error instanceof ConfigurationError)) throw error;
       problems.push(...error.problems.map((problem) => `profiles[${index}].${problem}`));
     }
   });
-  const names = made.map(({ schedulerName }) => schedulerName);
+  const names = built.map(({ schedulerName }) => schedulerName);
   names.forEach((name, index) => {
     if (names.indexOf(name) !== index) problems.push(`profiles[${index}]: Duplicate value: "${name}"`);
   });
-  return made;
+  return built;
 }
 
-function extenderProblems({ extenders = [] }: SchedulerConfiguration): readonly string[] {
+function validateExtenders({ extenders = [] }: SchedulerConfiguration): readonly string[] {
   const problems: string[] = [];
   extenders.forEach(({ prioritizeVerb = '', weight = 0 }, index) => {
     if (prioritizeVerb !== '' && weight <= 0) {

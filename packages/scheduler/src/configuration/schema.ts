@@ -1,6 +1,6 @@
 import { DEFAULT_SCHEDULER_NAME, EXTENSION_POINTS } from './configuration.ts';
 
-// JSON schemas of the file's parts. Unknown fields are mistakes, as upstream's strict decoding has it.
+// The JSON schema of the configuration file. Unknown fields are errors, as with upstream's strict decoding.
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;
@@ -31,7 +31,7 @@ const nodeRules = list(
 );
 const nodeTerm = object({ matchExpressions: nodeRules, matchFields: nodeRules });
 
-/** Arguments by plugin. The API's own types inside them are taken as they are. */
+/** The schema of each plugin's arguments. Embedded API types are checked only in part. */
 const pluginArguments: Readonly<Record<string, object>> = {
   DefaultPreemption: object({
     minCandidateNodesPercentage: percent,
@@ -92,7 +92,7 @@ const pluginConfig = {
   required: ['name'],
   allOf: Object.entries(pluginArguments).map(([name, args]) => ({
     if: { properties: { name: { const: name } } },
-    // biome-ignore lint/suspicious/noThenProperty: JSON schema's own word
+    // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON schema keyword
     then: { properties: { args } },
   })),
 };
@@ -136,7 +136,7 @@ export const configurationSchema: object = {
     {
       apiVersion: { const: 'kubescheduler.config.k8s.io/v1' },
       kind: { const: 'KubeSchedulerConfiguration' },
-      // Upstream's workers and profiling: nothing here corresponds to them.
+      // Accepted for compatibility; they have no effect.
       parallelism: { type: 'integer', minimum: 1 },
       enableProfiling: flag,
       enableContentionProfiling: flag,

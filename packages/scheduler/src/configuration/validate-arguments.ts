@@ -1,8 +1,8 @@
 import type { PluginArguments } from '../plugins/arguments.ts';
 import type { ProfileConfiguration } from './configuration.ts';
 
-/** What no schema can say of plugins' arguments: fields that contradict each other. */
-export function argumentProblems({ pluginConfig = [] }: ProfileConfiguration): readonly string[] {
+/** Validates what the JSON schema cannot express: constraints between the fields of plugin arguments. */
+export function validateArguments({ pluginConfig = [] }: ProfileConfiguration): readonly string[] {
   return pluginConfig.flatMap(({ name, args = {} }) => {
     const check = checks[name as keyof PluginArguments] as ((given: object) => readonly string[]) | undefined;
     return (check?.(args) ?? []).map((problem) => `pluginConfig: ${name}: ${problem}`);
@@ -16,7 +16,7 @@ const checks: { readonly [Name in keyof PluginArguments]?: (args: PluginArgument
   },
 
   NodeResourcesBalancedAllocation: ({ resources = [] }) => [
-    ...repeated(resources.map(({ name }) => name)).map((name) => `resources: Duplicate value: "${name}"`),
+    ...duplicates(resources.map(({ name }) => name)).map((name) => `resources: Duplicate value: "${name}"`),
     ...resources
       .filter(({ weight = 1 }) => weight !== 1)
       .map(({ name, weight }) => `resources: weight ${weight} of ${name} must be 1`),
@@ -41,15 +41,15 @@ const checks: { readonly [Name in keyof PluginArguments]?: (args: PluginArgument
       ({ topologyKey, whenUnsatisfiable }) => `{${topologyKey}, ${whenUnsatisfiable}}`,
     );
     return [
-      // They would have no effect, and nobody would know.
+      // With System defaulting, these constraints would be silently ignored.
       ...(defaultingType === 'System' && defaultConstraints.length > 0
         ? ['defaultingType: Invalid value: "System": when .defaultConstraints are not empty']
         : []),
-      ...repeated(kinds).map((kind) => `defaultConstraints: Duplicate value: "${kind}"`),
+      ...duplicates(kinds).map((kind) => `defaultConstraints: Duplicate value: "${kind}"`),
     ];
   },
 };
 
-function repeated(names: readonly string[]): readonly string[] {
+function duplicates(names: readonly string[]): readonly string[] {
   return names.filter((name, index) => names.indexOf(name) !== index);
 }

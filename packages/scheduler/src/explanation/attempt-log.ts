@@ -1,10 +1,10 @@
 import type { AttemptRecord } from './attempt-record.ts';
 
 const RECORDS_MAX = 5_000;
-/** Nodes named by all records together: what a record costs is its nodes. */
+/** Limit on the node entries of all records together, which dominate their memory. */
 const NODES_MAX = 200_000;
 
-/** The latest attempts of all pods; the oldest make room. */
+/** A bounded log of recent scheduling attempts. The oldest records are evicted. */
 export class AttemptLog {
   readonly #records = new Set<AttemptRecord>();
   readonly #recordsMax: number;
@@ -18,21 +18,21 @@ export class AttemptLog {
 
   add(record: AttemptRecord): void {
     this.#records.add(record);
-    this.#nodes += nodesOf(record);
+    this.#nodes += nodeCount(record);
     for (const oldest of this.#records) {
-      // The newest stays, however large it is.
+      // Always keep the newest record, whatever its size.
       if (oldest === record || (this.#records.size <= this.#recordsMax && this.#nodes <= this.#nodesMax)) return;
       this.#records.delete(oldest);
-      this.#nodes -= nodesOf(oldest);
+      this.#nodes -= nodeCount(oldest);
     }
   }
 
-  /** Those of one pod, newest first. */
+  /** The records of one pod, newest first. */
   of(pod: string): readonly AttemptRecord[] {
     return [...this.#records].filter((record) => record.pod === pod).reverse();
   }
 }
 
-function nodesOf({ refusals, scores }: AttemptRecord): number {
+function nodeCount({ refusals, scores }: AttemptRecord): number {
   return refusals.length + (scores?.nodes.length ?? 0);
 }

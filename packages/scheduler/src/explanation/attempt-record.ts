@@ -2,28 +2,28 @@ import type { Attempt } from '../framework/cycle.ts';
 import type { ClusterView, Numbers } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 
-/** Refused nodes whose numbers are written down; beyond, the reasons alone must do. */
+/** Details are recorded for this many rejected nodes; further ones get only their reasons. */
 const NUMBERS_MAX = 1_000;
 
-/** What an attempt came to, as `wherry why` shows it. */
+/** The outcome of a scheduling attempt, as served by /attempts and shown by `wherry why`. */
 export interface AttemptRecord {
   /** `namespace/name`. */
   readonly pod: string;
   readonly uid: string;
   readonly schedulerName: string;
-  /** When it was decided. */
+  /** RFC 3339. */
   readonly time: string;
-  /** The pod's how manieth. */
+  /** The number of this attempt for the pod, from 1. */
   readonly attempt: number;
   readonly durationMs: number;
   readonly result: 'scheduled' | 'unschedulable';
-  /** The node it got. */
+  /** The chosen node. */
   readonly nodeName?: string;
-  /** Upstream's words for why it got none. */
+  /** Upstream's FitError message, if no node fits. */
   readonly message?: string;
   readonly nodes: { readonly all: number; readonly evaluated: number; readonly feasible: number };
   readonly refusals: readonly NodeRefusal[];
-  /** Undefined when there was nothing to choose. */
+  /** Undefined unless several nodes were feasible. */
   readonly scores?: NodeScores;
   readonly preemption?: { readonly nodeName: string; readonly victims: readonly string[] };
 }
@@ -35,19 +35,19 @@ export interface NodeRefusal {
   readonly numbers?: Numbers;
 }
 
-/** Columns, for a large cluster has many rows. */
+/** Scores stored by column, which is compact for many nodes. */
 export interface NodeScores {
   readonly nodes: readonly string[];
   readonly totals: ArrayLike<number>;
   readonly plugins: readonly {
     readonly name: string;
     readonly weight: number;
-    /** Before the weight, 0…100. */
+    /** 0…100, before weighting. */
     readonly scores: ArrayLike<number>;
   }[];
 }
 
-export interface AttemptFacts {
+export interface AttemptInput {
   readonly info: PodInfo;
   readonly attempt: Attempt;
   readonly count: number;
@@ -57,9 +57,9 @@ export interface AttemptFacts {
   readonly preemption?: NonNullable<AttemptRecord['preemption']>;
 }
 
-/** Must be called before anything else happens to the cluster's view: numbers are read from it. */
-export function recordOf(facts: AttemptFacts, { table }: ClusterView): AttemptRecord {
-  const { info, attempt, count, time, durationMs, message, preemption } = facts;
+/** Call this before the cluster view changes, because the details are read from it. */
+export function buildRecord(input: AttemptInput, { table }: ClusterView): AttemptRecord {
+  const { info, attempt, count, time, durationMs, message, preemption } = input;
   const nodeOf = (row: number): string => table.names[row] ?? '';
   const refusals: NodeRefusal[] = [];
   for (const [row, refusal] of attempt.refusals) {

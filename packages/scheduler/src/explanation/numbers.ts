@@ -14,7 +14,7 @@ export function numbersText(numbers: Numbers): string {
     .join('; ');
 }
 
-/** Millicores as the API writes them, bytes to a tenth of the largest unit that fits. */
+/** Formats CPU as a quantity, and bytes to one decimal of the largest binary unit that fits. */
 function amountText(name: string, amount: number): string {
   if (name === 'cpu') return amount % 1000 === 0 ? `${amount / 1000}` : `${amount}m`;
   if (name !== 'memory' && name !== 'ephemeral-storage' && !name.startsWith('hugepages-')) return `${amount}`;

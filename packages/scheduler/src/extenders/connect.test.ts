@@ -2,15 +2,15 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
 import { node, pod } from '../testing/cluster-builder.ts';
 import { connectExtender } from './connect.ts';
 
 let server: Server;
 let urlPrefix: string;
-/** What it was asked, by path. */
+/** The requests that the extender received, by path. */
 let asked: Record<string, unknown>;
-/** What it answers; to all else it says 500. */
+/** The responses by path; other paths get a 500. */
 let answers: Record<string, unknown>;
 let close: (() => Promise<void>) | undefined;
 const { signal } = new AbortController();
@@ -41,7 +41,7 @@ const connect = (more = {}) => {
 };
 const one = pod('one');
 
-it('asks with upstream’s words, and understands the answers', async () => {
+it('sends and parses upstream’s extender protocol', async () => {
   const extender = connect({ nodeCacheCapable: true });
   answers['/scheduler/filter'] = { NodeNames: ['b'], FailedAndUnresolvableNodes: { a: 'too far' } };
   expect([...(await extender.filter(one, [node('a'), node('b')], signal))]).toEqual([
@@ -52,11 +52,11 @@ it('asks with upstream’s words, and understands the answers', async () => {
   answers['/scheduler/rank'] = [{ Host: 'b', Score: 2 }];
   expect([...(await extender.prioritize(one, [node('a'), node('b')], signal))]).toEqual([['b', 60]]);
 
-  const victims = ['x', 'y'].map((name) => podInfoOf(pod(name)));
-  const candidate = { nodeName: 'a', victims, brokenBudgets: 0 };
+  const victims = ['x', 'y'].map((name) => newPodInfo(pod(name)));
+  const candidate = { nodeName: 'a', victims, budgetViolations: 0 };
   answers['/scheduler/preempt'] = { NodeNameToMetaVictims: { a: { Pods: [{ UID: 'uid-y' }], NumPDBViolations: 1 } } };
   const agreed = await extender.preempt(one, [candidate, { ...candidate, nodeName: 'b' }], signal);
-  expect(agreed).toEqual([{ nodeName: 'a', victims: victims.slice(1), brokenBudgets: 1 }]);
+  expect(agreed).toEqual([{ nodeName: 'a', victims: victims.slice(1), budgetViolations: 1 }]);
   expect(asked['/scheduler/preempt']).toMatchObject({
     NodeNameToMetaVictims: { a: { Pods: [{ UID: 'uid-x' }, { UID: 'uid-y' }], NumPDBViolations: 0 } },
   });
@@ -72,7 +72,7 @@ it('sends whole nodes to whom does not know them', async () => {
   expect(asked['/scheduler/filter']).toMatchObject({ Nodes: { items: [node('a')] }, NodeNames: null });
 });
 
-it('says who has failed, and waits no longer than it is told', async () => {
+it('names the failed extender, and applies httpTimeout', async () => {
   const url = `${urlPrefix}filter`;
   await expect(connect().filter(one, [node('a')], signal)).rejects.toThrow(
     `failed filter with extender at URL ${url}, code 500`,

@@ -5,17 +5,17 @@ import type { ExtenderConfiguration } from '../configuration/configuration.ts';
 import { Extender } from './extender.ts';
 
 const TIMEOUT_MS_DEFAULT = 5_000;
-const ANSWER_BYTES_MAX = 64 << 20;
+const RESPONSE_BYTES_MAX = 64 << 20;
 
-/** An extender behind its URL. @returns also what closes its connections */
+/** Creates an extender that is called over HTTP, and a function that closes its connections. */
 export function connectExtender(configuration: ExtenderConfiguration): { extender: Extender; close(): Promise<void> } {
   const { urlPrefix, httpTimeout } = configuration;
   const timeoutMs = (httpTimeout === undefined ? 0 : parseDuration(httpTimeout)) || TIMEOUT_MS_DEFAULT;
-  const agent = new Agent({ connect: tlsOf(configuration), maxResponseSize: ANSWER_BYTES_MAX });
+  const agent = new Agent({ connect: tlsOptions(configuration), maxResponseSize: RESPONSE_BYTES_MAX });
   const extender = new Extender(configuration, async (verb, body, signal) => {
     const url = `${urlPrefix.replace(/\/+$/, '')}/${verb}`;
     const { origin, pathname: path } = new URL(url);
-    const answer = await agent.request({
+    const response = await agent.request({
       origin,
       path,
       method: 'POST',
@@ -23,14 +23,14 @@ export function connectExtender(configuration: ExtenderConfiguration): { extende
       body: JSON.stringify(body),
       signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
     });
-    if (answer.statusCode === 200) return answer.body.json();
-    await answer.body.dump();
-    throw new Error(`failed ${verb} with extender at URL ${url}, code ${answer.statusCode}`);
+    if (response.statusCode === 200) return response.body.json();
+    await response.body.dump();
+    throw new Error(`failed ${verb} with extender at URL ${url}, code ${response.statusCode}`);
   });
   return { extender, close: () => agent.destroy() };
 }
 
-function tlsOf({ enableHTTPS, tlsConfig = {} }: ExtenderConfiguration): object {
+function tlsOptions({ enableHTTPS, tlsConfig = {} }: ExtenderConfiguration): object {
   const pem = (data: string | undefined, file: string | undefined): string | undefined => {
     if (data !== undefined) return Buffer.from(data, 'base64').toString('utf8');
     return file === undefined ? undefined : readFileSync(file, 'utf8');
@@ -43,7 +43,7 @@ function tlsOf({ enableHTTPS, tlsConfig = {} }: ExtenderConfiguration): object {
     ...(cert !== undefined && { cert }),
     ...(key !== undefined && { key }),
     ...(tlsConfig.serverName !== undefined && { servername: tlsConfig.serverName }),
-    // Upstream's rule: who asks for HTTPS without an authority trusts whoever answers.
+    // As upstream, enableHTTPS without a CA skips certificate verification.
     rejectUnauthorized: tlsConfig.insecure !== true && !(enableHTTPS === true && ca === undefined),
   };
 }

@@ -3,16 +3,16 @@ import { describe, expect, it } from 'vitest';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
 import { fitErrorMessage } from '../framework/fit-error.ts';
-import { podInfoOf } from '../framework/pod-info.ts';
-import { attemptWith } from '../scheduling/extender-attempt.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
+import { attemptWithExtenders } from '../scheduling/extender-attempt.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
 import { Extender } from './extender.ts';
 
 const { signal } = new AbortController();
-const info = podInfoOf(pod('p'));
+const info = newPodInfo(pod('p'));
 const base = { urlPrefix: 'http://x', filterVerb: 'filter', prioritizeVerb: 'prioritize', weight: 2 };
 
-/** What becomes of a pod on three nodes when an extender answers like this. */
+/** Schedules a pod on three nodes with the given extender responses. */
 async function outcome(answers: Readonly<Record<string, unknown>>, more = {}): Promise<string> {
   const extender = new Extender({ ...base, ...more }, async (verb) => {
     if (answers[verb] === undefined) throw new Error(`no ${verb} today`);
@@ -21,7 +21,7 @@ async function outcome(answers: Readonly<Record<string, unknown>>, more = {}): P
   const view = viewOf([node('a'), node('b'), node('c')]);
   const cycle = new SchedulingCycle(defaultProfile, () => 0);
   const options = { extenders: [extender], cycle, view, logger: silentLogger };
-  const attempt = await attemptWith(options, info, () => undefined, signal);
+  const attempt = await attemptWithExtenders(options, info, () => undefined, signal);
   return attempt.kind === 'placed' ? attempt.nodeName : fitErrorMessage(attempt);
 }
 
@@ -35,7 +35,7 @@ describe('Extender', () => {
     expect(await outcome({ filter, prioritize }, { nodeCacheCapable: true })).toBe('c');
   });
 
-  it('has its reasons told', async () => {
+  it('has its reasons reported', async () => {
     const filter = { Nodes: { items: [] }, FailedNodes: { a: 'too warm', b: 'too warm', c: 'too cold' } };
     expect(await outcome({ filter })).toBe('0/3 nodes are available: 1 too cold, 2 too warm.');
   });
@@ -45,9 +45,9 @@ describe('Extender', () => {
     expect(await outcome({}, { ignorable: true })).toBe('a');
   });
 
-  it('is asked only about pods that want what it manages', () => {
+  it('is called only for pods that request a managed resource', () => {
     const managed = new Extender({ ...base, managedResources: [{ name: 'example.com/gpu' }] }, async () => ({}));
     expect(managed.isInterested(info)).toBe(false);
-    expect(managed.isInterested(podInfoOf(pod('q', { requests: { 'example.com/gpu': '1' } })))).toBe(true);
+    expect(managed.isInterested(newPodInfo(pod('q', { requests: { 'example.com/gpu': '1' } })))).toBe(true);
   });
 });

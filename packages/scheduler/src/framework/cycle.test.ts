@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
 import { feasibleNodesToFind, SchedulingCycle } from './cycle.ts';
-import { podInfoOf } from './pod-info.ts';
+import { newPodInfo } from './pod-info.ts';
 
 describe('feasibleNodesToFind', () => {
   it.each([
@@ -20,26 +20,26 @@ describe('SchedulingCycle', () => {
     const nodes = Array.from({ length: 200 }, (_, index) => node(`n${index}`));
     const view = viewOf(nodes);
     const cycle = new SchedulingCycle(defaultProfile, () => 0);
-    const first = cycle.attempt(podInfoOf(pod('a')), view);
-    const second = cycle.attempt(podInfoOf(pod('b')), view);
+    const first = cycle.attempt(newPodInfo(pod('a')), view);
+    const second = cycle.attempt(newPodInfo(pod('b')), view);
     expect(first).toMatchObject({ nodeName: 'n0', feasible: 100, evaluated: 100 });
     expect(second).toMatchObject({ nodeName: 'n100' });
   });
 
   it('lets chance choose among the best', () => {
     const view = viewOf([node('a'), node('b'), node('c')]);
-    const chosen = new SchedulingCycle(defaultProfile, (count) => count - 1).attempt(podInfoOf(pod('p')), view);
+    const chosen = new SchedulingCycle(defaultProfile, (count) => count - 1).attempt(newPodInfo(pod('p')), view);
     expect(chosen).toMatchObject({ nodeName: 'c' });
   });
 
-  it('puts pods one by one where most is left, zones taking turns', () => {
+  it('places pods on the least allocated nodes, alternating zones', () => {
     const zone = (name: string) => ({ labels: { 'topology.kubernetes.io/zone': name } });
     const view = viewOf([node('a1', zone('a')), node('a2', zone('a')), node('b1', zone('b'))]);
     expect([...view.table.order].map((row) => view.table.names[row])).toEqual(['a1', 'b1', 'a2']);
     const cycle = new SchedulingCycle(defaultProfile, () => 0);
     const counts = new Map<string, number>();
     for (let index = 0; index < 9; index++) {
-      const info = podInfoOf(pod(`p${index}`, { requests: { cpu: '100m', memory: '100Mi' } }));
+      const info = newPodInfo(pod(`p${index}`, { requests: { cpu: '100m', memory: '100Mi' } }));
       const attempt = cycle.attempt(info, view);
       if (attempt.kind !== 'placed') throw new Error('refused');
       view.table.addPod(info, attempt.nodeName);
@@ -51,7 +51,7 @@ describe('SchedulingCycle', () => {
   it('goes to the nominated node if it fits', () => {
     const view = viewOf([node('a'), node('b')]);
     const nominated = { ...pod('p'), status: { nominatedNodeName: 'b' } };
-    expect(new SchedulingCycle(defaultProfile, () => 0).attempt(podInfoOf(nominated), view)).toMatchObject({
+    expect(new SchedulingCycle(defaultProfile, () => 0).attempt(newPodInfo(nominated), view)).toMatchObject({
       nodeName: 'b',
     });
   });

@@ -1,39 +1,40 @@
+// Upstream: pkg/scheduler/schedule_one.go, schedulePod.
 import type { Check, ClusterView, Explain, FilterPlugin, Numbers, Profile, Refusal } from './plugin.ts';
 import type { PodInfo } from './pod-info.ts';
 import { type Ranking, rank } from './ranking.ts';
 
-/** Below this many nodes all are looked at; at least this many feasible ones are compared. */
+/** Smaller clusters are searched completely; in larger ones the search finds at least this many feasible nodes. */
 const FEASIBLE_MIN = 100;
 const FEASIBLE_PERCENT_MIN = 5;
 
-/** What an attempt has found out about single nodes. */
-interface Findings {
+/** The per-node results of filtering (upstream's Diagnosis). */
+interface Diagnosis {
   /** By row. */
   readonly refusals: ReadonlyMap<number, Refusal>;
-  /** The numbers behind a refusal; only true until nodes or pods change. */
+  /** The details of a refusal. Valid only until nodes or pods change. */
   readonly explain: (row: number, refusal: Refusal) => Numbers | undefined;
 }
 
-/** What became of one attempt to place a pod. */
+/** The result of one scheduling attempt. */
 export type Attempt =
-  | (Findings & {
+  | (Diagnosis & {
       readonly kind: 'placed';
       readonly nodeName: string;
       readonly row: number;
       readonly score: number;
-      /** Nodes looked at, those among them that could take the pod. */
+      /** The number of nodes that were filtered, and the number that passed. */
       readonly evaluated: number;
       readonly feasible: number;
-      /** Undefined when there was nothing to choose. */
+      /** Undefined if only one node was feasible. */
       readonly ranking: Ranking | undefined;
     })
-  | (Findings & {
+  | (Diagnosis & {
       readonly kind: 'refused';
       readonly allNodes: number;
-      /** Why nodes that are not listed are refused. */
-      readonly otherwise: Refusal | undefined;
-      /** Why no node was looked at at all. */
-      readonly atOnce: string | undefined;
+      /** The refusal that applies to the nodes missing from `refusals`. */
+      readonly defaultRefusal: Refusal | undefined;
+      /** The message of a plugin that rejected the pod before any node was filtered. */
+      readonly preFilterMessage: string | undefined;
       readonly plugins: ReadonlySet<string>;
     });
 
@@ -41,8 +42,8 @@ export type Placed = Extract<Attempt, { kind: 'placed' }>;
 export type Refused = Extract<Attempt, { kind: 'refused' }>;
 
 /**
- * How many feasible nodes to find before the best is chosen, as upstream: fewer per cent the larger the cluster.
- * @param percent of all nodes; 0 lets their number decide
+ * The number of feasible nodes at which the search stops (upstream's numFeasibleNodesToFind).
+ * @param percent percentageOfNodesToScore; 0 chooses a percentage that falls as the cluster grows
  */
 export function feasibleNodesToFind(allNodes: number, percent = 0): number {
   if (allNodes < FEASIBLE_MIN) return allNodes;
@@ -54,11 +55,11 @@ export interface PreparedFilters {
   readonly checks: readonly Check[];
   /** By plugin. */
   readonly explanations: ReadonlyMap<string, Explain>;
-  /** Undefined: all nodes come into question. */
+  /** The only nodes to consider; undefined for all. */
   readonly nodeNames: ReadonlySet<string> | undefined;
   /** The plugins that excluded the nodes outside `nodeNames`. */
   readonly restrictedBy: readonly string[];
-  /** Set when a plugin has refused every node. */
+  /** Set if a plugin rejected the pod for all nodes. */
   readonly refusal: Refusal | undefined;
 }
 
@@ -78,12 +79,12 @@ export function prepareFilters(pod: PodInfo, filters: readonly FilterPlugin[], v
     if (prepared.kind === 'check' && prepared.explain !== undefined) explanations.set(filter.name, prepared.explain);
     if (prepared.kind !== 'only') continue;
     restrictedBy.push(filter.name);
-    nodeNames = nodeNames === undefined ? prepared.nodeNames : both(nodeNames, prepared.nodeNames);
+    nodeNames = nodeNames === undefined ? prepared.nodeNames : intersection(nodeNames, prepared.nodeNames);
   }
   return { checks, explanations, nodeNames, restrictedBy, refusal: undefined };
 }
 
-function both(a: ReadonlySet<string>, b: ReadonlySet<string>): ReadonlySet<string> {
+function intersection(a: ReadonlySet<string>, b: ReadonlySet<string>): ReadonlySet<string> {
   return new Set([...a].filter((name) => b.has(name)));
 }
 
@@ -97,25 +98,28 @@ export function firstRefusal(checks: readonly Check[], row: number): Refusal | u
 
 const NOTHING = new Int32Array();
 
-/** Replaces the plain check of a node, for nodes with nominated pods. */
+/** Filters one node, taking the pods nominated to it into account. */
 export type CheckAt = (prepared: PreparedFilters, row: number) => Refusal | undefined;
 
-/** Nodes that can take a pod, before the best of them is chosen. */
-export interface Search extends Findings {
+/** The feasible nodes, before scoring. */
+export interface Search extends Diagnosis {
   readonly prepared: PreparedFilters;
   readonly rows: Int32Array;
 }
 
-/** Places pods one at a time. It remembers where its last search ended, so that all nodes get their turn. */
+/**
+ * Filters and scores nodes for one pod at a time. Each search starts where the last ended, so that all nodes are
+ * considered.
+ */
 export class SchedulingCycle {
   readonly profile: Profile;
-  readonly #chooseOf: (count: number) => number;
+  readonly #breakTie: (count: number) => number;
   #nextStart = 0;
 
-  /** @param chooseOf picks one of `count` equally good nodes */
-  constructor(profile: Profile, chooseOf: (count: number) => number) {
+  /** @param breakTie picks one of `count` nodes with the best score */
+  constructor(profile: Profile, breakTie: (count: number) => number) {
     this.profile = profile;
-    this.#chooseOf = chooseOf;
+    this.#breakTie = breakTie;
   }
 
   attempt(pod: PodInfo, view: ClusterView, checkAt?: CheckAt): Attempt {
@@ -123,7 +127,7 @@ export class SchedulingCycle {
     return search.rows.length === 0 ? refused(search, view) : this.choose(pod, view, search);
   }
 
-  /** The nodes that can take the pod: enough to choose from, not all. */
+  /** Finds feasible nodes, up to `feasibleNodesToFind`. */
   search(pod: PodInfo, view: ClusterView, checkAt?: CheckAt): Search {
     const prepared = prepareFilters(pod, this.profile.filters, view);
     if (prepared.refusal !== undefined)
@@ -137,7 +141,7 @@ export class SchedulingCycle {
     return { prepared, rows, refusals, explain: explainer(prepared) };
   }
 
-  /** Looks again at nodes found before. */
+  /** Filters previously feasible nodes again. */
   recheck(pod: PodInfo, view: ClusterView, nodeNames: ReadonlySet<string>, checkAt: CheckAt): Search {
     const prepared = prepareFilters(pod, this.profile.filters, view);
     const refusals = new Map<number, Refusal>();
@@ -149,7 +153,7 @@ export class SchedulingCycle {
     return { prepared, rows, refusals, explain: explainer(prepared) };
   }
 
-  /** @param search one that has found something */
+  /** Scores the feasible nodes and picks the best. @param search must have at least one row */
   choose(pod: PodInfo, view: ClusterView, search: Search, extra?: (nodeName: string) => number): Placed {
     const { rows, refusals, explain } = search;
     const ranking = rows.length === 1 ? undefined : rank(this.profile.scores, pod, view, rows, extra);
@@ -176,14 +180,14 @@ export class SchedulingCycle {
     const all = nodeNames === undefined ? table.order : rowsOf(nodeNames, table);
     const found = new Int32Array(feasibleNodesToFind(all.length, this.profile.percentageOfNodesToScore));
     let count = 0;
-    let looked = 0;
-    for (; looked < all.length && count < found.length; looked++) {
-      const row = all[(this.#nextStart + looked) % all.length] ?? -1;
+    let visited = 0;
+    for (; visited < all.length && count < found.length; visited++) {
+      const row = all[(this.#nextStart + visited) % all.length] ?? -1;
       const refusal = check(row);
       if (refusal === undefined) found[count++] = row;
       else refusals.set(row, refusal);
     }
-    if (table.order.length > 0) this.#nextStart = (this.#nextStart + looked) % table.order.length;
+    if (table.order.length > 0) this.#nextStart = (this.#nextStart + visited) % table.order.length;
     return found.subarray(0, count);
   }
 
@@ -199,12 +203,12 @@ export class SchedulingCycle {
       }
       ties.push(rows[index] ?? -1);
     }
-    const chosen = ties.length === 1 ? 0 : this.#chooseOf(ties.length);
+    const chosen = ties.length === 1 ? 0 : this.#breakTie(ties.length);
     return { row: ties[chosen] ?? -1, score: best };
   }
 }
 
-/** The node that preemption made room on comes first, and alone if it fits. */
+/** The pod's nominated node is tried first; if it is feasible, no other node is considered. */
 function nominatedRow(
   pod: PodInfo,
   { table }: ClusterView,
@@ -219,10 +223,10 @@ function rowsOf(names: ReadonlySet<string>, table: ClusterView['table']): Int32A
   return Int32Array.from([...names].map((name) => table.rowOf(name)).filter((row) => row !== undefined));
 }
 
-function explainer({ explanations }: PreparedFilters): Findings['explain'] {
+function explainer({ explanations }: PreparedFilters): Diagnosis['explain'] {
   return (row, refusal) => {
     const numbers = explanations.get(refusal.plugin)?.(row);
-    return numbers?.length === 0 ? 'its room is kept for pods that were nominated to it' : numbers;
+    return numbers?.length === 0 ? 'its resources are reserved for nominated pods' : numbers;
   };
 }
 
@@ -230,18 +234,18 @@ export function refused({ prepared, refusals, explain }: Omit<Search, 'rows'>, {
   const { nodeNames, restrictedBy, refusal } = prepared;
   const allNodes = table.order.length;
   if (refusal !== undefined) {
-    const atOnce = refusal.reasons.join(', ');
+    const preFilterMessage = refusal.reasons.join(', ');
     return {
       kind: 'refused',
       allNodes,
       refusals,
       explain,
-      otherwise: refusal,
-      atOnce,
+      defaultRefusal: refusal,
+      preFilterMessage,
       plugins: new Set([refusal.plugin]),
     };
   }
-  const otherwise: Refusal | undefined =
+  const defaultRefusal: Refusal | undefined =
     nodeNames === undefined
       ? undefined
       : {
@@ -250,5 +254,5 @@ export function refused({ prepared, refusals, explain }: Omit<Search, 'rows'>, {
           resolvable: false,
         };
   const plugins = new Set([...restrictedBy, ...[...refusals.values()].map(({ plugin }) => plugin)]);
-  return { kind: 'refused', allNodes, refusals, explain, otherwise, atOnce: undefined, plugins };
+  return { kind: 'refused', allNodes, refusals, explain, defaultRefusal, preFilterMessage: undefined, plugins };
 }

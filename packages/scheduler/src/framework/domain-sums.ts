@@ -1,6 +1,6 @@
 import type { TopologyColumn } from './topology-column.ts';
 
-/** Numbers of nodes, added up for each value of a label: pods by zone, say. Nodes without the label add nothing and have 0. */
+/** Sums per topology domain, for example pods per zone. Nodes without the topology label add nothing and read as 0. */
 export class DomainSums {
   readonly column: TopologyColumn;
   readonly #sums: Int32Array;

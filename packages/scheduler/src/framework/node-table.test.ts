@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { node, pod } from '../testing/cluster-builder.ts';
 import { NodeTable } from './node-table.ts';
-import { podInfoOf } from './pod-info.ts';
+import { newPodInfo } from './pod-info.ts';
 
 const command = fc.record({
   kind: fc.constantFrom('node', 'no-node', 'pod', 'no-pod', 'ask'),
@@ -11,7 +11,7 @@ const command = fc.record({
 });
 
 describe('NodeTable', () => {
-  it('keeps its sums and counts whatever comes and goes in whatever order', () => {
+  it('keeps its sums and counts under any order of additions and removals', () => {
     fc.assert(
       fc.property(fc.array(command, { maxLength: 120 }), (commands) => {
         const table = new NodeTable();
@@ -21,7 +21,7 @@ describe('NodeTable', () => {
           info.labels?.['app'] === 'web';
         for (const { kind, node: n, pod: p } of commands) {
           const name = `n${n}`;
-          const info = podInfoOf(
+          const info = newPodInfo(
             pod(`p${p}`, {
               requests: { cpu: `${p}m` },
               labels: { app: p % 2 === 0 ? 'web' : 'db' },

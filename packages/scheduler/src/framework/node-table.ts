@@ -1,5 +1,5 @@
 import { amounts, type Node } from '@wherry/api';
-import { HeldTerms } from './placed-terms.ts';
+import { PlacedTerms } from './placed-terms.ts';
 import { PodCounts } from './pod-counts.ts';
 import { imageName, type PodInfo } from './pod-info.ts';
 import { TopologyColumn } from './topology-column.ts';
@@ -8,25 +8,26 @@ const ROWS_START = 64;
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
 const REGION_LABEL = 'topology.kubernetes.io/region';
 
-/** What a node offers and what its pods take, one number per row (CPU in millicores, the rest in units). */
+/** A resource column, with one number for each node. CPU is in millicores, the others in base units. */
 type Column = 'cpu' | 'memory' | 'ephemeralStorage' | 'pods';
 
-/** How an image is spread over nodes. */
+/** An image's size and the number of nodes that have it. */
 export interface ImageState {
   sizeBytes: number;
   nodes: number;
 }
 
 /**
- * All nodes with the pods on them, assumed ones included, as columns of numbers: a check of one node is a few array
- * reads. Rows are changed in place when a node or pod changes and used again when a node goes.
+ * All nodes and their pods, including assumed ones (upstream's NodeInfo), stored in typed-array columns so that
+ * filtering a node takes a few array reads. A node is a row. Rows are updated in place, and reused after a node is
+ * deleted.
  */
 export class NodeTable {
   allocatable = newColumns(ROWS_START);
   requested = newColumns(ROWS_START);
   nonZeroCpu = new Float64Array(ROWS_START);
   nonZeroMemory = new Float64Array(ROWS_START);
-  /** Undefined in rows of nodes that are not known (yet), but have pods. */
+  /** Undefined for a node that has pods but has not been observed. */
   readonly nodes: (Node | undefined)[] = [];
   readonly names: string[] = [];
   readonly extendedAllocatable: Map<string, number>[] = [];
@@ -35,10 +36,10 @@ export class NodeTable {
   readonly hostPorts: Map<string, number>[] = [];
   readonly images = new Map<string, ImageState>();
   readonly imagesOf: ReadonlyMap<string, number>[] = [];
-  /** What the pods here want of others. */
-  readonly affinity = { required: new HeldTerms(), preferred: new HeldTerms() };
-  readonly antiAffinity = { required: new HeldTerms(), preferred: new HeldTerms() };
-  /** Rows of the few nodes that are so; looking into each node's object would cost a miss of the processor's cache. */
+  /** The affinity terms of the placed pods. */
+  readonly affinity = { required: new PlacedTerms(), preferred: new PlacedTerms() };
+  readonly antiAffinity = { required: new PlacedTerms(), preferred: new PlacedTerms() };
+  /** The rows of tainted and of cordoned nodes. Reading each Node object instead would cost a CPU cache miss. */
   readonly tainted = new Set<number>();
   readonly cordoned = new Set<number>();
   readonly counts = new PodCounts(this);
@@ -52,7 +53,9 @@ export class NodeTable {
     return row === undefined || this.nodes[row] === undefined ? undefined : row;
   }
 
-  /** Rows of known nodes, zones taking turns as upstream's node tree does, so that a partial search meets all zones. */
+  /**
+   * The rows of known nodes, interleaved by zone like upstream's nodeTree, so that a partial search covers all zones.
+   */
   get order(): Int32Array {
     this.#order ??= this.#interleaveZones();
     return this.#order;
@@ -111,7 +114,7 @@ export class NodeTable {
     return pod;
   }
 
-  /** Which nodes share a value of this label. */
+  /** The topology domains of a label key. */
   topology(key: string): TopologyColumn {
     let column = this.#topologies.get(key);
     if (column === undefined) {
@@ -203,9 +206,9 @@ export class NodeTable {
     }
     const order: number[] = [];
     const longest = Math.max(0, ...[...zones.values()].map((rows) => rows.length));
-    for (let turn = 0; turn < longest; turn++) {
+    for (let position = 0; position < longest; position++) {
       for (const rows of zones.values()) {
-        const row = rows[turn];
+        const row = rows[position];
         if (row !== undefined) order.push(row);
       }
     }
@@ -213,8 +216,8 @@ export class NodeTable {
   }
 }
 
-function mark(rows: Set<number>, row: number, isSo: boolean): void {
-  if (isSo) rows.add(row);
+function mark(rows: Set<number>, row: number, isMember: boolean): void {
+  if (isMember) rows.add(row);
   else rows.delete(row);
 }
 

@@ -1,10 +1,11 @@
+// Upstream: pkg/scheduler/backend/queue/nominator.go.
 import { firstRefusal, type PreparedFilters, prepareFilters } from './cycle.ts';
 import type { ClusterView, FilterPlugin, Refusal } from './plugin.ts';
 import type { PodInfo } from './pod-info.ts';
 
 /**
- * Pods for which room is being made on a node. Until they get there, pods that matter no more than they do see the
- * node as if they were there already: otherwise the room would go to whoever comes first.
+ * Pods nominated to a node by preemption. Pods of equal or lower priority are filtered as if the nominated pods already
+ * ran there, so that they cannot take the freed resources.
  */
 export class Nominations {
   readonly #nodeOf = new Map<string, string>();
@@ -17,7 +18,7 @@ export class Nominations {
     this.#byNode.set(nodeName, pods.set(pod.key, pod));
   }
 
-  /** @returns the pod, if room was kept for it */
+  /** @returns the pod, if it was nominated */
   delete(key: string): PodInfo | undefined {
     const nodeName = this.#nodeOf.get(key);
     if (nodeName === undefined) return undefined;
@@ -29,12 +30,15 @@ export class Nominations {
     return pod;
   }
 
-  /** Pods nominated to a node that matter less than `priority`. */
-  lesserAt(nodeName: string, priority: number): readonly PodInfo[] {
+  /** The pods nominated to a node with a priority lower than `priority`. */
+  lowerPriorityAt(nodeName: string, priority: number): readonly PodInfo[] {
     return [...(this.#byNode.get(nodeName)?.values() ?? [])].filter((pod) => pod.priority < priority);
   }
 
-  /** Checks a node with the pods nominated to it, and without: they may not come, and affinity may rest on them. */
+  /**
+   * Filters a node both without and with its nominated pods: they may never arrive, so affinity must not depend on
+   * them.
+   */
   check(
     pod: PodInfo,
     row: number,
@@ -47,11 +51,13 @@ export class Nominations {
     const name = view.table.names[row] ?? '';
     const nominated = this.#byNode.get(name);
     if (nominated === undefined) return undefined;
-    const guests = [...nominated.values()].filter(({ key, priority }) => key !== pod.key && priority >= pod.priority);
-    if (guests.length === 0) return undefined;
-    for (const guest of guests) view.table.addPod(guest, name);
+    const competing = [...nominated.values()].filter(
+      ({ key, priority }) => key !== pod.key && priority >= pod.priority,
+    );
+    if (competing.length === 0) return undefined;
+    for (const other of competing) view.table.addPod(other, name);
     const refusal = firstRefusal(prepareFilters(pod, filters, view).checks, row);
-    for (const guest of guests) view.table.removePod(guest.key, name);
+    for (const other of competing) view.table.removePod(other.key, name);
     return refusal;
   }
 }

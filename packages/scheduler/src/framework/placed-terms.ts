@@ -1,32 +1,32 @@
 import type { AffinityTerm } from './pod-info.ts';
 
-/** A term, and how many pods have it on each node that has any. */
-export interface HeldTerm {
+/** An affinity term, with the number of pods that have it on each node. */
+export interface PlacedTerm {
   readonly term: AffinityTerm;
   readonly podsByRow: Map<number, number>;
 }
 
 /**
- * Affinity terms of one kind that placed pods have. Each new pod must be held against all of them, and pods of one workload have
- * the same: so they are kept once, whatever the number of pods.
+ * The distinct affinity terms of placed pods. Every incoming pod is matched against all of them. The pods of one
+ * workload have equal terms, so each term is stored once.
  */
-export class HeldTerms implements Iterable<HeldTerm> {
-  readonly #byKey = new Map<string, HeldTerm>();
+export class PlacedTerms implements Iterable<PlacedTerm> {
+  readonly #byKey = new Map<string, PlacedTerm>();
 
-  /** A pod with these terms has come to (1) or left (-1) a node. */
+  /** Records that a pod with these terms was added to (1) or removed from (-1) a node. */
   changed(terms: readonly AffinityTerm[], row: number, sign: 1 | -1): void {
     for (const term of terms) {
-      const key = `${term.weight} ${term.topologyKey} ${term.selects}`;
-      const held = this.#byKey.get(key) ?? { term, podsByRow: new Map<number, number>() };
-      const pods = (held.podsByRow.get(row) ?? 0) + sign;
-      if (pods > 0) held.podsByRow.set(row, pods);
-      else held.podsByRow.delete(row);
-      if (held.podsByRow.size > 0) this.#byKey.set(key, held);
+      const key = `${term.weight} ${term.topologyKey} ${term.selectionKey}`;
+      const placed = this.#byKey.get(key) ?? { term, podsByRow: new Map<number, number>() };
+      const pods = (placed.podsByRow.get(row) ?? 0) + sign;
+      if (pods > 0) placed.podsByRow.set(row, pods);
+      else placed.podsByRow.delete(row);
+      if (placed.podsByRow.size > 0) this.#byKey.set(key, placed);
       else this.#byKey.delete(key);
     }
   }
 
-  [Symbol.iterator](): Iterator<HeldTerm> {
+  [Symbol.iterator](): Iterator<PlacedTerm> {
     return this.#byKey.values();
   }
 }

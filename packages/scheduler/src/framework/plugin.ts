@@ -1,49 +1,50 @@
+// Upstream: pkg/scheduler/framework/interface.go.
 import type { LabelFilter, Labels, Node, PersistentVolumeClaim } from '@wherry/api';
 import type { NodeTable } from './node-table.ts';
 import type { PodInfo } from './pod-info.ts';
 import type { StorageView } from './storage-view.ts';
 
-/** Why a node cannot take a pod. */
+/** Why a node cannot run a pod (upstream's Unschedulable status). */
 export interface Refusal {
   readonly plugin: string;
-  /** Upstream's texts; several for several missing resources. */
+  /** Upstream's messages, for example one for each insufficient resource. */
   readonly reasons: readonly string[];
-  /** Whether removing pods from the node could help. */
+  /** Whether preemption could help; false is upstream's UnschedulableAndUnresolvable. */
   readonly resolvable: boolean;
 }
 
-/** What plugins read besides the pod. */
+/** The cluster state that plugins read. */
 export interface ClusterView {
   readonly table: NodeTable;
   readonly storage: StorageView;
   namespaceLabels(namespace: string): Labels | undefined;
-  /** The selector of the services and the controller behind a pod; undefined when nothing selects it. */
+  /** The combined selector of a pod's Services and controller; undefined if it has neither. */
   workloadSelector(pod: PodInfo): LabelFilter | undefined;
 }
 
 export type Check = (row: number) => Refusal | undefined;
 
-/** Of a resource that a node has too little of: its name, what the pod needs, what others have, and what there is. */
+/** An insufficient resource: the pod's request, the other pods' requests, and the node's allocatable amount. */
 export type Shortage = readonly [name: string, needed: number, used: number, total: number];
 
-/** What is behind a refusal. Thousands of nodes may refuse a pod, so amounts become words only when somebody asks. */
+/** The details of a refusal. Thousands of nodes may refuse a pod, so amounts are formatted only on request. */
 export type Numbers = string | readonly Shortage[];
 
-/** Empty when nothing speaks against the node now: then its room is promised to others. */
+/** Returns an empty value if the node itself fits the pod, which means that nominated pods caused the refusal. */
 export type Explain = (row: number) => Numbers | undefined;
 
-/** What a filter has found out about a pod before it looks at single nodes. */
+/** The result of a filter plugin's `prepare` (upstream's PreFilter). `check` is its Filter. */
 export type Prepared =
   | { readonly kind: 'skip' }
   | { readonly kind: 'check'; readonly check: Check; readonly explain?: Explain }
-  /** No node can take the pod as things are, whichever it is (upstream's PreFilter). */
+  /** The pod is unschedulable on every node. */
   | { readonly kind: 'refuse'; readonly message: string }
-  /** Only these nodes come into question. */
+  /** Only these nodes can be feasible. */
   | { readonly kind: 'only'; readonly nodeNames: ReadonlySet<string>; readonly check: Check };
 
 export const SKIP: Prepared = { kind: 'skip' };
 
-/** Something that has happened and may let a refused pod be placed. */
+/** A change that may make an unschedulable pod schedulable. */
 export type ClusterEvent =
   | { readonly kind: 'node-added'; readonly node: Node }
   | { readonly kind: 'node-changed'; readonly node: Node; readonly previous: Node }
@@ -51,17 +52,20 @@ export type ClusterEvent =
   | { readonly kind: 'pod-changed'; readonly pod: PodInfo; readonly previous: PodInfo }
   | { readonly kind: 'pod-left'; readonly pod: PodInfo }
   | { readonly kind: 'claim-changed'; readonly claim: PersistentVolumeClaim }
-  /** Volumes, storage classes, or what nodes and drivers say of their storage. */
+  /** A PersistentVolume, StorageClass, CSINode, CSIDriver or CSIStorageCapacity changed. */
   | { readonly kind: 'storage-changed' };
 
 export interface FilterPlugin {
   readonly name: string;
   prepare(pod: PodInfo, view: ClusterView): Prepared;
-  /** Whether the event may end this plugin's refusal of the pod; a wrong yes costs an attempt, a wrong no five minutes. */
+  /**
+   * Whether the event may resolve this plugin's refusal of the pod (upstream's QueueingHint). A wrong true costs one
+   * attempt; a wrong false delays the pod by up to five minutes.
+   */
   mayHelp(event: ClusterEvent, pod: PodInfo): boolean;
 }
 
-/** Scores 0…100 after `normalize`, more is better. */
+/** Scores are 0…100 after `normalize`; higher is better. */
 export interface Scorer {
   score(row: number): number;
   normalize?(scores: Float64Array): void;
@@ -69,7 +73,7 @@ export interface Scorer {
 
 export interface ScorePlugin {
   readonly name: string;
-  /** Undefined: all nodes are the same to this plugin. */
+  /** Upstream's PreScore. Returns undefined to skip the plugin, if all nodes would score the same. */
   prepare(pod: PodInfo, view: ClusterView, rows: Int32Array): Scorer | undefined;
 }
 
@@ -78,36 +82,36 @@ export interface WeightedScorePlugin {
   readonly weight: number;
 }
 
-/** On how many nodes evictions are tried out. */
+/** How many preemption candidates to find before choosing one. */
 export interface PreemptionLimits {
-  /** Of the nodes where an eviction could help. @default 10 */
+  /** A percentage of the nodes on which preemption could help. @default 10 */
   readonly minCandidateNodesPercentage: number;
-  /** But at least so many. @default 100 */
+  /** The lower bound of that number. @default 100 */
   readonly minCandidateNodesAbsolute: number;
 }
 
-/** How pods get the volumes of claims that wait for them. */
+/** Settings for binding WaitForFirstConsumer claims. */
 export interface VolumeLimits {
-  /** A volume may have to be made first. @default 600,000 */
+  /** Includes the time to provision a volume. @default 600,000 */
   readonly bindTimeoutMs: number;
 }
 
-/** How pods of one scheduler name are placed. */
+/** The plugins and settings of one scheduler name. */
 export interface Profile {
   readonly schedulerName: string;
   readonly filters: readonly FilterPlugin[];
   readonly scores: readonly WeightedScorePlugin[];
-  /** Undefined: nobody is evicted for these pods. */
+  /** Undefined if preemption is disabled. */
   readonly preemption: PreemptionLimits | undefined;
-  /** Undefined: nobody looks for their volumes. */
+  /** Undefined if volume binding is disabled. */
   readonly volumes: VolumeLimits | undefined;
-  /** How many of all nodes must be found feasible before the best is chosen; 0 lets the cluster's size decide. */
+  /** The search stops after this percentage of all nodes is found feasible; 0 adapts to the cluster size. */
   readonly percentageOfNodesToScore: number;
 }
 
 export const SCORE_MAX = 100;
 
-/** Scales to 0…100 by the largest, as upstream's default normalisation; `reverse` when less is better. */
+/** Scales scores to 0…100 by the largest one (upstream's DefaultNormalizeScore). Set `reverse` if lower is better. */
 export function scaleByLargest(scores: Float64Array, reverse: boolean): void {
   let largest = 0;
   for (const score of scores) largest = Math.max(largest, score);

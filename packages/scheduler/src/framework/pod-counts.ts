@@ -1,9 +1,9 @@
 import type { PodInfo } from './pod-info.ts';
 
-/** Questions remembered; the one not asked for longest makes room. */
-const QUESTIONS_MAX = 512;
+/** The size of the cache; the least recently used query is evicted. */
+const QUERIES_MAX = 512;
 
-interface Question {
+interface Query {
   readonly matches: (pod: PodInfo) => boolean;
   readonly dependsOnNamespaces: boolean;
   counts: Int32Array;
@@ -15,26 +15,26 @@ interface Rows {
 }
 
 /**
- * How many pods on each node answer a question ("in namespace shop with labels app=web"). Pods of one workload ask
- * the same, so the answer is counted once and then kept up to date with every pod that comes or goes.
+ * Counts the pods on each node that match a query, such as "namespace shop, app=web". The pods of one workload make the
+ * same queries, so each is counted once and then updated incrementally.
  */
 export class PodCounts {
   readonly #table: Rows;
-  readonly #questions = new Map<string, Question>();
+  readonly #queries = new Map<string, Query>();
 
   constructor(table: Rows) {
     this.#table = table;
   }
 
   /**
-   * @param key says all that `matches` depends on
-   * @returns counts by row, live: do not keep it
+   * @param key identifies `matches`: equal keys must mean equal predicates
+   * @returns the counts by row; the array is live, so do not keep it
    */
   of(key: string, matches: (pod: PodInfo) => boolean, dependsOnNamespaces = false): Int32Array {
-    const known = this.#questions.get(key);
+    const known = this.#queries.get(key);
     if (known !== undefined) {
-      this.#questions.delete(key);
-      this.#questions.set(key, known);
+      this.#queries.delete(key);
+      this.#queries.set(key, known);
       if (known.counts.length < this.#table.rowsEnd) known.counts = grown(known.counts, this.#table.rowsEnd);
       return known.counts;
     }
@@ -44,26 +44,26 @@ export class PodCounts {
       for (const pod of this.#table.pods[row]?.values() ?? []) if (matches(pod)) count++;
       counts[row] = count;
     }
-    if (this.#questions.size >= QUESTIONS_MAX) {
-      const oldest = this.#questions.keys().next().value;
-      if (oldest !== undefined) this.#questions.delete(oldest);
+    if (this.#queries.size >= QUERIES_MAX) {
+      const oldest = this.#queries.keys().next().value;
+      if (oldest !== undefined) this.#queries.delete(oldest);
     }
-    this.#questions.set(key, { matches, dependsOnNamespaces, counts });
+    this.#queries.set(key, { matches, dependsOnNamespaces, counts });
     return counts;
   }
 
-  /** A pod has come to (1) or left (-1) a node. */
+  /** Records that a pod was added to (1) or removed from (-1) a node. */
   changed(pod: PodInfo, row: number, sign: 1 | -1): void {
-    for (const question of this.#questions.values()) {
-      if (!question.matches(pod)) continue;
-      if (row >= question.counts.length) question.counts = grown(question.counts, row + 1);
-      question.counts[row] = (question.counts[row] ?? 0) + sign;
+    for (const query of this.#queries.values()) {
+      if (!query.matches(pod)) continue;
+      if (row >= query.counts.length) query.counts = grown(query.counts, row + 1);
+      query.counts[row] = (query.counts[row] ?? 0) + sign;
     }
   }
 
-  /** Labels of a namespace have changed: what was counted by them is counted anew. */
+  /** Drops the queries that depend on namespace labels. Call it when those change. */
   forgetNamespaces(): void {
-    for (const [key, question] of this.#questions) if (question.dependsOnNamespaces) this.#questions.delete(key);
+    for (const [key, query] of this.#queries) if (query.dependsOnNamespaces) this.#queries.delete(key);
   }
 }
 

@@ -13,8 +13,8 @@ import {
   type Toleration,
 } from '@wherry/api';
 
-/** What a container that requests nothing counts as when nodes are scored, so that such pods spread too. */
-const UNREQUESTED: ResourceAmounts = { cpu: 100, memory: 200 * 1024 * 1024 };
+/** The requests assumed for scoring if a container sets none, so that such pods are spread too. */
+const DEFAULT_REQUESTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 * 1024 };
 
 export interface HostPort {
   readonly ip: string;
@@ -24,11 +24,11 @@ export interface HostPort {
 
 export interface AffinityTerm {
   readonly filter: LabelFilter;
-  /** Namespaces named by the term; the pod's own when it names none and selects none. */
+  /** The namespaces that the term lists; the pod's own if it has neither a list nor a namespaceSelector. */
   readonly namespaces: ReadonlySet<string>;
   readonly namespaceFilter: LabelFilter | undefined;
-  /** Says which pods it matches: the same text, the same pods. */
-  readonly selects: string;
+  /** A key for the term's selection: terms with equal keys match the same pods. */
+  readonly selectionKey: string;
   readonly topologyKey: string;
   /** 0 for required terms. */
   readonly weight: number;
@@ -39,14 +39,13 @@ export interface PodAffinities {
   readonly preferred: readonly AffinityTerm[];
 }
 
-/** What scheduling needs of a pod, computed once per version of it. CPU is in millicores, the rest in units. */
+/** A pod's scheduling data, computed once for each version. CPU is in millicores, other resources in base units. */
 export interface PodInfo {
   readonly pod: Pod;
   /** `namespace/name`. */
   readonly key: string;
   readonly uid: string;
   readonly namespace: string;
-  /** Whose pod it is to place. */
   readonly schedulerName: string;
   readonly labels: Labels | undefined;
   readonly priority: number;
@@ -70,13 +69,13 @@ const NO_AFFINITY: PodAffinities = { required: [], preferred: [] };
 const NO_PORTS: readonly HostPort[] = [];
 const NO_TOLERATIONS: readonly Toleration[] = [];
 
-export function podInfoOf(pod: Pod): PodInfo {
+export function newPodInfo(pod: Pod): PodInfo {
   const { spec, metadata } = pod;
   const requests = podRequests(pod);
-  const nonZero = podRequests(pod, { missing: UNREQUESTED });
+  const nonZero = podRequests(pod, { missing: DEFAULT_REQUESTS });
   const namespace = metadata?.namespace ?? '';
-  const affinity = affinitiesOf(spec?.affinity?.podAffinity, namespace);
-  const antiAffinity = affinitiesOf(spec?.affinity?.podAntiAffinity, namespace);
+  const affinity = compileAffinities(spec?.affinity?.podAffinity, namespace);
+  const antiAffinity = compileAffinities(spec?.affinity?.podAntiAffinity, namespace);
   const extended = Object.entries(requests).filter(
     ([name, amount]) => amount > 0 && name !== 'cpu' && name !== 'memory' && name !== 'ephemeral-storage',
   );
@@ -104,7 +103,7 @@ export function podInfoOf(pod: Pod): PodInfo {
   };
 }
 
-/** A pod's image as nodes list it: with a tag. */
+/** Normalizes an image name as nodes list it, by adding `:latest` if it has no tag. */
 export function imageName(image: string): string {
   return image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image;
 }
@@ -119,7 +118,7 @@ function hostPortsOf(pod: Pod): readonly HostPort[] {
   return ports.length === 0 ? NO_PORTS : ports;
 }
 
-function affinitiesOf(
+function compileAffinities(
   affinity:
     | {
         readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly PodAffinityTerm[];
@@ -133,29 +132,38 @@ function affinitiesOf(
 ): PodAffinities {
   if (affinity === undefined) return NO_AFFINITY;
   return {
-    required: (affinity.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) => termOf(term, namespace, 0)),
+    required: (affinity.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) =>
+      compileTerm(term, namespace, 0),
+    ),
     preferred: (affinity.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ weight, podAffinityTerm }) =>
-      termOf(podAffinityTerm, namespace, weight),
+      compileTerm(podAffinityTerm, namespace, weight),
     ),
   };
 }
 
-function termOf(term: PodAffinityTerm, namespace: string, weight: number): AffinityTerm {
+function compileTerm(term: PodAffinityTerm, namespace: string, weight: number): AffinityTerm {
   const named = term.namespaces ?? [];
   const own = named.length === 0 && term.namespaceSelector === undefined;
   const filter = compileLabelSelector(term.labelSelector);
   const namespaces = own ? [namespace] : named.toSorted();
   const namespaceFilter = term.namespaceSelector && compileLabelSelector(term.namespaceSelector);
-  const selects = `${namespaces.join()}${namespaceFilter ? ` in ${filterKey(namespaceFilter)}` : ''} / ${filterKey(filter)}`;
-  return { filter, namespaces: new Set(namespaces), namespaceFilter, selects, topologyKey: term.topologyKey, weight };
+  const selectionKey = `${namespaces.join()}${namespaceFilter ? ` in ${filterKey(namespaceFilter)}` : ''} / ${filterKey(filter)}`;
+  return {
+    filter,
+    namespaces: new Set(namespaces),
+    namespaceFilter,
+    selectionKey,
+    topologyKey: term.topologyKey,
+    weight,
+  };
 }
 
-/** A text that two filters share only if they match the same. */
+/** A key that two filters share only if they match the same labels. */
 export function filterKey(filter: LabelFilter): string {
   return filter.nothing ? '<nothing>' : formatLabelFilter(filter);
 }
 
-/** Whether the pod is one the term speaks of, wherever it runs. */
+/** Whether the term's namespaces and selector match the pod, regardless of topology. */
 export function termMatches(
   term: AffinityTerm,
   pod: PodInfo,

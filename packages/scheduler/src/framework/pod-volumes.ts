@@ -1,4 +1,5 @@
-// Which volumes a pod's claims would get on a node.
+// Finds the volumes that a pod's claims would get on a node.
+// Upstream: pkg/scheduler/framework/plugins/volumebinding/binder.go, FindPodVolumes.
 import {
   bindsLate,
   claimClass,
@@ -21,13 +22,13 @@ import type { StorageView } from './storage-view.ts';
 
 export type PodClaims =
   | { readonly kind: 'none' }
-  /** No node will do before this has changed; upstream's words. */
+  /** The pod is unschedulable on every node; the message is upstream's. */
   | { readonly kind: 'problem'; readonly message: string }
   | {
       readonly kind: 'claims';
       readonly bound: readonly PersistentVolumeClaim[];
-      /** They get a volume once the pod has a node. */
-      readonly late: readonly PersistentVolumeClaim[];
+      /** Unbound WaitForFirstConsumer claims, which are bound after the node is chosen. */
+      readonly delayed: readonly PersistentVolumeClaim[];
     };
 
 export function claimsOfPod(pod: Pod, storage: StorageView): PodClaims {
@@ -36,39 +37,40 @@ export function claimsOfPod(pod: Pod, storage: StorageView): PodClaims {
     const name = claimNameOf(pod, volume);
     if (name === undefined) continue;
     const claim = storage.claim(pod.metadata?.namespace ?? '', name);
-    const isOwn = volume.ephemeral !== undefined;
-    const message = claim === undefined ? absent(name, isOwn) : problemOf(pod, claim, isOwn);
+    const isEphemeral = volume.ephemeral !== undefined;
+    const message =
+      claim === undefined ? missingClaimMessage(name, isEphemeral) : claimProblem(pod, claim, isEphemeral);
     if (message !== undefined) return { kind: 'problem', message };
     if (claim !== undefined) claims.push(claim);
   }
   if (claims.length === 0) return { kind: 'none' };
   const unbound = claims.filter((claim) => !isClaimBound(claim));
-  const isLate = (claim: PersistentVolumeClaim): boolean =>
+  const isDelayed = (claim: PersistentVolumeClaim): boolean =>
     !claim.spec?.volumeName && bindsLate(storage.storageClass(claimClass(claim)));
-  if (!unbound.every(isLate)) {
+  if (!unbound.every(isDelayed)) {
     return { kind: 'problem', message: 'pod has unbound immediate PersistentVolumeClaims' };
   }
-  return { kind: 'claims', bound: claims.filter(isClaimBound), late: unbound };
+  return { kind: 'claims', bound: claims.filter(isClaimBound), delayed: unbound };
 }
 
-function absent(name: string, isOwn: boolean): string {
-  return isOwn
+function missingClaimMessage(name: string, isEphemeral: boolean): string {
+  return isEphemeral
     ? `waiting for ephemeral volume controller to create the persistentvolumeclaim "${name}"`
     : `persistentvolumeclaim "${name}" not found`;
 }
 
-function problemOf(pod: Pod, claim: PersistentVolumeClaim, isOwn: boolean): string | undefined {
+function claimProblem(pod: Pod, claim: PersistentVolumeClaim, isEphemeral: boolean): string | undefined {
   const { name = '', deletionTimestamp } = claim.metadata ?? {};
   if (claim.status?.phase === 'Lost') {
     return `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec?.volumeName ?? ''}"`;
   }
   if (deletionTimestamp !== undefined) return `persistentvolumeclaim "${name}" is being deleted`;
-  return isOwn ? foreignClaimProblem(pod, claim) : undefined;
+  return isEphemeral ? foreignClaimProblem(pod, claim) : undefined;
 }
 
 export interface VolumeChoice {
   readonly bindings: readonly { readonly claim: PersistentVolumeClaim; readonly volume: PersistentVolume }[];
-  /** Claims for which a volume will be made there. */
+  /** Claims whose volumes will be provisioned for the node. */
   readonly provisions: readonly PersistentVolumeClaim[];
 }
 
@@ -83,9 +85,9 @@ const NO_VOLUME = 'node(s) unavailable due to one or more pvc(s) bound to non-ex
 
 const refuse = (reason: string): VolumeFit => ({ fits: false, reason });
 
-/** Whether the node reaches what is bound, and what the other claims would get there. */
+/** Checks that the node can reach the bound volumes, and chooses volumes for the delayed claims. */
 export function volumesAt(
-  { bound, late }: Extract<PodClaims, { kind: 'claims' }>,
+  { bound, delayed }: Extract<PodClaims, { kind: 'claims' }>,
   node: Node,
   storage: StorageView,
 ): VolumeFit {
@@ -97,8 +99,8 @@ export function volumesAt(
   const bindings: { claim: PersistentVolumeClaim; volume: PersistentVolume }[] = [];
   const provisions: PersistentVolumeClaim[] = [];
   const taken = new Set(storage.reserved.volumes);
-  // The smallest first: a large volume must not go to a small claim.
-  for (const claim of [...late].sort((a, b) => compareQuantities(sizeOf(a), sizeOf(b)))) {
+  // Smallest claims first, as upstream, so that each gets the smallest volume that fits.
+  for (const claim of [...delayed].sort((a, b) => compareQuantities(sizeOf(a), sizeOf(b)))) {
     const selected = storage.reserved.nodeFor(claim) ?? claim.metadata?.annotations?.[SELECTED_NODE];
     if (selected !== undefined) {
       if (selected !== node.metadata?.name) return refuse(NOTHING_TO_BIND);
@@ -112,8 +114,8 @@ export function volumesAt(
       continue;
     }
     const storageClass = storage.storageClass(claimClass(claim));
-    if (storageClass === undefined || !provisionsAt(storageClass, node)) return refuse(NOTHING_TO_BIND);
-    if (!storage.hasRoom(claim, storageClass, node)) return refuse(NO_SPACE);
+    if (storageClass === undefined || !canProvisionOn(storageClass, node)) return refuse(NOTHING_TO_BIND);
+    if (!storage.hasCapacity(claim, storageClass, node)) return refuse(NO_SPACE);
     provisions.push(claim);
   }
   return { fits: true, choice: { bindings, provisions } };
@@ -134,12 +136,12 @@ function sizeOf({ spec }: PersistentVolumeClaim): string {
   return spec?.resources?.requests?.['storage'] ?? '0';
 }
 
-function provisionsAt({ provisioner, allowedTopologies = [] }: StorageClass, node: Node): boolean {
+function canProvisionOn({ provisioner, allowedTopologies = [] }: StorageClass, node: Node): boolean {
   if (provisioner === '' || provisioner === NO_PROVISIONER) return false;
-  return allowedTopologies.length === 0 || allowedTopologies.some((term) => isIn(term, node));
+  return allowedTopologies.length === 0 || allowedTopologies.some((term) => matchesTopology(term, node));
 }
 
-function isIn({ matchLabelExpressions = [] }: TopologySelectorTerm, node: Node): boolean {
+function matchesTopology({ matchLabelExpressions = [] }: TopologySelectorTerm, node: Node): boolean {
   const labels = node.metadata?.labels ?? {};
   return matchLabelExpressions.every(({ key, values }) => values.includes(labels[key] ?? ''));
 }

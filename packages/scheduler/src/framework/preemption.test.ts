@@ -4,7 +4,7 @@ import { defaultProfile } from '../configuration/profiles.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
 import { type CheckAt, SchedulingCycle } from './cycle.ts';
 import { Nominations } from './nominations.ts';
-import { podInfoOf } from './pod-info.ts';
+import { newPodInfo } from './pod-info.ts';
 import { type Budget, planPreemption } from './preemption.ts';
 
 const { filters } = defaultProfile;
@@ -27,9 +27,9 @@ function plan(
     placed,
   );
   const before = JSON.stringify([...view.table.requested.cpu]);
-  const refused = new SchedulingCycle(defaultProfile, () => 0).attempt(podInfoOf(subject), view);
+  const refused = new SchedulingCycle(defaultProfile, () => 0).attempt(newPodInfo(subject), view);
   if (refused.kind !== 'refused') throw new Error('the pod fits');
-  const info = podInfoOf(subject);
+  const info = newPodInfo(subject);
   const result = planPreemption({ pod: info, refused, view, filters, budgets, limits, startOf: () => 0 });
   // Trying out must leave the table as it was.
   expect(JSON.stringify([...view.table.requested.cpu])).toBe(before);
@@ -122,13 +122,13 @@ describe('planPreemption', () => {
 });
 
 describe('Nominations', () => {
-  it('keeps the room that was made from pods that matter less', () => {
+  it('keeps freed resources from lower-priority pods', () => {
     const view = viewOf([node('n'), node('m')], { n: [sized('small', 0, '500m')], m: [sized('full', 0, '4')] });
     const nominations = new Nominations();
-    nominations.set(podInfoOf(sized('vip', 100, '3')), 'n');
+    nominations.set(newPodInfo(sized('vip', 100, '3')), 'n');
     const cycle = new SchedulingCycle(defaultProfile, () => 0);
     const attempt = (priority: number, cpu: string) => {
-      const info = podInfoOf(sized('p', priority, cpu));
+      const info = newPodInfo(sized('p', priority, cpu));
       return cycle.attempt(info, view, (prepared, row) => nominations.check(info, row, prepared, filters, view));
     };
     expect(attempt(50, '2').kind).toBe('refused');
@@ -136,10 +136,10 @@ describe('Nominations', () => {
     expect(attempt(200, '3')).toMatchObject({ nodeName: 'n' });
     const refused = attempt(50, '3');
     if (refused.kind !== 'refused') throw new Error('the pod fits');
-    const pod = podInfoOf(sized('p', 50, '3'));
+    const pod = newPodInfo(sized('p', 50, '3'));
     const checkAt: CheckAt = (prepared, row) => nominations.check(pod, row, prepared, filters, view);
     const request = { pod, refused, view, filters, budgets: [], limits, checkAt, startOf: () => 0 };
-    // Nor is anybody evicted for room that would be another's: only the node without a promise is left.
+    // No pod is evicted for resources that a nominated pod would get: only the node without a nomination remains.
     expect(planPreemption(request)).toMatchObject({ kind: 'evict', nodeName: 'm' });
     nominations.delete('default/vip');
     expect(attempt(50, '2')).toMatchObject({ nodeName: 'n' });

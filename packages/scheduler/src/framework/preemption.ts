@@ -1,3 +1,5 @@
+// Upstream: pkg/scheduler/framework/preemption/preemption.go and
+// pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go.
 import { getCondition, type LabelFilter, labelsMatch } from '@wherry/api';
 import { type CheckAt, firstRefusal, prepareFilters, type Refused } from './cycle.ts';
 import { histogram } from './fit-error.ts';
@@ -6,15 +8,15 @@ import type { PodInfo } from './pod-info.ts';
 
 const NO_VICTIMS = 'No preemption victims found for incoming pod';
 const NOT_HELPFUL = 'Preemption is not helpful for scheduling';
-/** Upstream's plugin for dynamic resources has its say first; it never has claims to give up for such pods. */
-const CLAIMS = 'no new claims to deallocate';
+/** Upstream's DynamicResources plugin runs first at PostFilter, and its message precedes that of preemption. */
+const DYNAMIC_RESOURCES_MESSAGE = 'no new claims to deallocate';
 
-/** A PodDisruptionBudget, as far as evictions touch it. */
+/** The fields of a PodDisruptionBudget that preemption reads. */
 export interface Budget {
   readonly namespace: string;
   readonly filter: LabelFilter;
   readonly disruptionsAllowed: number;
-  /** Pods whose disruption it has counted already, by name. */
+  /** The names in status.disruptedPods, which the budget has already counted. */
   readonly disrupted: ReadonlySet<string>;
 }
 
@@ -26,12 +28,12 @@ export interface NoPreemption {
   readonly isEligible: boolean;
 }
 
-/** A node and who would have to leave it. */
+/** A node, and the pods to evict from it. */
 export interface Candidate {
   readonly nodeName: string;
   /** Most important first. */
   readonly victims: readonly PodInfo[];
-  readonly brokenBudgets: number;
+  readonly budgetViolations: number;
 }
 
 export interface PreemptionRequest {
@@ -41,23 +43,23 @@ export interface PreemptionRequest {
   readonly filters: readonly FilterPlugin[];
   readonly budgets: readonly Budget[];
   readonly limits: PreemptionLimits;
-  /** Counts pods that were promised room on a node, as when a pod is placed. */
+  /** Takes nominated pods into account, as in a scheduling attempt. */
   readonly checkAt?: CheckAt;
-  /** Where among `count` nodes the search begins. */
+  /** Chooses the offset among `count` nodes at which the search starts. */
   readonly startOf: (count: number) => number;
 }
 
-/** Which pods of lesser priority have to go, and where, so that the pod fits: the fewest and least important ones. */
+/** Chooses the node and the lower-priority victims whose eviction lets the pod fit at the least cost. */
 export function planPreemption(request: PreemptionRequest): Preemption {
   const found = findCandidates(request);
   return 'kind' in found ? found : chooseCandidate(found);
 }
 
-/** Nodes where evictions would make room: enough to choose from. */
+/** Finds nodes on which evictions would let the pod fit, up to the profile's limits. */
 export function findCandidates(request: PreemptionRequest): readonly Candidate[] | NoPreemption {
   const ineligible = whyIneligible(request);
   if (ineligible !== undefined)
-    return { kind: 'none', isEligible: false, message: `${CLAIMS}, preemption: ${ineligible}` };
+    return { kind: 'none', isEligible: false, message: `${DYNAMIC_RESOURCES_MESSAGE}, preemption: ${ineligible}` };
   const { refused } = request;
   const rows = [...refused.refusals].filter(([, refusal]) => refusal.resolvable).map(([row]) => row);
   const counts = new Map<string, number>();
@@ -70,20 +72,20 @@ export function findCandidates(request: PreemptionRequest): readonly Candidate[]
   const candidates: Candidate[] = [];
   const start = rows.length === 0 ? 0 : request.startOf(rows.length);
   for (let index = 0; index < rows.length; index++) {
-    // Enough to choose from, unless each of them breaks a budget.
-    if (candidates.length >= wanted && candidates.some(({ brokenBudgets }) => brokenBudgets === 0)) break;
-    const tried = tryNode(request, rows[(start + index) % rows.length] ?? -1);
+    // Stop at the limit, unless every candidate so far violates a PodDisruptionBudget.
+    if (candidates.length >= wanted && candidates.some(({ budgetViolations }) => budgetViolations === 0)) break;
+    const tried = selectVictims(request, rows[(start + index) % rows.length] ?? -1);
     if ('victims' in tried) candidates.push(tried);
     else for (const reason of tried.reasons) count(reason);
   }
   if (candidates.length > 0) return candidates;
   const nodes = `preemption: 0/${refused.allNodes} nodes are available: ${histogram(counts)}.`;
-  return { kind: 'none', isEligible: true, message: `${CLAIMS}, ${nodes}` };
+  return { kind: 'none', isEligible: true, message: `${DYNAMIC_RESOURCES_MESSAGE}, ${nodes}` };
 }
 
 export function chooseCandidate(candidates: readonly Candidate[]): Preemption {
   const [first, ...others] = candidates;
-  if (first === undefined) return { kind: 'none', isEligible: true, message: CLAIMS };
+  if (first === undefined) return { kind: 'none', isEligible: true, message: DYNAMIC_RESOURCES_MESSAGE };
   return { kind: 'evict', ...others.reduce((chosen, next) => (isBetter(next, chosen) ? next : chosen), first) };
 }
 
@@ -105,31 +107,31 @@ function isPreempted({ pod }: PodInfo): boolean {
   return condition?.status === 'True' && condition.reason === 'PreemptionByScheduler';
 }
 
-/** Tries on the table what would happen without lesser pods, and leaves it as it was. */
-function tryNode(request: PreemptionRequest, row: number): Candidate | { readonly reasons: readonly string[] } {
+/** Finds the victims on one node (upstream's SelectVictimsOnNode). It modifies the node table and restores it. */
+function selectVictims(request: PreemptionRequest, row: number): Candidate | { readonly reasons: readonly string[] } {
   const { pod, view, filters, budgets, checkAt = ({ checks }, at) => firstRefusal(checks, at) } = request;
   const { table } = view;
   const name = table.names[row] ?? '';
-  const lesser = [...(table.pods[row]?.values() ?? [])].filter(({ priority }) => priority < pod.priority);
-  if (lesser.length === 0) return { reasons: [NO_VICTIMS] };
+  const lowerPriority = [...(table.pods[row]?.values() ?? [])].filter(({ priority }) => priority < pod.priority);
+  if (lowerPriority.length === 0) return { reasons: [NO_VICTIMS] };
   const check = (): Refusal | undefined => checkAt(prepareFilters(pod, filters, view), row);
-  for (const victim of lesser) table.removePod(victim.key, name);
-  const gone = new Set(lesser);
+  for (const victim of lowerPriority) table.removePod(victim.key, name);
+  const gone = new Set(lowerPriority);
   try {
     const refusal = check();
     if (refusal !== undefined) return { reasons: refusal.reasons };
-    lesser.sort(moreImportantFirst);
-    const { breaking, harmless } = splitByBudgets(lesser, budgets);
-    // Whoever can stay stays, pods that are protected by a budget first.
-    for (const victim of [...breaking, ...harmless]) {
+    lowerPriority.sort(moreImportantFirst);
+    const { violating, nonViolating } = splitByBudgets(lowerPriority, budgets);
+    // Reprieve as many pods as possible, starting with those whose eviction would violate a budget.
+    for (const victim of [...violating, ...nonViolating]) {
       table.addPod(victim, name);
       gone.delete(victim);
       if (check() === undefined) continue;
       table.removePod(victim.key, name);
       gone.add(victim);
     }
-    const brokenBudgets = breaking.filter((victim) => gone.has(victim)).length;
-    return { nodeName: name, victims: lesser.filter((victim) => gone.has(victim)), brokenBudgets };
+    const budgetViolations = violating.filter((victim) => gone.has(victim)).length;
+    return { nodeName: name, victims: lowerPriority.filter((victim) => gone.has(victim)), budgetViolations };
   } finally {
     for (const victim of gone) table.addPod(victim, name);
   }
@@ -139,30 +141,32 @@ function tryNode(request: PreemptionRequest, row: number): Candidate | { readonl
 function splitByBudgets(
   pods: readonly PodInfo[],
   budgets: readonly Budget[],
-): { readonly breaking: readonly PodInfo[]; readonly harmless: readonly PodInfo[] } {
+): { readonly violating: readonly PodInfo[]; readonly nonViolating: readonly PodInfo[] } {
   const left = budgets.map(({ disruptionsAllowed }) => disruptionsAllowed);
-  const breaking = new Set<PodInfo>();
-  // As upstream: no budget covers a pod without labels, and one with an empty selector covers no pod.
+  const violating = new Set<PodInfo>();
+  // As upstream, no budget covers a pod without labels, and an empty selector covers no pod.
   for (const pod of pods.filter(({ labels }) => Object.keys(labels ?? {}).length > 0)) {
     budgets.forEach((budget, index) => {
       if (budget.filter.requirements.length === 0) return;
       const covers = budget.namespace === pod.namespace && labelsMatch(budget.filter, pod.labels);
       if (!covers || budget.disrupted.has(pod.pod.metadata?.name ?? '')) return;
       left[index] = (left[index] ?? 0) - 1;
-      if ((left[index] ?? 0) < 0) breaking.add(pod);
+      if ((left[index] ?? 0) < 0) violating.add(pod);
     });
   }
-  return { breaking: [...breaking], harmless: pods.filter((pod) => !breaking.has(pod)) };
+  return { violating: [...violating], nonViolating: pods.filter((pod) => !violating.has(pod)) };
 }
 
-/** Upstream's order of choice: budgets, then the highest priority lost, their sum, their number, the youngest. */
+/**
+ * Upstream's order: fewest budget violations, lowest top priority, lowest priority sum, fewest victims, latest start.
+ */
 function isBetter(a: Candidate, b: Candidate): boolean {
   const first = ({ victims }: Candidate): number => victims[0]?.priority ?? Number.NEGATIVE_INFINITY;
-  // Shifted to be positive, so that many unimportant pods weigh more than few.
+  // Offset priorities to be positive, so that more victims with negative priority never cost less.
   const sum = ({ victims }: Candidate): number =>
     victims.reduce((total, { priority }) => total + priority + 2 ** 31, 0);
   const differences = [
-    a.brokenBudgets - b.brokenBudgets,
+    a.budgetViolations - b.budgetViolations,
     first(a) - first(b),
     sum(a) - sum(b),
     a.victims.length - b.victims.length,
@@ -171,7 +175,7 @@ function isBetter(a: Candidate, b: Candidate): boolean {
   return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }
 
-/** When the oldest of the most important victims began to run. */
+/** The earliest start time among the victims with the highest priority. */
 function earliestStart({ victims }: Candidate): number {
   const highest = victims[0]?.priority;
   return Math.min(...victims.filter(({ priority }) => priority === highest).map(startOf));
@@ -183,6 +187,6 @@ function moreImportantFirst(a: PodInfo, b: PodInfo): number {
 
 function startOf({ pod }: PodInfo): number {
   const start = pod.status?.startTime;
-  // One that has not started is the youngest of all; any finite number beyond all dates will do.
+  // A pod that has not started sorts as the youngest. The value is finite, so that differences are never NaN.
   return start === undefined ? Number.MAX_SAFE_INTEGER : Date.parse(start);
 }

@@ -1,22 +1,22 @@
 import type { ClusterView, WeightedScorePlugin } from './plugin.ts';
 import type { PodInfo } from './pod-info.ts';
 
-/** A plugin's opinion, 0…100 for each row of the ranking. */
+/** One plugin's scores, 0…100 for each row of the ranking. */
 export interface RankedBy {
   readonly plugin: string;
   readonly weight: number;
   readonly scores: Uint8Array;
 }
 
-/** Nodes compared, with the weighted sum of all opinions. */
+/** The feasible nodes, with their weighted total scores. */
 export interface Ranking {
   readonly rows: Int32Array;
   readonly totals: Float64Array;
-  /** Plugins to which all nodes are the same are left out. */
+  /** Skipped plugins are omitted. */
   readonly by: readonly RankedBy[];
 }
 
-/** @param extra points from outside the plugins, by node */
+/** @param extra the extenders' score of a node */
 export function rank(
   scores: readonly WeightedScorePlugin[],
   pod: PodInfo,

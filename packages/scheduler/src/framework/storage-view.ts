@@ -1,22 +1,22 @@
 import type { CSINode, Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from '@wherry/api';
 
-/** What plugins read of storage: the API's objects, and what has been decided since. */
+/** The storage objects that plugins read, plus the scheduler's own reservations. */
 export interface StorageView {
   claim(namespace: string, name: string): PersistentVolumeClaim | undefined;
   volume(name: string): PersistentVolume | undefined;
-  /** All among which there may be one for the claim that the node can use. */
+  /** The candidate volumes for the claim on the node; a superset of those that match. */
   volumesFor(claim: PersistentVolumeClaim, node: Node): readonly PersistentVolume[];
   storageClass(name: string): StorageClass | undefined;
   csiNode(name: string): CSINode | undefined;
-  /** Whether drivers that publish their free space have room for the claim near the node. */
-  hasRoom(claim: PersistentVolumeClaim, storageClass: StorageClass, node: Node): boolean;
-  /** Volumes that pods on their way to a node will get. */
+  /** Whether a CSIStorageCapacity has enough space for the claim on the node. True if the driver publishes none. */
+  hasCapacity(claim: PersistentVolumeClaim, storageClass: StorageClass, node: Node): boolean;
+  /** The volumes reserved for assumed pods. */
   readonly reserved: ReservedVolumes;
 }
 
-/** Decided, and not yet told by the API server: by claim, and by volume. */
+/** Volume decisions that the informers do not show yet (upstream's assume cache). */
 export interface ReservedVolumes {
-  /** Where the claim's new volume will be made. */
+  /** The node for which the claim's volume will be provisioned. */
   nodeFor(claim: PersistentVolumeClaim): string | undefined;
   volumeFor(claim: PersistentVolumeClaim): string | undefined;
   readonly volumes: ReadonlySet<string>;

@@ -1,7 +1,7 @@
 import type { Labels } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 
-/** One label of all nodes as numbers: nodes with the same value have the same id, those without the label have -1. */
+/** One node label as a column of domain ids. Nodes with the same value share an id; nodes without the label have -1. */
 export class TopologyColumn {
   readonly #key: string;
   readonly #ids = new Map<string, number>();
@@ -11,12 +11,12 @@ export class TopologyColumn {
     this.#key = key;
   }
 
-  /** Ids are below this. Values that no node has any more keep theirs. */
+  /** All ids are below this. Ids are not reclaimed when a value disappears. */
   get idsEnd(): number {
     return this.#ids.size;
   }
 
-  /** The id of a value that some node has had. */
+  /** The id of a label value, if any node has had it. */
   idOf(value: string): number | undefined {
     return this.#ids.get(value);
   }

@@ -4,7 +4,7 @@ import { makeProfile } from '../configuration/profiles.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
 import { fitErrorMessage } from '../framework/fit-error.ts';
 import type { ClusterView } from '../framework/plugin.ts';
-import { podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
 import type { PluginArguments } from './arguments.ts';
 
@@ -15,7 +15,7 @@ function outcome(subject: Pod, view: ClusterView, config: PluginConfig, scoredBy
   const pluginConfig = Object.entries(config).map(([name, args]) => ({ name, args }));
   const enabled = scoredBy === undefined ? [] : [{ name: scoredBy }];
   const profile = makeProfile({ pluginConfig, plugins: { score: { disabled: [{ name: '*' }], enabled } } });
-  const attempt = new SchedulingCycle(profile, () => 0).attempt(podInfoOf(subject), view);
+  const attempt = new SchedulingCycle(profile, () => 0).attempt(newPodInfo(subject), view);
   return attempt.kind === 'placed' ? attempt.nodeName : fitErrorMessage(attempt);
 }
 
@@ -151,7 +151,7 @@ describe('arguments of plugins', () => {
     ]);
   });
 
-  it('a pod is told that the profile, not its own affinity, keeps it from nodes', () => {
+  it('the reason names the affinity of the profile, not that of the pod', () => {
     const nowhere = { matchExpressions: [{ key: 'disk', operator: 'In', values: ['tape'] }] };
     const addedAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [nowhere] } };
     expect(outcome(pod('p'), viewOf(two), { NodeAffinity: { addedAffinity } })).toBe(

@@ -1,13 +1,13 @@
 import type { NodeAffinity, TopologySpreadConstraint } from '@wherry/api';
 
-/** A resource and how much it counts. */
+/** A resource and its weight in scoring. */
 export interface ResourceWeight {
   readonly name: string;
   /** @default 1 */
   readonly weight?: number;
 }
 
-/** A point of a curve: how good (0…10) a node is that is used so far (0…100 %). */
+/** A point of the scoring function: the score (0…10) at a utilization (0…100 %). */
 export interface UtilizationPoint {
   readonly utilization: number;
   readonly score: number;
@@ -16,7 +16,7 @@ export interface UtilizationPoint {
 export interface ScoringStrategy {
   /** @default 'LeastAllocated' */
   readonly type?: 'LeastAllocated' | 'MostAllocated' | 'RequestedToCapacityRatio';
-  /** @default cpu and memory, the same */
+  /** @default cpu and memory, with equal weights */
   readonly resources?: readonly ResourceWeight[];
   readonly requestedToCapacityRatio?: { readonly shape: readonly UtilizationPoint[] };
 }
@@ -28,13 +28,13 @@ export interface PluginArguments {
     readonly minCandidateNodesAbsolute?: number;
   };
   readonly InterPodAffinity: {
-    /** What a required affinity of a running pod is worth as a preference. @default 1 */
+    /** The score weight of an existing pod's required affinity term. @default 1 */
     readonly hardPodAffinityWeight?: number;
-    /** Preferences of running pods do not matter to pods without any. @default false */
+    /** Skip scoring for pods that have no preferred terms of their own. @default false */
     readonly ignorePreferredTermsOfExistingPods?: boolean;
   };
   readonly NodeAffinity: {
-    /** Holds for every pod of the profile beside its own. */
+    /** Applies to every pod of the profile, in addition to the pod's own affinity. */
     readonly addedAffinity?: NodeAffinity;
   };
   readonly NodeResourcesFit: {
@@ -46,7 +46,7 @@ export interface PluginArguments {
   readonly NodeResourcesBalancedAllocation: { readonly resources?: readonly ResourceWeight[] };
   readonly PodTopologySpread: {
     readonly defaultConstraints?: readonly TopologySpreadConstraint[];
-    /** @default 'System': upstream's own defaults */
+    /** @default 'System', which uses upstream's built-in constraints */
     readonly defaultingType?: 'System' | 'List';
   };
   readonly VolumeBinding: {

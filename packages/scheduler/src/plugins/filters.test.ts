@@ -4,12 +4,12 @@ import { defaultProfile } from '../configuration/profiles.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
 import { fitErrorMessage } from '../framework/fit-error.ts';
 import type { ClusterView } from '../framework/plugin.ts';
-import { podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
 
 /** The node a pod gets when only one fits, or the reasons why none does. */
 function outcome(subject: Pod, view: ClusterView): string {
-  const attempt = new SchedulingCycle(defaultProfile, () => 0).attempt(podInfoOf(subject), view);
+  const attempt = new SchedulingCycle(defaultProfile, () => 0).attempt(newPodInfo(subject), view);
   return attempt.kind === 'placed' ? attempt.nodeName : fitErrorMessage(attempt);
 }
 
@@ -32,7 +32,7 @@ const spread = (whenUnsatisfiable: string, more = {}) => ({
   ],
 });
 
-describe('filters, in upstream’s words', () => {
+describe('filters, with upstream’s messages', () => {
   it.each<[string, Pod, readonly Node[], Record<string, readonly Pod[]>, string]>([
     ['nobody', pod('p'), [], {}, 'no nodes available to schedule pods'],
     [

@@ -1,12 +1,16 @@
+// Upstream: pkg/scheduler/framework/plugins/imagelocality/image_locality.go.
 import type { ScorePlugin } from '../framework/plugin.ts';
 import { SCORE_MAX } from '../framework/plugin.ts';
 
 const MIB = 1024 * 1024;
-/** Smaller images are fetched so fast that having them is no advantage. */
+/** Below this total size, having the images gives no advantage. */
 const SIZE_BYTES_MIN = 23 * MIB;
 const CONTAINER_BYTES_MAX = 1000 * MIB;
 
-/** Nodes that have the pod's images are better, the more nodes have an image the more: one node must not get all. */
+/**
+ * Prefers nodes that have the pod's images. Sizes are scaled by the fraction of nodes with the image, so that one node
+ * does not attract all pods.
+ */
 export const imageLocality: ScorePlugin = {
   name: 'ImageLocality',
   prepare(pod, { table }) {

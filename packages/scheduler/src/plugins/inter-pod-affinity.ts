@@ -1,6 +1,7 @@
+// Upstream: pkg/scheduler/framework/plugins/interpodaffinity/filtering.go and scoring.go.
 import type { Labels } from '@wherry/api';
 import { DomainSums } from '../framework/domain-sums.ts';
-import type { HeldTerms } from '../framework/placed-terms.ts';
+import type { PlacedTerms } from '../framework/placed-terms.ts';
 import {
   type Check,
   type ClusterEvent,
@@ -60,19 +61,19 @@ function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
   }
 }
 
-/** Each term needs, in the node's domain, a pod that matches all terms. */
+/** For each required term, the node's domain must have a pod that matches all terms. */
 function affinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
   const terms = pod.affinity.required;
   if (terms.length === 0) return undefined;
   const labelsOf = (namespace: string): Labels | undefined => view.namespaceLabels(namespace);
   const matchesAll = (other: PodInfo): boolean => terms.every((term) => termMatches(term, other, labelsOf));
   const counts = view.table.counts.of(
-    `all ${terms.map(({ selects }) => selects).join(';')}`,
+    `all ${terms.map(({ selectionKey }) => selectionKey).join(';')}`,
     matchesAll,
     terms.some(usesNamespaceLabels),
   );
   const domains = terms.map((term) => new DomainSums(view.table.topology(term.topologyKey)).addAll(counts));
-  // The first pod of a group that wants to be together must not wait for itself.
+  // The first pod of a group with affinity to itself is allowed, or the group could never start.
   const isFirst = domains.every(({ isEmpty }) => isEmpty) && matchesAll(pod);
   return (row) => {
     for (const pods of domains) if (isFirst ? pods.column.at(row) < 0 : pods.at(row) === 0) return AFFINITY;
@@ -80,21 +81,21 @@ function affinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
   };
 }
 
-/** No term may have a matching pod in the node's domain. */
+/** No required anti-affinity term may match a pod in the node's domain. */
 function antiAffinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
   const avoided = new Weights(view);
-  for (const term of pod.antiAffinity.required) avoided.addOwn(term, 1);
+  for (const term of pod.antiAffinity.required) avoided.addIncoming(term, 1);
   return avoided.isEmpty ? undefined : (row) => (avoided.at(row) > 0 ? ANTI_AFFINITY : undefined);
 }
 
-/** Pods that are running already may not want the new one near them. */
+/** The pod must not violate the required anti-affinity of existing pods. */
 function existingCheck(pod: PodInfo, view: ClusterView): Check | undefined {
-  const objecting = new Weights(view);
-  objecting.addOthers(view.table.antiAffinity.required, pod, () => 1);
-  return objecting.isEmpty ? undefined : (row) => (objecting.at(row) > 0 ? EXISTING_ANTI_AFFINITY : undefined);
+  const conflicts = new Weights(view);
+  conflicts.addExisting(view.table.antiAffinity.required, pod, () => 1);
+  return conflicts.isEmpty ? undefined : (row) => (conflicts.at(row) > 0 ? EXISTING_ANTI_AFFINITY : undefined);
 }
 
-/** Preferences of the pod towards others, and of others towards it. */
+/** Scores the pod's preferred terms against existing pods, and their terms against the pod. */
 export function interPodAffinityScore({
   hardPodAffinityWeight = 1,
   ignorePreferredTermsOfExistingPods = false,
@@ -106,18 +107,18 @@ export function interPodAffinityScore({
       if (ignorePreferredTermsOfExistingPods && !hasOwn) return undefined;
       const weights = new Weights(view);
       const { affinity, antiAffinity } = view.table;
-      for (const term of pod.affinity.preferred) weights.addOwn(term, term.weight);
-      for (const term of pod.antiAffinity.preferred) weights.addOwn(term, -term.weight);
-      if (hardPodAffinityWeight > 0) weights.addOthers(affinity.required, pod, () => hardPodAffinityWeight);
-      weights.addOthers(affinity.preferred, pod, ({ weight }) => weight);
-      weights.addOthers(antiAffinity.preferred, pod, ({ weight }) => -weight);
+      for (const term of pod.affinity.preferred) weights.addIncoming(term, term.weight);
+      for (const term of pod.antiAffinity.preferred) weights.addIncoming(term, -term.weight);
+      if (hardPodAffinityWeight > 0) weights.addExisting(affinity.required, pod, () => hardPodAffinityWeight);
+      weights.addExisting(affinity.preferred, pod, ({ weight }) => weight);
+      weights.addExisting(antiAffinity.preferred, pod, ({ weight }) => -weight);
       if (weights.isEmpty) return undefined;
       return { score: (row) => weights.at(row), normalize };
     },
   };
 }
 
-/** What terms of any topology keys add up to at each node. */
+/** Sums weighted terms for each node, across topology keys. */
 class Weights {
   readonly #view: ClusterView;
   readonly #topologies: DomainSums[] = [];
@@ -130,13 +131,13 @@ class Weights {
     return this.#topologies.every(({ isEmpty }) => isEmpty);
   }
 
-  /** A term of the new pod, once for each pod that it matches. */
-  addOwn(term: AffinityTerm, weight: number): void {
+  /** Adds a term of the incoming pod, once for each existing pod that it matches. */
+  addIncoming(term: AffinityTerm, weight: number): void {
     this.#sumsOf(term).addAll(countsOf(term, this.#view), weight);
   }
 
-  /** The terms that match the new pod, once for each pod that has them. */
-  addOthers(terms: HeldTerms, pod: PodInfo, weightOf: (term: AffinityTerm) => number): void {
+  /** Adds the existing pods' terms that match the incoming pod, once for each pod that has them. */
+  addExisting(terms: PlacedTerms, pod: PodInfo, weightOf: (term: AffinityTerm) => number): void {
     for (const { term, podsByRow } of terms) {
       if (!termMatches(term, pod, (namespace) => this.#view.namespaceLabels(namespace))) continue;
       const sums = this.#sumsOf(term);
@@ -163,21 +164,21 @@ class Weights {
 }
 
 function normalize(scores: Float64Array): void {
-  let most = Number.NEGATIVE_INFINITY;
-  let least = Number.POSITIVE_INFINITY;
+  let max = Number.NEGATIVE_INFINITY;
+  let min = Number.POSITIVE_INFINITY;
   for (const score of scores) {
-    most = Math.max(most, score);
-    least = Math.min(least, score);
+    max = Math.max(max, score);
+    min = Math.min(min, score);
   }
-  const spread = most - least;
+  const spread = max - min;
   for (let index = 0; index < scores.length; index++) {
-    scores[index] = spread > 0 ? Math.floor((SCORE_MAX * ((scores[index] ?? 0) - least)) / spread) : 0;
+    scores[index] = spread > 0 ? Math.floor((SCORE_MAX * ((scores[index] ?? 0) - min)) / spread) : 0;
   }
 }
 
 function countsOf(term: AffinityTerm, view: ClusterView): Int32Array {
   const matches = (other: PodInfo): boolean => termMatches(term, other, (namespace) => view.namespaceLabels(namespace));
-  return view.table.counts.of(`term ${term.selects}`, matches, usesNamespaceLabels(term));
+  return view.table.counts.of(`term ${term.selectionKey}`, matches, usesNamespaceLabels(term));
 }
 
 function usesNamespaceLabels(term: AffinityTerm): boolean {

@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go.
 import { type Node, type NodeSelector, nodeSelectorTermMatches, nodeSuitsPod } from '@wherry/api';
 import {
   type FilterPlugin,
@@ -18,7 +19,7 @@ const REFUSAL: Refusal = {
   resolvable: false,
 };
 
-/** The profile's own affinity, which nobody who writes a pod can see. */
+/** A separate reason for the profile's addedAffinity, which is not visible in the pod. */
 const ENFORCED: Refusal = {
   plugin: NAME,
   reasons: ["node(s) didn't match scheduler-enforced node affinity"],
@@ -27,7 +28,7 @@ const ENFORCED: Refusal = {
 
 type Arguments = PluginArguments['NodeAffinity'];
 
-/** Node selector and required node affinity, of the pod and of the profile. */
+/** Filters by nodeSelector and by the required node affinity of the pod and of the profile. */
 export function nodeAffinity({ addedAffinity }: Arguments = {}): FilterPlugin {
   const enforced = addedAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const isAllowed = (node: Node): boolean =>
@@ -37,12 +38,12 @@ export function nodeAffinity({ addedAffinity }: Arguments = {}): FilterPlugin {
     prepare(pod, { table }) {
       const { nodeSelector, affinity } = pod.pod.spec ?? {};
       const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-      const isFree = required === undefined && Object.keys(nodeSelector ?? {}).length === 0;
-      if (isFree && enforced === undefined) return SKIP;
+      const isUnconstrained = required === undefined && Object.keys(nodeSelector ?? {}).length === 0;
+      if (isUnconstrained && enforced === undefined) return SKIP;
       const check = (row: number): Refusal | undefined => {
         const node = table.nodes[row];
         if (node === undefined || !isAllowed(node)) return ENFORCED;
-        return isFree || nodeSuitsPod(pod.pod, node) ? undefined : REFUSAL;
+        return isUnconstrained || nodeSuitsPod(pod.pod, node) ? undefined : REFUSAL;
       };
       const nodeNames = required === undefined ? undefined : namedNodes(required);
       if (nodeNames?.size === 0) return { kind: 'refuse', message: 'pod affinity terms conflict' };
@@ -56,7 +57,7 @@ export function nodeAffinity({ addedAffinity }: Arguments = {}): FilterPlugin {
   };
 }
 
-/** The only nodes the selector can match, when each of its terms names nodes, as those of daemon pods do. */
+/** The only nodes that the selector can match, if every term lists node names, as those of DaemonSet pods do. */
 function namedNodes(selector: NodeSelector): ReadonlySet<string> | undefined {
   const names = new Set<string>();
   for (const { matchFields = [] } of selector.nodeSelectorTerms) {
@@ -67,7 +68,7 @@ function namedNodes(selector: NodeSelector): ReadonlySet<string> | undefined {
   return names;
 }
 
-/** The sum of the weights of the preferences a node meets. */
+/** Scores a node by the sum of the weights of the preferred terms that it matches. */
 export function nodeAffinityScore({ addedAffinity }: Arguments = {}): ScorePlugin {
   const added = addedAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
   return {

@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/nodename/node_name.go.
 import { type FilterPlugin, type Refusal, SKIP } from '../framework/plugin.ts';
 
 const REFUSAL: Refusal = {
@@ -6,7 +7,7 @@ const REFUSAL: Refusal = {
   resolvable: false,
 };
 
-/** A pod that names its node goes there or nowhere. */
+/** A pod with spec.nodeName fits only that node. */
 export const nodeName: FilterPlugin = {
   name: 'NodeName',
   prepare(pod, { table }) {

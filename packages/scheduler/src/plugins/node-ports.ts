@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/nodeports/node_ports.go.
 import { type FilterPlugin, type Refusal, SKIP } from '../framework/plugin.ts';
 import type { HostPort } from '../framework/pod-info.ts';
 
@@ -36,7 +37,7 @@ export const nodePorts: FilterPlugin = {
   },
 };
 
-/** Taken on the same address, or when either side means every address. */
+/** Whether the port is in use on the same address; 0.0.0.0 conflicts with every address. */
 function isTaken({ protocol, port, ip }: HostPort, used: ReadonlyMap<string, number>): boolean {
   const prefix = `${protocol}/${port}/`;
   if (ip !== ANY) return used.has(prefix + ip) || used.has(prefix + ANY);

@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/noderesources/fit.go.
 import { resourceAmount } from '@wherry/api';
 import type { NodeTable } from '../framework/node-table.ts';
 import type { ClusterEvent, FilterPlugin, Refusal, Shortage } from '../framework/plugin.ts';
@@ -6,33 +7,38 @@ import type { PluginArguments } from './arguments.ts';
 
 const NAME = 'NodeResourcesFit';
 
-/** Refusals for lack of some resources, made once: a large cluster has thousands of the same for each pod. */
-class Lack {
-  readonly passing: Refusal;
-  /** The node would be too small even if it were empty. */
-  readonly lasting: Refusal;
-  readonly #further = new Map<string, Lack>();
+/**
+ * Interns the refusal for each combination of insufficient resources: a large cluster yields thousands of equal ones.
+ */
+class Insufficiency {
+  readonly resolvable: Refusal;
+  /** For a node that would be too small even if it were empty. */
+  readonly unresolvable: Refusal;
+  readonly #children = new Map<string, Insufficiency>();
 
   constructor(reasons: readonly string[]) {
-    this.passing = { plugin: NAME, reasons, resolvable: true };
-    this.lasting = { plugin: NAME, reasons, resolvable: false };
+    this.resolvable = { plugin: NAME, reasons, resolvable: true };
+    this.unresolvable = { plugin: NAME, reasons, resolvable: false };
   }
 
-  and(resource: string): Lack {
-    let lack = this.#further.get(resource);
-    if (lack === undefined) {
-      lack = new Lack([...this.passing.reasons, resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`]);
-      this.#further.set(resource, lack);
+  and(resource: string): Insufficiency {
+    let insufficiency = this.#children.get(resource);
+    if (insufficiency === undefined) {
+      insufficiency = new Insufficiency([
+        ...this.resolvable.reasons,
+        resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`,
+      ]);
+      this.#children.set(resource, insufficiency);
     }
-    return lack;
+    return insufficiency;
   }
 }
 
-const NO_LACK = new Lack([]);
+const SUFFICIENT = new Insufficiency([]);
 
 type Extended = PodInfo['extended'];
 
-/** The node has room for what the pod requests, and for one pod more. */
+/** Checks that the node has enough allocatable resources for the pod's requests, and a free pod slot. */
 export function nodeResourcesFit(args: PluginArguments['NodeResourcesFit'] = {}): FilterPlugin {
   const ignored = new Set(args.ignoredResources);
   const ignoredGroups = new Set(args.ignoredResourceGroups);
@@ -44,8 +50,8 @@ export function nodeResourcesFit(args: PluginArguments['NodeResourcesFit'] = {})
     prepare(pod, { table }) {
       const { cpu, memory, ephemeralStorage } = pod;
       const extended = ignoresNothing ? pod.extended : pod.extended.filter(counts);
-      // Those of resources that pods name as they like are not kept for ever.
-      const noLack = extended.length === 0 ? NO_LACK : new Lack([]);
+      // Users choose the names of extended resources, so those refusals are interned only for this attempt.
+      const sufficient = extended.length === 0 ? SUFFICIENT : new Insufficiency([]);
       return {
         kind: 'check',
         check(row) {
@@ -61,13 +67,13 @@ export function nodeResourcesFit(args: PluginArguments['NodeResourcesFit'] = {})
           ) {
             return undefined;
           }
-          let lack = noLack;
+          let insufficiency = sufficient;
           let resolvable = true;
           eachShortage(pod, extended, table, row, (name, needed, _used, total) => {
-            lack = lack.and(name);
+            insufficiency = insufficiency.and(name);
             if (name !== 'pods' && needed > total) resolvable = false;
           });
-          return resolvable ? lack.passing : lack.lasting;
+          return resolvable ? insufficiency.resolvable : insufficiency.unresolvable;
         },
         explain(row) {
           const short: Shortage[] = [];
@@ -82,19 +88,19 @@ export function nodeResourcesFit(args: PluginArguments['NodeResourcesFit'] = {})
 
 type Visit = (...shortage: Shortage) => void;
 
-/** Tells of each resource that the node has too little of. */
+/** Calls `visit` for each insufficient resource. */
 function eachShortage(pod: PodInfo, extended: Extended, table: NodeTable, row: number, visit: Visit): void {
   const { allocatable, requested } = table;
-  const look = (name: string, needed: number, used: number, total: number): void => {
+  const compare = (name: string, needed: number, used: number, total: number): void => {
     if (needed > 0 && needed > total - used) visit(name, needed, used, total);
   };
-  look('pods', 1, at(requested.pods, row), at(allocatable.pods, row));
-  look('cpu', pod.cpu, at(requested.cpu, row), at(allocatable.cpu, row));
-  look('memory', pod.memory, at(requested.memory, row), at(allocatable.memory, row));
+  compare('pods', 1, at(requested.pods, row), at(allocatable.pods, row));
+  compare('cpu', pod.cpu, at(requested.cpu, row), at(allocatable.cpu, row));
+  compare('memory', pod.memory, at(requested.memory, row), at(allocatable.memory, row));
   const storage = [at(requested.ephemeralStorage, row), at(allocatable.ephemeralStorage, row)] as const;
-  look('ephemeral-storage', pod.ephemeralStorage, ...storage);
+  compare('ephemeral-storage', pod.ephemeralStorage, ...storage);
   for (const [name, needed] of extended) {
-    look(name, needed, table.extendedRequested[row]?.get(name) ?? 0, table.extendedAllocatable[row]?.get(name) ?? 0);
+    compare(name, needed, table.extendedRequested[row]?.get(name) ?? 0, table.extendedAllocatable[row]?.get(name) ?? 0);
   }
 }
 
@@ -110,12 +116,14 @@ function helpsToFit(event: ClusterEvent, pod: PodInfo): boolean {
       const now = event.node.status?.allocatable;
       return JSON.stringify(now) !== JSON.stringify(event.previous.status?.allocatable) && couldHold(now, pod);
     }
-    default:
+    case 'pod-placed':
+    case 'claim-changed':
+    case 'storage-changed':
       return false;
   }
 }
 
-/** Whether the node would hold the pod if it were empty. */
+/** Whether the pod would fit if the node were empty. */
 function couldHold(allocatable: Readonly<Record<string, string>> | undefined, pod: PodInfo): boolean {
   const has = (name: string, amount: number): boolean =>
     amount === 0 || amount <= resourceAmount(name, allocatable?.[name] ?? '0');

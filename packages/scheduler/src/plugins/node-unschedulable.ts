@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go.
 import { type Taint, toleratesTaint } from '@wherry/api';
 import { type FilterPlugin, type Refusal, SKIP } from '../framework/plugin.ts';
 
@@ -5,7 +6,7 @@ const CORDONED: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSc
 
 const REFUSAL: Refusal = { plugin: 'NodeUnschedulable', reasons: ['node(s) were unschedulable'], resolvable: false };
 
-/** Cordoned nodes take only pods that tolerate being put there. */
+/** A cordoned node accepts only pods that tolerate the unschedulable taint. */
 export const nodeUnschedulable: FilterPlugin = {
   name: 'NodeUnschedulable',
   prepare(pod, { table }) {

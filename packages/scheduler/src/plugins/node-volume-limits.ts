@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/nodevolumelimits/csi.go.
 import { claimClass, claimNameOf } from '@wherry/api';
 import { type ClusterView, type FilterPlugin, type Refusal, SKIP } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
@@ -7,7 +8,7 @@ const NAME = 'NodeVolumeLimits';
 
 const TOO_MANY: Refusal = { plugin: NAME, reasons: ['node(s) exceed max volume count'], resolvable: true };
 
-/** A CSI driver attaches only so many volumes to a node, as its CSINode says. */
+/** Enforces each CSI driver's limit of attached volumes, from the node's CSINode. */
 export const nodeVolumeLimits: FilterPlugin = {
   name: NAME,
   prepare(pod, view) {
@@ -36,7 +37,7 @@ export const nodeVolumeLimits: FilterPlugin = {
   },
 };
 
-/** Drivers of the pod's CSI volumes, by what tells the volumes apart: two pods may share one. */
+/** The driver of each of the pod's CSI volumes, by a unique volume id, because pods may share a volume. */
 function csiVolumes({ pod, namespace }: PodInfo, { storage }: ClusterView): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const volume of pod.spec?.volumes ?? []) {
@@ -46,7 +47,7 @@ function csiVolumes({ pod, namespace }: PodInfo, { storage }: ClusterView): Read
     const csi = storage.volume(claim.spec?.volumeName ?? '')?.spec?.csi;
     if (csi !== undefined) found.set(`${csi.driver}/${csi.volumeHandle}`, csi.driver);
     else if (!claim.spec?.volumeName) {
-      // Its class says who will make it.
+      // An unbound claim counts for the provisioner of its class.
       const provisioner = storage.storageClass(claimClass(claim))?.provisioner;
       if (provisioner !== undefined) found.set(`${namespace}/${name}`, provisioner);
     }

@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/podtopologyspread/filtering.go and scoring.go.
 import {
   compileLabelSelector,
   type LabelFilter,
@@ -38,7 +39,7 @@ const NO_LABEL: Refusal = {
   resolvable: false,
 };
 
-/** What upstream applies to pods that say nothing about spreading themselves. */
+/** Upstream's default constraints, for pods that specify none. */
 const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
   { maxSkew: 3, topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway' },
   { maxSkew: 5, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway' },
@@ -50,15 +51,15 @@ interface Constraint {
   readonly topologyKey: string;
   readonly filter: LabelFilter;
   readonly column: TopologyColumn;
-  /** Matching pods by row, live. */
+  /** The number of matching pods by row; the array is live. */
   readonly counts: Int32Array;
-  /** Whether the pods of a node count and the node is a domain at all. */
+  /** Whether the node passes nodeAffinityPolicy and nodeTaintsPolicy. */
   readonly includes: (row: number) => boolean;
 }
 
 type Arguments = PluginArguments['PodTopologySpread'];
 
-/** Constraints that must hold (DoNotSchedule). */
+/** Filters by the DoNotSchedule constraints. */
 export function podTopologySpread(args: Arguments = {}): FilterPlugin {
   const defaults = args.defaultingType === 'List' ? (args.defaultConstraints ?? []).filter(isHard) : [];
   return { name: NAME, prepare: (pod, view) => prepareFilter(pod, view, defaults), mayHelp };
@@ -70,13 +71,13 @@ function prepareFilter(pod: PodInfo, view: ClusterView, defaults: readonly Topol
   const own = pod.pod.spec?.topologySpreadConstraints ?? [];
   const constraints =
     own.length > 0
-      ? own.filter(isHard).map((constraint) => compile(constraint, pod, view, filterOf(constraint, pod)))
+      ? own.filter(isHard).map((constraint) => compile(constraint, pod, view, constraintFilter(constraint, pod)))
       : defaultConstraints(defaults, pod, view);
   if (constraints.length === 0) return SKIP;
   const domains = constraints.map((constraint) => {
     const isEligible = (row: number): boolean => hasLabels(constraints, row) && constraint.includes(row);
     const counts = new DomainSums(constraint.column).addAll(constraint.counts, 1, isEligible);
-    const fewest = fewestOf(counts, view.table.order, isEligible, constraint.minDomains);
+    const fewest = globalMinimum(counts, view.table.order, isEligible, constraint.minDomains);
     const self = labelsMatch(constraint.filter, pod.labels) ? 1 : 0;
     return { constraint, counts, fewest, limit: constraint.maxSkew + fewest - self };
   });
@@ -108,8 +109,8 @@ function hasLabels(constraints: readonly Constraint[], row: number): boolean {
   return true;
 }
 
-/** Pods of the emptiest domain that has an eligible node; 0 where there are too few such domains. */
-function fewestOf(
+/** The global minimum: the matching pods of the emptiest eligible domain, or 0 if there are fewer than minDomains. */
+function globalMinimum(
   counts: DomainSums,
   rows: Int32Array,
   isEligible: (row: number) => boolean,
@@ -136,12 +137,14 @@ function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
     case 'claim-changed':
     case 'storage-changed':
       return false;
-    default:
+    case 'pod-placed':
+    case 'pod-changed':
+    case 'pod-left':
       return event.pod.namespace === pod.namespace;
   }
 }
 
-/** Constraints that should hold (ScheduleAnyway); the cluster's defaults for pods of a workload without any. */
+/** Scores by the ScheduleAnyway constraints, or by the defaults for a workload's pod that has none. */
 export function podTopologySpreadScore(args: Arguments = {}): ScorePlugin {
   const isSystem = args.defaultingType !== 'List';
   const defaults = isSystem ? SYSTEM_DEFAULTS : (args.defaultConstraints ?? []).filter((entry) => !isHard(entry));
@@ -151,7 +154,8 @@ export function podTopologySpreadScore(args: Arguments = {}): ScorePlugin {
       const own = pod.pod.spec?.topologySpreadConstraints ?? [];
       const constraints = own.length > 0 ? softConstraints(own, pod, view) : defaultConstraints(defaults, pod, view);
       if (constraints.length === 0) return undefined;
-      // Constraints mean nothing on nodes without all their labels; upstream's defaults use what labels there are.
+      // Nodes that lack a topology label are ignored, except under the system defaults, which use the labels that
+      // exist.
       const needsAll = own.length > 0 || !isSystem;
       const isIgnored = (row: number): boolean => needsAll && !hasLabels(constraints, row);
       const candidates = needsAll ? rows.filter((row) => !isIgnored(row)) : rows;
@@ -174,10 +178,10 @@ function softConstraints(
 ): readonly Constraint[] {
   return own
     .filter((constraint) => !isHard(constraint))
-    .map((constraint) => compile(constraint, pod, view, filterOf(constraint, pod)));
+    .map((constraint) => compile(constraint, pod, view, constraintFilter(constraint, pod)));
 }
 
-/** They count the pods of the same services and controller. */
+/** Default constraints select the pods of the same Services and controller. */
 function defaultConstraints(
   defaults: readonly TopologySpreadConstraint[],
   pod: PodInfo,
@@ -188,7 +192,10 @@ function defaultConstraints(
   return selector === undefined ? [] : defaults.map((constraint) => compile(constraint, pod, view, selector));
 }
 
-/** The weight of one constraint at a node: pods of the workload in its domain, scaled so that few domains count as much as many. */
+/**
+ * One constraint's raw score: the matching pods in the node's domain, weighted by the logarithm of the number of
+ * domains.
+ */
 function domainScores(
   constraint: Constraint,
   candidates: Int32Array,
@@ -199,7 +206,7 @@ function domainScores(
     const weight = Math.log(candidates.length + 2);
     return (row) => (column.at(row) < 0 ? 0 : (counts[row] ?? 0) * weight + maxSkew - 1);
   }
-  // No node has the label: there are no domains to tell apart.
+  // No node has the label, so there are no domains.
   if (column.idsEnd === 0) return () => 0;
   const domains = new Set<number>();
   for (const row of candidates) domains.add(column.at(row));
@@ -208,19 +215,19 @@ function domainScores(
   return (row) => (column.at(row) < 0 ? 0 : sums.at(row) * weight + maxSkew - 1);
 }
 
-/** Fewer pods become the higher score; ignored nodes (-1) get nothing. */
+/** Inverts the scores, so that fewer matching pods score higher. Ignored nodes (-1) score 0. */
 function normalize(scores: Float64Array): void {
-  let least = Number.POSITIVE_INFINITY;
-  let most = 0;
+  let min = Number.POSITIVE_INFINITY;
+  let max = 0;
   for (const score of scores) {
     if (score < 0) continue;
-    least = Math.min(least, score);
-    most = Math.max(most, score);
+    min = Math.min(min, score);
+    max = Math.max(max, score);
   }
   for (let index = 0; index < scores.length; index++) {
     const score = scores[index] ?? 0;
     if (score < 0) scores[index] = 0;
-    else scores[index] = most === 0 ? SCORE_MAX : Math.floor((SCORE_MAX * (most + least - score)) / most);
+    else scores[index] = max === 0 ? SCORE_MAX : Math.floor((SCORE_MAX * (max + min - score)) / max);
   }
 }
 
@@ -264,8 +271,8 @@ function restrictsNodes(pod: PodInfo): boolean {
   );
 }
 
-/** The constraint's selector narrowed to pods that share the values of its matchLabelKeys with this one. */
-function filterOf(constraint: TopologySpreadConstraint, pod: PodInfo): LabelFilter {
+/** The constraint's selector, narrowed to pods that have this pod's values for matchLabelKeys. */
+function constraintFilter(constraint: TopologySpreadConstraint, pod: PodInfo): LabelFilter {
   const filter = compileLabelSelector(constraint.labelSelector);
   const shared: Record<string, string> = {};
   for (const key of constraint.matchLabelKeys ?? []) {

@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/registry.go.
 import type { FilterPlugin, PreemptionLimits, ScorePlugin, VolumeLimits } from '../framework/plugin.ts';
 import type { PluginArguments } from './arguments.ts';
 import { imageLocality } from './image-locality.ts';
@@ -15,7 +16,7 @@ import { volumeBinding } from './volume-binding.ts';
 import { volumeRestrictions } from './volume-restrictions.ts';
 import { volumeZone } from './volume-zone.ts';
 
-/** What a plugin does; it takes part at upstream's extension points of the same names. */
+/** A plugin's implementations, by upstream's extension point. */
 export interface PluginParts {
   readonly filter?: FilterPlugin;
   readonly score?: ScorePlugin;
@@ -24,14 +25,14 @@ export interface PluginParts {
 }
 
 export interface RegisteredPlugin {
-  /** Weight of its scores when the configuration gives none for the default set. */
+  /** The default score weight. */
   readonly weight: number;
-  /** Part of scheduling itself here: it cannot be turned off. */
+  /** Built into the queue or the binder, so it cannot be disabled. */
   readonly isFixed?: true;
   make(args: object | undefined): PluginParts;
 }
 
-/** A plugin with arguments; the configuration's schema has checked them. */
+/** Registers a plugin with arguments, which the configuration schema has validated. */
 function withArguments<Name extends keyof PluginArguments>(
   _name: Name,
   weight: number,
@@ -43,7 +44,9 @@ function withArguments<Name extends keyof PluginArguments>(
 const plain = (weight: number, parts: PluginParts): RegisteredPlugin => ({ weight, make: () => parts });
 const fixed: RegisteredPlugin = { weight: 0, isFixed: true, make: () => ({}) };
 
-/** Upstream's default plugins in upstream's order (a node's first refusal is the one reported) and weights. */
+/**
+ * Upstream's default plugins, with its weights and in its order, which decides whose refusal is reported for a node.
+ */
 export const registry: ReadonlyMap<string, RegisteredPlugin> = new Map([
   ['SchedulingGates', fixed],
   ['PrioritySort', fixed],

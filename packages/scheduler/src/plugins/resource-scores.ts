@@ -1,31 +1,32 @@
+// Upstream: pkg/scheduler/framework/plugins/noderesources/resource_allocation.go and balanced_allocation.go.
 import type { NodeTable } from '../framework/node-table.ts';
 import { SCORE_MAX, type ScorePlugin } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 import type { PluginArguments, ResourceWeight, ScoringStrategy, UtilizationPoint } from './arguments.ts';
 
 const CPU_AND_MEMORY: readonly ResourceWeight[] = [{ name: 'cpu' }, { name: 'memory' }];
-/** Scores of a shape go to 10. */
+/** The maximum score in a RequestedToCapacityRatio shape. */
 const SHAPE_SCORE_MAX = 10;
 
-/** One resource of all nodes, as if the pod were on each of them. */
+/** One resource of all nodes. `used` includes the incoming pod. */
 interface Column {
   readonly weight: number;
   total(row: number): number;
   used(row: number): number;
 }
 
-/** 0…100 for one resource of a node. */
-type Rate = (used: number, total: number) => number;
+/** Scores one resource of a node, 0…100. */
+type ResourceScorer = (used: number, total: number) => number;
 
-/** How full nodes should get: as empty as possible by default, or as full, or as a curve says. */
+/** Scores by LeastAllocated (the default), MostAllocated or RequestedToCapacityRatio. */
 export function resourceScore(strategy: ScoringStrategy = {}): ScorePlugin {
   const { resources = CPU_AND_MEMORY } = strategy;
   const isShape = strategy.type === 'RequestedToCapacityRatio';
-  const rate = rateOf(strategy);
+  const scoreResource = resourceScorer(strategy);
   return {
     name: 'NodeResourcesFit',
     prepare(pod, { table }) {
-      // Pods that request nothing count with upstream's assumed amounts, so that they spread too.
+      // Containers without requests count with upstream's default requests, so that they are spread too.
       const columns = columnsOf(pod, table, resources, true);
       return {
         score(row) {
@@ -34,8 +35,8 @@ export function resourceScore(strategy: ScoringStrategy = {}): ScorePlugin {
           for (const { weight, total, used } of columns) {
             const all = total(row);
             if (all === 0 && !isShape) continue;
-            const score = rate(used(row), all);
-            // A curve's zero says nothing about a resource.
+            const score = scoreResource(used(row), all);
+            // RequestedToCapacityRatio omits resources that score 0, as upstream.
             if (isShape && score === 0) continue;
             sum += score * weight;
             weights += weight;
@@ -48,23 +49,23 @@ export function resourceScore(strategy: ScoringStrategy = {}): ScorePlugin {
   };
 }
 
-function rateOf({ type, requestedToCapacityRatio }: ScoringStrategy): Rate {
+function resourceScorer({ type = 'LeastAllocated', requestedToCapacityRatio }: ScoringStrategy): ResourceScorer {
   switch (type) {
     case 'MostAllocated':
       return (used, total) => Math.floor((Math.min(used, total) * SCORE_MAX) / total);
     case 'RequestedToCapacityRatio': {
       const shape = requestedToCapacityRatio?.shape ?? [];
       return (used, total) =>
-        valueOn(shape, total === 0 || used > total ? 100 : Math.floor((used * 100) / total)) *
+        interpolate(shape, total === 0 || used > total ? 100 : Math.floor((used * 100) / total)) *
         (SCORE_MAX / SHAPE_SCORE_MAX);
     }
-    default:
+    case 'LeastAllocated':
       return (used, total) => (used > total ? 0 : Math.floor(((total - used) * SCORE_MAX) / total));
   }
 }
 
-/** The curve's value: straight lines between its points, level before the first and after the last. */
-function valueOn(shape: readonly UtilizationPoint[], utilization: number): number {
+/** Interpolates the shape linearly; it is constant before the first point and after the last. */
+function interpolate(shape: readonly UtilizationPoint[], utilization: number): number {
   const next = shape.findIndex((point) => utilization <= point.utilization);
   const right = shape[next];
   if (right === undefined) return shape.at(-1)?.score ?? 0;
@@ -74,7 +75,7 @@ function valueOn(shape: readonly UtilizationPoint[], utilization: number): numbe
   return left.score + (right.score - left.score) * share;
 }
 
-/** Resources used to a similar degree are better; says nothing about pods that request none of them. */
+/** Prefers nodes whose resources are evenly utilized. Skipped for pods that request none of them. */
 export function balancedAllocation({
   resources = CPU_AND_MEMORY,
 }: PluginArguments['NodeResourcesBalancedAllocation'] = {}): ScorePlugin {
@@ -111,7 +112,7 @@ function columnsOf(
   pod: PodInfo,
   table: NodeTable,
   resources: readonly ResourceWeight[],
-  assumes: boolean,
+  useDefaultRequests: boolean,
 ): readonly Column[] {
   const { allocatable, requested } = table;
   return resources.flatMap(({ name, weight = 1 }): Column[] => {
@@ -123,13 +124,13 @@ function columnsOf(
     switch (name) {
       case 'cpu':
         return [
-          assumes
+          useDefaultRequests
             ? column(allocatable.cpu, table.nonZeroCpu, pod.nonZeroCpu)
             : column(allocatable.cpu, requested.cpu, pod.cpu),
         ];
       case 'memory':
         return [
-          assumes
+          useDefaultRequests
             ? column(allocatable.memory, table.nonZeroMemory, pod.nonZeroMemory)
             : column(allocatable.memory, requested.memory, pod.memory),
         ];
@@ -137,7 +138,7 @@ function columnsOf(
         return [column(allocatable.ephemeralStorage, requested.ephemeralStorage, pod.ephemeralStorage)];
       default: {
         const own = requestOf(pod, name);
-        // Nodes with devices are not judged by them when the pod wants none.
+        // Skip an extended resource that the pod does not request.
         if (own === 0) return [];
         return [
           {

@@ -1,7 +1,7 @@
 import { type LabelFilter, labelFilterOf, type Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { ClusterView, ScorePlugin } from '../framework/plugin.ts';
-import { podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
 import { rank } from '../framework/ranking.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
 import { imageLocality } from './image-locality.ts';
@@ -13,7 +13,7 @@ import { taintTolerationScore } from './taint-toleration.ts';
 
 /** Scores of all nodes, in their order. */
 function scores(plugin: ScorePlugin, subject: Pod, view: ClusterView): number[] {
-  return [...rank([{ plugin, weight: 1 }], podInfoOf(subject), view, view.table.order).totals];
+  return [...rank([{ plugin, weight: 1 }], newPodInfo(subject), view, view.table.order).totals];
 }
 
 const web = { app: 'web' };
@@ -58,7 +58,7 @@ describe('scores', () => {
     expect(scores(resourceScore(strategy), subject, view)).toEqual(expected);
   });
 
-  it('balanced allocation: prefers equal shares, says nothing for pods without requests', () => {
+  it('balanced allocation: prefers equal shares, is skipped for pods without requests', () => {
     const view = viewOf([
       node('n', { allocatable: { cpu: '4', memory: '10000' } }),
       node('m', { allocatable: { cpu: '6', memory: '10000' } }),
@@ -117,7 +117,7 @@ describe('scores', () => {
     expect(byName.get('a2')).toBeGreaterThan(byName.get('a1') ?? 0);
   });
 
-  it('counts a wish once for each pod that has it, by its weight, until the pod leaves', () => {
+  it('counts a preferred term once for each pod that has it, by its weight, until the pod leaves', () => {
     const podAffinityTerm = { labelSelector: { matchLabels: web }, topologyKey: 'kubernetes.io/hostname' };
     const liking = (name: string, weight: number) => {
       const podAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight, podAffinityTerm }] };
@@ -127,9 +127,9 @@ describe('scores', () => {
     const view = viewOf([node('n'), node('m'), node('o')], { n: [a, b], m: [liking('c', 40)] });
     const now = () => scores(interPodAffinityScore(), pod('w', { labels: web }), view);
     expect(now()).toEqual([50, 100, 0]);
-    view.table.removePod(podInfoOf(a).key, 'n');
+    view.table.removePod(newPodInfo(a).key, 'n');
     expect(now()).toEqual([25, 100, 0]);
-    view.table.removePod(podInfoOf(b).key, 'n');
+    view.table.removePod(newPodInfo(b).key, 'n');
     expect(now()).toEqual([0, 100, 0]);
   });
 

@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go.
 import { toleratesTaint, untoleratedTaint } from '@wherry/api';
 import { type FilterPlugin, type Refusal, type ScorePlugin, scaleByLargest } from '../framework/plugin.ts';
 
@@ -26,7 +27,7 @@ export const taintToleration: FilterPlugin = {
     untoleratedTaint(event.node.spec?.taints, pod.tolerations, REFUSING) === undefined,
 };
 
-/** Fewer taints that the pod would rather avoid are better. */
+/** Prefers nodes with fewer untolerated PreferNoSchedule taints. */
 export const taintTolerationScore: ScorePlugin = {
   name: NAME,
   prepare(pod, { table }, rows) {
@@ -37,7 +38,7 @@ export const taintTolerationScore: ScorePlugin = {
       }
       return count;
     };
-    // Without such taints all nodes get the same full score, which changes nothing.
+    // Without such taints all nodes would score the same, so skip the plugin.
     if (table.tainted.size === 0 || !rows.some((row) => table.tainted.has(row) && avoided(row) > 0)) return undefined;
     return { score: avoided, normalize: (scores) => scaleByLargest(scores, true) };
   },

@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/volumebinding/volume_binding.go.
 import { claimNameOf } from '@wherry/api';
 import { type FilterPlugin, labelsChanged, type Refusal, SKIP } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
@@ -5,7 +6,10 @@ import { claimsOfPod, volumesAt } from '../framework/pod-volumes.ts';
 
 const NAME = 'VolumeBinding';
 
-/** The pod's volumes can be reached from the node, or found or made there. */
+/**
+ * Checks that the node can reach the pod's bound volumes, and that its unbound claims can be bound or provisioned
+ * there.
+ */
 export const volumeBinding: FilterPlugin = {
   name: NAME,
   prepare({ pod }, { table, storage }) {
@@ -30,7 +34,9 @@ export const volumeBinding: FilterPlugin = {
         return true;
       case 'node-changed':
         return labelsChanged(event.node, event.previous);
-      default:
+      case 'pod-placed':
+      case 'pod-changed':
+      case 'pod-left':
         return false;
     }
   },

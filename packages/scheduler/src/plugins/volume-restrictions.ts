@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go.
 import { claimNameOf } from '@wherry/api';
 import { type ClusterView, type FilterPlugin, type Refusal, SKIP } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
@@ -13,7 +14,7 @@ const IN_USE: Refusal = {
   resolvable: true,
 };
 
-/** A claim for one pod only (ReadWriteOncePod) has one. */
+/** Rejects a pod whose ReadWriteOncePod claim another pod uses. */
 export const volumeRestrictions: FilterPlugin = {
   name: NAME,
   prepare(pod, view) {
@@ -21,7 +22,7 @@ export const volumeRestrictions: FilterPlugin = {
     if (exclusive.length === 0) return SKIP;
     const isUsed = (other: PodInfo): boolean =>
       other.key !== pod.key && exclusive.some((name) => usesClaim(other, pod.namespace, name));
-    // Such pods are few, and of those that run one uses the claim at most.
+    // A full scan is acceptable, because few pods have such claims.
     const inUse = view.table.pods.some((pods) => [...pods.values()].some(isUsed));
     return { kind: 'check', check: () => (inUse ? IN_USE : undefined) };
   },

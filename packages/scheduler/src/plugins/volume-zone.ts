@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/volumezone/volume_zone.go.
 import type { Labels } from '@wherry/api';
 import { type FilterPlugin, labelsChanged, type Refusal, SKIP } from '../framework/plugin.ts';
 import { claimsOfPod } from '../framework/pod-volumes.ts';
@@ -5,7 +6,7 @@ import { usesClaim } from './volume-binding.ts';
 
 const NAME = 'VolumeZone';
 
-/** Labels of volumes, each with the older name under which a node may have the same. */
+/** The topology labels of volumes, each with its beta or GA equivalent, which a node may have instead. */
 const TOPOLOGY: Readonly<Record<string, string>> = {
   'topology.kubernetes.io/zone': 'failure-domain.beta.kubernetes.io/zone',
   'topology.kubernetes.io/region': 'failure-domain.beta.kubernetes.io/region',
@@ -13,28 +14,28 @@ const TOPOLOGY: Readonly<Record<string, string>> = {
   'failure-domain.beta.kubernetes.io/region': 'topology.kubernetes.io/region',
 };
 
-const ELSEWHERE: Refusal = { plugin: NAME, reasons: ['node(s) had no available volume zone'], resolvable: false };
+const ZONE_CONFLICT: Refusal = { plugin: NAME, reasons: ['node(s) had no available volume zone'], resolvable: false };
 
-interface Place {
+interface VolumeTopology {
   readonly key: string;
   readonly values: readonly string[];
 }
 
-/** A volume that says in which zone it is can be used only there. */
+/** A volume with zone or region labels can be used only by nodes in that zone or region. */
 export const volumeZone: FilterPlugin = {
   name: NAME,
   prepare({ pod }, { table, storage }) {
     const claims = claimsOfPod(pod, storage);
     if (claims.kind !== 'claims') return SKIP;
-    const places = claims.bound.flatMap((claim) =>
-      placesOf(storage.volume(claim.spec?.volumeName ?? '')?.metadata?.labels),
+    const topologies = claims.bound.flatMap((claim) =>
+      topologiesOf(storage.volume(claim.spec?.volumeName ?? '')?.metadata?.labels),
     );
-    if (places.length === 0) return SKIP;
+    if (topologies.length === 0) return SKIP;
     const check = (row: number): Refusal | undefined => {
       const labels = table.nodes[row]?.metadata?.labels ?? {};
-      // Nodes that know of no zones at all are in none of them, and in all.
+      // A node without any topology label matches every volume.
       if (!Object.keys(TOPOLOGY).some((key) => labels[key] !== undefined)) return undefined;
-      return places.every((place) => isIn(place, labels)) ? undefined : ELSEWHERE;
+      return topologies.every((topology) => matchesNode(topology, labels)) ? undefined : ZONE_CONFLICT;
     };
     return { kind: 'check', check };
   },
@@ -47,15 +48,15 @@ export const volumeZone: FilterPlugin = {
   },
 };
 
-function placesOf(labels: Labels = {}): readonly Place[] {
+function topologiesOf(labels: Labels = {}): readonly VolumeTopology[] {
   return Object.keys(TOPOLOGY).flatMap((key) => {
     const value = labels[key];
-    // Volumes that are in several zones name them all.
+    // A multi-zone volume joins its zones with `__`.
     return value === undefined ? [] : [{ key, values: value.split('__') }];
   });
 }
 
-function isIn({ key, values }: Place, labels: Labels): boolean {
+function matchesNode({ key, values }: VolumeTopology, labels: Labels): boolean {
   const value = labels[key] ?? labels[TOPOLOGY[key] ?? ''];
   return value !== undefined && values.includes(value);
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
 import { fitErrorMessage } from '../framework/fit-error.ts';
-import { podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
 import type { StorageView } from '../framework/storage-view.ts';
 import { node, pod, storageOf, viewOf } from '../testing/cluster-builder.ts';
 import { boundClaim, claim, podWith, storageClass, volume } from '../testing/storage-objects.ts';
@@ -14,7 +14,7 @@ const classes = [storageClass('late'), storageClass('static', { provisioner: 'ku
 /** The node the pod gets, or why it gets none. */
 function place(one: Pod, storage: StorageView, placed: Record<string, readonly Pod[]> = {}): string {
   const attempt = new SchedulingCycle(defaultProfile, () => 0).attempt(
-    podInfoOf(one),
+    newPodInfo(one),
     viewOf(nodes, placed, { storage }),
   );
   return attempt.kind === 'placed' ? attempt.nodeName : fitErrorMessage(attempt);
@@ -106,7 +106,7 @@ describe('a pod with claims', () => {
     [
       'needs free space',
       podWith('c'),
-      { claims: [claim('c')], classes, hasRoom: false },
+      { claims: [claim('c')], classes, hasCapacity: false },
       '0/2 nodes are available: 2 node(s) did not have enough free storage.',
     ],
   ])('%s', (_, one, storage, expected) => {
@@ -127,7 +127,7 @@ describe('a pod with claims', () => {
     expect(place(podWith('c'), storageOf({ claims: [boundClaim('c', 'v')], volumes: [elsewhere] }))).toBe('b');
   });
 
-  it('finds no room where a driver holds as many volumes as it can', () => {
+  it('rejects a node at the volume limit of its driver', () => {
     const csi = (handle: string) => ({ csi: { driver: 'd', volumeHandle: handle } });
     const driver = { name: 'd', nodeID: 'n', allocatable: { count: 1 } };
     const storage = storageOf({

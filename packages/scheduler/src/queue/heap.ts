@@ -1,8 +1,8 @@
-/** A binary heap whose items can be taken out from anywhere. */
+/** A binary heap that can delete any item in O(log n). */
 export class Heap<T extends object> {
   readonly #isBefore: (a: T, b: T) => boolean;
   readonly #items: T[] = [];
-  readonly #places = new Map<T, number>();
+  readonly #positions = new Map<T, number>();
 
   constructor(isBefore: (a: T, b: T) => boolean) {
     this.#isBefore = isBefore;
@@ -28,14 +28,14 @@ export class Heap<T extends object> {
   }
 
   delete(item: T): boolean {
-    const at = this.#places.get(item);
+    const at = this.#positions.get(item);
     if (at === undefined) return false;
-    this.#places.delete(item);
+    this.#positions.delete(item);
     const last = this.#items.pop();
     if (last === undefined || last === item) return true;
     this.#put(last, at);
     this.#up(at);
-    this.#down(this.#places.get(last) ?? at);
+    this.#down(this.#positions.get(last) ?? at);
     return true;
   }
 
@@ -45,7 +45,7 @@ export class Heap<T extends object> {
 
   #put(item: T, at: number): void {
     this.#items[at] = item;
-    this.#places.set(item, at);
+    this.#positions.set(item, at);
   }
 
   #up(from: number): void {
@@ -75,7 +75,7 @@ export class Heap<T extends object> {
     return itemA !== undefined && itemB !== undefined && this.#isBefore(itemA, itemB);
   }
 
-  /** Swaps the item at `child` above the one at `parent` if it belongs there. */
+  /** Swaps `child` with `parent` if it sorts before it. */
   #swapIfBefore(child: number, parent: number): boolean {
     if (!this.#precedes(child, parent)) return false;
     const above = this.#items[parent];

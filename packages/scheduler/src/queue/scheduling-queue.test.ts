@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
 import { nodeResourcesFit } from '../plugins/node-resources-fit.ts';
 import { taintToleration } from '../plugins/taint-toleration.ts';
 import { node, pod } from '../testing/cluster-builder.ts';
 import { Heap } from './heap.ts';
 import { type QueuedPod, SchedulingQueue } from './scheduling-queue.ts';
 
-const info = (name: string, priority = 0, spec = {}) => podInfoOf(pod(name, { spec: { priority, ...spec } }));
+const info = (name: string, priority = 0, spec = {}) => newPodInfo(pod(name, { spec: { priority, ...spec } }));
 
 function newQueue(): SchedulingQueue {
   return new SchedulingQueue([{ schedulerName: 'default-scheduler', filters: [nodeResourcesFit(), taintToleration] }]);
@@ -44,9 +44,9 @@ describe('SchedulingQueue', () => {
     ['a node with room', { kind: 'node-added', node: node('n') } as const, 1],
     ['a node without', { kind: 'node-added', node: node('n', { allocatable: { cpu: '0' } }) } as const, 0],
     ['a pod that comes', { kind: 'pod-placed', pod: info('q') } as const, 0],
-  ])('for want of room: %s', (_, event, moved) => {
+  ])('with insufficient resources: %s', (_, event, moved) => {
     const queue = newQueue();
-    queue.add(podInfoOf(pod('p', { requests: { cpu: '1' } })), 0);
+    queue.add(newPodInfo(pod('p', { requests: { cpu: '1' } })), 0);
     queue.refused(popped(queue, 0), fit, 0);
     expect(queue.onEvent(event, 10)).toBe(moved);
   });
@@ -83,7 +83,7 @@ describe('SchedulingQueue', () => {
     expect(queue.pop(1000)).toBeDefined();
   });
 
-  it('tries a refused pod again when it asks for something else, not when only its status changes', () => {
+  it('tries a refused pod again when its spec changes, not when only its status changes', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     queue.refused(popped(queue, 0), fit, 0);
@@ -93,7 +93,7 @@ describe('SchedulingQueue', () => {
     expect(queue.sizes.active).toBe(1);
   });
 
-  it('forgets a pod that goes, also while in flight', () => {
+  it('drops a deleted pod, even while it is in flight', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     const queued = popped(queue, 0);

@@ -1,51 +1,52 @@
+// Upstream: pkg/scheduler/backend/queue/scheduling_queue.go, PriorityQueue.
 import { exponentialBackoffMs } from '@wherry/formats';
 import type { ClusterEvent, FilterPlugin, Profile } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 import { Heap } from './heap.ts';
 
 export interface QueueLimits {
-  /** Wait after the first failed attempt, doubled with each further one. @default 1000 */
+  /** Back-off after the first failed attempt; it doubles with each further one. @default 1000 */
   readonly backoffMsMin: number;
   /** @default 10,000 */
   readonly backoffMsMax: number;
-  /** A refused pod that nothing has helped is tried again after this long. @default 300,000 */
+  /** An unschedulable pod is retried after this long even without an event. @default 300,000 */
   readonly unschedulableMsMax: number;
 }
 
 export const QUEUE_LIMITS: QueueLimits = { backoffMsMin: 1_000, backoffMsMax: 10_000, unschedulableMsMax: 300_000 };
 
-/** Where a pod is. `backoff`: it will be tried after its wait; `unschedulable`: after an event that may help it. */
-export type Place = 'active' | 'backoff' | 'unschedulable' | 'in-flight';
+/** A pod in `backoff` is retried when its back-off ends, one in `unschedulable` after an event that may help it. */
+export type QueueState = 'active' | 'backoff' | 'unschedulable' | 'in-flight';
 
 export interface QueuedPod {
   info: PodInfo;
-  place: Place;
+  state: QueueState;
   attempts: number;
-  /** Attempts that ended with a refusal in a row with failures; sets the back-off. */
+  /** The number of unschedulable and failed attempts, which sets the back-off. */
   failures: number;
   readonly addedMs: number;
-  /** Since when it waits in its place. */
+  /** When the pod entered its current state. */
   sinceMs: number;
   backoffUntilMs: number;
   refusedBy: ReadonlySet<string>;
 }
 
-/** Pods that wait for a node. Its size is bounded by the number of pending pods. All times are given by the caller. */
+/** The pods that wait for a node. Its size is bounded by the number of pending pods. The caller supplies all times. */
 export class SchedulingQueue {
   readonly #limits: QueueLimits;
   /** By scheduler name and plugin name. */
   readonly #filters: ReadonlyMap<string, ReadonlyMap<string, FilterPlugin>>;
   readonly #pods = new Map<string, QueuedPod>();
-  /** Upstream's PrioritySort: priority, then who came first. */
+  /** Upstream's PrioritySort: by priority, then first in, first out. */
   readonly #active = new Heap<QueuedPod>((a, b) =>
     a.info.priority === b.info.priority ? a.sinceMs < b.sinceMs : a.info.priority > b.info.priority,
   );
-  /** Refused pods that something may have helped. */
-  readonly #helped = new Heap<QueuedPod>(waitsLess);
-  /** Pods whose attempt broke off: trying again at once would only meet the same trouble. */
-  readonly #broken = new Heap<QueuedPod>(waitsLess);
+  /** Unschedulable pods in back-off after an event that may help them. */
+  readonly #backoff = new Heap<QueuedPod>(backoffEndsFirst);
+  /** Pods in back-off after an error. They always wait it out, because an immediate retry would fail again. */
+  readonly #errorBackoff = new Heap<QueuedPod>(backoffEndsFirst);
   readonly #unschedulable = new Set<QueuedPod>();
-  #news = 0;
+  #eventCount = 0;
 
   constructor(profiles: readonly Pick<Profile, 'schedulerName' | 'filters'>[], limits: QueueLimits = QUEUE_LIMITS) {
     this.#limits = limits;
@@ -57,11 +58,11 @@ export class SchedulingQueue {
     );
   }
 
-  /** A pending pod has appeared. */
+  /** Adds a new pending pod. */
   add(info: PodInfo, nowMs: number): void {
     const queued: QueuedPod = {
       info,
-      place: 'active',
+      state: 'active',
       attempts: 0,
       failures: 0,
       addedMs: nowMs,
@@ -74,124 +75,124 @@ export class SchedulingQueue {
     this.#active.push(queued);
   }
 
-  /** A pending pod has changed; one that was refused is tried again if what it asks for has. */
+  /** Updates a pending pod. An unschedulable one is retried if its spec or labels changed. */
   update(info: PodInfo, nowMs: number): void {
-    this.#news++;
+    this.#eventCount++;
     const queued = this.#pods.get(info.key);
     if (queued === undefined || queued.info.uid !== info.uid) {
       this.add(info, nowMs);
       return;
     }
-    const asksAnew = asks(queued.info) !== asks(info);
-    // Its place in the heap depends on the priority.
+    const hasChanged = fingerprint(queued.info) !== fingerprint(info);
+    // Reinsert the pod, because its heap position depends on its priority.
     const isActive = this.#active.delete(queued);
     queued.info = info;
     if (isActive) this.#active.push(queued);
-    else if (asksAnew) this.#help(queued, nowMs);
+    else if (hasChanged) this.#requeue(queued, nowMs);
   }
 
   remove(key: string): void {
     const queued = this.#pods.get(key);
     if (queued === undefined) return;
-    this.#leave(queued);
+    this.#dequeue(queued);
     this.#pods.delete(key);
   }
 
   /**
-   * The next pod to try; it is in flight until `placed`, `refused` or `failed`. When no other pod is ready, one that
-   * an event may have helped does not wait out its back-off (as upstream since 1.33).
+   * The next pod to schedule; it is in flight until `placed`, `refused` or `failed`. If no pod is active, one is taken
+   * from the back-off queue early, as upstream does since 1.33.
    */
   pop(nowMs: number): QueuedPod | undefined {
     this.tick(nowMs);
-    const queued = this.#active.pop() ?? this.#helped.pop();
+    const queued = this.#active.pop() ?? this.#backoff.pop();
     if (queued === undefined) return undefined;
-    queued.place = 'in-flight';
+    queued.state = 'in-flight';
     queued.attempts++;
     return queued;
   }
 
-  /** Grows with all that may help a refused pod. An attempt that takes its time compares it: no event waits for its end. */
-  get news(): number {
-    return this.#news;
+  /** Increases with each event or pod update. An asynchronous attempt compares it to detect events that it missed. */
+  get eventCount(): number {
+    return this.#eventCount;
   }
 
-  /** Whether the pod still wants the node that is looked for: it may be gone, or have got one from somebody else. */
-  isWanted(queued: QueuedPod): boolean {
+  /** Whether the pod is still queued: it may have been deleted, or bound by another scheduler. */
+  isQueued(queued: QueuedPod): boolean {
     return this.#pods.get(queued.info.key) === queued;
   }
 
-  /** The pod has got a node. */
+  /** Removes a pod that was bound. */
   placed(queued: QueuedPod): void {
-    if (this.isWanted(queued)) this.#pods.delete(queued.info.key);
+    if (this.isQueued(queued)) this.#pods.delete(queued.info.key);
   }
 
-  /** No node takes the pod; these plugins were in its way. */
+  /** Marks a pod as unschedulable. @param plugins the plugins that rejected it */
   refused(queued: QueuedPod, plugins: ReadonlySet<string>, nowMs: number): void {
-    if (!this.#failed(queued, nowMs)) return;
+    if (!this.#recordFailure(queued, nowMs)) return;
     queued.refusedBy = plugins;
-    queued.place = 'unschedulable';
+    queued.state = 'unschedulable';
     this.#unschedulable.add(queued);
   }
 
-  /** The attempt broke off, for example because the pod could not be bound. */
+  /** Backs off after an error, for example a failed binding. */
   failed(queued: QueuedPod, nowMs: number): void {
-    if (!this.#failed(queued, nowMs)) return;
-    queued.place = 'backoff';
-    this.#broken.push(queued);
+    if (!this.#recordFailure(queued, nowMs)) return;
+    queued.state = 'backoff';
+    this.#errorBackoff.push(queued);
   }
 
-  /** Something has happened: refused pods that it may help are tried again. @returns how many */
+  /** Requeues the unschedulable pods that the event may help. @returns their number */
   onEvent(event: ClusterEvent, nowMs: number): number {
-    this.#news++;
+    this.#eventCount++;
     let moved = 0;
     for (const queued of this.#unschedulable) {
       if (!this.#mayHelp(event, queued)) continue;
-      this.#help(queued, nowMs);
+      this.#requeue(queued, nowMs);
       moved++;
     }
     return moved;
   }
 
-  /** A refused pod is to be tried again, whatever happens meanwhile. */
+  /** Requeues an unschedulable pod without waiting for an event. */
   retry(key: string, nowMs: number): void {
     const queued = this.#pods.get(key);
-    if (queued !== undefined) this.#help(queued, nowMs);
+    if (queued !== undefined) this.#requeue(queued, nowMs);
   }
 
-  /** Moves what has waited long enough. */
+  /** Moves the pods whose back-off or unschedulable timeout has ended. */
   tick(nowMs: number): void {
-    for (const heap of [this.#helped, this.#broken]) {
+    for (const heap of [this.#backoff, this.#errorBackoff]) {
       for (let first = heap.peek(); first !== undefined && first.backoffUntilMs <= nowMs; first = heap.peek()) {
         heap.delete(first);
         this.#activate(first, nowMs);
       }
     }
-    // In the order of their refusal, so the first that is too young ends the search.
+    // The set is in order of insertion, so stop at the first pod that has not timed out.
     for (const queued of this.#unschedulable) {
       if (nowMs - queued.sinceMs < this.#limits.unschedulableMsMax) break;
-      this.#help(queued, nowMs);
+      this.#requeue(queued, nowMs);
     }
   }
 
-  /** When `tick` will next move a pod; undefined when only events can. */
+  /** When `tick` will next move a pod; undefined if only an event can. */
   get nextMoveMs(): number | undefined {
     const oldest = this.#unschedulable.values().next().value;
     const times = [
-      this.#helped.peek()?.backoffUntilMs,
-      this.#broken.peek()?.backoffUntilMs,
+      this.#backoff.peek()?.backoffUntilMs,
+      this.#errorBackoff.peek()?.backoffUntilMs,
       oldest === undefined ? undefined : oldest.sinceMs + this.#limits.unschedulableMsMax,
     ].filter((time) => time !== undefined);
     return times.length === 0 ? undefined : Math.min(...times);
   }
 
   get sizes(): Readonly<Record<'active' | 'backoff' | 'unschedulable', number>> {
-    const backoff = this.#helped.size + this.#broken.size;
+    const backoff = this.#backoff.size + this.#errorBackoff.size;
     return { active: this.#active.size, backoff, unschedulable: this.#unschedulable.size };
   }
 
-  /** @returns false when the pod has gone or been replaced meanwhile */
-  #failed(queued: QueuedPod, nowMs: number): boolean {
-    if (!this.isWanted(queued)) return false;
+  /** @returns false if the pod was deleted or replaced meanwhile */
+  #recordFailure(queued: QueuedPod, nowMs: number): boolean {
+    if (!this.isQueued(queued)) return false;
     queued.failures++;
     const { backoffMsMin, backoffMsMax } = this.#limits;
     queued.sinceMs = nowMs;
@@ -200,48 +201,48 @@ export class SchedulingQueue {
   }
 
   #mayHelp(event: ClusterEvent, queued: QueuedPod): boolean {
-    // Refused by nobody in particular (there were no nodes): anything may help.
+    // No plugin rejected the pod (there were no nodes), so any event may help.
     if (queued.refusedBy.size === 0) return true;
     const filters = this.#filters.get(queued.info.schedulerName);
     for (const name of queued.refusedBy) {
       const filter = filters?.get(name);
-      // Refused by somebody who cannot say what would help, such as an extender: anything may.
+      // An extender has no queueing hint, so any event may help.
       if (filter === undefined || filter.mayHelp(event, queued.info)) return true;
     }
     return false;
   }
 
-  #help(queued: QueuedPod, nowMs: number): void {
-    if (queued.place !== 'unschedulable') return;
+  #requeue(queued: QueuedPod, nowMs: number): void {
+    if (queued.state !== 'unschedulable') return;
     this.#unschedulable.delete(queued);
     if (queued.backoffUntilMs <= nowMs) {
       this.#activate(queued, nowMs);
       return;
     }
-    queued.place = 'backoff';
-    this.#helped.push(queued);
+    queued.state = 'backoff';
+    this.#backoff.push(queued);
   }
 
   #activate(queued: QueuedPod, nowMs: number): void {
-    queued.place = 'active';
+    queued.state = 'active';
     queued.sinceMs = nowMs;
     this.#active.push(queued);
   }
 
-  #leave(queued: QueuedPod): void {
+  #dequeue(queued: QueuedPod): void {
     this.#active.delete(queued);
-    this.#helped.delete(queued);
-    this.#broken.delete(queued);
+    this.#backoff.delete(queued);
+    this.#errorBackoff.delete(queued);
     this.#unschedulable.delete(queued);
   }
 }
 
-function waitsLess(a: QueuedPod, b: QueuedPod): boolean {
+function backoffEndsFirst(a: QueuedPod, b: QueuedPod): boolean {
   return a.backoffUntilMs < b.backoffUntilMs;
 }
 
-/** What decides whether another attempt could end differently. */
-function asks({ pod, labels }: PodInfo): string {
+/** The pod fields whose change could alter the result of an attempt. */
+function fingerprint({ pod, labels }: PodInfo): string {
   const { spec } = pod;
   return JSON.stringify([spec, labels]);
 }

@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/schedule_one.go, bindingCycle.
 import { type ApiObject, type Binding, isNotFound, type Pod, type Resource, resources, StatusError } from '@wherry/api';
 import { type ApiClient, logPlan, type SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
@@ -9,17 +10,17 @@ import type { QueuedPod, SchedulingQueue } from '../queue/scheduling-queue.ts';
 import type { FailureReporter } from './failure-reporter.ts';
 import type { SchedulerMetrics } from './scheduler-metrics.ts';
 
-/** Something that belongs to the pod on its node and is made sure of before the pod is bound. */
+/** Resources reserved for a pod on its node (upstream's Reserve), which must be ready before the pod is bound. */
 export interface Reservation {
-  /** For messages: the plugin that keeps it. */
+  /** The plugin's name, for error messages. */
   readonly plugin: string;
-  /** @throws when it cannot be had after all */
-  settle(signal: AbortSignal): Promise<void>;
-  /** The pod has its node, or will not get it. */
+  /** Waits until the resources are ready (upstream's PreBind). @throws if they cannot be obtained */
+  preBind(signal: AbortSignal): Promise<void>;
+  /** Drops the reservation. Called after binding, whether that succeeded or not. */
   release(): void;
 }
 
-/** Between questions to an API server that does not answer. */
+/** Retry delay while the API server does not respond. */
 const LOOK_UP_RETRY_MS = 1_000;
 
 export interface BinderOptions {
@@ -35,7 +36,7 @@ export interface BinderOptions {
   readonly logger: Logger;
 }
 
-/** Tells the API server where a pod goes. Several may be under way at once; the scheduler limits them. */
+/** Runs the binding cycle of assumed pods. The scheduler limits how many run concurrently. */
 export class Binder {
   readonly #options: BinderOptions;
 
@@ -43,7 +44,7 @@ export class Binder {
     this.#options = options;
   }
 
-  /** Binds an assumed pod, or takes the assumption back and queues the pod again. Never throws. */
+  /** Binds an assumed pod. On failure it forgets the assumption and requeues the pod. Never throws. */
   async bind(
     queued: QueuedPod,
     attempt: Placed,
@@ -54,10 +55,10 @@ export class Binder {
     const { info } = queued;
     const { nodeName } = attempt;
     try {
-      if (reservation !== undefined) await this.#announce(info, nodeName, signal);
-      await settled(reservation, signal);
-      const answer = await this.#create(queued, nodeName, signal);
-      this.#log(queued, attempt, answer.metadata?.resourceVersion);
+      if (reservation !== undefined) await this.#nominate(info, nodeName, signal);
+      await runPreBind(reservation, signal);
+      const result = await this.#create(queued, nodeName, signal);
+      this.#log(queued, attempt, result.metadata?.resourceVersion);
     } catch (error) {
       cluster.forget(info);
       if (signal.aborted) return;
@@ -71,12 +72,14 @@ export class Binder {
     queue.placed(queued);
     metrics.bound(clock.monotonicMs() - queued.addedMs, queued.attempts);
     const message = `Successfully assigned ${info.key} to ${nodeName}`;
-    const news = { type: 'Normal', reason: 'Scheduled', action: 'Binding', message } as const;
-    events.get(info.schedulerName)?.event(podReference(queued), news);
+    const event = { type: 'Normal', reason: 'Scheduled', action: 'Binding', message } as const;
+    events.get(info.schedulerName)?.event(podReference(queued), event);
   }
 
-  /** Binding will take its time: others (who remove idle nodes, say) see where the pod is expected. */
-  async #announce(
+  /**
+   * Sets nominatedNodeName before a slow PreBind, so that components such as the cluster autoscaler see the pod's node.
+   */
+  async #nominate(
     { pod, namespace, uid, key }: PodInfo,
     nominatedNodeName: string,
     signal: AbortSignal,
@@ -87,7 +90,7 @@ export class Binder {
     try {
       await client.patch(resources.pods, pod.metadata?.name ?? '', patch, options);
     } catch (error) {
-      if (!signal.aborted) logger.warn({ err: error, pod: key }, 'cannot tell which node a pod is going to');
+      if (!signal.aborted) logger.warn({ err: error, pod: key }, 'cannot set the nominated node of a pod');
     }
   }
 
@@ -109,15 +112,15 @@ export class Binder {
     try {
       return await this.#options.client.create(pods, binding, { namespace, name, subresource: 'binding', signal });
     } catch (error) {
-      if (isRefusal(error)) throw error;
-      // Nobody said no: the pod may have its node, and its room there must not go to another.
+      if (isRejection(error)) throw error;
+      // The outcome is unknown. If the pod was bound, its resources must not be given to another pod.
       const found = await this.#lookUp(queued, signal);
       if (found?.metadata?.uid !== uid || found.spec?.nodeName !== nodeName) throw error;
       return found;
     }
   }
 
-  /** The pod as the API server has it; undefined if there is none. Asks until it is answered. */
+  /** Gets the pod from the API server, retrying until it responds; undefined if the pod is gone. */
   async #lookUp({ info }: QueuedPod, signal: AbortSignal): Promise<Pod | undefined> {
     const { client, clock } = this.#options;
     const { namespace, pod } = info;
@@ -126,7 +129,7 @@ export class Binder {
         return await client.get(resources.pods, pod.metadata?.name ?? '', { namespace, signal });
       } catch (error) {
         if (isNotFound(error)) return undefined;
-        if (isRefusal(error)) throw error;
+        if (isRejection(error)) throw error;
         await clock.sleep(LOOK_UP_RETRY_MS, signal);
       }
     }
@@ -145,30 +148,30 @@ export class Binder {
           resourceVersion: cluster.table.nodes[attempt.row]?.metadata?.resourceVersion,
         },
       ],
-      why: `${attempt.nodeName} scores ${attempt.score}, best of ${attempt.feasible} nodes that fit, ${attempt.evaluated} looked at`,
+      why: `${attempt.nodeName} scores ${attempt.score}, best of ${attempt.feasible} feasible nodes, ${attempt.evaluated} evaluated`,
       actions: [{ verb: 'bind', key: `pods/${info.key}`, resourceVersion }],
     });
   }
 }
 
-/** An answer that says for sure that nothing was done. */
-function isRefusal(error: unknown): boolean {
+/** Whether the API server rejected the request, so that it certainly had no effect. */
+function isRejection(error: unknown): boolean {
   return error instanceof StatusError && error.code < 500;
 }
 
-class UnsettledError extends Error {}
+class PreBindError extends Error {}
 
-async function settled(reservation: Reservation | undefined, signal: AbortSignal): Promise<void> {
+async function runPreBind(reservation: Reservation | undefined, signal: AbortSignal): Promise<void> {
   try {
-    await reservation?.settle(signal);
+    await reservation?.preBind(signal);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    throw new UnsettledError(`running PreBind plugin "${reservation?.plugin}": ${reason}`, { cause: error });
+    throw new PreBindError(`running PreBind plugin "${reservation?.plugin}": ${reason}`, { cause: error });
   }
 }
 
 function messageOf(error: unknown): string {
-  if (error instanceof UnsettledError) return error.message;
+  if (error instanceof PreBindError) return error.message;
   return `binding rejected: ${error instanceof Error ? error.message : String(error)}`;
 }
 

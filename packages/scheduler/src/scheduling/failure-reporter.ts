@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/schedule_one.go, handleSchedulingFailure.
 import { getCondition, isNotFound, type Pod, type PodCondition, resources } from '@wherry/api';
 import { type ApiClient, logPlan, type SeriesRecorder } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
@@ -5,7 +6,7 @@ import { rfc3339 } from '@wherry/formats';
 import type { PodInfo } from '../framework/pod-info.ts';
 import { podReference } from './binder.ts';
 
-/** Status writes under way at once. */
+/** Most concurrent status writes. */
 const WRITERS = 8;
 
 export interface FailureReporterOptions {
@@ -20,21 +21,21 @@ export interface FailureReporterOptions {
 interface Report {
   readonly info: PodInfo;
   readonly condition: PodCondition;
-  /** Refusing plugins, for the log. */
+  /** The plugins that rejected the pod, for the log. */
   readonly plugins: readonly string[];
-  /** Undefined leaves it; '' clears it. */
+  /** Undefined leaves the field unchanged; '' clears it. */
   readonly nominatedNodeName: string | undefined;
 }
 
 /**
- * Tells the user why a pod has no node: an event and the condition PodScheduled. Of several reports on one pod that
- * wait, the last one counts, so what waits is bounded by the number of pods.
+ * Reports why a pod is not scheduled, with an event and the PodScheduled condition. Only the latest pending report of a
+ * pod is kept, so the backlog is bounded by the number of pods.
  */
 export class FailureReporter {
   readonly #options: FailureReporterOptions;
   readonly #waiting = new Map<string, Report>();
-  /** What each pod was told last, since the cache learns of it late. */
-  readonly #told = new Map<string, string>();
+  /** The last report written for each pod, because the cache shows it only later. */
+  readonly #written = new Map<string, string>();
   #writers = 0;
 
   constructor(options: FailureReporterOptions) {
@@ -49,8 +50,8 @@ export class FailureReporter {
     nominatedNodeName?: string,
   ): void {
     const { events, clock, scope } = this.#options;
-    const news = { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', message } as const;
-    events.get(info.schedulerName)?.event(podReference({ info }), news);
+    const event = { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', message } as const;
+    events.get(info.schedulerName)?.event(podReference({ info }), event);
     const now = rfc3339(clock.now());
     const known = getCondition(info.pod.status?.conditions, 'PodScheduled');
     const condition: PodCondition = {
@@ -67,15 +68,15 @@ export class FailureReporter {
     scope.run('write pod conditions', (signal) => this.#write(signal));
   }
 
-  /** The pod has a node or is gone. */
+  /** Call it when the pod is bound or gone. */
   forget(key: string): void {
     this.#waiting.delete(key);
-    this.#told.delete(key);
+    this.#written.delete(key);
   }
 
   async #write(signal: AbortSignal): Promise<void> {
     for (let next = this.#take(); next !== undefined && !signal.aborted; next = this.#take())
-      await this.#tell(next, signal);
+      await this.#patchStatus(next, signal);
     this.#writers--;
   }
 
@@ -85,11 +86,12 @@ export class FailureReporter {
     return first;
   }
 
-  async #tell(report: Report, signal: AbortSignal): Promise<void> {
+  async #patchStatus(report: Report, signal: AbortSignal): Promise<void> {
     const { client, logger } = this.#options;
     const { info, condition, nominatedNodeName } = report;
     const text = `${info.uid} ${condition.reason} ${condition.message} ${nominatedNodeName ?? ''}`;
-    if (this.#told.get(info.key) === text || (nominatedNodeName === undefined && says(info.pod, condition))) return;
+    if (this.#written.get(info.key) === text || (nominatedNodeName === undefined && hasCondition(info.pod, condition)))
+      return;
     const status = { conditions: [condition], ...(nominatedNodeName === undefined ? {} : { nominatedNodeName }) };
     try {
       const stored = await client.patch(
@@ -98,7 +100,7 @@ export class FailureReporter {
         { metadata: { uid: info.uid }, status },
         { namespace: info.namespace, subresource: 'status', type: 'strategic', signal },
       );
-      this.#told.set(info.key, text);
+      this.#written.set(info.key, text);
       logPlan(logger, {
         controller: 'scheduler',
         key: info.key,
@@ -107,14 +109,14 @@ export class FailureReporter {
         actions: [{ verb: 'patch', key: `pods/${info.key}`, resourceVersion: stored.metadata?.resourceVersion }],
       });
     } catch (error) {
-      // The next attempt reports again; a pod that is gone needs nothing.
+      // The next attempt reports again, and a deleted pod needs no report.
       if (!isNotFound(error) && !signal.aborted)
-        logger.warn({ err: error, pod: info.key }, 'cannot write why a pod waits');
+        logger.warn({ err: error, pod: info.key }, 'cannot update the PodScheduled condition');
     }
   }
 }
 
-function says(pod: Pod, condition: PodCondition): boolean {
+function hasCondition(pod: Pod, condition: PodCondition): boolean {
   const known = getCondition(pod.status?.conditions, 'PodScheduled');
   return known?.status === 'False' && known.reason === condition.reason && known.message === condition.message;
 }

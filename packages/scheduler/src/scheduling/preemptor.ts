@@ -30,7 +30,7 @@ export interface PreemptorOptions {
   readonly scope: Scope;
 }
 
-/** Makes room for important pods. */
+/** Preempts lower-priority pods for a pod that fits nowhere. */
 export class Preemptor {
   readonly #options: PreemptorOptions;
 
@@ -38,14 +38,14 @@ export class Preemptor {
     this.#options = options;
   }
 
-  /** Decides at once; evictions follow in the background, and the events they cause bring the pod back. */
+  /** Chooses the victims synchronously and evicts them in the background. Their deletion events requeue the pod. */
   preempt(pod: PodInfo, refused: Refused, profile: Profile): Preemption | undefined {
     const found = this.#find(pod, refused, profile);
     return found === undefined || 'kind' in found ? found : this.#begin(pod, chooseCandidate(found));
   }
 
-  /** The same, with the consent of programs that manage nodes too. */
-  async preemptWith(
+  /** Like `preempt`, but extenders may narrow the candidates. */
+  async preemptWithExtenders(
     pod: PodInfo,
     refused: Refused,
     profile: Profile,
@@ -60,7 +60,10 @@ export class Preemptor {
         candidates = await extender.preempt(pod.pod, candidates, signal);
       } catch (error) {
         if (!extender.isIgnorable) throw error;
-        this.#options.logger.warn({ err: error, extender: extender.name }, 'extender is left out of a preemption');
+        this.#options.logger.warn(
+          { err: error, extender: extender.name },
+          'skipping an ignorable extender that failed during preemption',
+        );
       }
     }
     return this.#begin(pod, chooseCandidate(candidates));
@@ -94,14 +97,14 @@ export class Preemptor {
     const { queue, cluster, clock, logger } = this.#options;
     const evicted: PodInfo[] = [];
     try {
-      // Those that counted on this room first: it is no longer theirs.
-      for (const lesser of cluster.nominations.lesserAt(plan.nodeName, pod.priority))
-        await this.#unnominate(lesser, signal);
+      // First clear the nominations of lower-priority pods, which may no longer fit on the node.
+      for (const displaced of cluster.nominations.lowerPriorityAt(plan.nodeName, pod.priority))
+        await this.#unnominate(displaced, signal);
       for (const victim of plan.victims)
         if (await this.#evictOne(pod, victim, plan.nodeName, signal)) evicted.push(victim);
     } catch (error) {
       if (signal.aborted) return;
-      logger.warn({ err: error, pod: pod.key, node: plan.nodeName }, 'cannot make room for a pod, it is tried again');
+      logger.warn({ err: error, pod: pod.key, node: plan.nodeName }, 'preemption failed, will retry');
       cluster.nominations.delete(pod.key);
       queue.retry(pod.key, clock.monotonicMs());
     }
@@ -111,7 +114,7 @@ export class Preemptor {
       inputs: [pod, ...plan.victims].map(({ key, pod: { metadata } }) => {
         return { key: `pods/${key}`, resourceVersion: metadata?.resourceVersion };
       }),
-      why: `priority ${pod.priority} needs room on ${plan.nodeName}, where ${plan.victims.length} pods matter less`,
+      why: `priority ${pod.priority} preempts ${plan.victims.length} lower-priority pods on ${plan.nodeName}`,
       actions: evicted.map(({ key }) => ({ verb: 'delete', key: `pods/${key}` })),
     });
   }
@@ -134,14 +137,14 @@ export class Preemptor {
       await client.patch(resources.pods, name, patch, { namespace, subresource: 'status', type: 'strategic', signal });
       await client.delete(resources.pods, name, { namespace, preconditions: { uid }, signal });
     } catch (error) {
-      // Gone by itself: the room is there.
+      // The victim is already gone.
       if (isNotFound(error)) return false;
       throw error;
     }
     const message = `Preempted by pod ${pod.uid} on node ${nodeName}`;
     const related = podReference({ info: pod });
-    const news = { type: 'Normal', reason: 'Preempted', action: 'Preempting', message, related } as const;
-    events.get(pod.schedulerName)?.event(podReference({ info: victim }), news);
+    const event = { type: 'Normal', reason: 'Preempted', action: 'Preempting', message, related } as const;
+    events.get(pod.schedulerName)?.event(podReference({ info: victim }), event);
     return true;
   }
 

@@ -27,7 +27,7 @@ describe('Scheduler', () => {
   let scope: Scope;
   let pods: InformerCache<Pod>;
   let nodes: InformerCache<Node>;
-  /** What the API server was told, in short. */
+  /** A summary of the requests to the API server. */
   let told: string[];
   let refuseBinding: boolean;
   /** So many are carried out without an answer, and the next question is not answered either. */
@@ -85,12 +85,12 @@ describe('Scheduler', () => {
     const metrics = createSchedulerMetrics(createMetrics());
     const cluster = new Cluster({
       queue,
-      surroundings: { namespaceLabels: () => undefined, workloadSelector: () => undefined, storage: storageOf() },
+      listers: { namespaceLabels: () => undefined, workloadSelector: () => undefined, storage: storageOf() },
       schedulerNames: new Set([component]),
       clock,
       logger,
       wake: () => scheduler.wake(),
-      settled: (key) => failures.forget(key),
+      onResolved: (key) => failures.forget(key),
     });
     extenders = [];
     const binder = new Binder({ client, cluster, queue, events, extenders, failures, metrics, clock, logger });
@@ -123,14 +123,14 @@ describe('Scheduler', () => {
   const large = (name: string) => pod(name, { requests: { cpu: '3' } });
   const placed = (one: Pod, nodeName: string): Pod => ({ ...one, spec: { containers: [], ...one.spec, nodeName } });
 
-  it('binds a pod and says so', async () => {
+  it('binds a pod and records an event', async () => {
     nodes.upsert(node('n'));
     pods.upsert(pod('p'));
     await clock.advance(10);
     expect(told).toEqual(['bind p to n', 'event Scheduled: Successfully assigned default/p to n']);
   });
 
-  it('counts a pod it has placed before the API server says so', async () => {
+  it('counts an assumed pod before the API server confirms it', async () => {
     nodes.upsert(node('n'));
     pods.upsert(large('a'));
     pods.upsert(large('b'));
@@ -177,7 +177,7 @@ describe('Scheduler', () => {
     });
   });
 
-  it('tries a refused pod again as soon as room is made, and not before', async () => {
+  it('tries a refused pod again as soon as resources are freed, and not before', async () => {
     nodes.upsert(node('n'));
     pods.upsert(placed(large('a'), 'n'));
     pods.upsert(large('b'));
@@ -188,7 +188,7 @@ describe('Scheduler', () => {
     expect(told.filter((line) => line.startsWith('bind'))).toEqual(['bind b to n']);
   });
 
-  it('takes back what could not be bound, and tries again after a second', async () => {
+  it('forgets a pod whose binding failed, and retries after a second', async () => {
     refuseBinding = true;
     nodes.upsert(node('n'));
     pods.upsert(large('a'));
@@ -201,7 +201,7 @@ describe('Scheduler', () => {
     expect(told).toContain('bind a to n');
   });
 
-  it('keeps the room of a pod whose binding was not answered until it knows better', async () => {
+  it('keeps a pod assumed while the outcome of its binding is unknown', async () => {
     nodes.replace([node('n')], '1');
     bindingsLost = 1;
     pods.upsert(large('a'));
@@ -218,7 +218,7 @@ describe('Scheduler', () => {
       key === 'default/held'
         ? {
             plugin: 'Permission',
-            settle: async (signal) => {
+            preBind: async (signal) => {
               await clock.sleep(5_000, signal);
               if (released === 0) throw new Error('not yet');
             },
@@ -272,13 +272,13 @@ describe('Scheduler', () => {
     expect(told.filter((line) => line.startsWith('bind'))).toEqual([]);
     pods.upsert({ ...vip, status: { nominatedNodeName: 'n' } });
     pods.remove('default/lesser');
-    // Somebody else comes first, but the room was made for the important one.
+    // Another pod is queued first, but the freed resources are for the preemptor.
     pods.upsert(large('quick'));
     await clock.advance(20);
     expect(told.filter((line) => line.startsWith('bind'))).toEqual(['bind vip to n']);
   });
 
-  it('gives room that was kept for a pod to others as soon as that pod is gone', async () => {
+  it('releases the resources of a nominated pod as soon as that pod is gone', async () => {
     nodes.upsert(node('n'));
     pods.upsert(placed(large('lesser'), 'n'));
     const vip = pod('vip', { requests: { cpu: '4' }, spec: { priority: 10 } });
@@ -286,7 +286,7 @@ describe('Scheduler', () => {
     await clock.advance(10);
     expect(told).toContain('delete lesser');
     pods.upsert({ ...vip, status: { nominatedNodeName: 'n' } });
-    // There is room for it, but not beside the important one; the evicted pod takes its time to end.
+    // It fits, but not together with the preemptor; the victim is still terminating.
     pods.upsert(pod('small', { requests: { cpu: '1' } }));
     await clock.advance(20_000);
     expect(told.filter((line) => line.startsWith('bind'))).toEqual([]);

@@ -2,7 +2,7 @@ import type { PersistentVolume, PersistentVolumeClaim } from '@wherry/api';
 import { ApiClient, InformerCache } from '@wherry/client';
 import { VirtualClock } from '@wherry/daemon';
 import { beforeEach, expect, it } from 'vitest';
-import { podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
 import { node, storageOf } from '../testing/cluster-builder.ts';
 import { boundClaim, claim, podWith, storageClass, volume } from '../testing/storage-objects.ts';
 import { Reservations, VolumeReserver } from './volume-reserver.ts';
@@ -49,14 +49,14 @@ beforeEach(() => {
 });
 
 const { signal } = new AbortController();
-const pod = podInfoOf(podWith('c'));
+const pod = newPodInfo(podWith('c'));
 const limits = { bindTimeoutMs: 60_000 };
 
 it('has a volume made on the node and waits for it', async () => {
   claims.upsert(claim('c'));
   const reservation = reserver.reserve(pod, 'n', limits);
   let settled = false;
-  const done = reservation?.settle(signal).then(() => {
+  const done = reservation?.preBind(signal).then(() => {
     settled = true;
   });
   await clock.advance(5_000);
@@ -64,7 +64,7 @@ it('has a volume made on the node and waits for it', async () => {
   expect(settled).toBe(false);
   volumes.upsert(volume('v', 'n'));
   claims.upsert(boundClaim('c', 'v'));
-  reserver.look();
+  reserver.notify();
   await clock.advance(0);
   expect(settled).toBe(true);
   await done;
@@ -74,11 +74,11 @@ it('keeps a volume from the next pod until it is given back', async () => {
   claims.upsert(claim('c'));
   claims.upsert(claim('d'));
   volumes.upsert(volume('v', 'n'));
-  const next = podInfoOf(podWith('d'));
+  const next = newPodInfo(podWith('d'));
   const wanted = async () => {
     const reservation = reserver.reserve(next, 'n', limits);
     const stop = new AbortController();
-    const settled = reservation?.settle(stop.signal).catch(() => undefined);
+    const settled = reservation?.preBind(stop.signal).catch(() => undefined);
     await clock.advance(0);
     stop.abort();
     await clock.advance(0);
@@ -110,7 +110,7 @@ it.each([
 ])('gives up when %s', async (_, happen, message) => {
   claims.upsert(claim('c'));
   const reservation = reserver.reserve(pod, 'n', limits);
-  const settled = expect(reservation?.settle(signal)).rejects.toThrow(message);
+  const settled = expect(reservation?.preBind(signal)).rejects.toThrow(message);
   await clock.advance(100);
   claims.upsert(claim('c', {}, { annotations: { 'volume.kubernetes.io/selected-node': 'n' } }));
   await clock.advance(2_000);

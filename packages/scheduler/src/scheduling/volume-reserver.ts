@@ -1,3 +1,4 @@
+// Upstream: pkg/scheduler/framework/plugins/volumebinding/binder.go, AssumePodVolumes and BindPodVolumes.
 import {
   BOUND_BY_CONTROLLER,
   isClaimBound,
@@ -18,10 +19,10 @@ import { claimsOfPod, type VolumeChoice, volumesAt } from '../framework/pod-volu
 import type { ReservedVolumes, StorageView } from '../framework/storage-view.ts';
 import type { Reservation } from './binder.ts';
 
-/** Whether the pod still exists is looked at this often; changes of claims wake at once. */
-const lookMs = 1_000;
+/** How often to check that the pod still exists. Storage events wake the wait at once. */
+const POLL_MS = 1_000;
 
-/** Volumes that pods on their way to a node will get; no other pod may count on them. */
+/** The volumes reserved for assumed pods, which other pods must not choose. */
 export class Reservations implements ReservedVolumes {
   readonly #nodes = new Map<string, string>();
   readonly #byClaim = new Map<string, string>();
@@ -39,7 +40,7 @@ export class Reservations implements ReservedVolumes {
     return this.#byClaim.get(objectKey(claim));
   }
 
-  /** @returns gives back what this call has reserved */
+  /** @returns a function that releases what this call reserved */
   add({ bindings, provisions }: VolumeChoice, nodeName: string): () => void {
     const nodes = provisions.map(objectKey).filter((key) => !this.#nodes.has(key));
     const bound = bindings.filter(({ claim }) => !this.#byClaim.has(objectKey(claim)));
@@ -63,12 +64,12 @@ export interface VolumeReserverOptions {
   readonly storage: StorageView;
   readonly reservations: Reservations;
   readonly node: (name: string) => Node | undefined;
-  /** Whether the pod is still on its way to its node. */
+  /** Whether the pod is still assumed on its node. */
   readonly isPlaced: (pod: PodInfo) => boolean;
   readonly clock: Clock;
 }
 
-/** Gives a pod's late claims their volumes, or has them made, once the pod's node is known. */
+/** Binds or provisions a pod's WaitForFirstConsumer claims once its node is chosen. */
 export class VolumeReserver {
   readonly #options: VolumeReserverOptions;
   readonly #waiting = new Set<() => void>();
@@ -77,28 +78,34 @@ export class VolumeReserver {
     this.#options = options;
   }
 
-  /** Claims or volumes have changed. */
-  look(): void {
+  /** Call it when claims or volumes change. */
+  notify(): void {
     for (const wake of this.#waiting) wake();
   }
 
-  /** Decides at once, so that the next pod sees it. */
+  /** Reserves synchronously, so that the next pod's attempt sees the reservation. */
   reserve(pod: PodInfo, nodeName: string, { bindTimeoutMs }: VolumeLimits): Reservation | undefined {
     const { storage, reservations } = this.#options;
     const claims = claimsOfPod(pod.pod, storage);
     const node = this.#options.node(nodeName);
-    if (claims.kind !== 'claims' || claims.late.length === 0 || node === undefined) return undefined;
+    if (claims.kind !== 'claims' || claims.delayed.length === 0 || node === undefined) return undefined;
     const fit = volumesAt(claims, node, storage);
     if (!fit.fits) return undefined;
     const release = reservations.add(fit.choice, nodeName);
     return {
       plugin: 'VolumeBinding',
       release,
-      settle: (signal) => this.#settle(pod, fit.choice, node, bindTimeoutMs, signal),
+      preBind: (signal) => this.#preBind(pod, fit.choice, node, bindTimeoutMs, signal),
     };
   }
 
-  async #settle(pod: PodInfo, choice: VolumeChoice, node: Node, timeoutMs: number, signal: AbortSignal): Promise<void> {
+  async #preBind(
+    pod: PodInfo,
+    choice: VolumeChoice,
+    node: Node,
+    timeoutMs: number,
+    signal: AbortSignal,
+  ): Promise<void> {
     const { clock, isPlaced, storage } = this.#options;
     const nodeName = node.metadata?.name ?? '';
     await Promise.all([
@@ -107,9 +114,9 @@ export class VolumeReserver {
     ]);
     const claims = [...choice.bindings.map(({ claim }) => claim), ...choice.provisions];
     const endMs = clock.monotonicMs() + timeoutMs;
-    // What was just written may be missing from the caches for a moment: only what they showed once can be taken back.
+    // The cache may not show the selected-node annotation yet, so its absence is a failure only after it was seen.
     const seen = new Set<string>();
-    while (!claims.every((claim) => isSettled(claim, node, storage, seen))) {
+    while (!claims.every((claim) => isClaimReady(claim, node, storage, seen))) {
       if (!isPlaced(pod)) throw new Error('binding volumes: pod does not exist any more');
       if (clock.monotonicMs() >= endMs) throw new Error('binding volumes: context deadline exceeded');
       await this.#changed(signal);
@@ -121,19 +128,19 @@ export class VolumeReserver {
     const woken = new AbortController();
     const wake = (): void => woken.abort();
     this.#waiting.add(wake);
-    await pause(this.#options.clock, lookMs, AbortSignal.any([signal, woken.signal]));
+    await pause(this.#options.clock, POLL_MS, AbortSignal.any([signal, woken.signal]));
     this.#waiting.delete(wake);
   }
 
   async #bind(claim: PersistentVolumeClaim, volume: PersistentVolume, signal: AbortSignal): Promise<void> {
     const { name, namespace, uid, resourceVersion } = claim.metadata ?? {};
     if (volume.spec?.claimRef?.uid !== undefined && volume.spec.claimRef.uid === uid) return;
-    const isKept = isVolumeOfClaim(volume, claim);
+    const isPreBound = isVolumeOfClaim(volume, claim);
     const claimRef = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace, uid, resourceVersion };
     const patch = {
       metadata: {
         resourceVersion: volume.metadata?.resourceVersion,
-        ...(!isKept && { annotations: { [BOUND_BY_CONTROLLER]: 'yes' } }),
+        ...(!isPreBound && { annotations: { [BOUND_BY_CONTROLLER]: 'yes' } }),
       },
       spec: { claimRef },
     };
@@ -148,8 +155,8 @@ export class VolumeReserver {
   }
 }
 
-/** Whether the claim has its volume. @throws when it will not get one on this node */
-function isSettled(given: PersistentVolumeClaim, node: Node, storage: StorageView, seen: Set<string>): boolean {
+/** Whether the claim is bound. @throws if it cannot get a volume on this node */
+function isClaimReady(given: PersistentVolumeClaim, node: Node, storage: StorageView, seen: Set<string>): boolean {
   const { name = '', namespace = '', uid } = given.metadata ?? {};
   const claim = storage.claim(namespace, name);
   if (claim === undefined || claim.metadata?.uid !== uid) {
@@ -157,13 +164,13 @@ function isSettled(given: PersistentVolumeClaim, node: Node, storage: StorageVie
   }
   const volume = storage.volume(claim.spec?.volumeName ?? '');
   if (volume !== undefined && !volumeSuitsNode(volume, node)) {
-    const where = node.metadata?.name ?? '';
+    const nodeName = node.metadata?.name ?? '';
     throw new Error(
-      `binding volumes: pv "${volume.metadata?.name ?? ''}" node affinity doesn't match node "${where}": no matching NodeSelectorTerms`,
+      `binding volumes: pv "${volume.metadata?.name ?? ''}" node affinity doesn't match node "${nodeName}": no matching NodeSelectorTerms`,
     );
   }
   if (isClaimBound(claim)) return volume !== undefined;
-  // A provisioner that fails takes the annotation away, to have the pod placed anew.
+  // A provisioner that fails removes the annotation, to have the pod rescheduled.
   if (claim.metadata?.annotations?.[SELECTED_NODE] !== undefined) seen.add(name);
   else if (seen.has(name)) throw new Error(`binding volumes: provisioning failed for PVC "${name}"`);
   return false;

@@ -4,9 +4,9 @@ import type { DelegatedAccess } from '@wherry/client';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { AttemptLog } from '../explanation/attempt-log.ts';
-import { recordOf } from '../explanation/attempt-record.ts';
+import { buildRecord } from '../explanation/attempt-record.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
-import { podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
 import { node, pod, viewOf } from '../testing/cluster-builder.ts';
 import { attemptsEndpoint } from './attempts-endpoint.ts';
 
@@ -16,9 +16,9 @@ const log = new AttemptLog(2);
 beforeEach(async () => {
   const view = viewOf([node('a'), node('b', { spec: { unschedulable: true } }), node('c')]);
   for (const name of ['first', 'p', 'p']) {
-    const info = podInfoOf(pod(name));
+    const info = newPodInfo(pod(name));
     const attempt = new SchedulingCycle(defaultProfile, () => 0).attempt(info, view);
-    log.add(recordOf({ info, attempt, count: 1, time: 'now', durationMs: 1 }, view));
+    log.add(buildRecord({ info, attempt, count: 1, time: 'now', durationMs: 1 }, view));
   }
   const access: Pick<DelegatedAccess, 'refuse'> = {
     refuse: async ({ token }) => (token === 'good' ? undefined : { code: 401, message: 'Unauthorized' }),
@@ -34,7 +34,7 @@ async function get(path: string, token = 'good'): Promise<{ status: number; body
   return { status: response.status, body: (await response.json()) as { attempts?: object[] } };
 }
 
-it('tells of the latest attempts to those who may know', async () => {
+it('serves the latest attempts to authorized callers', async () => {
   expect((await get('/attempts?pod=default/p', 'bad')).status).toBe(401);
   expect((await get('/attempts')).status).toBe(400);
   const { body } = await get('/attempts?pod=default/p');

@@ -7,16 +7,16 @@ import { numbersText } from '../explanation/numbers.ts';
 
 const PATH = '/attempts';
 
-/** `GET /attempts?pod=namespace/name`: what the latest attempts to place the pod found, newest first. */
+/** Serves `GET /attempts?pod=namespace/name`: the pod's recent scheduling attempts, newest first. */
 export function attemptsEndpoint(attempts: AttemptLog, access: DelegatedAccess): RequestListener {
   return (request, response) => {
-    answer(attempts, access, request, response).catch((error: unknown) =>
+    handle(attempts, access, request, response).catch((error: unknown) =>
       send(response, 500, { message: error instanceof Error ? error.message : String(error) }),
     );
   };
 }
 
-async function answer(
+async function handle(
   attempts: AttemptLog,
   access: DelegatedAccess,
   request: IncomingMessage,
@@ -29,10 +29,10 @@ async function answer(
   if (refused !== undefined) return send(response, refused.code, { message: refused.message });
   const pod = url.searchParams.get('pod');
   if (pod === null) return send(response, 400, { message: 'name a pod: ?pod=namespace/name' });
-  send(response, 200, { attempts: attempts.of(pod).map(written) });
+  send(response, 200, { attempts: attempts.of(pod).map(toJson) });
 }
 
-/** The listener asks for certificates and takes any; only those that its authority has signed count. */
+/** The TLS listener accepts any client certificate, so use only one that the client CA verified. */
 function credentialsOf({ socket, headers }: IncomingMessage): Credentials {
   if (socket instanceof TLSSocket && socket.authorized) {
     const { CN, O = [] } = socket.getPeerCertificate().subject;
@@ -43,8 +43,8 @@ function credentialsOf({ socket, headers }: IncomingMessage): Credentials {
   return token === undefined ? {} : { token };
 }
 
-/** What is kept compact becomes readable: amounts, and typed arrays, which JSON would write as objects. */
-function written(record: AttemptRecord): object {
+/** Formats the amounts, and converts typed arrays, which JSON would encode as objects. */
+function toJson(record: AttemptRecord): object {
   const { scores } = record;
   const refusals = record.refusals.map(({ numbers, ...refusal }) =>
     numbers === undefined ? refusal : { ...refusal, numbers: numbersText(numbers) },

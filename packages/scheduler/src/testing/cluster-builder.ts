@@ -14,10 +14,10 @@ import {
 } from '@wherry/api';
 import { NodeTable } from '../framework/node-table.ts';
 import type { ClusterView } from '../framework/plugin.ts';
-import { podInfoOf } from '../framework/pod-info.ts';
+import { newPodInfo } from '../framework/pod-info.ts';
 import type { ReservedVolumes, StorageView } from '../framework/storage-view.ts';
 
-/** Nodes and pods for tests, with as few words as possible. */
+/** A node for tests, with defaults. */
 export function node(
   name: string,
   options: {
@@ -72,7 +72,7 @@ const NOTHING_RESERVED: ReservedVolumes = {
   volumes: new Set(),
 };
 
-/** Claims, volumes and classes as the API server would show them. */
+/** A StorageView of the given objects. */
 export function storageOf(
   given: {
     claims?: readonly PersistentVolumeClaim[];
@@ -80,7 +80,7 @@ export function storageOf(
     classes?: readonly StorageClass[];
     csiNodes?: readonly CSINode[];
     reserved?: ReservedVolumes;
-    hasRoom?: boolean;
+    hasCapacity?: boolean;
   } = {},
 ): StorageView {
   const { claims = [], volumes = [], classes = [], csiNodes = [] } = given;
@@ -92,7 +92,7 @@ export function storageOf(
     volumesFor: (claim) => volumes.filter((volume) => volumeClass(volume) === claimClass(claim)),
     storageClass: (name) => named(classes, name),
     csiNode: (name) => named(csiNodes, name),
-    hasRoom: () => given.hasRoom ?? true,
+    hasCapacity: () => given.hasCapacity ?? true,
     reserved: given.reserved ?? NOTHING_RESERVED,
   };
 }
@@ -105,6 +105,6 @@ export function viewOf(
 ): ClusterView {
   const table = new NodeTable();
   for (const one of nodes) table.setNode(one);
-  for (const [name, pods] of Object.entries(placed)) for (const one of pods) table.addPod(podInfoOf(one), name);
+  for (const [name, pods] of Object.entries(placed)) for (const one of pods) table.addPod(newPodInfo(one), name);
   return { table, storage: storageOf(), namespaceLabels: () => undefined, workloadSelector: () => undefined, ...more };
 }

@@ -1,9 +1,9 @@
 import type { Pod } from '@wherry/api';
 import { expect, test } from 'vitest';
 import type { VerticalPodAutoscaler } from '../api/types.ts';
-import { rangesOf } from '../recommendation/limits.ts';
+import { mergeLimitRanges } from '../recommendation/limits.ts';
 import { admissionPatches } from './pod-patches.ts';
-import { problemOf } from './validation.ts';
+import { validateAutoscaler } from './validation.ts';
 
 test('a new pod gets the recommended requests and limits, and notes of it', () => {
   const pod: Pod = {
@@ -22,7 +22,7 @@ test('a new pod gets the recommended requests and limits, and notes of it', () =
       recommendation: { containerRecommendations: [{ containerName: 'main', target: { cpu: '1', memory: '1Gi' } }] },
     },
   };
-  expect(admissionPatches(pod, autoscaler, rangesOf([]))).toEqual([
+  expect(admissionPatches(pod, autoscaler, mergeLimitRanges([]))).toEqual([
     {
       op: 'add',
       path: '/spec/containers/0/resources',
@@ -63,6 +63,6 @@ test.each<[object, string | undefined]>([
     { targetRef, recommenders: [{ name: 'a' }, { name: 'b' }] },
     "the current version of VPA object shouldn't specify more than one recommenders",
   ],
-])('problemOf %j', (spec, expected) => {
-  expect(problemOf({ spec }, true)).toBe(expected);
+])('validateAutoscaler %j', (spec, expected) => {
+  expect(validateAutoscaler({ spec }, true)).toBe(expected);
 });

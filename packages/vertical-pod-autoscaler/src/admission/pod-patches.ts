@@ -1,6 +1,7 @@
+// Upstream: vertical-pod-autoscaler/pkg/admission-controller/resource/pod/patch/resource_updates.go.
 import { canonicalQuantity, type Pod } from '@wherry/api';
 import type { Quantities, VerticalPodAutoscaler } from '../api/types.ts';
-import { fit } from '../recommendation/capping.ts';
+import { capRecommendations } from '../recommendation/capping.ts';
 import type { Ranges } from '../recommendation/limits.ts';
 
 export interface JsonPatch {
@@ -9,42 +10,42 @@ export interface JsonPatch {
   readonly value: unknown;
 }
 
-/** Names the containers that were there when the pod was admitted: others were added later, by somebody else. */
+/** Annotation that lists the containers present at admission. Containers injected later are not updated. */
 export const OBSERVED = 'vpaObservedContainers';
 
-/** What a new pod gets: the recommended requests, and notes of it. */
+/** The patches for a new pod: the recommended resources, and annotations that record them. */
 export function admissionPatches(pod: Pod, autoscaler: VerticalPodAutoscaler, ranges: Ranges): readonly JsonPatch[] {
   const { patches, updates } = resourcePatches(pod, autoscaler, ranges);
   const observed = pod.spec?.containers.map(({ name }) => name).join(', ') ?? '';
-  const notes = {
+  const added = {
     ...(updates.length > 0 && {
       vpaUpdates: `Pod resources updated by ${autoscaler.metadata?.name}: ${updates.join('; ')}`,
     }),
     [OBSERVED]: observed,
   };
-  const annotations = { ...pod.metadata?.annotations, ...notes };
+  const annotations = { ...pod.metadata?.annotations, ...added };
   return [...patches, { op: 'add', path: '/metadata/annotations', value: annotations }];
 }
 
-/** The recommended requests and limits. @returns also what is changed, a text for each container */
+/** The patches that apply the recommended requests and limits, and a description of each container's changes. */
 export function resourcePatches(pod: Pod, autoscaler: VerticalPodAutoscaler, ranges: Ranges) {
   const patches: JsonPatch[] = [];
   const updates: string[] = [];
-  const fittedByName = fit(autoscaler, pod, ranges);
+  const cappedByName = capRecommendations(autoscaler, pod, ranges);
   for (const [index, container] of (pod.spec?.containers ?? []).entries()) {
-    const fitted = fittedByName.get(container.name);
-    if (fitted === undefined || Object.keys(fitted.target).length === 0) continue;
+    const capped = cappedByName.get(container.name);
+    if (capped === undefined || Object.keys(capped.target).length === 0) continue;
     const { requests, limits } = container.resources ?? {};
     const resources = {
       ...container.resources,
-      requests: { ...requests, ...canonical(fitted.target) },
-      ...(Object.keys(fitted.limits).length > 0 && { limits: { ...limits, ...canonical(fitted.limits) } }),
+      requests: { ...requests, ...canonical(capped.target) },
+      ...(Object.keys(capped.limits).length > 0 && { limits: { ...limits, ...canonical(capped.limits) } }),
     };
     patches.push({ op: 'add', path: `/spec/containers/${index}/resources`, value: resources });
     const changes = [
-      ...fitted.notes,
-      ...Object.keys(fitted.target).map((resource) => `${resource} request`),
-      ...Object.keys(fitted.limits).map((resource) => `${resource} limit`),
+      ...capped.notes,
+      ...Object.keys(capped.target).map((resource) => `${resource} request`),
+      ...Object.keys(capped.limits).map((resource) => `${resource} limit`),
     ];
     updates.push(`container ${index}: ${changes.join(', ')}`);
   }

@@ -1,8 +1,9 @@
+// Upstream: vertical-pod-autoscaler/pkg/admission-controller/resource/vpa/validation.go.
 import { compareQuantities, parseQuantity } from '@wherry/api';
 import type { ContainerPolicy, VerticalPodAutoscaler } from '../api/types.ts';
 
-/** What the schema of the kind cannot tell. @returns upstream's text, or undefined for a sound object */
-export function problemOf({ spec = {} }: VerticalPodAutoscaler, isNew: boolean): string | undefined {
+/** Validates what the CRD's schema cannot. @returns upstream's error message, or undefined if the object is valid */
+export function validateAutoscaler({ spec = {} }: VerticalPodAutoscaler, isNew: boolean): string | undefined {
   const { updatePolicy, resourcePolicy, targetRef, recommenders = [] } = spec;
   if (updatePolicy !== undefined) {
     const { updateMode, minReplicas = 1 } = updatePolicy;
@@ -10,7 +11,7 @@ export function problemOf({ spec = {} }: VerticalPodAutoscaler, isNew: boolean):
     if (minReplicas <= 0) return `minReplicas has to be positive, got ${minReplicas}`;
   }
   for (const policy of resourcePolicy?.containerPolicies ?? []) {
-    const problem = policyProblem(policy);
+    const problem = validatePolicy(policy);
     if (problem !== undefined) return problem;
   }
   if (isNew && targetRef === undefined) {
@@ -20,22 +21,22 @@ export function problemOf({ spec = {} }: VerticalPodAutoscaler, isNew: boolean):
   return undefined;
 }
 
-function policyProblem(policy: ContainerPolicy): string | undefined {
+function validatePolicy(policy: ContainerPolicy): string | undefined {
   const { containerName = '', mode, controlledValues, minAllowed = {}, maxAllowed = {} } = policy;
   if (containerName === '') return 'containerPolicies.ContainerName is required';
-  for (const [which, amounts] of Object.entries({ minAllowed, maxAllowed })) {
+  for (const [field, amounts] of Object.entries({ minAllowed, maxAllowed })) {
     for (const [resource, amount] of Object.entries(amounts)) {
       const { nano } = parseQuantity(amount);
       if (resource === 'cpu' && nano % 1_000_000n !== 0n) {
-        return `${which}: CPU [${amount}] must be a whole number of milli CPUs`;
+        return `${field}: CPU [${amount}] must be a whole number of milli CPUs`;
       }
       if (resource === 'memory' && nano % 1_000_000_000n !== 0n) {
-        return `${which}: memory [${amount}] must be a whole number of bytes`;
+        return `${field}: memory [${amount}] must be a whole number of bytes`;
       }
     }
   }
   const crossed = Object.entries(minAllowed).find(
-    ([resource, least]) => maxAllowed[resource] !== undefined && compareQuantities(maxAllowed[resource], least) < 0,
+    ([resource, min]) => maxAllowed[resource] !== undefined && compareQuantities(maxAllowed[resource], min) < 0,
   );
   if (crossed !== undefined) return `max resource for ${crossed[0]} is lower than min`;
   if (mode === 'Off' && controlledValues === 'RequestsAndLimits') {

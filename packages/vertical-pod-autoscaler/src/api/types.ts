@@ -1,4 +1,4 @@
-// The API autoscaling.k8s.io/v1, as far as it is read or written here.
+// The types of autoscaling.k8s.io/v1 that this package reads or writes.
 import type { ApiObject, Resource } from '@wherry/api';
 
 export const GROUP = 'autoscaling.k8s.io';
@@ -9,7 +9,7 @@ export type Quantities = Readonly<Record<string, string | number>>;
 export type UpdateMode = 'Off' | 'Initial' | 'Recreate' | 'Auto' | 'InPlaceOrRecreate';
 
 export interface ContainerPolicy {
-  /** `*` speaks for all that have no policy of their own. */
+  /** `*` applies to all containers that have no policy of their own. */
   readonly containerName?: string;
   readonly mode?: 'Auto' | 'Off';
   readonly minAllowed?: Quantities;
@@ -28,7 +28,7 @@ export interface ContainerRecommendation {
   readonly target: Quantities;
   readonly lowerBound?: Quantities;
   readonly upperBound?: Quantities;
-  /** What usage alone asks for, before any policy. */
+  /** The target before the resource policy is applied. */
   readonly uncappedTarget?: Quantities;
 }
 
@@ -61,7 +61,7 @@ export interface VerticalPodAutoscaler extends ApiObject {
 
 export interface HistogramCheckpoint {
   readonly referenceTimestamp?: string | null;
-  /** Whole numbers up to 10,000 by index of the bucket; only their ratio counts. */
+  /** Integers up to 10,000, by bucket index; only their ratios matter. */
   readonly bucketWeights?: Readonly<Record<string, number>>;
   readonly totalWeight?: number;
 }
@@ -76,7 +76,7 @@ export interface CheckpointStatus {
   readonly totalSamplesCount?: number;
 }
 
-/** What one container of one autoscaler's pods has used so far. */
+/** The saved usage history of one container name of one autoscaler. */
 export interface Checkpoint extends ApiObject {
   readonly spec?: { readonly vpaObjectName?: string; readonly containerName?: string };
   readonly status?: CheckpointStatus;

@@ -1,3 +1,4 @@
+// Upstream: vertical-pod-autoscaler/pkg/recommender/model/aggregate_container_state.go.
 import { rfc3339 } from '@wherry/formats';
 import type { CheckpointStatus } from '../api/types.ts';
 import { cpuBuckets, DecayingHistogram, memoryBuckets } from './histogram.ts';
@@ -5,27 +6,27 @@ import { cpuBuckets, DecayingHistogram, memoryBuckets } from './histogram.ts';
 export interface HistorySettings {
   readonly cpuHalfLifeMs: number;
   readonly memoryHalfLifeMs: number;
-  /** Of each running container, the highest memory usage in such an interval counts. */
+  /** One memory peak is recorded for each running container in each such interval. */
   readonly memoryIntervalMs: number;
-  /** After as many intervals without a sample a container is forgotten. */
+  /** A history expires after this many intervals without a sample. */
   readonly memoryIntervals: number;
-  /** By how much more memory than it had a container needs that was killed for it: the larger of both. */
+  /** After an OOM kill, memory is raised by this ratio or by `oomMinBumpUpBytes`, whichever is more. */
   readonly oomBumpUpRatio: number;
   readonly oomMinBumpUpBytes: number;
 }
 
-/** Of the format and the buckets. Others cannot be read. */
+/** The version of the checkpoint format and buckets. Other versions are ignored. */
 const checkpointVersion = 'v3';
 /** All CPU samples weigh the same. */
 const cpuSampleWeight = 0.1;
 
-/** What all containers of one name have used, in all pods of one autoscaler. */
+/** The aggregated usage of all containers of one name in the pods of one autoscaler. */
 export class ContainerHistory {
   /** Cores. */
   readonly cpu: DecayingHistogram;
   /** Bytes. */
   readonly memoryPeaks: DecayingHistogram;
-  /** Of CPU samples, as the next two; undefined before there is one. */
+  /** This and the next two fields count only CPU samples. Undefined before the first one. */
   firstSampleMs: number | undefined;
   lastSampleMs: number | undefined;
   samples: number;
@@ -34,8 +35,8 @@ export class ContainerHistory {
     const usable = saved.version === checkpointVersion ? saved : {};
     this.cpu = new DecayingHistogram(cpuBuckets, settings.cpuHalfLifeMs, usable.cpuHistogram);
     this.memoryPeaks = new DecayingHistogram(memoryBuckets, settings.memoryHalfLifeMs, usable.memoryHistogram);
-    this.firstSampleMs = timeOf(usable.firstSampleStart);
-    this.lastSampleMs = timeOf(usable.lastSampleStart);
+    this.firstSampleMs = parseTime(usable.firstSampleStart);
+    this.lastSampleMs = parseTime(usable.lastSampleStart);
     this.samples = usable.totalSamplesCount ?? 0;
   }
 
@@ -51,19 +52,19 @@ export class ContainerHistory {
   }
 
   checkpoint(nowMs: number): CheckpointStatus {
-    const textOf = (ms: number | undefined) => (ms === undefined ? null : rfc3339(ms));
+    const format = (ms: number | undefined) => (ms === undefined ? null : rfc3339(ms));
     return {
       lastUpdateTime: rfc3339(nowMs),
       version: checkpointVersion,
       cpuHistogram: this.cpu.checkpoint(),
       memoryHistogram: this.memoryPeaks.checkpoint(),
-      firstSampleStart: textOf(this.firstSampleMs),
-      lastSampleStart: textOf(this.lastSampleMs),
+      firstSampleStart: format(this.firstSampleMs),
+      lastSampleStart: format(this.lastSampleMs),
       totalSamplesCount: this.samples,
     };
   }
 }
 
-function timeOf(text: string | null | undefined): number | undefined {
+function parseTime(text: string | null | undefined): number | undefined {
   return text === null || text === undefined ? undefined : Date.parse(text);
 }

@@ -1,21 +1,25 @@
+// Upstream: vertical-pod-autoscaler/pkg/recommender/util/decaying_histogram.go and histogram.go.
 import { rfc3339 } from '@wherry/formats';
 import type { HistogramCheckpoint } from '../api/types.ts';
 
-/** Each bucket is this much wider than the one before. */
+/** The ratio of the widths of consecutive buckets. */
 const growth = 1.05;
-/** A bucket that weighs less is taken for empty: a thousandth of the lightest sample. */
+/** A bucket below this weight counts as empty; it is a thousandth of the lightest sample. */
 const emptyWeight = 0.0001;
-/** Weights grow with time instead of all old ones shrinking; they are brought down before floating point runs out. */
+/**
+ * Newer samples get larger weights instead of old ones shrinking. Rescale after this many half-lives, to avoid
+ * overflow.
+ */
 const halfLivesMax = 100;
 const checkpointWeightMax = 10_000;
 
 export interface Buckets {
-  /** Width of the first. */
+  /** The width of the first bucket. */
   readonly first: number;
   readonly count: number;
 }
 
-/** Upstream's, which checkpoints rely on. Cores. */
+/** In cores. The buckets must equal upstream's, because checkpoints refer to them by index. */
 export const cpuBuckets = bucketsUpTo(1000, 0.01);
 /** Bytes. */
 export const memoryBuckets = bucketsUpTo(1e12, 1e7);
@@ -28,12 +32,12 @@ function indexOf(value: number, first: number): number {
   return Math.log((value * (growth - 1)) / first + 1) / Math.log(growth);
 }
 
-/** Distribution of samples whose weight halves with each half-life: what a container did lately counts most. */
+/** A histogram in which a sample's weight halves with each half-life, so that recent usage counts most. */
 export class DecayingHistogram {
   readonly #buckets: Buckets;
   readonly #halfLifeMs: number;
   readonly #weights: Float64Array;
-  /** A sample of this time weighs what it was given. Always a multiple of the half-life. */
+  /** The time at which the decay factor is 1. Always a multiple of the half-life. */
   #referenceMs = 0;
 
   constructor(buckets: Buckets, halfLifeMs: number, saved: HistogramCheckpoint = {}) {
@@ -54,7 +58,7 @@ export class DecayingHistogram {
     this.#weights[index] = (this.#weights[index] ?? 0) + decayed;
   }
 
-  /** Takes back a sample that was added. */
+  /** Removes a sample that was added earlier. */
   subtract(value: number, weight: number, atMs: number): void {
     const index = this.#bucketOf(value);
     const rest = (this.#weights[index] ?? 0) - weight * this.#factorAt(atMs);

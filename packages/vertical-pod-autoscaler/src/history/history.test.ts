@@ -99,7 +99,7 @@ describe('RunningContainer', () => {
   test.each([
     ['at least 100 MiB more than it had asked for', 200, 300],
     ['a fifth more when that is more', 1000, 1200],
-  ])('a kill for want of memory counts as %s', (_, requested, expected) => {
+  ])('an OOM kill counts as %s', (_, requested, expected) => {
     const found = peak((container, history) => container.addOom(history, requested * MiB, startMs));
     expect(found).toBeGreaterThanOrEqual(expected);
     expect(found).toBeLessThan(expected * 1.06);

@@ -1,3 +1,4 @@
+// Upstream: vertical-pod-autoscaler/pkg/recommender/model/container.go.
 import type { ContainerHistory, HistorySettings } from './container-history.ts';
 
 export interface Usage {
@@ -6,14 +7,14 @@ export interface Usage {
   readonly bytes: number;
 }
 
-/** One container of one pod: brings what it uses into the history of all of its name, each sample and each peak once. */
+/** One container of one pod. It adds each CPU sample and each interval's memory peak to the shared history once. */
 export class RunningContainer {
   readonly #settings: HistorySettings;
   #lastCpuMs = 0;
   #lastMemoryMs = 0;
-  /** End of the interval whose peak is being sought; 0 before the first sample. */
+  /** The end of the current aggregation interval; 0 before the first sample. */
   #intervalEndMs = 0;
-  /** Both are of this interval: seen, and guessed when it was killed for want of memory. */
+  /** The peaks of the current interval: as measured, and as estimated from an OOM kill. */
   #peakBytes = 0;
   #oomPeakBytes = 0;
 
@@ -22,7 +23,7 @@ export class RunningContainer {
   }
 
   add(history: ContainerHistory, { atMs, cores, bytes }: Usage): void {
-    // The same reading comes again when it is asked for more often than taken.
+    // The metrics API repeats a sample if it is polled faster than it scrapes.
     if (atMs > this.#lastCpuMs) {
       history.addCpu(cores, atMs);
       this.#lastCpuMs = atMs;
@@ -30,13 +31,13 @@ export class RunningContainer {
     if (atMs >= this.#lastMemoryMs) this.#addMemory(history, bytes, atMs, false);
   }
 
-  /** It was killed for want of memory. @param requestedBytes what it had asked for */
+  /** Records an OOM kill. @param requestedBytes the container's memory request */
   addOom(history: ContainerHistory, requestedBytes: number, atMs: number): void {
     const { oomBumpUpRatio, oomMinBumpUpBytes, memoryIntervalMs } = this.#settings;
     if (atMs < this.#intervalEndMs - memoryIntervalMs) return;
-    // Without the last guess: each kill would raise the next one.
-    const hadBytes = Math.max(requestedBytes, this.#peakBytes);
-    const neededBytes = Math.max(hadBytes + oomMinBumpUpBytes, Math.trunc(hadBytes * oomBumpUpRatio));
+    // Exclude the previous OOM estimate, or repeated kills would compound.
+    const baseBytes = Math.max(requestedBytes, this.#peakBytes);
+    const neededBytes = Math.max(baseBytes + oomMinBumpUpBytes, Math.trunc(baseBytes * oomBumpUpRatio));
     this.#addMemory(history, neededBytes, atMs, true);
   }
 

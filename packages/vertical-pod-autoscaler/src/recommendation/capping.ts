@@ -1,3 +1,4 @@
+// Upstream: vertical-pod-autoscaler/pkg/utils/vpa/capping.go.
 import type { Pod } from '@wherry/api';
 import type { Quantities, VerticalPodAutoscaler } from '../api/types.ts';
 import { proportionalLimits, type Ranges, requestBounds } from './limits.ts';
@@ -6,40 +7,47 @@ import { type Bounded, bound, policyOf } from './policy.ts';
 
 type Container = NonNullable<Pod['spec']>['containers'][number];
 
-/** What one container of a pod shall have. */
-export interface Fitted {
+/** The recommendation for one container of a pod, after capping. */
+export interface CappedRecommendation {
   readonly target: Quantities;
   readonly lowerBound: Quantities;
   readonly upperBound: Quantities;
-  /** That go with the target; empty where they are not the autoscaler's business. */
+  /** The limits proportional to the target; empty under RequestsOnly. */
   readonly limits: Quantities;
-  /** Why the target is not the autoscaler's, in upstream's words. */
+  /** Upstream's descriptions of how the target was capped. */
   readonly notes: readonly string[];
 }
 
 /**
- * What the containers of a pod shall have, by name: the recommendation, within the policies, the namespace's LimitRanges and, if
- * they shall stay, the containers' limits. Containers without a recommendation are left out.
+ * The recommendations for a pod's containers by name, capped by the resource policy, the namespace's LimitRanges and,
+ * under RequestsOnly, the containers' limits. Containers without a recommendation are omitted.
  */
-export function fit(autoscaler: VerticalPodAutoscaler, pod: Pod, ranges: Ranges): ReadonlyMap<string, Fitted> {
+export function capRecommendations(
+  autoscaler: VerticalPodAutoscaler,
+  pod: Pod,
+  ranges: Ranges,
+): ReadonlyMap<string, CappedRecommendation> {
   const recommended = autoscaler.status?.recommendation?.containerRecommendations ?? [];
   const containers = (pod.spec?.containers ?? []).map((container) => {
-    const own = recommended.find(({ containerName }) => containerName === container.name);
+    const recommendation = recommended.find(({ containerName }) => containerName === container.name);
     const isLimitKept = policyOf(autoscaler, container.name)?.controlledValues === 'RequestsOnly';
-    return { container, own, isLimitKept, resources: container.resources ?? {} };
+    return { container, recommendation, isLimitKept, resources: container.resources ?? {} };
   });
-  const amountsOf = (which: 'target' | 'lowerBound' | 'upperBound') => {
-    const each = containers.map(({ container, own }) => own && within(autoscaler, container, own[which] ?? {}, ranges));
-    const parts = containers.map((one, index) => ({ ...one, wanted: each[index]?.amounts }));
+  const amountsOf = (field: 'target' | 'lowerBound' | 'upperBound') => {
+    const each = containers.map(
+      ({ container, recommendation }) =>
+        recommendation && capContainer(autoscaler, container, recommendation[field] ?? {}, ranges),
+    );
+    const parts = containers.map((entry, index) => ({ ...entry, wanted: each[index]?.amounts }));
     const amounts = withinPodRange(parts, ranges);
-    return each.map((one, index) => ({ amounts: amounts[index] ?? {}, notes: one?.notes ?? [] }));
+    return each.map((entry, index) => ({ amounts: amounts[index] ?? {}, notes: entry?.notes ?? [] }));
   };
   const [targets, lower, upper] = [amountsOf('target'), amountsOf('lowerBound'), amountsOf('upperBound')];
-  const fitted = new Map<string, Fitted>();
-  for (const [index, { container, own, isLimitKept, resources }] of containers.entries()) {
-    if (own === undefined) continue;
+  const capped = new Map<string, CappedRecommendation>();
+  for (const [index, { container, recommendation, isLimitKept, resources }] of containers.entries()) {
+    if (recommendation === undefined) continue;
     const { amounts: target = {}, notes = [] } = targets[index] ?? {};
-    fitted.set(container.name, {
+    capped.set(container.name, {
       target,
       lowerBound: lower[index]?.amounts ?? {},
       upperBound: upper[index]?.amounts ?? {},
@@ -47,18 +55,18 @@ export function fit(autoscaler: VerticalPodAutoscaler, pod: Pod, ranges: Ranges)
       notes,
     });
   }
-  return fitted;
+  return capped;
 }
 
-function within(
+function capContainer(
   autoscaler: VerticalPodAutoscaler,
   { name, resources = {} }: Container,
   amounts: Quantities,
   ranges: Ranges,
 ) {
   const policy = policyOf(autoscaler, name);
-  const { least, most } = requestBounds(resources, ranges.container);
-  const inRange = bound(amounts, least, most);
+  const { minimums, maximums } = requestBounds(resources, ranges.container);
+  const inRange = bound(amounts, minimums, maximums);
   const inPolicy = bound(inRange.amounts, policy?.minAllowed, policy?.maxAllowed);
   const inLimit = bound(inPolicy.amounts, {}, policy?.controlledValues === 'RequestsOnly' ? resources.limits : {});
   return { amounts: inLimit.amounts, notes: notesOf(inRange, inPolicy, inLimit) };

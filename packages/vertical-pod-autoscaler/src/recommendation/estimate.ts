@@ -1,3 +1,4 @@
+// Upstream: vertical-pod-autoscaler/pkg/recommender/logic/recommender.go and estimator.go.
 import { quantityOf, quantityOfMilli } from '@wherry/api';
 import type { ContainerRecommendation, Quantities, VerticalPodAutoscaler } from '../api/types.ts';
 import type { ContainerHistory } from '../history/container-history.ts';
@@ -7,25 +8,25 @@ type Estimated = 'cpu' | 'memory';
 type Bound = 'target' | 'lowerBound' | 'upperBound';
 
 export interface EstimateSettings {
-  /** Share of the usage that is added to it. */
+  /** The fraction of the usage that is added as a safety margin. */
   readonly marginFraction: number;
-  /** Of the whole pod: millicores and bytes. */
+  /** The minimum for a whole pod, in millicores and bytes. */
   readonly podMinimum: Readonly<Record<Estimated, number>>;
   /** From 0 to 1. */
   readonly percentiles: Readonly<Record<Estimated, Readonly<Record<Bound, number>>>>;
-  /** A history of this length makes the upper bound twice what was used. */
+  /** With a history of this length, the upper bound is twice its percentile. */
   readonly confidenceIntervalMs: Readonly<Record<Estimated, number>>;
-  /** Amounts are rounded up to multiples: millicores and bytes. */
+  /** Amounts are rounded up to multiples of these, in millicores and bytes. */
   readonly rounding: Readonly<Record<Estimated, number>>;
-  /** Where an autoscaler names no maximum itself. */
+  /** Applies if the autoscaler's policy sets no maxAllowed. */
   readonly maxAllowed: Quantities;
 }
 
-/** More than any machine has. Stands for "no limit" in upper bounds without a history. */
+/** Stands for an unlimited upper bound when there is no history. */
 const amountMax = 1e14;
 const minuteMs = 60_000;
 
-/** What the pods of an autoscaler should ask for, by what their containers used; containers in the order of their names. */
+/** Computes the recommendation for each container from its history, sorted by container name. */
 export function recommend(
   autoscaler: VerticalPodAutoscaler,
   histories: ReadonlyMap<string, ContainerHistory>,
@@ -37,8 +38,8 @@ export function recommend(
   return estimated.map(([containerName, history]) => {
     const policy = policyOf(autoscaler, containerName);
     const controlled = policy?.controlledResources ?? ['cpu', 'memory'];
-    const amountsFor = (which: Bound): Quantities => {
-      const amount = (resource: Estimated) => estimate(history, resource, which, settings, estimated.length);
+    const amountsFor = (field: Bound): Quantities => {
+      const amount = (resource: Estimated) => estimate(history, resource, field, settings, estimated.length);
       return {
         ...(controlled.includes('cpu') && { cpu: quantityOfMilli(amount('cpu')) }),
         ...(controlled.includes('memory') && { memory: quantityOf(amount('memory')) }),
@@ -57,38 +58,38 @@ export function recommend(
   });
 }
 
-/** Millicores or bytes. @param containers that share the pod's minimum */
+/** In millicores or bytes. @param containers the number of containers that share the pod's minimum */
 function estimate(
   history: ContainerHistory,
   resource: Estimated,
-  which: Bound,
+  field: Bound,
   settings: EstimateSettings,
   containers: number,
 ): number {
-  const share = settings.percentiles[resource][which];
+  const share = settings.percentiles[resource][field];
   const used = Math.trunc(
     resource === 'cpu' ? history.cpu.percentile(share) * 1000 : history.memoryPeaks.percentile(share),
   );
   const withMargin = used + Math.trunc(used * settings.marginFraction);
-  const factor = confidenceFactor(which, confidence(history, settings.confidenceIntervalMs[resource]));
+  const factor = confidenceFactor(field, confidence(history, settings.confidenceIntervalMs[resource]));
   const amount = withMargin === 0 ? 0 : Math.min(Math.trunc(withMargin * factor), amountMax);
   const unit = settings.rounding[resource];
   return Math.ceil(Math.max(amount, Math.trunc(settings.podMinimum[resource] / containers)) / unit) * unit;
 }
 
-/** 1 for a whole interval with a sample each minute; less for one that was shorter, or had fewer. */
+/** 1 for a full interval with one sample a minute; less if the history is shorter or sparser. */
 function confidence({ firstSampleMs = 0, lastSampleMs = 0, samples }: ContainerHistory, intervalMs: number): number {
   return Math.min(lastSampleMs - firstSampleMs, samples * minuteMs) / intervalMs;
 }
 
-/** The less is known, the wider the range in which a pod is left alone. */
-function confidenceFactor(which: Bound, known: number): number {
-  switch (which) {
+/** Lower confidence widens the bounds within which a pod is not updated. */
+function confidenceFactor(field: Bound, confidenceLevel: number): number {
+  switch (field) {
     case 'target':
       return 1;
     case 'lowerBound':
-      return (1 + 0.001 / known) ** -2;
+      return (1 + 0.001 / confidenceLevel) ** -2;
     case 'upperBound':
-      return 1 + 1 / known;
+      return 1 + 1 / confidenceLevel;
   }
 }

@@ -1,25 +1,26 @@
-// Requests and limits keep the ratio that the pod's author gave them.
+// Scales limits with requests, keeping their original ratio.
+// Upstream: vertical-pod-autoscaler/pkg/utils/vpa/limit_and_request_scaling.go.
 import { compareQuantities, formatQuantity, type LimitRange, parseQuantity } from '@wherry/api';
 import type { Quantities } from '../api/types.ts';
 
 const resources = ['cpu', 'memory'] as const;
 
-/** What a namespace allows; absent where it says nothing. */
+/** The constraints of a namespace's LimitRanges; unconstrained resources are absent. */
 interface Range {
   readonly min: Quantities;
   readonly max: Quantities;
-  /** The limit of containers that name none. */
+  /** The limit of containers that set none. */
   readonly default: Quantities;
 }
 
-/** For each container, and for all of a pod together. */
+/** The constraints of type Container and of type Pod. */
 export interface Ranges {
   readonly container: Range;
   readonly pod: Range;
 }
 
-/** All LimitRanges of a namespace at once: the strictest of each. */
-export function rangesOf(ranges: readonly LimitRange[]): Ranges {
+/** Merges a namespace's LimitRanges, taking the strictest value of each constraint. */
+export function mergeLimitRanges(ranges: readonly LimitRange[]): Ranges {
   return { container: rangeOf(ranges, 'Container'), pod: rangeOf(ranges, 'Pod') };
 }
 
@@ -54,7 +55,7 @@ export interface Resources {
   readonly limits?: Quantities;
 }
 
-/** The limits that go with new requests. */
+/** The limits that keep their ratio to the new requests. */
 export function proportionalLimits({ requests = {}, limits = {} }: Resources, wanted: Quantities, range: Range) {
   const found: Record<string, string | number> = {};
   for (const resource of resources) {
@@ -64,30 +65,30 @@ export function proportionalLimits({ requests = {}, limits = {} }: Resources, wa
       wanted[resource],
     ];
     if (isZero(limit) || isZero(next)) continue;
-    // A limit without a request is a request, too.
+    // A missing request defaults to the limit, so the ratio is 1.
     found[resource] = isZero(request) ? next : scaled(resource, limit, next, request);
   }
   return found;
 }
 
-/** The requests at which the limits that go with them reach the namespace's bounds. */
+/** The range of requests whose proportional limits stay within the LimitRange. */
 export function requestBounds({ requests = {}, limits = {} }: Resources, range: Range) {
-  const least: Record<string, string | number> = {};
-  const most: Record<string, string | number> = {};
+  const minimums: Record<string, string | number> = {};
+  const maximums: Record<string, string | number> = {};
   for (const resource of resources) {
     const [limit = 0, request = 0] = [limits[resource] ?? range.default[resource], requests[resource]];
     const [min = 0, max = 0] = [range.min[resource], range.max[resource]];
     const boundary = (of: string | number) => (isZero(request) ? of : scaled(resource, request, of, limit));
-    // The request itself must not be smaller than the least, either.
-    least[resource] = isZero(limit) || compareQuantities(boundary(min), min) < 0 ? min : boundary(min);
-    if (!isZero(limit)) most[resource] = boundary(max);
+    // The request itself must not be below the minimum either.
+    minimums[resource] = isZero(limit) || compareQuantities(boundary(min), min) < 0 ? min : boundary(min);
+    if (!isZero(limit)) maximums[resource] = boundary(max);
   }
-  return { least, most };
+  return { minimums, maximums };
 }
 
 const isZero = (amount: string | number): boolean => compareQuantities(amount, 0) === 0;
 
-/** `amount` as many times as `wanted` is `base`, in whole millicores or bytes. */
+/** `amount * wanted / base`, rounded down to whole millicores or bytes. */
 function scaled(resource: string, amount: string | number, wanted: string | number, base: string | number): string {
   const { nano, format } = parseQuantity(amount);
   const exact = (nano * parseQuantity(wanted).nano) / parseQuantity(base).nano;

@@ -2,16 +2,16 @@ import { quantityOf, quantityOfMilli, resourceAmount } from '@wherry/api';
 import type { Quantities } from '../api/types.ts';
 import { proportionalLimits, type Ranges, type Resources } from './limits.ts';
 
-/** A container of a pod, and the requests that it shall get. */
+/** A container of a pod, with its recommended requests. */
 export interface Part {
   readonly resources: Resources;
-  /** Absent: it stays as it is. */
+  /** Undefined if the container has no recommendation. */
   readonly wanted: Quantities | undefined;
   readonly isLimitKept: boolean;
 }
 
 /**
- * The same requests, made smaller or larger together until the whole pod fits the LimitRanges for pods. Nobody would admit it
+ * Scales the recommended requests together until the pod fits the LimitRanges of type Pod; admission would reject it
  * otherwise.
  */
 export function withinPodRange(parts: readonly Part[], ranges: Ranges): readonly (Quantities | undefined)[] {
@@ -28,7 +28,7 @@ export function withinPodRange(parts: readonly Part[], ranges: Ranges): readonly
 
 function factorOf(resource: string, parts: readonly Part[], { container, pod }: Ranges): number {
   const amountIn = (amounts: Quantities | undefined) => resourceAmount(resource, String(amounts?.[resource] ?? 0));
-  // Those that can be changed, and those that cannot.
+  // Sum the adjustable and the fixed amounts separately.
   const requests = { free: 0, fixed: 0 };
   const limits = { free: 0, fixed: 0 };
   for (const { resources, wanted, isLimitKept } of parts) {
@@ -37,9 +37,9 @@ function factorOf(resource: string, parts: readonly Part[], { container, pod }: 
     requests[which] += amountIn(wanted?.[resource] === undefined ? resources.requests : wanted);
     limits[which] += amountIn(isFree ? proportionalLimits(resources, wanted, container) : resources.limits);
   }
-  const [least, most] = [amountIn(pod.min), amountIn(pod.max)];
-  if (most > limits.fixed && limits.free > most - limits.fixed) return (most - limits.fixed) / limits.free;
-  if (requests.free > 0 && requests.free + requests.fixed < least) return (least - requests.fixed) / requests.free;
+  const [podMin, podMax] = [amountIn(pod.min), amountIn(pod.max)];
+  if (podMax > limits.fixed && limits.free > podMax - limits.fixed) return (podMax - limits.fixed) / limits.free;
+  if (requests.free > 0 && requests.free + requests.fixed < podMin) return (podMin - requests.fixed) / requests.free;
   return 1;
 }
 

@@ -5,7 +5,7 @@ export function updateModeOf({ spec }: VerticalPodAutoscaler): UpdateMode {
   return spec?.updatePolicy?.updateMode ?? 'Recreate';
 }
 
-/** The container's own policy, or the one for all others. */
+/** The container's own policy, or else the `*` policy. */
 export function policyOf({ spec }: VerticalPodAutoscaler, container: string): ContainerPolicy | undefined {
   const policies = spec?.resourcePolicy?.containerPolicies ?? [];
   return (
@@ -16,20 +16,22 @@ export function policyOf({ spec }: VerticalPodAutoscaler, container: string): Co
 
 export interface Bounded {
   readonly amounts: Quantities;
-  /** Resources whose amount was too small, and too large. */
+  /** The resources that were raised to the minimum, and those lowered to the maximum. */
   readonly raised: readonly string[];
   readonly lowered: readonly string[];
 }
 
-/** Brings amounts between a least and a most; a limit that is missing or 0 is none. The upper one wins. */
-export function bound(amounts: Quantities, least: Quantities = {}, most: Quantities = {}): Bounded {
+/**
+ * Clamps amounts between minimums and maximums. A missing or zero bound does not apply; the maximum wins a conflict.
+ */
+export function bound(amounts: Quantities, minimums: Quantities = {}, maximums: Quantities = {}): Bounded {
   const bounded: Record<string, string | number> = {};
   const raised: string[] = [];
   const lowered: string[] = [];
-  for (const [resource, asked] of Object.entries(amounts)) {
-    const [minimum = 0, maximum = 0] = [least[resource], most[resource]];
-    const isRaised = compareQuantities(asked, minimum) < 0;
-    const amount = isRaised ? minimum : asked;
+  for (const [resource, original] of Object.entries(amounts)) {
+    const [minimum = 0, maximum = 0] = [minimums[resource], maximums[resource]];
+    const isRaised = compareQuantities(original, minimum) < 0;
+    const amount = isRaised ? minimum : original;
     const isLowered = compareQuantities(maximum, 0) !== 0 && compareQuantities(amount, maximum) > 0;
     if (isRaised) raised.push(resource);
     if (isLowered) lowered.push(resource);

@@ -2,16 +2,16 @@ import type { LimitRange, Pod } from '@wherry/api';
 import { parseFlags } from '@wherry/daemon';
 import { describe, expect, test } from 'vitest';
 import type { ContainerPolicy, VerticalPodAutoscaler } from '../api/types.ts';
-import { flags, settingsOf } from '../flags.ts';
+import { flags, parseSettings } from '../flags.ts';
 import { ContainerHistory } from '../history/container-history.ts';
-import { fit } from './capping.ts';
+import { capRecommendations } from './capping.ts';
 import { recommend } from './estimate.ts';
-import { rangesOf } from './limits.ts';
+import { mergeLimitRanges } from './limits.ts';
 import { statusAfter } from './status.ts';
-import { inCharge } from './target.ts';
+import { controllingAutoscaler } from './target.ts';
 
 const needed = ['--kubeconfig=-', '--tls-cert-file=-', '--tls-private-key=-', '--client-ca-file=-'];
-const settings = settingsOf(parseFlags(flags, needed));
+const settings = parseSettings(parseFlags(flags, needed));
 const minuteMs = 60_000;
 const startMs = Date.parse('2026-01-01T00:00:00Z');
 const GiB = 1024 ** 3;
@@ -71,7 +71,7 @@ describe('recommend', () => {
 
 describe('fit', () => {
   const recommended = { ...autoscaler(), status: { recommendation: { containerRecommendations: [] as object[] } } };
-  const fitted = (
+  const capped = (
     resources: NonNullable<Pod['spec']>['containers'][number]['resources'],
     policy: ContainerPolicy | undefined,
     ranges: readonly LimitRange[] = [],
@@ -80,13 +80,13 @@ describe('fit', () => {
     const status = { recommendation: { containerRecommendations: [{ containerName: 'main', target }] } };
     const own = { ...recommended, ...autoscaler(...(policy ? [policy] : [])), status };
     const pod: Pod = { spec: { containers: [{ name: 'main', ...(resources && { resources }) }, sidecar] } };
-    const found = fit(own, pod, rangesOf(ranges)).get('main');
+    const found = capRecommendations(own, pod, mergeLimitRanges(ranges)).get('main');
     return [found?.target, found?.limits, found?.notes];
   };
   const sidecar = { name: 'sidecar', resources: { requests: { cpu: '100m' }, limits: { cpu: '100m' } } };
   const range = (limits: object, type = 'Container'): LimitRange => ({ spec: { limits: [{ type, ...limits }] } });
 
-  test.each<[string, Parameters<typeof fitted>, unknown[]]>([
+  test.each<[string, Parameters<typeof capped>, unknown[]]>([
     ['sets no limit where there is none', [{}, undefined], [{ cpu: '500m', memory: '1000' }, {}, []]],
     [
       'keeps the ratio of limits to requests',
@@ -129,7 +129,7 @@ describe('fit', () => {
       [{ cpu: '500m', memory: '2k' }, {}, ['memory capped to fit Min in container LimitRange']],
     ],
   ])('%s', (_, args, expected) => {
-    expect(fitted(...args)).toEqual(expected);
+    expect(capped(...args)).toEqual(expected);
   });
 });
 
@@ -158,6 +158,6 @@ test('of two autoscalers with one target the older is in charge', () => {
     spec: { targetRef: { kind: 'Deployment', name: target } },
   });
   const all = [named('a', '2026-02-01T00:00:00Z'), named('b', '2026-01-01T00:00:00Z'), named('c', '2025', 'other')];
-  expect(inCharge(all, 'Deployment/web')?.metadata?.name).toBe('b');
-  expect(inCharge(all, 'StatefulSet/web')).toBeUndefined();
+  expect(controllingAutoscaler(all, 'Deployment/web')?.metadata?.name).toBe('b');
+  expect(controllingAutoscaler(all, 'StatefulSet/web')).toBeUndefined();
 });

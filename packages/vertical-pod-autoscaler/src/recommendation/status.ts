@@ -4,13 +4,13 @@ import type { AutoscalerCondition, AutoscalerStatus, ContainerRecommendation } f
 export interface Findings {
   readonly recommendations: readonly ContainerRecommendation[];
   readonly hasPods: boolean;
-  /** Why its target cannot be scaled. */
+  /** The ConfigUnsupported message, if the target is unsupported. */
   readonly unsupported: string | undefined;
 }
 
 const noPods = { reason: 'NoPodsMatched', message: 'No pods match this VPA object' };
 
-/** @param now as conditions have it */
+/** @param now in RFC 3339 */
 export function statusAfter(before: AutoscalerStatus | undefined, findings: Findings, now: string): AutoscalerStatus {
   const { recommendations, hasPods, unsupported } = findings;
   const isProvided = recommendations.length > 0;

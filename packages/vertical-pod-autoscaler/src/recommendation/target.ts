@@ -1,12 +1,12 @@
 import type { VerticalPodAutoscaler } from '../api/types.ts';
 
-/** A controller as autoscalers name their targets: kind and name, for versions and groups come and go. */
+/** Identifies a target by kind and name. The apiVersion is ignored, because it can change. */
 export function targetKey({ kind, name }: { readonly kind: string; readonly name: string }): string {
   return `${kind}/${name}`;
 }
 
-/** Of several autoscalers with one target the oldest is in charge. @param autoscalers of one namespace */
-export function inCharge(
+/** The autoscaler that controls a target: the oldest, if several name it. @param autoscalers of one namespace */
+export function controllingAutoscaler(
   autoscalers: readonly VerticalPodAutoscaler[],
   target: string,
 ): VerticalPodAutoscaler | undefined {

@@ -1,6 +1,6 @@
 import { ApiClient, type ApiRequest } from '@wherry/client';
 
-/** An API that answers from a function, and 404 where that returns nothing; for tests of this package. */
+/** A client whose responses come from a function; undefined becomes a 404. */
 export function scriptedClient(answer: (method: string, path: string, body: unknown) => unknown): ApiClient {
   const request = async ({ method, path, body }: ApiRequest) => {
     const found = answer(method, path, body === undefined ? undefined : JSON.parse(String(body)));

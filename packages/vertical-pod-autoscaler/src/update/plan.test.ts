@@ -1,7 +1,7 @@
 import type { Pod } from '@wherry/api';
 import { describe, expect, test } from 'vitest';
 import type { UpdateMode, VerticalPodAutoscaler } from '../api/types.ts';
-import { rangesOf } from '../recommendation/limits.ts';
+import { mergeLimitRanges } from '../recommendation/limits.ts';
 import { planUpdates, type UpdateInput } from './plan.ts';
 
 const hourMs = 3_600_000;
@@ -66,7 +66,7 @@ const settings = {
   oomMs: 600_000,
 };
 const planned = (input: Partial<UpdateInput> & Pick<UpdateInput, 'autoscaler' | 'pods'>) =>
-  planUpdates({ replicasOf: () => input.pods.length, ranges: rangesOf([]), settings, nowMs, ...input }).map(
+  planUpdates({ replicasOf: () => input.pods.length, ranges: mergeLimitRanges([]), settings, nowMs, ...input }).map(
     (update) => `${update.verb} ${update.pod.metadata?.name}`,
   );
 
@@ -104,7 +104,7 @@ describe('planUpdates', () => {
       [],
     ],
     [
-      'and not after a kill for want of memory',
+      'and not after an OOM kill',
       [pod('a', { cpu: '600m', oom: true }), pod('b', { cpu: '500m', oom: true })],
       ['evict a'],
     ],

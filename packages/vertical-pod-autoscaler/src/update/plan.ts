@@ -1,3 +1,4 @@
+// Upstream: vertical-pod-autoscaler/pkg/updater/restriction/pods_restriction_factory.go.
 import { controllerOf, getCondition, type Pod } from '@wherry/api';
 import type { VerticalPodAutoscaler } from '../api/types.ts';
 import type { Ranges } from '../recommendation/limits.ts';
@@ -5,17 +6,17 @@ import { updateModeOf } from '../recommendation/policy.ts';
 import { type PrioritySettings, prioritize } from './priority.ts';
 
 export interface UpdateSettings extends PrioritySettings {
-  /** Workloads with fewer live pods are left alone, unless their autoscaler says otherwise. */
+  /** Workloads with fewer live pods are not updated, unless updatePolicy.minReplicas overrides this. */
   readonly minReplicas: number;
-  /** Share of a workload's pods that may be away for an update; one may always, if all others run. */
+  /** The fraction of a workload's pods that may be disrupted. One pod always may, if all are running. */
   readonly evictionTolerance: number;
 }
 
 export interface UpdateInput {
   readonly autoscaler: VerticalPodAutoscaler;
-  /** All that live and that it controls. */
+  /** The live pods that the autoscaler controls. */
   readonly pods: readonly Pod[];
-  /** How many pods a controller wants, by its uid; undefined for Jobs, which want those they have. */
+  /** A controller's desired replicas, by uid; undefined for Jobs, whose live pods are counted instead. */
   readonly replicasOf: (uid: string) => number | undefined;
   readonly ranges: Ranges;
   readonly settings: UpdateSettings;
@@ -28,11 +29,11 @@ export interface Update {
   readonly why: string;
 }
 
-/** After so long, a resize that a node puts off, and one that it works on, is given up for an eviction. */
+/** How long a resize may stay deferred, or in progress, before the pod is evicted instead. */
 const deferredMsMax = 5 * 60_000;
 const inProgressMsMax = 60 * 60_000;
 
-/** Which pods get their new requests now, most urgent first, and never more of a workload than may be away. */
+/** The pods to resize or evict now, most urgent first, within each workload's eviction tolerance. */
 export function planUpdates(input: UpdateInput): readonly Update[] {
   const { autoscaler, pods, ranges, settings, nowMs } = input;
   const mode = updateModeOf(autoscaler);
@@ -42,17 +43,17 @@ export function planUpdates(input: UpdateInput): readonly Update[] {
   for (const { pod, difference } of prioritize(autoscaler, pods, ranges, settings, nowMs)) {
     const workload = workloads.get(controllerOf(pod.metadata)?.uid ?? '');
     if (workload === undefined) continue;
-    const why = `its requests differ by ${Math.round(difference * 100)} % from what is recommended`;
+    const why = `its requests differ by ${Math.round(difference * 100)} % from the recommendation`;
     if (pod.status?.phase === 'Pending') {
-      // It serves nobody yet, so nobody misses it.
+      // A pending pod serves no traffic, so evicting it is not a disruption.
       if (mode !== 'InPlaceOrRecreate') updates.push({ verb: 'evict', pod, why });
       continue;
     }
-    const resize = resizeOf(pod, nowMs);
-    if (resize === 'going on' || !mayDisrupt(workload)) continue;
+    const resize = resizeState(pod, nowMs);
+    if (resize === 'in-progress' || !mayDisrupt(workload)) continue;
     workload.disrupted++;
     const verb = mode === 'InPlaceOrRecreate' && resize === 'none' ? 'resize' : 'evict';
-    updates.push({ verb, pod, why: resize === 'failed' ? 'its node cannot resize it' : why });
+    updates.push({ verb, pod, why: resize === 'failed' ? 'the in-place resize failed' : why });
   }
   return updates;
 }
@@ -82,13 +83,13 @@ function mayDisrupt({ wanted, running, tolerated, disrupted }: Workload): boolea
   return running - disrupted > wanted - tolerated || (tolerated === 0 && running === wanted && disrupted === 0);
 }
 
-function resizeOf({ status }: Pod, nowMs: number): 'none' | 'going on' | 'failed' {
+function resizeState({ status }: Pod, nowMs: number): 'none' | 'in-progress' | 'failed' {
   const pending = getCondition(status?.conditions, 'PodResizePending');
   const working = getCondition(status?.conditions, 'PodResizeInProgress');
   const condition = pending ?? working;
   if (condition?.status !== 'True') return 'none';
   const lastedMs = nowMs - Date.parse(condition.lastTransitionTime ?? '');
   if (pending !== undefined)
-    return pending.reason === 'Deferred' && !(lastedMs > deferredMsMax) ? 'going on' : 'failed';
-  return condition.reason === 'Error' || lastedMs > inProgressMsMax ? 'failed' : 'going on';
+    return pending.reason === 'Deferred' && !(lastedMs > deferredMsMax) ? 'in-progress' : 'failed';
+  return condition.reason === 'Error' || lastedMs > inProgressMsMax ? 'failed' : 'in-progress';
 }

@@ -1,34 +1,35 @@
+// Upstream: vertical-pod-autoscaler/pkg/updater/priority/update_priority_calculator.go.
 import { isPodTerminal, milliValue, type Pod } from '@wherry/api';
 import { OBSERVED } from '../admission/pod-patches.ts';
 import type { EvictionRequirement, VerticalPodAutoscaler } from '../api/types.ts';
-import { type Fitted, fit } from '../recommendation/capping.ts';
+import { type CappedRecommendation, capRecommendations } from '../recommendation/capping.ts';
 import type { Ranges } from '../recommendation/limits.ts';
 import { policyOf } from '../recommendation/policy.ts';
 
 export interface PrioritySettings {
-  /** Pods that differ less, as a share of what they ask for, are left alone. */
+  /** Pods whose requests differ from the target by a smaller fraction are not updated. */
   readonly updateThreshold: number;
-  /** So old, a pod is also updated if its requests are within the recommended bounds. */
+  /** Pods older than this are updated even if their requests are within the recommended bounds. */
   readonly lifetimeMs: number;
-  /** Who was killed for want of memory so soon after its start is updated, whatever the bounds say. */
+  /** A pod that was OOM-killed within this time of its start is updated regardless of the bounds. */
   readonly oomMs: number;
 }
 
 /** How urgent a pod's update is. */
 export interface Priority {
   readonly pod: Pod;
-  /** Some container wants more than it asks for. */
+  /** The target of some container exceeds its request. */
   readonly grows: boolean;
   /** Sum of the relative changes of all resources. */
   readonly difference: number;
 }
 
-interface Asked {
+interface ContainerRequests {
   readonly requests: Readonly<Record<string, string>>;
-  readonly fitted: Fitted;
+  readonly capped: CappedRecommendation;
 }
 
-/** Most urgent first: pods that want to grow, then those that change most. Others need no update. */
+/** The pods that need an update: first those that scale up, then by the size of the change. */
 export function prioritize(
   autoscaler: VerticalPodAutoscaler,
   pods: readonly Pod[],
@@ -52,23 +53,23 @@ function priorityOf(
 ): Priority | undefined {
   const observed = pod.metadata?.annotations?.[OBSERVED]?.split(', ');
   const containers = (pod.spec?.containers ?? []).filter(({ name }) => observed?.includes(name) ?? true);
-  const fittedByName = fit(autoscaler, pod, ranges);
-  const asked = containers.flatMap(({ name, resources }): Asked[] => {
-    const fitted = fittedByName.get(name);
-    return fitted === undefined ? [] : [{ requests: resources?.requests ?? {}, fitted }];
+  const cappedByName = capRecommendations(autoscaler, pod, ranges);
+  const requested = containers.flatMap(({ name, resources }): ContainerRequests[] => {
+    const capped = cappedByName.get(name);
+    return capped === undefined ? [] : [{ requests: resources?.requests ?? {}, capped }];
   });
-  const difference = differenceOf(asked);
+  const difference = differenceOf(requested);
   const names = containers.map(({ name }) => name).filter((name) => policyOf(autoscaler, name)?.mode !== 'Off');
-  const isUrgent = asked.some(isOutside) || (difference > 0 && hadQuickOom(pod, names, settings.oomMs));
+  const isUrgent = requested.some(isOutside) || (difference > 0 && hadQuickOom(pod, names, settings.oomMs));
   const startMs = Date.parse(pod.status?.startTime ?? '');
   const isDue = nowMs - startMs >= settings.lifetimeMs && difference >= settings.updateThreshold;
   if (!isUrgent && !isDue) return undefined;
-  if (!admits(autoscaler.spec?.updatePolicy?.evictionRequirements ?? [], asked)) return undefined;
-  return { pod, difference, grows: asked.some(wantsMore) };
+  if (!meetsRequirements(autoscaler.spec?.updatePolicy?.evictionRequirements ?? [], requested)) return undefined;
+  return { pod, difference, grows: requested.some(scalesUp) };
 }
 
-/** A container that asks for nothing is always outside. */
-function isOutside({ requests, fitted: { target, lowerBound, upperBound } }: Asked): boolean {
+/** Whether a request is outside the recommended bounds. A missing request always is. */
+function isOutside({ requests, capped: { target, lowerBound, upperBound } }: ContainerRequests): boolean {
   return Object.keys(target).some((resource) => {
     const request = requests[resource];
     if (request === undefined) return true;
@@ -80,22 +81,22 @@ function isOutside({ requests, fitted: { target, lowerBound, upperBound } }: Ask
   });
 }
 
-function wantsMore({ requests, fitted }: Asked): boolean {
-  return Object.entries(fitted.target).some(
+function scalesUp({ requests, capped }: ContainerRequests): boolean {
+  return Object.entries(capped.target).some(
     ([resource, amount]) => milliValue(amount) > milliValue(requests[resource] ?? 0),
   );
 }
 
-function differenceOf(asked: readonly Asked[]): number {
-  const resources = new Set(asked.flatMap(({ fitted }) => Object.keys(fitted.target)));
+function differenceOf(requested: readonly ContainerRequests[]): number {
+  const resources = new Set(requested.flatMap(({ capped }) => Object.keys(capped.target)));
   return [...resources].reduce((sum, resource) => {
-    const total = (amountOf: (one: Asked) => string | number | undefined) =>
-      asked.reduce((all, one) => all + milliValue(amountOf(one) ?? 0), 0);
+    const total = (amountOf: (entry: ContainerRequests) => string | number | undefined) =>
+      requested.reduce((all, entry) => all + milliValue(amountOf(entry) ?? 0), 0);
     const now = Math.max(
-      total(({ requests, fitted }) => (resource in fitted.target ? requests[resource] : 0)),
+      total(({ requests, capped }) => (resource in capped.target ? requests[resource] : 0)),
       1,
     );
-    return sum + Math.abs(now - total(({ fitted }) => fitted.target[resource])) / now;
+    return sum + Math.abs(now - total(({ capped }) => capped.target[resource])) / now;
   }, 0);
 }
 
@@ -106,13 +107,16 @@ function hadQuickOom({ status }: Pod, names: readonly string[], withinMs: number
   });
 }
 
-/** Whether some container meets all requirements; one that asks for nothing does. */
-function admits(requirements: readonly EvictionRequirement[], asked: readonly Asked[]): boolean {
-  return asked.some(({ requests, fitted }) => {
+/** Whether some container meets all eviction requirements. One without a CPU or memory request always does. */
+function meetsRequirements(
+  requirements: readonly EvictionRequirement[],
+  requested: readonly ContainerRequests[],
+): boolean {
+  return requested.some(({ requests, capped }) => {
     if (requests['cpu'] === undefined || requests['memory'] === undefined) return true;
     return requirements.every(({ resources, changeRequirement }) =>
       resources.some((resource) => {
-        const change = milliValue(fitted.target[resource] ?? 0) - milliValue(requests[resource] ?? 0);
+        const change = milliValue(capped.target[resource] ?? 0) - milliValue(requests[resource] ?? 0);
         return changeRequirement === 'TargetHigherThanRequests' ? change > 0 : change < 0;
       }),
     );

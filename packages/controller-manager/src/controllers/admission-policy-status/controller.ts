@@ -1,7 +1,8 @@
+// Upstream: pkg/controller/validatingadmissionpolicystatus/controller.go.
 import { isNotFound, resources, type ValidatingAdmissionPolicy } from '@wherry/api';
 import { readBody } from '@wherry/client';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { discover } from '../../runtime/discovery.ts';
 import { type CheckedKind, kindsToCheck, namedResources, typeWarnings } from './plan.ts';
 import { declareKind, type Kind, type OpenApiDocument } from './schemas.ts';
@@ -9,25 +10,25 @@ import { declareKind, type Kind, type OpenApiDocument } from './schemas.ts';
 const NAME = 'validatingadmissionpolicy-status-controller';
 const WORKERS = 5;
 
-/** Tells in a policy's status what of its expressions does not fit the types that it is about. */
+/** Type-checks the CEL expressions of each ValidatingAdmissionPolicy and reports the warnings in its status. */
 export function startAdmissionPolicyStatus(context: ControllerContext): void {
   const { caches, client } = context;
   const policies = caches.of(resources.validatingadmissionpolicies);
-  const keyed = new Keyed(context, NAME);
-  keyed.followOwn(policies);
-  keyed.run(WORKERS, [anyCache(policies)], async (name, signal) => {
+  const controller = new Controller(context, NAME);
+  controller.watchPrimary(policies);
+  controller.run(WORKERS, [policies], async (name, signal) => {
     const policy = policies.get(name);
     const generation = policy?.metadata?.generation ?? 0;
     if (policy === undefined || generation <= (policy.status?.observedGeneration ?? 0)) return undefined;
     const warnings = await checkTypes(context, policy, signal);
     const typeChecking = warnings.length === 0 ? {} : { expressionWarnings: warnings };
-    const stated = { metadata: { name }, status: { observedGeneration: generation, typeChecking } };
+    const applied = { metadata: { name }, status: { observedGeneration: generation, typeChecking } };
     const options = { subresource: 'status', fieldManager: NAME, force: true, signal };
-    const written = await client.apply(resources.validatingadmissionpolicies, stated, options);
+    const written = await client.apply(resources.validatingadmissionpolicies, applied, options);
     const { resourceVersion } = written.metadata ?? {};
-    keyed.own.wrote(name, policies, resourceVersion);
+    controller.ownWrites.wrote(name, policies, resourceVersion);
     const action = { verb: 'update', key: `validatingadmissionpolicies/${name}/status`, resourceVersion } as const;
-    keyed.acted(name, [policy], 'its expressions have changed', [action]);
+    controller.logPlan(name, [policy], "the policy's expressions changed", [action]);
     return undefined;
   });
 }
@@ -43,7 +44,7 @@ async function checkTypes(context: ControllerContext, policy: ValidatingAdmissio
   };
   const { resources: served } = await discover(context.client, signal);
   const kinds = namedResources(policy).flatMap(({ group, version, resource }) => {
-    const found = served.find((one) => one.group === group && one.resource === resource);
+    const found = served.find((candidate) => candidate.group === group && candidate.resource === resource);
     return found === undefined ? [] : [{ group, version, kind: found.kind }];
   });
   const checked = await Promise.all(kindsToCheck(kinds).map(describe));
@@ -59,7 +60,7 @@ function paramKind({ spec }: ValidatingAdmissionPolicy): Kind | undefined {
   return { group, version, kind };
 }
 
-/** An empty one where nothing is served any more. */
+/** The OpenAPI v3 document of a group version; empty if that is no longer served. */
 async function openApiDocument(
   { client }: ControllerContext,
   path: string,

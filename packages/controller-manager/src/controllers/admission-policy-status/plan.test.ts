@@ -28,7 +28,7 @@ const declaration = declareKind(openApiV3Document('apis/apps/v1') as OpenApiDocu
 const check = (of: ValidatingAdmissionPolicy) =>
   typeWarnings(of, declaration === undefined ? [] : [{ kind, type: declaration.type }], undefined);
 
-it('looks at the types that a policy names in full', () => {
+it('checks the resources that a policy names without wildcards', () => {
   expect(namedResources(policy([]))).toEqual([{ group: 'apps', version: 'v1', resource: 'deployments' }]);
   const pod = { group: '', version: 'v1', kind: 'Pod' };
   expect(kindsToCheck([kind, pod, kind])).toEqual([pod, kind]);
@@ -40,8 +40,8 @@ it('finds nothing wrong with expressions that fit', () => {
   expect(check(policy([{ expression }]))).toEqual([]);
 });
 
-/** In the words of the official kube-controller-manager. */
-it('tells what confuses types, where and for which kind', () => {
+/** The messages are those of the official kube-controller-manager. */
+it('reports type errors with their field and kind', () => {
   const messageExpression = "'wants replicas > 1, got ' + object.spec.replicas";
   const warnings = check(
     policy([{ expression: "object.spec.replicas > '1'", messageExpression }, { expression: "variables.a == 'x'" }]),

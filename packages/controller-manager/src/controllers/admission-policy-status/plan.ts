@@ -2,45 +2,45 @@ import type { ExpressionWarning, ValidatingAdmissionPolicy } from '@wherry/api';
 import { admissionEnvironment, DYN, type Environment, type Type } from '@wherry/cel';
 import type { Kind } from './schemas.ts';
 
-/** A policy that names more types than this is checked against the first ones. */
+/** At most this many matched types are checked, as upstream. */
 const TYPES_MAX = 10;
 
-export interface ResourceVersion {
+export interface GroupVersionResource {
   readonly group: string;
   readonly version: string;
   readonly resource: string;
 }
 
-/** What a policy is about, where it says so without stars. */
-export function namedResources({ spec }: ValidatingAdmissionPolicy): readonly ResourceVersion[] {
+/** The resources that a policy matches by name. Wildcards and subresources are skipped. */
+export function namedResources({ spec }: ValidatingAdmissionPolicy): readonly GroupVersionResource[] {
   return (spec?.matchConstraints?.resourceRules ?? []).flatMap(
     ({ apiGroups = [], apiVersions = [], resources = [] }) => {
       if ([...apiGroups, ...apiVersions].includes('*')) return [];
-      const whole = resources.filter((resource) => !/[*/]/.test(resource)).sort();
+      const named = resources.filter((resource) => !/[*/]/.test(resource)).sort();
       return [...apiGroups]
         .sort()
         .flatMap((group) =>
-          [...apiVersions].sort().flatMap((version) => whole.map((resource) => ({ group, version, resource }))),
+          [...apiVersions].sort().flatMap((version) => named.map((resource) => ({ group, version, resource }))),
         );
     },
   );
 }
 
-/** Each kind once, in upstream's order. */
+/** The kinds without duplicates, in upstream's order. */
 export function kindsToCheck(kinds: readonly Kind[]): readonly Kind[] {
-  const different = new Map(kinds.slice(0, TYPES_MAX).map((kind) => [textOf(kind), kind]));
+  const distinct = new Map(kinds.slice(0, TYPES_MAX).map((kind) => [formatKind(kind), kind]));
   const order = ({ group, version, kind }: Kind): string => [group, version, kind].join('\0');
-  return [...different.values()].sort((one, other) => (order(one) < order(other) ? -1 : 1));
+  return [...distinct.values()].sort((left, right) => (order(left) < order(right) ? -1 : 1));
 }
 
-const textOf = ({ group, version, kind }: Kind): string => `${group}/${version}, Kind=${kind}`;
+const formatKind = ({ group, version, kind }: Kind): string => `${group}/${version}, Kind=${kind}`;
 
 export interface CheckedKind {
   readonly kind: Kind;
   readonly type: Type;
 }
 
-/** What does not fit the types of the objects that a policy will see. The policy works all the same. */
+/** Type errors of the policy's expressions against each kind. They are warnings: the policy still applies. */
 export function typeWarnings(
   { spec }: ValidatingAdmissionPolicy,
   kinds: readonly CheckedKind[],
@@ -56,10 +56,10 @@ export function typeWarnings(
     return { kind, environment: admissionEnvironment({ ...known, variables }) };
   });
   return (spec?.validations ?? []).flatMap(({ expression, messageExpression = '' }, index) => {
-    const at = `spec.validations[${index}]`;
+    const fieldRef = `spec.validations[${index}]`;
     const message =
-      messageExpression === '' ? [] : warningsAt(`${at}.messageExpression`, messageExpression, environments);
-    return [...warningsAt(`${at}.expression`, expression, environments), ...message];
+      messageExpression === '' ? [] : warningsAt(`${fieldRef}.messageExpression`, messageExpression, environments);
+    return [...warningsAt(`${fieldRef}.expression`, expression, environments), ...message];
   });
 }
 
@@ -70,7 +70,7 @@ function warningsAt(
 ): readonly ExpressionWarning[] {
   const found = environments.flatMap(({ kind, environment }) => {
     const compiled = environment.compile(expression);
-    return 'issues' in compiled ? [`${textOf(kind)}: ${compiled.issues}\n`] : [];
+    return 'issues' in compiled ? [`${formatKind(kind)}: ${compiled.issues}\n`] : [];
   });
   return found.length === 0 ? [] : [{ fieldRef, warning: found.join('\n') }];
 }

@@ -6,7 +6,7 @@ export interface Kind {
   readonly kind: string;
 }
 
-/** A schema of an OpenAPI v3 document, which refers to others. */
+/** A schema in an OpenAPI v3 document; it may refer to other schemas. */
 interface DocumentSchema extends Omit<Schema, 'properties' | 'items' | 'additionalProperties'> {
   readonly $ref?: string;
   readonly allOf?: readonly DocumentSchema[];
@@ -20,38 +20,38 @@ export interface OpenApiDocument {
   readonly components?: { readonly schemas?: Readonly<Record<string, DocumentSchema>> };
 }
 
-/** What expressions can know of a kind from the server's description of it; undefined if it is not described. */
+/** The CEL type of a kind, from its OpenAPI schema; undefined if the document lacks the kind. */
 export function declareKind(document: OpenApiDocument, { group, version, kind }: Kind): Declaration | undefined {
   const schemas = document.components?.schemas ?? {};
-  const own = Object.entries(schemas).find(([, schema]) =>
+  const found = Object.entries(schemas).find(([, schema]) =>
     schema['x-kubernetes-group-version-kind']?.some(
-      (one) => one.group === group && one.version === version && one.kind === kind,
+      (entry) => entry.group === group && entry.version === version && entry.kind === kind,
     ),
   );
-  return own === undefined ? undefined : declareSchema(resolve(own[1], schemas, [own[0]]), kind, true);
+  return found === undefined ? undefined : declareSchema(resolve(found[1], schemas, [found[0]]), kind, true);
 }
 
 const PREFIX = '#/components/schemas/';
 
-/** Puts what is referred to in its place. Of what contains itself nothing is known. */
+/** Inlines `$ref`s. A recursive reference becomes an empty schema. */
 function resolve(
   schema: DocumentSchema,
   schemas: Readonly<Record<string, DocumentSchema>>,
-  within: readonly string[],
+  ancestors: readonly string[],
 ): Schema {
   const reference = schema.$ref ?? schema.allOf?.[0]?.$ref;
   if (reference !== undefined) {
     const name = reference.slice(PREFIX.length);
     const target = schemas[name];
-    return target === undefined || within.includes(name) ? {} : resolve(target, schemas, [...within, name]);
+    return target === undefined || ancestors.includes(name) ? {} : resolve(target, schemas, [...ancestors, name]);
   }
-  const inner = (one: DocumentSchema): Schema => resolve(one, schemas, within);
+  const inner = (entry: DocumentSchema): Schema => resolve(entry, schemas, ancestors);
   const { $ref: _reference, allOf: _parts, properties, items, additionalProperties, ...rest } = schema;
   return {
     ...rest,
     ...(schema.format === 'int-or-string' && { 'x-kubernetes-int-or-string': true }),
     ...(properties !== undefined && {
-      properties: Object.fromEntries(Object.entries(properties).map(([name, one]) => [name, inner(one)])),
+      properties: Object.fromEntries(Object.entries(properties).map(([name, entry]) => [name, inner(entry)])),
     }),
     ...(items !== undefined && { items: inner(items) }),
     ...(additionalProperties !== undefined && {

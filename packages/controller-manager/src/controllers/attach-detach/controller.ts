@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/volume/attachdetach/attach_detach_controller.go.
 import { createHash } from 'node:crypto';
 import {
   isAlreadyExists,
@@ -13,19 +14,19 @@ import { rfc3339 } from '@wherry/formats';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM, BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { planAttachments } from './plan.ts';
 
-/** A node that the server has and the cache has not is looked at again then. */
+/** Retry delay for a node that the API server has but the cache does not yet. */
 const CACHE_LAG_MS = 1_000;
-const managed = 'volumes.kubernetes.io/controller-managed-attach-detach';
+const MANAGED_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-detach';
 
 function attachmentName({ spec }: PersistentVolume, node: string): string {
   const text = `${spec?.csi?.volumeHandle ?? ''}${spec?.csi?.driver ?? ''}${node}`;
   return `csi-${createHash('sha256').update(text).digest('hex')}`;
 }
 
-/** Asks CSI attachers to bring volumes to nodes and to take them away, by VolumeAttachments. Keys are nodes. */
+/** Creates and deletes the VolumeAttachments that CSI attachers act on. Keys are node names. */
 export function startAttachDetach(context: ControllerContext): void {
   const { caches, client, clock } = context;
   const { pods } = caches;
@@ -34,7 +35,7 @@ export function startAttachDetach(context: ControllerContext): void {
   const volumes = caches.of(resources.persistentvolumes);
   const attachments = caches.of(resources.volumeattachments);
   const drivers = caches.of(resources.csidrivers);
-  const keyed = new Keyed(context, 'persistentvolume-attach-detach-controller');
+  const controller = new Controller(context, 'persistentvolume-attach-detach-controller');
   const recorder = context.recorder('attachdetach-controller');
 
   const nodesOf = (claim: PersistentVolumeClaim) =>
@@ -44,26 +45,28 @@ export function startAttachDetach(context: ControllerContext): void {
       const claim = claims.get(`${pod.metadata?.namespace ?? ''}/${name}`);
       const volume = volumes.get(claim?.spec?.volumeName ?? '');
       const driver = volume?.spec?.csi?.driver;
-      const isOurs = volume !== undefined && volume.spec?.claimRef?.uid === claim?.metadata?.uid;
-      // Drivers that say nothing want it.
-      if (!isOurs || driver === undefined || drivers.get(driver)?.spec.attachRequired === false) return [];
+      const isBound = volume !== undefined && volume.spec?.claimRef?.uid === claim?.metadata?.uid;
+      // A driver without a CSIDriver object requires attachment.
+      if (!isBound || driver === undefined || drivers.get(driver)?.spec.attachRequired === false) return [];
       return [{ pod, volume }];
     });
-  keyed.follow(pods, ({ object }) => (claimsOf(object).length > 0 ? [object.spec?.nodeName || undefined] : []));
-  keyed.follow(claims, ({ object }) => (object.spec?.volumeName ? nodesOf(object) : []));
-  // A volume for one node at a time that leaves one may be waited for on another.
-  keyed.follow(attachments, ({ kind, object }) => {
+  controller.watch(pods, ({ object }) => (claimsOf(object).length > 0 ? [object.spec?.nodeName || undefined] : []));
+  controller.watch(claims, ({ object }) => (object.spec?.volumeName ? nodesOf(object) : []));
+  // When an exclusive volume detaches from one node, pods on another node may be waiting for it.
+  controller.watch(attachments, ({ kind, object }) => {
     const { namespace = '', name = '' } =
       volumes.get(object.spec.source.persistentVolumeName ?? '')?.spec?.claimRef ?? {};
     const claim = kind === 'deleted' ? claims.get(`${namespace}/${name}`) : undefined;
     return [object.spec.nodeName, ...(claim === undefined ? [] : nodesOf(claim))];
   });
-  /** Deleted nodes as they were: what was mounted there may still be in use for a while. */
-  const gone = new Map<string, Node>();
-  keyed.follow(nodes, ({ kind, key, object, previous }) => {
-    if (kind === 'deleted') gone.set(key, silent(object, rfc3339(clock.now())));
-    else gone.delete(key);
-    return kind === 'deleted' || previous === undefined || mounted(previous) !== mounted(object) ? [key] : [];
+  /** Last state of deleted nodes: their mounted volumes may stay in use for a while. */
+  const deletedNodes = new Map<string, Node>();
+  controller.watch(nodes, ({ kind, key, object, previous }) => {
+    if (kind === 'deleted') deletedNodes.set(key, withUnknownReady(object, rfc3339(clock.now())));
+    else deletedNodes.delete(key);
+    return kind === 'deleted' || previous === undefined || volumesInUseKey(previous) !== volumesInUseKey(object)
+      ? [key]
+      : [];
   });
   const isGone = async (name: string, signal: AbortSignal): Promise<boolean> => {
     try {
@@ -75,16 +78,16 @@ export function startAttachDetach(context: ControllerContext): void {
     }
   };
 
-  const all = [pods, nodes, claims, volumes, attachments, drivers].map((cache) => anyCache(cache as typeof pods));
-  keyed.run(2, all, async (key, signal) => {
-    const present = nodes.get(key);
-    if (present !== undefined && present.metadata?.annotations?.[managed] !== 'true') return undefined;
-    if (present === undefined && !attachments.list().some(({ spec }) => spec.nodeName === key)) {
-      gone.delete(key);
+  const all = [pods, nodes, claims, volumes, attachments, drivers];
+  controller.run(2, all, async (key, signal) => {
+    const cached = nodes.get(key);
+    if (cached !== undefined && cached.metadata?.annotations?.[MANAGED_ANNOTATION] !== 'true') return undefined;
+    if (cached === undefined && !attachments.list().some(({ spec }) => spec.nodeName === key)) {
+      deletedNodes.delete(key);
       return undefined;
     }
-    const node = present ?? gone.get(key) ?? { metadata: { name: key } };
-    const whole = planAttachments({
+    const node = cached ?? deletedNodes.get(key) ?? { metadata: { name: key } };
+    const fullPlan = planAttachments({
       node,
       uses: pods.byIndex(BY_NODE, key).flatMap(usesOf),
       attachments: attachments.list(),
@@ -93,22 +96,22 @@ export function startAttachDetach(context: ControllerContext): void {
       nameOf: attachmentName,
       nowMs: clock.now(),
     });
-    // From a node that is no more volumes are only taken away, and only the server can say that it is none.
-    const plan = present === undefined ? { ...whole, attached: undefined, create: [], events: [] } : whole;
-    if (present === undefined && plan.remove.length > 0 && !(await isGone(key, signal))) {
+    // A deleted node only has volumes detached, and only after the API server confirms the deletion.
+    const plan = cached === undefined ? { ...fullPlan, attached: undefined, create: [], events: [] } : fullPlan;
+    if (cached === undefined && plan.remove.length > 0 && !(await isGone(key, signal))) {
       return { requeueAfterMs: CACHE_LAG_MS };
     }
     const done: { verb: string; key: string }[] = [];
-    // The node is told first that a volume goes: it must not begin to use it.
+    // Update status.volumesAttached first, so that the kubelet does not mount a volume that is being detached.
     if (plan.attached !== undefined) {
       const status = { volumesAttached: plan.attached };
       const written = await client.patch(resources.nodes, key, { status }, { subresource: 'status', signal });
-      keyed.own.wrote(key, nodes, written.metadata?.resourceVersion);
+      controller.ownWrites.wrote(key, nodes, written.metadata?.resourceVersion);
     }
     for (const attachment of plan.create) {
       try {
         const created = await client.create(resources.volumeattachments, attachment, { signal });
-        keyed.own.wrote(key, attachments, created.metadata?.resourceVersion);
+        controller.ownWrites.wrote(key, attachments, created.metadata?.resourceVersion);
         done.push({ verb: 'create', key: `volumeattachments/${attachment.metadata?.name ?? ''}` });
       } catch (error) {
         if (!isAlreadyExists(error)) throw error;
@@ -118,7 +121,7 @@ export function startAttachDetach(context: ControllerContext): void {
       const { name = '', uid = '' } = metadata ?? {};
       try {
         await client.delete(resources.volumeattachments, name, { preconditions: { uid }, signal });
-        keyed.own.deleted(key, attachments, name, uid);
+        controller.ownWrites.deleted(key, attachments, name, uid);
         done.push({ verb: 'delete', key: `volumeattachments/${name}` });
       } catch (error) {
         if (!isNotFound(error)) throw error;
@@ -127,15 +130,15 @@ export function startAttachDetach(context: ControllerContext): void {
     for (const { pod, type, reason, message } of plan.events) {
       recorder.event(referenceTo('v1', 'Pod', pod), type, reason, message);
     }
-    keyed.acted(key, [node], 'pods and volumes of the node', done);
-    return plan.lookAgainMs === undefined ? undefined : { requeueAfterMs: plan.lookAgainMs };
+    controller.logPlan(key, [node], 'attachments must match the volumes of the pods on the node', done);
+    return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
   });
 }
 
-const mounted = ({ status }: Node): string => JSON.stringify(status?.volumesInUse ?? []);
+const volumesInUseKey = ({ status }: Node): string => JSON.stringify(status?.volumesInUse ?? []);
 
-/** The node as if its kubelet had last been heard of now. */
-function silent(node: Node, now: string): Node {
+/** The node with its Ready condition Unknown since `now`. */
+function withUnknownReady(node: Node, now: string): Node {
   const conditions = [{ type: 'Ready', status: 'Unknown', lastTransitionTime: now }];
   return { ...node, status: { ...node.status, conditions } };
 }

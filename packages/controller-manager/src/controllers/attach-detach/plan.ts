@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/volume/attachdetach/reconciler/reconciler.go.
 import {
   type AttachedVolume,
   isPodTerminal,
@@ -9,14 +10,14 @@ import {
 
 export interface AttachInput {
   readonly node: Node;
-  /** Pods of this node with the attachable volumes behind their claims. */
+  /** Each pod on the node, paired with each attachable volume that it claims. */
   readonly uses: readonly { readonly pod: Pod; readonly volume: PersistentVolume }[];
-  /** All that exist, of other nodes too. */
+  /** All VolumeAttachments of the cluster. */
   readonly attachments: readonly VolumeAttachment[];
   readonly volume: (name: string) => PersistentVolume | undefined;
-  /** Pods of all nodes that use the volume's claim. */
+  /** The pods on any node that use the volume's claim. */
   readonly usersOf: (volume: PersistentVolume) => readonly Pod[];
-  /** Upstream's name for the attachment of a volume to a node: everybody who looks for it computes it. */
+  /** The name of a volume's attachment to a node. It must equal upstream's, because the kubelet computes it too. */
   readonly nameOf: (volume: PersistentVolume, node: string) => string;
   readonly nowMs: number;
 }
@@ -31,17 +32,17 @@ export interface AttachEvent {
 export interface AttachPlan {
   readonly create: readonly VolumeAttachment[];
   readonly remove: readonly VolumeAttachment[];
-  /** What the node is to be told; undefined if it says so. */
+  /** New value of status.volumesAttached; undefined if unchanged. */
   readonly attached: readonly AttachedVolume[] | undefined;
   readonly events: readonly AttachEvent[];
-  /** A volume that its node still has mounted is looked at again then. */
-  readonly lookAgainMs: number | undefined;
+  /** Set while a volume waits to be unmounted or fails to attach. */
+  readonly requeueAfterMs: number | undefined;
 }
 
-/** Upstream's ReconcilerMaxWaitForUnmountDuration: for that long a silent node may keep a volume. */
-const unmountMsMax = 360_000;
-const lookMs = 5_000;
-/** Somebody has seen to it that the node runs nothing any more. */
+/** Upstream's ReconcilerMaxWaitForUnmountDuration: after this long, volumes are force-detached from an unready node. */
+const UNMOUNT_MS_MAX = 360_000;
+const RECHECK_MS = 5_000;
+/** Set by an administrator to confirm that the node is shut down. */
 const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
 
 export function uniqueName({ spec }: PersistentVolume): string {
@@ -50,48 +51,54 @@ export function uniqueName({ spec }: PersistentVolume): string {
 
 const volumeNameOf = ({ spec }: VolumeAttachment): string => spec.source.persistentVolumeName ?? '';
 
-/** Attaches what the node's pods need, and detaches what none needs and the kubelet has let go of. */
+/** Attaches the volumes that the node's pods need, and detaches those that are unneeded and unmounted. */
 export function planAttachments(input: AttachInput): AttachPlan {
   const { node, uses, attachments, volume: find, nameOf } = input;
   const nodeName = node.metadata?.name ?? '';
   const needed = new Map<string, { readonly pod: Pod; readonly volume: PersistentVolume }>();
   for (const use of uses) if (!isPodTerminal(use.pod)) needed.set(nameOf(use.volume, nodeName), use);
-  const here = new Map<string, VolumeAttachment>();
+  const onNode = new Map<string, VolumeAttachment>();
   for (const attachment of attachments) {
     if (attachment.spec.nodeName !== nodeName) continue;
     const volume = find(volumeNameOf(attachment));
     const name = attachment.metadata?.name ?? '';
-    // Others may attach volumes too, under names of their own.
-    if (volume !== undefined && nameOf(volume, nodeName) === name) here.set(name, attachment);
+    // Attachments under any other name were not made by this controller.
+    if (volume !== undefined && nameOf(volume, nodeName) === name) onNode.set(name, attachment);
   }
   const create: VolumeAttachment[] = [];
   const events: AttachEvent[] = [];
   for (const [name, { pod, volume }] of needed) {
-    const present = here.get(name);
-    const problem = present === undefined ? elsewhere(input, volume) : present.status?.attachError?.message;
+    const present = onNode.get(name);
+    const problem = present === undefined ? multiAttachError(input, volume) : present.status?.attachError?.message;
     const label = `"${volume.metadata?.name ?? ''}"`;
     if (problem !== undefined) {
-      const words = present === undefined ? 'Multi-Attach error' : 'AttachVolume.Attach failed';
-      const message = `${words} for volume ${label}${present === undefined ? '' : ' :'} ${problem}`;
+      const prefix = present === undefined ? 'Multi-Attach error' : 'AttachVolume.Attach failed';
+      const message = `${prefix} for volume ${label}${present === undefined ? '' : ' :'} ${problem}`;
       events.push({ pod, type: 'Warning', reason: 'FailedAttachVolume', message });
     } else if (present === undefined) create.push(newAttachment(name, volume, nodeName));
-    else if (present.status?.attached === true && !isTold(node, volume)) {
+    else if (present.status?.attached === true && !isInNodeStatus(node, volume)) {
       const message = `AttachVolume.Attach succeeded for volume ${label} `;
       events.push({ pod, type: 'Normal', reason: 'SuccessfulAttachVolume', message });
     }
   }
-  const idle = [...here].filter(([name, { metadata }]) => !needed.has(name) && !metadata?.deletionTimestamp);
+  const idle = [...onNode].filter(([name, { metadata }]) => !needed.has(name) && !metadata?.deletionTimestamp);
   const remove = idle
     .map(([, attachment]) => attachment)
     .filter((attachment) => !isMounted(input, find(volumeNameOf(attachment))));
-  const attached = attachedVolumes(here, remove, find);
+  const attached = attachedVolumes(onNode, remove, find);
   const isSame = JSON.stringify(attached) === JSON.stringify(node.status?.volumesAttached ?? []);
   const waits = remove.length < idle.length || events.some(({ type }) => type === 'Warning');
-  return { create, remove, attached: isSame ? undefined : attached, events, lookAgainMs: waits ? lookMs : undefined };
+  return {
+    create,
+    remove,
+    attached: isSame ? undefined : attached,
+    events,
+    requeueAfterMs: waits ? RECHECK_MS : undefined,
+  };
 }
 
-/** Why a volume for one node at a time cannot come to this one; undefined if it can. */
-function elsewhere({ node, attachments, usersOf }: AttachInput, volume: PersistentVolume): string | undefined {
+/** The multi-attach error if an exclusive volume is attached to another node; otherwise undefined. */
+function multiAttachError({ node, attachments, usersOf }: AttachInput, volume: PersistentVolume): string | undefined {
   const isShared = (volume.spec?.accessModes ?? []).some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany');
   const others = attachments
     .filter((attachment) => volumeNameOf(attachment) === volume.metadata?.name)
@@ -117,25 +124,25 @@ function newAttachment(name: string, { metadata, spec }: PersistentVolume, nodeN
   };
 }
 
-function isTold({ status }: Node, volume: PersistentVolume): boolean {
+function isInNodeStatus({ status }: Node, volume: PersistentVolume): boolean {
   return status?.volumesAttached?.some(({ name }) => name === uniqueName(volume)) === true;
 }
 
-/** The kubelet says so; one that has been silent for long, or is declared dead, is not waited for. */
+/** Whether the kubelet reports the volume in use. Ignored if the node is out of service or has long been unready. */
 function isMounted({ node, nowMs }: AttachInput, volume: PersistentVolume | undefined): boolean {
   if (volume === undefined || node.status?.volumesInUse?.includes(uniqueName(volume)) !== true) return false;
   if (node.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE_TAINT) === true) return false;
   const ready = node.status.conditions?.find(({ type }) => type === 'Ready');
   if (ready === undefined || ready.status === 'True') return true;
-  return nowMs - Date.parse(ready.lastTransitionTime ?? '') < unmountMsMax;
+  return nowMs - Date.parse(ready.lastTransitionTime ?? '') < UNMOUNT_MS_MAX;
 }
 
 function attachedVolumes(
-  here: ReadonlyMap<string, VolumeAttachment>,
+  onNode: ReadonlyMap<string, VolumeAttachment>,
   leaving: readonly VolumeAttachment[],
   find: AttachInput['volume'],
 ): readonly AttachedVolume[] {
-  return [...here]
+  return [...onNode]
     .filter(([, attachment]) => attachment.status?.attached === true && !leaving.includes(attachment))
     .flatMap(([, attachment]) => {
       const volume = find(volumeNameOf(attachment));

@@ -31,7 +31,7 @@ const info = (kubeconfig: string) => ({
 const stored = () => world.api.list(resources.configmaps)[0]?.data;
 const signed = (content: string, id: string) => detachedSignature(content, id, '0123456789abcdef');
 
-it('signs cluster-info with every token, anew when it changes, and takes back what expired tokens signed', async () => {
+it('signs cluster-info with every token, again when it changes, and removes the signatures of expired tokens', async () => {
   world = new World('bootstrapsigner', 'tokencleaner');
   await world.client.create(resources.configmaps, info('one'));
   await world.client.create(resources.secrets, token('aaaaaa'));
@@ -55,7 +55,7 @@ it('signs cluster-info with every token, anew when it changes, and takes back wh
   expect(world.api.list(resources.secrets).map(({ metadata }) => metadata?.name)).toEqual(['bootstrap-token-aaaaaa']);
 });
 
-it('takes back what an expired token signed, also where nobody cleans tokens', async () => {
+it('removes the signature of an expired token without the token cleaner', async () => {
   world = new World('bootstrapsigner');
   await world.client.create(resources.configmaps, info('one'));
   await world.client.create(resources.secrets, token('bbbbbb', rfc3339(world.clock.now() + 10_000)));

@@ -29,11 +29,11 @@ describe('planSignatures', () => {
   const plan = (data: Record<string, string>, secrets: readonly Secret[]) =>
     planSignatures(data, secrets, tools, NOW_MS);
 
-  it('signs with each token that may, and drops what others signed', () => {
+  it('signs with each signing token, and drops other signatures', () => {
     const secrets = [token('a'), token('b', { expiration: '2025-01-01T00:01:00Z' })];
     expect(plan({ kubeconfig: 'k', other: 'o', 'jws-kubeconfig-gone': 'x' }, secrets)).toEqual({
       data: { kubeconfig: 'k', other: 'o', 'jws-kubeconfig-a': 'k/a/sa', 'jws-kubeconfig-b': 'k/b/sb' },
-      againInMs: 60_000,
+      requeueAfterMs: 60_000,
     });
   });
 
@@ -46,7 +46,7 @@ describe('planSignatures', () => {
     expect(Object.entries(data)).toContainEqual(['__proto__', 'p']);
   });
 
-  it('signs anew what has changed', () => {
+  it('signs changed content again', () => {
     expect(plan({ kubeconfig: 'new', 'jws-kubeconfig-a': 'k/a/sa' }, [token('a')]).data).toEqual({
       kubeconfig: 'new',
       'jws-kubeconfig-a': 'new/a/sa',
@@ -54,7 +54,7 @@ describe('planSignatures', () => {
   });
 
   it('does nothing where there is nothing to sign', () => {
-    expect(plan({}, [token('a')])).toEqual({ data: undefined, againInMs: undefined });
+    expect(plan({}, [token('a')])).toEqual({ data: undefined, requeueAfterMs: undefined });
   });
 
   it.each([

@@ -3,18 +3,18 @@ import { timeMs } from '../../pods/readiness.ts';
 
 export const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';
 const SECRET_PREFIX = 'bootstrap-token-';
-/** Key of the text that is signed, and the prefix of the keys of its signatures. */
+/** Data key of the signed content, and the prefix of the data keys of its signatures. */
 const CONTENT_KEY = 'kubeconfig';
 const SIGNATURE_PREFIX = 'jws-kubeconfig-';
 
-/** Reads base64; injected, because plans know no Node. */
+/** Decodes base64. Injected because plans import nothing from Node. */
 export type Decode = (base64: string) => string;
 
-/** Milliseconds until a bootstrap token expires, 0 when it has; undefined when it never does or is no token. */
+/** Milliseconds until a bootstrap token expires, 0 if it has; undefined if it never expires or is not a token. */
 export function expiresInMs(secret: Secret, decode: Decode, nowMs: number): number | undefined {
   const encoded = secret.data?.['expiration'];
   if (secret.type !== TOKEN_TYPE || encoded === undefined) return undefined;
-  // A time that cannot be read counts as past: the token may not live on by a slip of the pen.
+  // An unparsable expiration counts as expired, so that a typo cannot make a token permanent.
   const expires = timeMs(decode(encoded)) ?? nowMs;
   return Math.max(0, expires - nowMs);
 }
@@ -23,13 +23,13 @@ export function expiresInMs(secret: Secret, decode: Decode, nowMs: number): numb
 export type Sign = (content: string, tokenId: string, tokenSecret: string) => string;
 
 export interface SigningPlan {
-  /** The config map's data as it should be, with one signature for each token that may sign; undefined: as it is. */
+  /** The ConfigMap's new data, with one signature for each signing token; undefined if unchanged. */
   readonly data: Readonly<Record<string, string>> | undefined;
-  /** Until the first token that signs now expires. */
-  readonly againInMs: number | undefined;
+  /** Time until the first of the signing tokens expires. */
+  readonly requeueAfterMs: number | undefined;
 }
 
-/** What hosts that join compare with the token they were given: a signature of the cluster's description by each token. */
+/** Signs cluster-info with each token. A joining host verifies the signature with the token that it was given. */
 export function planSignatures(
   data: Readonly<Record<string, string>>,
   secrets: readonly Secret[],
@@ -37,19 +37,19 @@ export function planSignatures(
   nowMs: number,
 ): SigningPlan {
   const content = data[CONTENT_KEY];
-  if (content === undefined) return { data: undefined, againInMs: undefined };
+  if (content === undefined) return { data: undefined, requeueAfterMs: undefined };
   const next = Object.fromEntries(Object.entries(data).filter(([key]) => !key.startsWith(SIGNATURE_PREFIX)));
-  let againInMs: number | undefined;
+  let requeueAfterMs: number | undefined;
   for (const secret of secrets) {
     const leftMs = expiresInMs(secret, tools.decode, nowMs);
     const token = leftMs === 0 ? undefined : signingToken(secret, tools.decode);
     if (token === undefined) continue;
     next[`${SIGNATURE_PREFIX}${token.id}`] = tools.sign(content, token.id, token.secret);
-    if (leftMs !== undefined) againInMs = Math.min(leftMs, againInMs ?? leftMs);
+    if (leftMs !== undefined) requeueAfterMs = Math.min(leftMs, requeueAfterMs ?? leftMs);
   }
   const keys = Object.keys(next);
   const same = keys.length === Object.keys(data).length && keys.every((key) => next[key] === data[key]);
-  return { data: same ? undefined : next, againInMs };
+  return { data: same ? undefined : next, requeueAfterMs };
 }
 
 function signingToken(secret: Secret, decode: Decode): { readonly id: string; readonly secret: string } | undefined {

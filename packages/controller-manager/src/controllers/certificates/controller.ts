@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/certificates: approver/sarapprove.go, signer/signer.go and cleaner/cleaner.go.
+
 import {
   type CertificateSigningRequest,
   type CertificateSigningRequestCondition,
@@ -8,29 +10,29 @@ import {
 import type { Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
 import type { CertificateAuthority, RequestedSubject } from '../../clients/certificate-authority.ts';
-import { textOf } from '../../clients/pod-control.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { errorMessage } from '../../runtime/context.ts';
+import { Controller } from '../../runtime/controller.ts';
 import {
-  approval,
+  approvedCondition,
   durationMs,
+  failedCondition,
   isOwnServingRequest,
-  isToBeSigned,
   KUBELET_SERVING,
   type KubeletRequest,
-  keptForMs,
   kubeletRequests,
   NODE_PREFIX,
-  refusal,
-  refused,
+  needsSigning,
+  retentionLeftMs,
   stateOf,
+  validationError,
 } from './plan.ts';
 import { knownAddresses } from './serving-addresses.ts';
 
-/** Requests worked on at once (upstream's number). */
+/** As upstream. */
 const WORKERS = 5;
-/** The library for certificates is large and seldom needed: it is loaded with the first request. */
+/** The X.509 library is large and seldom needed, so it is loaded with the first request. */
 const loadAuthority = () => import('../../clients/certificate-authority.ts');
 
 export function startCertificateApproving(context: ControllerContext): void {
@@ -38,13 +40,13 @@ export function startCertificateApproving(context: ControllerContext): void {
   const ranges = [options.serviceCidr, options.clusterCidr].flatMap((text) => text?.split(',') ?? []);
   const requests = caches.of(resources.certificatesigningrequests);
   const nodes = caches.of(resources.nodes);
-  const keyed = new Keyed(context, 'certificatesigningrequest-approving-controller');
-  keyed.followOwn(requests);
-  // A node may ask before it has said which addresses it has.
-  keyed.follow(nodes, ({ key }) => waitingOf(requests, key));
+  const controller = new Controller(context, 'certificatesigningrequest-approving-controller');
+  controller.watchPrimary(requests);
+  // A kubelet may send its request before its Node lists its addresses.
+  controller.watch(nodes, ({ key }) => pendingServingRequests(requests, key));
   const slices = caches.of(resources.endpointslices);
   const maps = caches.of(resources.configmaps);
-  keyed.run(WORKERS, [anyCache(requests), anyCache(nodes), anyCache(slices), anyCache(maps)], async (name, signal) => {
+  controller.run(WORKERS, [requests, nodes, slices, maps], async (name, signal) => {
     const request = requests.get(name);
     if (request === undefined || stateOf(request) !== 'pending') return undefined;
     const { readRequest } = await loadAuthority();
@@ -52,7 +54,7 @@ export function startCertificateApproving(context: ControllerContext): void {
     try {
       subject = (await readRequest(decode(request.spec.request))).subject;
     } catch (error) {
-      context.logger.info({ request: name, reason: textOf(error) }, 'a certificate request cannot be read');
+      context.logger.info({ request: name, reason: errorMessage(error) }, 'cannot parse a certificate signing request');
       return undefined;
     }
     const known = knownAddresses(subject.commonName.slice(NODE_PREFIX.length), {
@@ -66,16 +68,16 @@ export function startCertificateApproving(context: ControllerContext): void {
       : kubeletRequests(request, subject);
     for (const kind of kinds) {
       if (!(await isAllowed(context, request, kind, signal))) continue;
-      const condition = approval(kind, rfc3339(context.clock.now()));
-      await write(context, keyed, requests, request, condition, 'approval', approvalWhy[kind], signal);
+      const condition = approvedCondition(kind, rfc3339(context.clock.now()));
+      await write(context, controller, requests, request, condition, 'approval', approvalWhy[kind], signal);
       return undefined;
     }
     return undefined;
   });
 }
 
-/** Requests of a node for a certificate to serve with that nobody has decided on. */
-function waitingOf(requests: Informer<CertificateSigningRequest>, node: string): readonly string[] {
+/** Names of a node's pending requests for a serving certificate. */
+function pendingServingRequests(requests: Informer<CertificateSigningRequest>, node: string): readonly string[] {
   return requests
     .list()
     .filter(({ spec }) => spec.signerName === KUBELET_SERVING && spec.username === `${NODE_PREFIX}${node}`)
@@ -85,11 +87,11 @@ function waitingOf(requests: Informer<CertificateSigningRequest>, node: string):
 
 const approvalWhy: Readonly<Record<KubeletRequest, string>> = {
   selfnodeclient: 'a kubelet renews its client certificate',
-  nodeclient: 'a kubelet asks for its client certificate',
-  selfnodeserver: 'a kubelet asks for a certificate for its own address',
+  nodeclient: 'a kubelet requests its client certificate',
+  selfnodeserver: 'a kubelet requests a serving certificate for its own addresses',
 };
 
-/** Whether the requester may have its kubelet certificate without a human's approval. */
+/** Whether a SubjectAccessReview allows the requester to have the request approved automatically. */
 async function isAllowed(
   context: ControllerContext,
   request: CertificateSigningRequest,
@@ -114,8 +116,8 @@ async function isAllowed(
       },
     },
   };
-  const answer = await context.client.create(resources.subjectaccessreviews, review, { signal });
-  return answer.status?.allowed === true;
+  const result = await context.client.create(resources.subjectaccessreviews, review, { signal });
+  return result.status?.allowed === true;
 }
 
 export function startCertificateSigning(context: ControllerContext): void {
@@ -125,26 +127,36 @@ export function startCertificateSigning(context: ControllerContext): void {
     return;
   }
   const requests = context.caches.of(resources.certificatesigningrequests);
-  const keyed = new Keyed(context, 'certificatesigningrequest-signing-controller');
+  const controller = new Controller(context, 'certificatesigningrequest-signing-controller');
   let authority: Promise<CertificateAuthority> | undefined;
-  keyed.followOwn(requests);
-  keyed.run(WORKERS, [anyCache(requests)], async (name, signal) => {
+  controller.watchPrimary(requests);
+  controller.run(WORKERS, [requests], async (name, signal) => {
     const request = requests.get(name);
-    if (request === undefined || !isToBeSigned(request)) return undefined;
+    if (request === undefined || !needsSigning(request)) return undefined;
     const { CertificateAuthority: Authority, readRequest } = await loadAuthority();
     authority ??= Authority.load(clusterSigning, context.random);
     const now = rfc3339(context.clock.now());
-    const { request: wish, subject } = await readRequest(decode(request.spec.request));
-    const problem = refusal(request, subject);
+    const { request: pkcs10, subject } = await readRequest(decode(request.spec.request));
+    const problem = validationError(request, subject);
     if (problem !== undefined) {
-      await write(context, keyed, requests, request, refused(problem, now), 'status', problem, signal);
+      await write(context, controller, requests, request, failedCondition(problem, now), 'status', problem, signal);
       return undefined;
     }
     const { usages = [] } = request.spec;
     const lifeMs = durationMs(request, context.options.clusterSigningDurationMs);
-    const pem = await (await authority).sign(wish, usages, context.clock.now(), lifeMs);
+    const pem = await (await authority).sign(pkcs10, usages, context.clock.now(), lifeMs);
     const certificate = Buffer.from(pem).toString('base64');
-    await write(context, keyed, requests, request, undefined, 'status', 'it is approved', signal, certificate);
+    await write(
+      context,
+      controller,
+      requests,
+      request,
+      undefined,
+      'status',
+      'the request is approved',
+      signal,
+      certificate,
+    );
     return undefined;
   });
 }
@@ -152,19 +164,19 @@ export function startCertificateSigning(context: ControllerContext): void {
 export function startCertificateCleaning(context: ControllerContext): void {
   const { caches, client, clock } = context;
   const requests = caches.of(resources.certificatesigningrequests);
-  const keyed = new Keyed(context, 'certificatesigningrequest-cleaner-controller');
-  keyed.followOwn(requests);
-  keyed.run(1, [anyCache(requests)], async (name, signal): Promise<Outcome | undefined> => {
+  const controller = new Controller(context, 'certificatesigningrequest-cleaner-controller');
+  controller.watchPrimary(requests);
+  controller.run(1, [requests], async (name, signal): Promise<Outcome | undefined> => {
     const request = requests.get(name);
     if (request === undefined) return undefined;
-    const leftMs = keptForMs(request, clock.now());
+    const leftMs = retentionLeftMs(request, clock.now());
     if (leftMs > 0) return { requeueAfterMs: leftMs };
     const { uid = '' } = request.metadata ?? {};
     try {
       await client.delete(resources.certificatesigningrequests, name, { preconditions: { uid }, signal });
-      keyed.own.deleted(name, requests, name, uid);
+      controller.ownWrites.deleted(name, requests, name, uid);
       const actions = [{ verb: 'delete', key: `certificatesigningrequests/${name}` }];
-      keyed.acted(name, [request], `it has been ${stateOf(request)} for long`, actions);
+      controller.logPlan(name, [request], `the request is ${stateOf(request)} and past its retention time`, actions);
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }
@@ -174,7 +186,7 @@ export function startCertificateCleaning(context: ControllerContext): void {
 
 async function write(
   context: ControllerContext,
-  keyed: Keyed,
+  controller: Controller,
   requests: Informer<CertificateSigningRequest>,
   request: CertificateSigningRequest,
   condition: CertificateSigningRequestCondition | undefined,
@@ -196,9 +208,9 @@ async function write(
   };
   const written = await context.client.update(resources.certificatesigningrequests, next, { subresource, signal });
   const { resourceVersion } = written.metadata ?? {};
-  keyed.own.wrote(name, requests, resourceVersion);
+  controller.ownWrites.wrote(name, requests, resourceVersion);
   const actions = [{ verb: `update-${subresource}`, key: `certificatesigningrequests/${name}`, resourceVersion }];
-  keyed.acted(name, [request], why, actions);
+  controller.logPlan(name, [request], why, actions);
 }
 
 function decode(base64: string): string {

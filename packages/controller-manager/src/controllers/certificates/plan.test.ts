@@ -1,7 +1,14 @@
 import type { CertificateSigningRequest } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { RequestedSubject } from '../../clients/certificate-authority.ts';
-import { durationMs, isOwnServingRequest, isToBeSigned, keptForMs, kubeletRequests, refusal } from './plan.ts';
+import {
+  durationMs,
+  isOwnServingRequest,
+  kubeletRequests,
+  needsSigning,
+  retentionLeftMs,
+  validationError,
+} from './plan.ts';
 
 const kubelet = 'kubernetes.io/kube-apiserver-client-kubelet';
 const usages = ['digital signature', 'client auth'];
@@ -27,7 +34,7 @@ const subjectOf = (more: Partial<RequestedSubject> = {}): RequestedSubject => ({
   ...more,
 });
 
-it('knows whose kubelet asks', () => {
+it('distinguishes renewals from bootstrap requests', () => {
   expect(kubeletRequests(requestOf(), subjectOf())).toEqual(['selfnodeclient', 'nodeclient']);
   expect(kubeletRequests(requestOf({ username: 'system:bootstrap:x' }), subjectOf())).toEqual(['nodeclient']);
   expect(kubeletRequests(requestOf({ signerName: 'kubernetes.io/legacy-unknown' }), subjectOf())).toEqual([]);
@@ -64,14 +71,14 @@ it.each([
   ['failed', ['Approved', 'Failed'], undefined, false],
   ['pending', [], undefined, false],
 ])('%s', (_, conditions, certificate, expected) => {
-  expect(isToBeSigned(requestOf({}, conditions, certificate))).toBe(expected);
+  expect(needsSigning(requestOf({}, conditions, certificate))).toBe(expected);
 });
 
 it('keeps requests for a while', () => {
   const at = (text: string) => Date.parse(text);
-  expect(keptForMs(requestOf(), at('2025-01-01T23:00:00Z'))).toBe(3_600_000);
-  expect(keptForMs(requestOf({}, ['Approved']), at('2025-01-01T10:30:00Z'))).toBe(1_800_000);
-  expect(keptForMs(requestOf({}, ['Denied']), at('2025-01-01T12:00:00Z'))).toBe(0);
+  expect(retentionLeftMs(requestOf(), at('2025-01-01T23:00:00Z'))).toBe(3_600_000);
+  expect(retentionLeftMs(requestOf({}, ['Approved']), at('2025-01-01T10:30:00Z'))).toBe(1_800_000);
+  expect(retentionLeftMs(requestOf({}, ['Denied']), at('2025-01-01T12:00:00Z'))).toBe(0);
 });
 
 it.each([
@@ -85,7 +92,7 @@ it.each([
   expect(durationMs(request, secondsMax * 1000)).toBe(expected * 1000);
 });
 
-describe('a signer refuses, in upstream’s words,', () => {
+describe('a signer rejects, with upstream’s message,', () => {
   const serving = { signerName: 'kubernetes.io/kubelet-serving', usages: ['digital signature', 'server auth'] };
   const client = { signerName: 'kubernetes.io/kube-apiserver-client', usages: ['client auth'] };
   const own = { ipAddresses: ['10.0.0.1'] };
@@ -117,6 +124,6 @@ describe('a signer refuses, in upstream’s words,', () => {
       'missing required usage for client certificate: client auth',
     ],
   ])('%s', (_, spec, subject, expected) => {
-    expect(refusal(requestOf(spec), subjectOf(subject))).toBe(expected);
+    expect(validationError(requestOf(spec), subjectOf(subject))).toBe(expected);
   });
 });

@@ -3,16 +3,16 @@ import type { RequestedSubject } from '../../clients/certificate-authority.ts';
 import { timeMs } from '../../pods/readiness.ts';
 
 const HOUR_MS = 3_600_000;
-/** How long a request is kept, by what became of it (upstream's). */
-const KEPT_MS = { pending: 24 * HOUR_MS, approved: HOUR_MS, denied: HOUR_MS, failed: HOUR_MS } as const;
-/** The shortest life that a certificate may be asked for (upstream's). */
+/** How long a request is kept in each state, as upstream. */
+const RETENTION_MS = { pending: 24 * HOUR_MS, approved: HOUR_MS, denied: HOUR_MS, failed: HOUR_MS } as const;
+/** The shortest certificate lifetime, as upstream. */
 const DURATION_MS_MIN = 600_000;
 
 export const KUBELET_SERVING = 'kubernetes.io/kubelet-serving';
 export const NODE_PREFIX = 'system:node:';
 const NODE_GROUP = 'system:nodes';
 
-/** Signers whose requests the cluster's own CA signs. */
+/** Signer names that the cluster CA signs for. */
 const SIGNERS: ReadonlySet<string> = new Set([
   'kubernetes.io/kube-apiserver-client',
   'kubernetes.io/kube-apiserver-client-kubelet',
@@ -20,7 +20,7 @@ const SIGNERS: ReadonlySet<string> = new Set([
   'kubernetes.io/legacy-unknown',
 ]);
 
-export type State = keyof typeof KEPT_MS;
+export type State = keyof typeof RETENTION_MS;
 
 export function stateOf(request: CertificateSigningRequest): State {
   const has = (type: string) => request.status?.conditions?.some((condition) => condition.type === type) ?? false;
@@ -29,48 +29,48 @@ export function stateOf(request: CertificateSigningRequest): State {
   return has('Approved') ? 'approved' : 'pending';
 }
 
-/** Milliseconds until a request is to be deleted, 0 when it is time. */
-export function keptForMs(request: CertificateSigningRequest, nowMs: number): number {
+/** Milliseconds until a request is deleted; 0 when due. */
+export function retentionLeftMs(request: CertificateSigningRequest, nowMs: number): number {
   const state = stateOf(request);
-  const told = request.status?.conditions?.map(({ lastUpdateTime }) => timeMs(lastUpdateTime) ?? 0) ?? [];
+  const updatedMs = request.status?.conditions?.map(({ lastUpdateTime }) => timeMs(lastUpdateTime) ?? 0) ?? [];
   const created = timeMs(request.metadata?.creationTimestamp) ?? nowMs;
-  const since = state === 'pending' || told.length === 0 ? created : Math.max(...told);
-  return Math.max(0, since + KEPT_MS[state] - nowMs);
+  const since = state === 'pending' || updatedMs.length === 0 ? created : Math.max(...updatedMs);
+  return Math.max(0, since + RETENTION_MS[state] - nowMs);
 }
 
-export function isToBeSigned(request: CertificateSigningRequest): boolean {
+export function needsSigning(request: CertificateSigningRequest): boolean {
   const { certificate = '' } = request.status ?? {};
   return stateOf(request) === 'approved' && certificate === '' && SIGNERS.has(request.spec.signerName);
 }
 
 /**
- * What a kubelet's request may be approved as without a human, if its sender has the right: subresources of
- * certificatesigningrequests. `selfnodeserver` is ours (upstream had it once), see `servingRequest`.
+ * The subresources of certificatesigningrequests that authorize automatic approval of a kubelet's request. Upstream no
+ * longer has `selfnodeserver`; see `isOwnServingRequest`.
  */
 export type KubeletRequest = 'selfnodeclient' | 'nodeclient' | 'selfnodeserver';
 
-/** In the order in which rights are asked for: a kubelet that may not renew may still have a bootstrapper's right. */
+/** The subresources to check, in order: a kubelet that may not renew may still have a bootstrap token's permission. */
 export function kubeletRequests(
   request: CertificateSigningRequest,
   subject: RequestedSubject,
 ): readonly KubeletRequest[] {
   if (request.spec.signerName !== 'kubernetes.io/kube-apiserver-client-kubelet') return [];
-  if (refusal(request, subject) !== undefined) return [];
+  if (validationError(request, subject) !== undefined) return [];
   return request.spec.username === subject.commonName ? ['selfnodeclient', 'nodeclient'] : ['nodeclient'];
 }
 
-/** What is known of the addresses that a serving certificate may name. */
+/** The addresses by which a serving certificate request is validated. */
 export interface KnownAddresses {
-  /** Of the node, as its Node object says. */
+  /** The addresses in the status of the requester's Node. */
   readonly own: readonly string[];
-  /** Whose certificate nobody else may have: API servers', other nodes'. */
+  /** The addresses of API servers and other nodes, which the certificate must not contain. */
   readonly others: ReadonlySet<string>;
 }
 
 /**
- * Whether a kubelet asks for a certificate to serve with, under no other names than its own addresses. What a node says
- * of its addresses is its own word, so it may not be an address by which anybody else is known. Names are never
- * approved: nobody here can tell whose they are.
+ * Whether a kubelet requests a serving certificate for its own IP addresses only. A node reports its addresses itself,
+ * so an address that also belongs to another node or an API server is rejected. DNS names are never approved, because
+ * their ownership cannot be verified.
  */
 export function isOwnServingRequest(
   request: CertificateSigningRequest,
@@ -78,7 +78,7 @@ export function isOwnServingRequest(
   known: KnownAddresses,
 ): boolean {
   if (request.spec.signerName !== KUBELET_SERVING || request.spec.username !== subject.commonName) return false;
-  if (refusal(request, subject) !== undefined || subject.dnsNames.length > 0) return false;
+  if (validationError(request, subject) !== undefined || subject.dnsNames.length > 0) return false;
   return subject.ipAddresses.every((address) => known.own.includes(address) && !known.others.has(address));
 }
 
@@ -88,12 +88,12 @@ const approvedAs: Readonly<Record<KubeletRequest, string>> = {
   selfnodeserver: 'self kubelet server certificate',
 };
 
-export function approval(kind: KubeletRequest, now: string): CertificateSigningRequestCondition {
+export function approvedCondition(kind: KubeletRequest, now: string): CertificateSigningRequestCondition {
   const message = `Auto approving ${approvedAs[kind]} after SubjectAccessReview.`;
   return { type: 'Approved', status: 'True', reason: 'AutoApproved', message, lastUpdateTime: now };
 }
 
-export function refused(message: string, now: string): CertificateSigningRequestCondition {
+export function failedCondition(message: string, now: string): CertificateSigningRequestCondition {
   return {
     type: 'Failed',
     status: 'True',
@@ -104,24 +104,24 @@ export function refused(message: string, now: string): CertificateSigningRequest
   };
 }
 
-/** Why a signer may not sign this, in upstream's words and order; undefined when it may. */
-export function refusal(request: CertificateSigningRequest, subject: RequestedSubject): string | undefined {
+/** Why the signer must reject the request, with upstream's messages and order; undefined if it is valid. */
+export function validationError(request: CertificateSigningRequest, subject: RequestedSubject): string | undefined {
   const usages = request.spec.usages ?? [];
   const { commonName, dnsNames, emailAddresses, ipAddresses, organizations, uris } = subject;
-  const isNodes = organizations.length === 1 && organizations[0] === NODE_GROUP;
+  const isNodeGroup = organizations.length === 1 && organizations[0] === NODE_GROUP;
   const isNode = commonName.startsWith(NODE_PREFIX);
   switch (request.spec.signerName) {
     case 'kubernetes.io/kube-apiserver-client':
       return clientUsageProblem(usages);
     case 'kubernetes.io/kube-apiserver-client-kubelet':
-      if (!isNodes) return NOT_NODES;
+      if (!isNodeGroup) return NOT_NODES;
       if (dnsNames.length > 0) return 'DNS subjectAltNames are not allowed';
       if (emailAddresses.length > 0) return 'Email subjectAltNames are not allowed';
       if (ipAddresses.length > 0) return 'IP subjectAltNames are not allowed';
       if (uris.length > 0) return 'URI subjectAltNames are not allowed';
       return isNode ? kubeletUsageProblem(usages, 'client auth') : NOT_A_NODE;
     case KUBELET_SERVING:
-      if (!isNodes) return NOT_NODES;
+      if (!isNodeGroup) return NOT_NODES;
       if (dnsNames.length + ipAddresses.length === 0) return 'DNS or IP subjectAltName is required';
       if (emailAddresses.length > 0) return 'Email subjectAltNames are not allowed';
       if (uris.length > 0) return 'URI subjectAltNames are not allowed';
@@ -140,7 +140,7 @@ function clientUsageProblem(usages: readonly string[]): string | undefined {
   return usages.includes('client auth') ? undefined : 'missing required usage for client certificate: client auth';
 }
 
-/** Keys other than RSA encipher no keys. */
+/** `key encipherment` is optional: it applies only to RSA keys. */
 function kubeletUsageProblem(usages: readonly string[], purpose: string): string | undefined {
   const allowed = ['digital signature', 'key encipherment', purpose];
   const isExact = usages.includes(purpose) && usages.includes('digital signature');
@@ -150,11 +150,11 @@ function kubeletUsageProblem(usages: readonly string[], purpose: string): string
 }
 
 /**
- * Life of the certificate; never beyond the CA's own.
+ * The certificate's lifetime. The signer also caps it at the CA's expiry.
  * @param msMax --cluster-signing-duration
  */
 export function durationMs(request: CertificateSigningRequest, msMax: number): number {
   const { expirationSeconds } = request.spec;
-  const askedMs = expirationSeconds === undefined ? msMax : expirationSeconds * 1000;
-  return askedMs >= msMax ? msMax : Math.max(askedMs, DURATION_MS_MIN);
+  const requestedMs = expirationSeconds === undefined ? msMax : expirationSeconds * 1000;
+  return requestedMs >= msMax ? msMax : Math.max(requestedMs, DURATION_MS_MIN);
 }

@@ -5,17 +5,17 @@ import type { KnownAddresses } from './plan.ts';
 
 export interface AddressFacts {
   readonly nodes: readonly Node[];
-  /** Of the Service default/kubernetes. */
+  /** EndpointSlices of the Service default/kubernetes. */
   readonly serverSlices: readonly EndpointSlice[];
-  /** kube-public/cluster-info, which names the server that hosts join at. */
+  /** kube-public/cluster-info, which holds the API server URL for joining hosts. */
   readonly clusterInfo: ConfigMap | undefined;
-  /** CIDRs of Services and pods: never a node's. */
+  /** Service and pod CIDRs, which never contain a node address. */
   readonly ranges: readonly string[];
 }
 
 const hostTypes: readonly string[] = ['InternalIP', 'ExternalIP'];
 
-/** Which addresses a node's serving certificate may name, and which belong to somebody else. */
+/** The addresses that a node's serving certificate may contain, and those that belong to other hosts. */
 export function knownAddresses(nodeName: string, facts: AddressFacts): KnownAddresses {
   const addressesOf = (node: Node): readonly string[] =>
     (node.status?.addresses ?? []).filter(({ type }) => hostTypes.includes(type)).map(({ address }) => address);

@@ -1,7 +1,7 @@
 import { type ClusterRole, labelSelectorMatches, type PolicyRule } from '@wherry/api';
 import { canonicalJson } from '../../pods/template-hash.ts';
 
-/** The rules an aggregated role must have: those of all roles it selects, each once; undefined when it has them. */
+/** The rules of all selected roles, without duplicates; undefined if the aggregated role already has them. */
 export function aggregatedRules(role: ClusterRole, all: readonly ClusterRole[]): readonly PolicyRule[] | undefined {
   const selectors = role.aggregationRule?.clusterRoleSelectors;
   if (selectors === undefined) return undefined;

@@ -39,7 +39,7 @@ describe('planCronJob', () => {
     expect(status).toMatchObject({ lastScheduleTime: '2025-01-01T00:05:00Z', active: [{ name: 'new' }] });
     expect(plan(cronJobOf({}, status), '2025-01-01T00:05:10Z', [jobOf('new')]).create).toBeUndefined();
   });
-  it('makes up for the last missed start only', () => {
+  it('starts only the most recent missed run', () => {
     const result = plan(cronJobOf(), '2025-01-01T00:23:00Z');
     expect(result.scheduledMs).toBe(at('2025-01-01T00:20:00Z'));
     expect(reasons(result)).toEqual([]);
@@ -70,7 +70,7 @@ describe('planCronJob', () => {
     expect(result.create).toBeUndefined();
     expect(reasons(result)).toEqual(expected);
   });
-  it('replaces the running one if told to', () => {
+  it('replaces the running Job under the Replace policy', () => {
     const result = plan(cronJobOf({ concurrencyPolicy: 'Replace' }, { active }), '2025-01-01T00:05:00Z', [
       jobOf('old'),
     ]);
@@ -97,13 +97,13 @@ describe('planCronJob', () => {
     const { create } = plan(cronJobOf({ timeZone }), '2025-01-01T00:05:00Z');
     expect(Object.values(create?.metadata?.annotations ?? {})).toEqual([expected]);
   });
-  it('follows what became of its Jobs', () => {
+  it('drops finished and missing Jobs from the status', () => {
     const done = plan(cronJobOf({}, { active }), '2025-01-01T00:04:00Z', [jobOf('old', 'Complete')]);
     expect([done.status, reasons(done)]).toEqual([{ lastSuccessfulTime: '2025-01-01T00:03:00Z' }, ['SawCompletedJob']]);
     const gone = plan(cronJobOf({}, { active }), '2025-01-01T00:04:00Z');
     expect([gone.status, reasons(gone)]).toEqual([{}, ['MissingJob']]);
   });
-  it('keeps only so many ended Jobs', () => {
+  it('deletes finished Jobs beyond the history limits', () => {
     const jobs = [1, 2, 3].map((day) => jobOf(`j${day}`, 'Complete', `2025-01-0${day}T00:00:00Z`));
     const result = plan(cronJobOf({ successfulJobsHistoryLimit: 1 }), '2025-01-01T00:04:00Z', [
       ...jobs,

@@ -3,14 +3,15 @@ import { parseSchedule, type Schedule, ScheduleError, zoneOffset } from '@wherry
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
 import { timeMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
+import type { PlannedEvent } from '../../status/events.ts';
 
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
-/** Missed starts from which something must be wrong. */
+/** More missed runs than this raise a TooManyMissedTimes event. */
 const MISSED_MAX = 100;
-/** Added to waits, so that a timer never fires just before the minute. */
+/** Added to delays, so that a timer never fires just before the scheduled minute. */
 const SLACK_MS = 100;
 
-const TOO_MANY_MISSED: CronJobEvent = {
+const TOO_MANY_MISSED: PlannedEvent = {
   type: 'Warning',
   reason: 'TooManyMissedTimes',
   message: 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew',
@@ -19,61 +20,56 @@ const TOO_MANY_MISSED: CronJobEvent = {
 export interface CronJobInput {
   readonly cronJob: CronJob;
   readonly owner: Owner;
-  /** Jobs it owns. */
+  /** The Jobs that the CronJob owns. */
   readonly jobs: readonly Job[];
   readonly nowMs: number;
   readonly rfc3339: (ms: number) => string;
 }
 
-export interface CronJobEvent {
-  readonly type: 'Normal' | 'Warning';
-  readonly reason: string;
-  readonly message: string;
-}
-
 export interface CronJobPlan {
-  /** Ended Jobs beyond the history limits. */
+  /** Finished Jobs beyond the history limits. */
   readonly deleteFinished: readonly Job[];
   /** Running Jobs that the new one replaces. */
   readonly replace: readonly Job[];
   readonly create: Job | undefined;
-  /** When `create` succeeds, `status` must also name it; see `withActive`. */
+  /** If `create` succeeds, the new Job must be added with `withActive`. */
   readonly status: CronJobStatus | undefined;
   readonly scheduledMs: number | undefined;
-  readonly events: readonly CronJobEvent[];
+  readonly events: readonly PlannedEvent[];
   readonly requeueAfterMs: number | undefined;
   readonly why: string;
 }
 
 export function planCronJob(input: CronJobInput): CronJobPlan {
   const { cronJob, owner } = input;
-  const { status, events } = followJobs(input);
+  const { status, events } = updateActiveJobs(input);
   const base = {
-    deleteFinished: finishedSurplus(input),
+    deleteFinished: jobsBeyondHistory(input),
     replace: [],
     create: undefined,
     status: sameStatus(status, cronJob.status) ? undefined : status,
     scheduledMs: undefined,
     requeueAfterMs: undefined,
   };
-  if (owner.deleting || cronJob.spec?.suspend === true) return { ...base, events, why: 'it is suspended or going' };
+  if (owner.deleting || cronJob.spec?.suspend === true)
+    return { ...base, events, why: 'the CronJob is suspended or being deleted' };
   let schedule: Schedule;
   try {
     schedule = parseSchedule(cronJob.spec?.schedule ?? '', cronJob.spec?.timeZone ?? 'UTC');
   } catch (error) {
     if (!(error instanceof ScheduleError)) throw error;
-    return { ...base, events: [...events, unreadable(cronJob, error)], why: error.message };
+    return { ...base, events: [...events, invalidScheduleEvent(cronJob, error)], why: error.message };
   }
   const due = mostRecentDue(input, schedule);
   const requeueAfterMs = due.nextMs === undefined ? undefined : due.nextMs - input.nowMs + SLACK_MS;
   const waiting = { ...base, requeueAfterMs };
   if (due.atMs === undefined && due.nextMs === undefined) {
-    // Upstream's words for a schedule that never fires.
+    // Upstream's message for a schedule that never fires.
     const message = `invalid schedule: ${cronJob.spec?.schedule} : time difference between two schedules is less than 1 second`;
     events.push({ type: 'Warning', reason: 'InvalidSchedule', message });
   }
   if (due.missed > MISSED_MAX) events.push(TOO_MANY_MISSED);
-  if (due.atMs === undefined) return { ...waiting, events, why: 'no start is due' };
+  if (due.atMs === undefined) return { ...waiting, events, why: 'no run is due' };
   return start(input, due.atMs, status, events, waiting);
 }
 
@@ -81,18 +77,19 @@ function start(
   input: CronJobInput,
   atMs: number,
   status: CronJobStatus,
-  events: CronJobEvent[],
+  events: PlannedEvent[],
   waiting: Omit<CronJobPlan, 'events' | 'why'>,
 ): CronJobPlan {
   const { cronJob, owner, jobs } = input;
   const name = jobName(owner.name, atMs);
   const active = status.active ?? [];
-  if (active.some((job) => job.name === name)) return { ...waiting, events, why: 'this start was made already' };
+  if (active.some((job) => job.name === name))
+    return { ...waiting, events, why: 'the Job for this run already exists' };
   const policy = cronJob.spec?.concurrencyPolicy ?? 'Allow';
   if (policy === 'Forbid' && active.length > 0) {
     const message = 'Not starting job because prior execution is running and concurrency policy is Forbid';
     events.push({ type: 'Normal', reason: 'JobAlreadyActive', message });
-    return { ...waiting, events, why: 'the previous Job still runs' };
+    return { ...waiting, events, why: 'the previous Job is still running' };
   }
   const uids = new Set(active.map(({ uid }) => uid));
   return {
@@ -102,7 +99,7 @@ function start(
     scheduledMs: atMs,
     status,
     events,
-    why: `start of ${input.rfc3339(atMs)} is due`,
+    why: `the run at ${input.rfc3339(atMs)} is due`,
   };
 }
 
@@ -148,18 +145,18 @@ function buildJob({ cronJob, owner, rfc3339 }: CronJobInput, name: string, atMs:
   };
 }
 
-/** As RFC 3339 ends a time: `Z`, `+05:30`. */
+/** An RFC 3339 offset: `Z` or `+05:30`. */
 function offsetText(offsetMs: number): string {
   if (offsetMs === 0) return 'Z';
   return `${offsetMs < 0 ? '-' : '+'}${new Date(Math.abs(offsetMs)).toISOString().slice(11, 16)}`;
 }
 
-/** Brings the list of active Jobs up to date with what became of them. */
-function followJobs({ cronJob, jobs }: CronJobInput): {
+/** Drops finished and missing Jobs from status.active, and updates lastSuccessfulTime. */
+function updateActiveJobs({ cronJob, jobs }: CronJobInput): {
   readonly status: CronJobStatus;
-  readonly events: CronJobEvent[];
+  readonly events: PlannedEvent[];
 } {
-  const events: CronJobEvent[] = [];
+  const events: PlannedEvent[] = [];
   const byUid = new Map(jobs.map((job) => [job.metadata?.uid ?? '', job]));
   const listed = new Set((cronJob.status?.active ?? []).map(({ uid }) => uid ?? ''));
   let lastSuccessfulTime = cronJob.status?.lastSuccessfulTime;
@@ -177,7 +174,7 @@ function followJobs({ cronJob, jobs }: CronJobInput): {
   });
   for (const job of jobs) {
     if (outcomeOf(job) === undefined && !listed.has(job.metadata?.uid ?? '')) {
-      // Made by hand, or by us just before a crash: then the start is repeated, and finds its Job by name.
+      // Created manually, or by this controller just before a crash: then the run is retried and finds the Job by name.
       const message = `Saw a job that the controller did not create or forgot: ${job.metadata?.name}`;
       events.push({ type: 'Warning', reason: 'UnexpectedJob', message });
     }
@@ -202,7 +199,7 @@ export function outcomeOf(job: Job): 'Complete' | 'Failed' | undefined {
   return done === undefined ? undefined : done.type === 'Complete' ? 'Complete' : 'Failed';
 }
 
-function finishedSurplus({ cronJob, jobs }: CronJobInput): readonly Job[] {
+function jobsBeyondHistory({ cronJob, jobs }: CronJobInput): readonly Job[] {
   const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = cronJob.spec ?? {};
   const startedMs = (job: Job) => timeMs(job.status?.startTime) ?? timeMs(job.metadata?.creationTimestamp) ?? 0;
   const surplus = (outcome: 'Complete' | 'Failed', limit: number | undefined): readonly Job[] => {
@@ -214,7 +211,7 @@ function finishedSurplus({ cronJob, jobs }: CronJobInput): readonly Job[] {
   return [...surplus('Complete', successfulJobsHistoryLimit), ...surplus('Failed', failedJobsHistoryLimit)];
 }
 
-/** The latest start that is due, and the one after it; earlier ones that were missed are counted, not made up for. */
+/** The most recent due run and the next one. Earlier missed runs are counted but not started. */
 function mostRecentDue(
   { cronJob, nowMs }: CronJobInput,
   schedule: Schedule,
@@ -239,8 +236,8 @@ interface Missed {
 }
 
 /**
- * The latest start up to now. It is looked for from ever further back, in whole periods (`@every` counts from the
- * start before), for a schedule may pause: after a weekend, the last start of one for working days was on Friday.
+ * The most recent scheduled time up to now. A schedule can have gaps (weekdays only), so the search window doubles
+ * until it holds a run. It moves in whole periods, because `@every` counts from the previous run.
  */
 function lastStart(schedule: Schedule, { first, periodMs, missed, nowMs }: Missed): number {
   for (let back = 2; ; back *= 2) {
@@ -251,7 +248,7 @@ function lastStart(schedule: Schedule, { first, periodMs, missed, nowMs }: Misse
   }
 }
 
-function unreadable(cronJob: CronJob, error: ScheduleError): CronJobEvent {
+function invalidScheduleEvent(cronJob: CronJob, error: ScheduleError): PlannedEvent {
   const { timeZone = 'UTC' } = cronJob.spec ?? {};
   if (zoneOffset(timeZone) === undefined) {
     const message = `invalid timeZone: "${timeZone}": unknown time zone ${timeZone}`;

@@ -1,6 +1,6 @@
+// Upstream: pkg/controller/daemon/daemon_controller.go, syncDaemonSet.
 import {
   type ControllerRevision,
-  controllerOf,
   type DaemonSet,
   type DaemonSetStatus,
   isNamespaceTerminating,
@@ -11,79 +11,71 @@ import {
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { confirmCanAdopt } from '../../clients/adoption.ts';
-import { type Actor, PodActions } from '../../clients/pod-control.ts';
-import { RevisionActions } from '../../clients/revision-control.ts';
+import { PodControl, type SyncContext } from '../../clients/pod-control.ts';
+import { RevisionControl } from '../../clients/revision-control.ts';
 import { claim, ownerOf } from '../../pods/ownership.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { actOnEach, slowStart } from '../../runtime/batches.ts';
+import { forEachConcurrently, slowStart } from '../../runtime/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
-import { orphanOwners } from '../../runtime/owner-keys.ts';
+import { Controller } from '../../runtime/controller.ts';
+import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { targetNode } from './placement.ts';
 import { type DaemonSetPlan, planDaemonSet } from './plan.ts';
 
-/** Wait before a daemon that ended is replaced on its node: the first, and the longest. */
-const ENDED_BACKOFF = { baseMs: 1_000, maxMs: 15 * 60_000 };
+/** Back-off for replacing a terminated daemon pod on one node. */
+const TERMINATED_BACKOFF = { baseMs: 1_000, maxMs: 15 * 60_000 };
 
 export function startDaemonSets(context: ControllerContext): void {
-  new DaemonSetController(context).start();
+  new DaemonSetReconciler(context).start();
 }
 
-class DaemonSetController {
+class DaemonSetReconciler {
   readonly #context: ControllerContext;
   readonly #sets: Informer<DaemonSet>;
   readonly #nodes: Informer<Node>;
   readonly #revisions: Informer<ControllerRevision>;
-  readonly #keyed: Keyed;
-  readonly #pods: PodActions;
-  readonly #history: RevisionActions;
+  readonly #controller: Controller;
+  readonly #pods: PodControl;
+  readonly #history: RevisionControl;
   readonly #recorder: EventRecorder;
-  /** Ended daemons by set and node: when each may be replaced (monotonic), and how often it has been. */
-  readonly #ended = new Map<string, { readonly untilMs: number; readonly waitMs: number }>();
+  /** Back-off by DaemonSet and node: when a pod may next be replaced (monotonic clock), and the last delay. */
+  readonly #backoffs = new Map<string, { readonly untilMs: number; readonly waitMs: number }>();
 
   constructor(context: ControllerContext) {
     this.#context = context;
     this.#sets = context.caches.of(resources.daemonsets);
     this.#nodes = context.caches.of(resources.nodes);
     this.#revisions = context.caches.of(resources.controllerrevisions);
-    this.#keyed = new Keyed(context, 'daemonset-controller');
+    this.#controller = new Controller(context, 'daemonset-controller');
     this.#recorder = context.recorder('daemonset-controller');
-    this.#pods = new PodActions(context, this.#keyed, this.#recorder);
-    this.#history = new RevisionActions(context, this.#keyed);
+    this.#pods = new PodControl(context, this.#controller, this.#recorder);
+    this.#history = new RevisionControl(context, this.#controller);
   }
 
   start(): void {
     const { caches, options } = this.#context;
-    this.#keyed.followOwn(this.#sets);
-    this.#keyed.follow(caches.pods, ({ object, previous }) => this.#keysOf(object, previous));
-    this.#keyed.follow(this.#nodes, ({ kind, object, previous }) => {
-      if (kind === 'updated' && placementFacts(object) === placementFacts(previous)) return [];
+    this.#controller.watchPrimary(this.#sets);
+    this.#controller.watch(caches.pods, (change) =>
+      ownerKeys(change, 'DaemonSet', this.#sets, (set) => set.spec?.selector),
+    );
+    this.#controller.watch(this.#nodes, ({ kind, object, previous }) => {
+      if (kind === 'updated' && placementKey(object) === placementKey(previous)) return [];
       return this.#sets.list().map(objectKey);
     });
-    const needed = [anyCache(this.#sets), anyCache(caches.pods), anyCache(this.#nodes), anyCache(this.#revisions)];
-    this.#keyed.run(options.concurrent.daemonSet, needed, (key, signal) => this.#reconcile(key, signal));
-  }
-
-  #keysOf(pod: Pod, previous: Pod | undefined): readonly string[] {
-    const keys: string[] = [];
-    for (const version of previous === undefined ? [pod] : [pod, previous]) {
-      const owner = controllerOf(version.metadata);
-      if (owner?.kind === 'DaemonSet') keys.push(`${version.metadata?.namespace ?? ''}/${owner.name}`);
-    }
-    if (controllerOf(pod.metadata) !== undefined) return keys;
-    return [...keys, ...orphanOwners(this.#sets, pod, (set) => set.spec?.selector)];
+    const needed = [this.#sets, caches.pods, this.#nodes, this.#revisions];
+    this.#controller.run(options.concurrent.daemonSet, needed, (key, signal) => this.#reconcile(key, signal));
   }
 
   async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const set = this.#sets.get(key);
     if (set?.spec === undefined) {
-      this.#keyed.own.forget(key);
+      this.#controller.ownWrites.forget(key);
       return undefined;
     }
     const { caches, clock } = this.#context;
     const owner = ownerOf('apps/v1', 'DaemonSet', set);
-    const actor: Actor = { key, regarding: referenceTo('apps/v1', 'DaemonSet', set), signal, done: [] };
+    const sync: SyncContext = { key, regarding: referenceTo('apps/v1', 'DaemonSet', set), signal, done: [] };
     const claimed = claim(owner, set.spec.selector, [
       ...caches.pods.byIndex(BY_CONTROLLER, owner.uid),
       ...caches.pods.byIndex(ORPHANS, owner.namespace),
@@ -95,11 +87,16 @@ class DaemonSetController {
     if (claimed.adopt.length + claimed.release.length + history.adopt.length > 0) {
       if (claimed.adopt.length + history.adopt.length > 0)
         await confirmCanAdopt(this.#context.client, resources.daemonsets, owner, signal);
-      await actOnEach(claimed.adopt, (pod) => this.#pods.adopt(actor, owner, pod));
-      await actOnEach(claimed.release, (pod) => this.#pods.release(actor, owner.uid, pod));
-      await actOnEach(history.adopt, (revision) => this.#history.adopt(actor, owner, revision));
-      this.#keyed.acted(key, [set, ...claimed.adopt, ...claimed.release], 'selector and owner differ', actor.done);
-      this.#keyed.queue.add(key);
+      await forEachConcurrently(claimed.adopt, (pod) => this.#pods.adopt(sync, owner, pod));
+      await forEachConcurrently(claimed.release, (pod) => this.#pods.release(sync, owner.uid, pod));
+      await forEachConcurrently(history.adopt, (revision) => this.#history.adopt(sync, owner, revision));
+      this.#controller.logPlan(
+        key,
+        [set, ...claimed.adopt, ...claimed.release],
+        'adopting or releasing objects to match the selector',
+        sync.done,
+      );
+      this.#controller.queue.add(key);
       return undefined;
     }
     const plan = planDaemonSet({
@@ -112,55 +109,58 @@ class DaemonSetController {
     });
     const waits: number[] = plan.requeueAfterMs === undefined ? [] : [plan.requeueAfterMs];
     try {
-      await this.#act(actor, set, plan, waits);
+      await this.#act(sync, set, plan, waits);
     } finally {
-      this.#keyed.acted(key, [set, ...claimed.owned], plan.why, actor.done);
+      this.#controller.logPlan(key, [set, ...claimed.owned], plan.why, sync.done);
     }
     return waits.length === 0 ? undefined : { requeueAfterMs: Math.min(...waits) };
   }
 
-  async #act(actor: Actor, set: DaemonSet, plan: DaemonSetPlan, waits: number[]): Promise<void> {
-    if (!(await this.#history.ensure(actor, plan.revision))) {
+  async #act(sync: SyncContext, set: DaemonSet, plan: DaemonSetPlan, waits: number[]): Promise<void> {
+    if (!(await this.#history.ensure(sync, plan.revision))) {
       const status = set.status ?? EMPTY_STATUS;
-      await this.#writeStatus(actor, set, { ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
+      await this.#writeStatus(sync, set, { ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
       return;
     }
     const created = await slowStart(plan.create.length, async (index) => {
       const pod = plan.create[index];
-      if (pod !== undefined) await this.#pods.create(actor, pod);
+      if (pod !== undefined) await this.#pods.create(sync, pod);
     });
-    await actOnEach(plan.delete, async ({ pod, ended, event }) => {
-      const leftMs = ended ? this.#backoffLeftMs(actor.key, pod) : 0;
+    await forEachConcurrently(plan.delete, async ({ pod, terminated, event }) => {
+      const leftMs = terminated ? this.#backoffLeftMs(sync.key, pod) : 0;
       if (leftMs > 0) {
         waits.push(leftMs);
         return;
       }
-      if (event !== undefined) this.#recorder.event(actor.regarding, event.type, event.reason, event.message);
-      await this.#pods.delete(actor, pod);
+      if (event !== undefined) this.#recorder.event(sync.regarding, event.type, event.reason, event.message);
+      await this.#pods.delete(sync, pod);
     });
-    if (plan.status !== undefined) await this.#writeStatus(actor, set, plan.status);
-    await this.#history.prune(actor, plan.deleteRevisions);
+    if (plan.status !== undefined) await this.#writeStatus(sync, set, plan.status);
+    await this.#history.prune(sync, plan.deleteRevisions);
     if (created.failed && !isNamespaceTerminating(created.failure)) throw created.failure;
   }
 
-  /** A daemon that keeps ending is replaced ever more slowly; long peace forgives. @returns 0 when it may go now */
+  /**
+   * Applies the back-off, which resets after twice its maximum without a failure. @returns 0 if the pod may be deleted
+   * now
+   */
   #backoffLeftMs(key: string, pod: Pod): number {
-    const place = `${key} ${targetNode(pod) ?? ''}`;
+    const backoffKey = `${key} ${targetNode(pod) ?? ''}`;
     const nowMs = this.#context.clock.monotonicMs();
-    const known = this.#ended.get(place);
+    const known = this.#backoffs.get(backoffKey);
     if (known !== undefined && known.untilMs > nowMs) return known.untilMs - nowMs;
-    const forgiven = known === undefined || nowMs - known.untilMs > 2 * ENDED_BACKOFF.maxMs;
-    const waitMs = forgiven ? ENDED_BACKOFF.baseMs : Math.min(known.waitMs * 2, ENDED_BACKOFF.maxMs);
-    this.#ended.set(place, { untilMs: nowMs + waitMs, waitMs });
+    const isReset = known === undefined || nowMs - known.untilMs > 2 * TERMINATED_BACKOFF.maxMs;
+    const waitMs = isReset ? TERMINATED_BACKOFF.baseMs : Math.min(known.waitMs * 2, TERMINATED_BACKOFF.maxMs);
+    this.#backoffs.set(backoffKey, { untilMs: nowMs + waitMs, waitMs });
     return 0;
   }
 
-  async #writeStatus(actor: Actor, set: DaemonSet, status: DaemonSetStatus): Promise<void> {
-    const options = { subresource: 'status', signal: actor.signal };
+  async #writeStatus(sync: SyncContext, set: DaemonSet, status: DaemonSetStatus): Promise<void> {
+    const options = { subresource: 'status', signal: sync.signal };
     const written = await this.#context.client.update(resources.daemonsets, { ...set, status }, options);
     const { resourceVersion } = written.metadata ?? {};
-    this.#keyed.own.wrote(actor.key, this.#sets, resourceVersion);
-    actor.done.push({ verb: 'update-status', key: `daemonsets/${actor.key}`, resourceVersion });
+    this.#controller.ownWrites.wrote(sync.key, this.#sets, resourceVersion);
+    sync.done.push({ verb: 'update-status', key: `daemonsets/${sync.key}`, resourceVersion });
   }
 }
 
@@ -171,7 +171,7 @@ const EMPTY_STATUS: DaemonSetStatus = {
   numberReady: 0,
 };
 
-/** What decides whether a node gets daemons; heartbeats do not. */
-function placementFacts(node: Node | undefined): string {
+/** The node fields that affect daemon placement; heartbeats do not change them. */
+function placementKey(node: Node | undefined): string {
   return canonicalJson([node?.metadata?.labels, node?.spec?.taints, node?.spec?.unschedulable]);
 }

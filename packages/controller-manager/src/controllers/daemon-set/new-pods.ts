@@ -7,7 +7,7 @@ export const REVISION_LABEL = 'controller-revision-hash';
 const GENERATION_LABEL = 'pod-template-generation';
 const GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation';
 
-/** The pod for one node: its affinity leaves the scheduler no choice. */
+/** The daemon pod for one node. Its node affinity pins it to that node. */
 export function daemonPod(set: DaemonSet, owner: Owner, hash: string, node: string): Pod {
   const template = set.spec?.template ?? {};
   const pod = podFromTemplate(template, owner);
@@ -30,7 +30,7 @@ export function daemonPod(set: DaemonSet, owner: Owner, hash: string, node: stri
   };
 }
 
-/** Required terms are replaced: that the node fits them has been checked already. */
+/** Replaces the required terms: the controller has already checked that the node matches them. */
 function pinTo(node: string, affinity: NodeAffinity | undefined): NodeAffinity {
   const matchFields = [{ key: 'metadata.name', operator: 'In', values: [node] }];
   return { ...affinity, requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchFields }] } };

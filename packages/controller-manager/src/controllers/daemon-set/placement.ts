@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/daemon/daemon_controller.go, NodeShouldRunDaemonPod.
 import {
   type Node,
   nodeSuitsPod,
@@ -7,7 +8,7 @@ import {
   untoleratedTaint,
 } from '@wherry/api';
 
-/** Taints that daemons live with: they are what makes a node work, so its troubles do not drive them away. */
+/** Added to every daemon pod: a node needs its daemons most when it is unhealthy. */
 const TOLERATED: readonly Toleration[] = [
   { key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute' },
   { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute' },
@@ -27,7 +28,7 @@ export function daemonTolerations(template: PodTemplateSpec): readonly Toleratio
   const added = template.spec?.hostNetwork === true ? [...TOLERATED, HOST_NETWORK_TOLERATED] : TOLERATED;
   const matches = (a: Toleration) => (b: Toleration) =>
     a.key === b.key && a.effect === b.effect && a.operator === b.operator && (a.value ?? '') === (b.value ?? '');
-  // Ours replaces the template's: with its tolerationSeconds the daemon would be evicted again and again.
+  // These replace matching tolerations of the template, whose tolerationSeconds would evict the pod repeatedly.
   return [
     ...own.map((entry) => added.find(matches(entry)) ?? entry),
     ...added.filter((entry) => !own.some(matches(entry))),
@@ -35,14 +36,14 @@ export function daemonTolerations(template: PodTemplateSpec): readonly Toleratio
 }
 
 export interface Placement {
-  /** A daemon is to be started there. */
-  readonly runs: boolean;
-  /** One that is there may stay. */
-  readonly stays: boolean;
+  /** A daemon pod should be created on the node. */
+  readonly shouldRun: boolean;
+  /** An existing daemon pod may keep running there. */
+  readonly shouldContinueRunning: boolean;
 }
 
-/** Whether a node wants the daemon: by name, selector and affinity, and by its taints. */
-export function place(template: PodTemplateSpec, node: Node): Placement {
+/** Whether the daemon belongs on a node, by nodeName, selector, affinity and taints. */
+export function placementOn(template: PodTemplateSpec, node: Node): Placement {
   const spec = {
     ...template.spec,
     containers: template.spec?.containers ?? [],
@@ -50,15 +51,18 @@ export function place(template: PodTemplateSpec, node: Node): Placement {
   };
   const wantedNode = template.spec?.nodeName;
   if (wantedNode !== undefined && wantedNode !== '' && wantedNode !== node.metadata?.name) {
-    return { runs: false, stays: false };
+    return { shouldRun: false, shouldContinueRunning: false };
   }
-  if (!nodeSuitsPod({ spec }, node)) return { runs: false, stays: false };
+  if (!nodeSuitsPod({ spec }, node)) return { shouldRun: false, shouldContinueRunning: false };
   const { taints } = node.spec ?? {};
-  const stays = untoleratedTaint(taints, spec.tolerations, ['NoExecute']) === undefined;
-  return { runs: stays && untoleratedTaint(taints, spec.tolerations, ['NoSchedule']) === undefined, stays };
+  const shouldContinueRunning = untoleratedTaint(taints, spec.tolerations, ['NoExecute']) === undefined;
+  return {
+    shouldRun: shouldContinueRunning && untoleratedTaint(taints, spec.tolerations, ['NoSchedule']) === undefined,
+    shouldContinueRunning,
+  };
 }
 
-/** The node a daemon's pod is on or meant for: until it is bound, its affinity says which. */
+/** The node that a daemon pod is bound to or, before binding, pinned to by its affinity. */
 export function targetNode(pod: Pod): string | undefined {
   if (pod.spec?.nodeName !== undefined && pod.spec.nodeName !== '') return pod.spec.nodeName;
   const terms = pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;

@@ -166,7 +166,7 @@ it('counts', () => {
   });
 });
 
-it('tolerates a node that is not ready for ever, whatever the template says', () => {
+it('tolerates a node that is not ready for ever, regardless of the template', () => {
   const toleration = { key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute' };
   const { create } = plan(setOf('v1', {}, { tolerations: [{ ...toleration, tolerationSeconds: 5 }] }), three);
   expect(create[0]?.spec?.tolerations?.filter(({ key }) => key === toleration.key)).toEqual([toleration]);

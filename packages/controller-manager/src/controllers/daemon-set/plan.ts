@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/daemon/daemon_controller.go, manage; update.go, rollingUpdate.
+
 import {
   type ControllerRevision,
   type DaemonSet,
@@ -12,36 +14,31 @@ import {
 import type { Owner } from '../../pods/ownership.ts';
 import { nextAvailabilityMs, timeMs } from '../../pods/readiness.ts';
 import { type CurrentRevision, findCurrentRevision, surplusRevisions } from '../../revisions/revisions.ts';
+import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
 import { daemonPod, REVISION_LABEL } from './new-pods.ts';
-import { type Placement, place, targetNode } from './placement.ts';
+import { type Placement, placementOn, targetNode } from './placement.ts';
 
 const OPTIONAL_COUNTS = ['updatedNumberScheduled', 'numberAvailable', 'numberUnavailable'] as const;
 
-/** Pods created or deleted at most in one go. */
+/** Most pods created or deleted in one reconcile. */
 const BURST_PODS_MAX = 250;
 
 export interface DaemonSetInput {
   readonly set: DaemonSet;
   readonly owner: Owner;
   readonly nodes: readonly Node[];
-  /** Those it owns. */
+  /** The pods that the DaemonSet owns. */
   readonly pods: readonly Pod[];
   readonly revisions: readonly ControllerRevision[];
   readonly nowMs: number;
 }
 
-export interface DaemonEvent {
-  readonly type: 'Normal' | 'Warning';
-  readonly reason: string;
-  readonly message: string;
-}
-
 export interface DaemonDeletion {
   readonly pod: Pod;
-  /** Its containers ended: replaced with a back-off per node. */
-  readonly ended: boolean;
-  readonly event: DaemonEvent | undefined;
+  /** The pod failed or succeeded, so it is replaced with a per-node back-off. */
+  readonly terminated: boolean;
+  readonly event: PlannedEvent | undefined;
 }
 
 export interface DaemonSetPlan {
@@ -57,13 +54,13 @@ export interface DaemonSetPlan {
 interface View extends DaemonSetInput {
   readonly hash: string;
   readonly minReadySeconds: number;
-  /** Nodes with what they are to have and what they have. */
-  readonly places: readonly Place[];
+  /** Each node, with its desired placement and its pods. */
+  readonly nodePods: readonly NodePods[];
   readonly surge: number;
   readonly unavailable: number;
 }
 
-interface Place extends Placement {
+interface NodePods extends Placement {
   readonly node: string;
   readonly pods: readonly Pod[];
 }
@@ -79,7 +76,7 @@ export function planDaemonSet(input: DaemonSetInput): DaemonSetPlan {
     existing: revisions,
   });
   const hash = found.revision.metadata?.labels?.[REVISION_LABEL] ?? '';
-  const view = look(input, hash);
+  const view = buildView(input, hash);
   const managed = owner.deleting ? NOTHING : manage(view);
   const idle = managed.create.length + managed.delete.length === 0;
   const updated = idle && !owner.deleting ? update(view) : NOTHING;
@@ -98,7 +95,7 @@ export function planDaemonSet(input: DaemonSetInput): DaemonSetPlan {
     delete: [...managed.delete, ...updated.delete].slice(0, BURST_PODS_MAX),
     status: sameStatus(status, set.status) ? undefined : omitZeros(status, OPTIONAL_COUNTS),
     requeueAfterMs: nextAvailabilityMs(input.pods, view.minReadySeconds, input.nowMs),
-    why: `${view.places.filter(({ runs }) => runs).length} nodes want it, ${input.pods.length} pods exist`,
+    why: `${view.nodePods.filter(({ shouldRun }) => shouldRun).length} nodes are eligible, ${input.pods.length} pods exist`,
   };
 }
 
@@ -109,56 +106,57 @@ interface Changes {
 
 const NOTHING: Changes = { create: [], delete: [] };
 
-function look(input: DaemonSetInput, hash: string): View {
+function buildView(input: DaemonSetInput, hash: string): View {
   const { set, nodes } = input;
   const template = set.spec?.template ?? {};
-  // A deleted pod that has ended may stay for its finalizers: it no longer takes the node's place.
+  // A deleted, terminated pod may linger for its finalizers; it no longer counts as the node's daemon.
   const present = input.pods.filter((pod) => pod.metadata?.deletionTimestamp === undefined || !isPodTerminal(pod));
   const byNode = Map.groupBy(present, (pod) => targetNode(pod) ?? '');
-  const places = nodes.map((node): Place => {
+  const nodePods = nodes.map((node): NodePods => {
     const name = node.metadata?.name ?? '';
-    return { ...place(template, node), node: name, pods: byNode.get(name) ?? [] };
+    return { ...placementOn(template, node), node: name, pods: byNode.get(name) ?? [] };
   });
-  const desired = places.filter(({ runs }) => runs).length;
+  const desired = nodePods.filter(({ shouldRun }) => shouldRun).length;
   const { maxSurge = 0, maxUnavailable = 1 } = set.spec?.updateStrategy?.rollingUpdate ?? {};
   const surge = scaledValue(maxSurge, desired, 'up') ?? 0;
   const unavailable = scaledValue(maxUnavailable, desired, 'up') ?? 1;
-  // Neither above nor below the wanted number nothing could be replaced.
+  // With both maxSurge and maxUnavailable at 0, no pod could be replaced.
   const stuck = surge === 0 && unavailable === 0;
   const minReadySeconds = set.spec?.minReadySeconds ?? 0;
-  return { ...input, hash, minReadySeconds, places, surge, unavailable: stuck ? 1 : unavailable };
+  return { ...input, hash, minReadySeconds, nodePods, surge, unavailable: stuck ? 1 : unavailable };
 }
 
-/** One pod on each node that wants one, none elsewhere. */
+/** Ensures one pod on each eligible node and none on the others. */
 function manage(view: View): Changes {
   const create: string[] = [];
   const remove: DaemonDeletion[] = [];
-  for (const { node, runs, stays, pods } of view.places) {
+  for (const { node, shouldRun, shouldContinueRunning, pods } of view.nodePods) {
     const alive = pods.filter((pod) => pod.metadata?.deletionTimestamp === undefined);
-    if (runs && pods.length === 0) create.push(node);
-    if (!stays) {
-      remove.push(...alive.map((pod) => ({ pod, ended: false, event: undefined })));
+    if (shouldRun && pods.length === 0) create.push(node);
+    if (!shouldContinueRunning) {
+      remove.push(...alive.map((pod) => ({ pod, terminated: false, event: undefined })));
       continue;
     }
-    const ended = alive.filter(isPodTerminal);
-    remove.push(...ended.map((pod) => ({ pod, ended: true, event: endedEvent(pod, node) })));
+    const terminated = alive.filter(isPodTerminal);
+    remove.push(...terminated.map((pod) => ({ pod, terminated: true, event: terminatedEvent(pod, node) })));
     remove.push(
       ...surplus(
         view,
-        alive.filter((pod) => !ended.includes(pod)),
+        alive.filter((pod) => !terminated.includes(pod)),
       ),
     );
   }
-  const known = new Set(view.places.map(({ node }) => node));
+  const known = new Set(view.nodePods.map(({ node }) => node));
   for (const pod of view.pods) {
-    // Meant for a node that is gone: it would wait for ever. Pods that were bound are the pod collector's.
-    const lost = (pod.spec?.nodeName ?? '') === '' && !known.has(targetNode(pod) ?? '');
-    if (lost && pod.metadata?.deletionTimestamp === undefined) remove.push({ pod, ended: false, event: undefined });
+    // A pod pinned to a deleted node would stay pending forever. Bound pods are left to the pod garbage collector.
+    const isNodeGone = (pod.spec?.nodeName ?? '') === '' && !known.has(targetNode(pod) ?? '');
+    if (isNodeGone && pod.metadata?.deletionTimestamp === undefined)
+      remove.push({ pod, terminated: false, event: undefined });
   }
   return { create, delete: remove };
 }
 
-function endedEvent(pod: Pod, node: string): DaemonEvent {
+function terminatedEvent(pod: Pod, node: string): PlannedEvent {
   const { namespace, name } = pod.metadata ?? {};
   return pod.status?.phase === 'Failed'
     ? {
@@ -173,70 +171,71 @@ function endedEvent(pod: Pod, node: string): DaemonEvent {
       };
 }
 
-/** Of several pods on one node the oldest stays; with surge, an old one and its successor may stay together. */
+/** Duplicate pods on one node. The oldest is kept; with maxSurge, one old and one new pod are. */
 function surplus(view: View, alive: readonly Pod[]): readonly DaemonDeletion[] {
   if (alive.length <= 1) return [];
-  const sorted = [...alive].sort((left, right) => age(left) - age(right));
+  const sorted = [...alive].sort((left, right) => sortKey(left) - sortKey(right));
   const keep = new Set<Pod>();
   if (view.surge > 0) {
-    const fresh = sorted.find((pod) => hashOf(pod) === view.hash);
+    const updatedPod = sorted.find((pod) => hashOf(pod) === view.hash);
     const old = sorted.find((pod) => hashOf(pod) !== view.hash);
-    if (fresh !== undefined) keep.add(fresh);
-    // The predecessor is needed until its successor serves, as long as it is ready itself.
-    if (old !== undefined && (fresh === undefined || (isPodReady(old) && !isAvailable(view, fresh)))) keep.add(old);
+    if (updatedPod !== undefined) keep.add(updatedPod);
+    // A ready old pod is kept until its replacement is available.
+    if (old !== undefined && (updatedPod === undefined || (isPodReady(old) && !isAvailable(view, updatedPod))))
+      keep.add(old);
   } else {
     const [oldest] = sorted;
     if (oldest !== undefined) keep.add(oldest);
   }
-  return sorted.filter((pod) => !keep.has(pod)).map((pod) => ({ pod, ended: false, event: undefined }));
+  return sorted.filter((pod) => !keep.has(pod)).map((pod) => ({ pod, terminated: false, event: undefined }));
 }
 
-function age(pod: Pod): number {
-  // Bound pods count as older: they are further along.
+function sortKey(pod: Pod): number {
+  // Bound pods sort before unbound ones.
   const bound = (pod.spec?.nodeName ?? '') === '' ? 1e15 : 0;
   return bound + (timeMs(pod.metadata?.creationTimestamp) ?? 0);
 }
 
 function update(view: View): Changes {
   if ((view.set.spec?.updateStrategy?.type ?? 'RollingUpdate') !== 'RollingUpdate') return NOTHING;
-  return view.surge > 0 ? updateWithSurge(view) : updateInPlace(view);
+  return view.surge > 0 ? updateWithSurge(view) : updateWithoutSurge(view);
 }
 
-/** Deletes old pods as far as that leaves no more unavailable than allowed; those that serve nobody at once. */
-function updateInPlace(view: View): Changes {
+/** Deletes old pods within maxUnavailable. Old pods that are already unavailable are always deleted. */
+function updateWithoutSurge(view: View): Changes {
   let unavailable = 0;
-  const broken: Pod[] = [];
+  const unhealthy: Pod[] = [];
   const healthy: Pod[] = [];
-  for (const { runs, pods } of view.places) {
-    if (!runs && pods.length === 0) continue;
-    const { fresh, old } = versions(view, pods);
-    if ((fresh === undefined) === (old === undefined)) unavailable++;
-    else if (fresh !== undefined) unavailable += Number(!isAvailable(view, fresh));
+  for (const { shouldRun, pods } of view.nodePods) {
+    if (!shouldRun && pods.length === 0) continue;
+    const { updatedPod, old } = versions(view, pods);
+    if ((updatedPod === undefined) === (old === undefined)) unavailable++;
+    else if (updatedPod !== undefined) unavailable += Number(!isAvailable(view, updatedPod));
     else if (old !== undefined) {
       if (isAvailable(view, old)) healthy.push(old);
       else {
         unavailable++;
-        broken.push(old);
+        unhealthy.push(old);
       }
     }
   }
   const count = Math.max(0, view.unavailable - unavailable);
-  const pods = [...broken, ...healthy.slice(0, count)];
-  return { create: [], delete: pods.map((pod) => ({ pod, ended: false, event: undefined })) };
+  const pods = [...unhealthy, ...healthy.slice(0, count)];
+  return { create: [], delete: pods.map((pod) => ({ pod, terminated: false, event: undefined })) };
 }
 
-/** Starts successors beside old pods, as many as may surge; an old pod goes once its successor serves. */
+/** Creates new pods beside old ones within maxSurge, and deletes an old pod once its replacement is available. */
 function updateWithSurge(view: View): Changes {
   let surging = 0;
   const urgent: string[] = [];
   const candidates: string[] = [];
   const remove: DaemonDeletion[] = [];
-  for (const { node, runs, pods } of view.places) {
-    const { fresh, old } = versions(view, pods);
+  for (const { node, shouldRun, pods } of view.nodePods) {
+    const { updatedPod, old } = versions(view, pods);
     if (old === undefined) continue;
-    if (fresh === undefined && !runs) remove.push({ pod: old, ended: false, event: undefined });
-    else if (fresh === undefined) (isAvailable(view, old) ? candidates : urgent).push(node);
-    else if (isAvailable(view, fresh)) remove.push({ pod: old, ended: false, event: undefined });
+    if (updatedPod === undefined && !shouldRun) remove.push({ pod: old, terminated: false, event: undefined });
+    else if (updatedPod === undefined) (isAvailable(view, old) ? candidates : urgent).push(node);
+    else if (isAvailable(view, updatedPod)) remove.push({ pod: old, terminated: false, event: undefined });
     else surging++;
   }
   const count = Math.max(0, view.surge - surging);
@@ -246,10 +245,10 @@ function updateWithSurge(view: View): Changes {
 function versions(
   view: View,
   pods: readonly Pod[],
-): { readonly fresh: Pod | undefined; readonly old: Pod | undefined } {
+): { readonly updatedPod: Pod | undefined; readonly old: Pod | undefined } {
   const alive = pods.filter((pod) => pod.metadata?.deletionTimestamp === undefined);
   return {
-    fresh: alive.find((pod) => hashOf(pod) === view.hash),
+    updatedPod: alive.find((pod) => hashOf(pod) === view.hash),
     old: alive.find((pod) => hashOf(pod) !== view.hash),
   };
 }
@@ -264,9 +263,9 @@ function hashOf(pod: Pod): string {
 
 function computeStatus(view: View): DaemonSetStatus {
   const counts = { desired: 0, current: 0, misscheduled: 0, ready: 0, available: 0, updated: 0 };
-  for (const { runs, pods } of view.places) {
-    const [oldest] = [...pods].sort((left, right) => age(left) - age(right));
-    if (!runs) {
+  for (const { shouldRun, pods } of view.nodePods) {
+    const [oldest] = [...pods].sort((left, right) => sortKey(left) - sortKey(right));
+    if (!shouldRun) {
       counts.misscheduled += Number(oldest !== undefined);
       continue;
     }

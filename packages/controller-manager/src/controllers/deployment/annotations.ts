@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/deployment/util/deployment_util.go, SetNewReplicaSetAnnotations.
 import type { Deployment, ReplicaSet } from '@wherry/api';
 
 export const REVISION = 'deployment.kubernetes.io/revision';
@@ -5,7 +6,7 @@ export const REVISION_HISTORY = 'deployment.kubernetes.io/revision-history';
 export const DESIRED_REPLICAS = 'deployment.kubernetes.io/desired-replicas';
 export const MAX_REPLICAS = 'deployment.kubernetes.io/max-replicas';
 
-/** Asks for a revision to come back, in the way of the API's first versions; 0 for the last one. */
+/** Legacy way to request a rollback to a revision; 0 means the previous one. */
 export const ROLLBACK_TO = 'deprecated.deployment.rollback.to';
 
 /** A Deployment's annotations that its ReplicaSets do not inherit. */
@@ -20,26 +21,26 @@ const NOT_INHERITED: ReadonlySet<string> = new Set([
 
 export const isInherited = (annotation: string): boolean => !NOT_INHERITED.has(annotation);
 
-/** Length of the list of revisions a ReplicaSet has had. */
+/** Maximum length of the revision-history annotation. */
 const REVISION_HISTORY_CHARS_MAX = 2000;
 
 type Annotations = Readonly<Record<string, string>>;
 
-/** Of 64 bits: a ReplicaSet that is adopted may bring any. */
+/** A bigint, because an adopted ReplicaSet may carry any int64. */
 export function revisionOf(object: Deployment | ReplicaSet): bigint {
   const text = object.metadata?.annotations?.[REVISION];
   return text !== undefined && /^\d+$/.test(text) ? BigInt(text) : 0n;
 }
 
-/** Annotations that say how large the Deployment was when the ReplicaSet got its size. */
+/** Annotations that record the Deployment's desired and maximum replicas when the ReplicaSet was scaled. */
 export function sizeAnnotations(desired: number, max: number): Annotations {
   return { [DESIRED_REPLICAS]: String(desired), [MAX_REPLICAS]: String(max) };
 }
 
 /**
- * Annotations the newest ReplicaSet must have: those inherited from the Deployment and its revision, which only
- * grows; the revisions it had before (it is newest again after a rollback) are kept as a list.
- * @returns only the annotations that differ from what it has
+ * The annotations of the new ReplicaSet: those inherited from the Deployment, and its revision, which only increases.
+ * After a rollback, its earlier revisions are kept in revision-history.
+ * @returns only the annotations that must change
  */
 export function newestAnnotations(deployment: Deployment, replicaSet: ReplicaSet, newRevision: bigint): Annotations {
   const current = replicaSet.metadata?.annotations ?? {};

@@ -1,7 +1,6 @@
+// Upstream: pkg/controller/deployment/util/deployment_util.go.
 import { type Deployment, type ReplicaSet, scaledValue } from '@wherry/api';
 import { DESIRED_REPLICAS, MAX_REPLICAS } from './annotations.ts';
-
-/** Counting and rounding of rolling updates, as upstream does it. */
 
 export const specReplicas = (replicaSet: ReplicaSet): number => replicaSet.spec?.replicas ?? 0;
 export const availableReplicas = (replicaSet: ReplicaSet): number => replicaSet.status?.availableReplicas ?? 0;
@@ -17,7 +16,10 @@ export function isRolling(deployment: Deployment): boolean {
   return (deployment.spec?.strategy?.type ?? 'RollingUpdate') === 'RollingUpdate';
 }
 
-/** Surge rounds up, unavailability down; when both come out zero nothing could move, so one may be unavailable. */
+/**
+ * maxSurge rounds up and maxUnavailable down. If both are 0 the rollout could not progress, so maxUnavailable becomes
+ * 1.
+ */
 export function fenceposts(deployment: Deployment): { readonly surge: number; readonly unavailable: number } {
   const { maxSurge = '25%', maxUnavailable = '25%' } = deployment.spec?.strategy?.rollingUpdate ?? {};
   const desired = desiredReplicas(deployment);
@@ -36,7 +38,7 @@ export function maxUnavailable(deployment: Deployment): number {
   return Math.min(fenceposts(deployment).unavailable, desired);
 }
 
-/** How large the newest ReplicaSet may be now, given all that exist. */
+/** The replicas that the new ReplicaSet may have now (upstream's NewRSNewReplicas). */
 export function newReplicaSetSize(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -52,7 +54,7 @@ export function newReplicaSetSize(
   return current + Math.min(totalMax - total, desired - current);
 }
 
-/** Replicas the newest of the sets has got beyond doubt: size, wish and availability all agree. */
+/** Whether the ReplicaSet's spec, annotation and available replicas all equal the Deployment's desired replicas. */
 export function isSaturated(deployment: Deployment, replicaSet: ReplicaSet | undefined): boolean {
   if (replicaSet === undefined) return false;
   const desired = desiredReplicas(deployment);
@@ -64,8 +66,9 @@ export function isSaturated(deployment: Deployment, replicaSet: ReplicaSet | und
 }
 
 /**
- * What one ReplicaSet gets of a change by `toAdd` replicas (negative: to remove) during a rollout, in proportion to
- * its size, when `added` has been handed out already.
+ * One ReplicaSet's proportional share of `toAdd` replicas (negative to remove) when a Deployment is scaled during a
+ * rollout.
+ * @param added replicas already assigned to other ReplicaSets
  */
 export function proportion(deployment: Deployment, replicaSet: ReplicaSet, toAdd: number, added: number): number {
   if (specReplicas(replicaSet) === 0 || toAdd === 0 || toAdd === added) return 0;

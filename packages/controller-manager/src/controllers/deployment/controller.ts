@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/deployment/deployment_controller.go, syncDeployment.
+
 import {
   controllerOf,
   type Deployment,
@@ -9,16 +11,16 @@ import {
   type ReplicaSet,
   resources,
 } from '@wherry/api';
-import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
+import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
 import { confirmCanAdopt } from '../../clients/adoption.ts';
-import { textOf } from '../../clients/pod-control.ts';
 import { adoptionPatch, claim, type Owner, ownerOf, releasePatch } from '../../pods/ownership.ts';
-import { actOnEach } from '../../runtime/batches.ts';
+import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../runtime/caches.ts';
-import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
-import { orphanOwners } from '../../runtime/owner-keys.ts';
+import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import type { Action } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
+import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { REVISION } from './annotations.ts';
 import type { DeploymentAction } from './draft.ts';
 import { type DeploymentPlan, planDeployment } from './plan.ts';
@@ -27,24 +29,24 @@ import { planRollback, type Rollback } from './rollback.ts';
 import { withCondition } from './status.ts';
 
 export function startDeployments(context: ControllerContext): void {
-  new DeploymentController(context).start();
+  new DeploymentReconciler(context).start();
 }
 
-/** One reconciliation under way. */
-interface Turn {
+/** The state of one reconcile. */
+interface DeploymentSync {
   readonly key: string;
   readonly deployment: Deployment;
   readonly owner: Owner;
   readonly signal: AbortSignal;
-  readonly done: PlanRecord['actions'][number][];
+  readonly done: Action[];
 }
 
-class DeploymentController {
+class DeploymentReconciler {
   readonly #context: ControllerContext;
   readonly #deployments: Informer<Deployment>;
   readonly #replicaSets: Informer<ReplicaSet>;
   readonly #pods: Informer<Pod>;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #recorder: EventRecorder;
 
   constructor(context: ControllerContext) {
@@ -52,21 +54,23 @@ class DeploymentController {
     this.#deployments = context.caches.of(resources.deployments);
     this.#replicaSets = context.caches.of(resources.replicasets);
     this.#pods = context.caches.pods;
-    this.#keyed = new Keyed(context, 'deployment-controller');
+    this.#controller = new Controller(context, 'deployment-controller');
     this.#recorder = context.recorder('deployment-controller');
   }
 
   start(): void {
-    this.#keyed.followOwn(this.#deployments);
-    this.#keyed.follow(this.#replicaSets, ({ object, previous }) => {
-      const keys = [object, previous].map((version) => deploymentKeyOf(version));
-      if (controllerOf(object.metadata) !== undefined) return keys;
-      return [...keys, ...orphanOwners(this.#deployments, object, (deployment) => deployment.spec?.selector)];
-    });
-    // Recreate waits for the last old pod to go; the ReplicaSet's status does not tell.
-    this.#keyed.follow(this.#pods, (change) => (change.kind === 'deleted' ? [this.#recreateKeyOf(change.object)] : []));
-    const caches = [anyCache(this.#deployments), anyCache(this.#replicaSets), anyCache(this.#pods)];
-    this.#keyed.run(this.#context.options.concurrent.deployment, caches, (key, signal) => this.#reconcile(key, signal));
+    this.#controller.watchPrimary(this.#deployments);
+    this.#controller.watch(this.#replicaSets, (change) =>
+      ownerKeys(change, 'Deployment', this.#deployments, (deployment) => deployment.spec?.selector),
+    );
+    // Recreate waits until the last old pod is deleted, which the ReplicaSet's status does not show.
+    this.#controller.watch(this.#pods, (change) =>
+      change.kind === 'deleted' ? [this.#recreateKeyOf(change.object)] : [],
+    );
+    const caches = [this.#deployments, this.#replicaSets, this.#pods];
+    this.#controller.run(this.#context.options.concurrent.deployment, caches, (key, signal) =>
+      this.#reconcile(key, signal),
+    );
   }
 
   #recreateKeyOf(pod: Pod): string | undefined {
@@ -80,30 +84,30 @@ class DeploymentController {
   async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const deployment = this.#deployments.get(key);
     if (deployment?.spec === undefined) {
-      this.#keyed.own.forget(key);
+      this.#controller.ownWrites.forget(key);
       return undefined;
     }
     const owner = ownerOf('apps/v1', 'Deployment', deployment);
-    const turn: Turn = { key, deployment, owner, signal, done: [] };
+    const sync: DeploymentSync = { key, deployment, owner, signal, done: [] };
     const claimed = claim(owner, deployment.spec.selector, [
       ...this.#replicaSets.byIndex(BY_CONTROLLER, owner.uid),
       ...this.#replicaSets.byIndex(ORPHANS, owner.namespace),
     ]);
     if (claimed.adopt.length + claimed.release.length > 0) {
-      await this.#settleOwnership(turn, claimed.adopt, claimed.release);
-      this.#keyed.acted(
+      await this.#adoptAndRelease(sync, claimed.adopt, claimed.release);
+      this.#controller.logPlan(
         key,
         [deployment, ...claimed.adopt, ...claimed.release],
-        'selector and owner differ',
-        turn.done,
+        'adopting or releasing objects to match the selector',
+        sync.done,
       );
-      this.#keyed.queue.add(key);
+      this.#controller.queue.add(key);
       return undefined;
     }
     const rollback = planRollback(deployment, claimed.owned);
     if (rollback !== undefined && !owner.deleting && deployment.spec.paused !== true) {
-      await this.#rollBack(turn, rollback);
-      this.#keyed.acted(key, [deployment, ...claimed.owned], rollback.event.message, turn.done);
+      await this.#rollBack(sync, rollback);
+      this.#controller.logPlan(key, [deployment, ...claimed.owned], rollback.event.message, sync.done);
       return undefined;
     }
     const nowMs = this.#context.clock.now();
@@ -119,43 +123,47 @@ class DeploymentController {
     for (const event of plan.events) this.#recorder.event(regarding, event.type, event.reason, event.message);
     try {
       for (const action of plan.actions) {
-        if (!(await this.#act(turn, action))) break;
+        if (!(await this.#act(sync, action))) break;
         const event = action.kind === 'delete' ? undefined : action.event;
         if (event !== undefined) this.#recorder.event(regarding, event.type, event.reason, event.message);
       }
-      if (turn.done.at(-1)?.verb !== 'collide') await this.#writeStatus(turn, plan);
+      if (sync.done.at(-1)?.verb !== 'collide') await this.#writeStatus(sync, plan);
     } finally {
-      this.#keyed.acted(key, [deployment, ...claimed.owned], plan.why, turn.done);
+      this.#controller.logPlan(key, [deployment, ...claimed.owned], plan.why, sync.done);
     }
     return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
   }
 
-  async #rollBack(turn: Turn, { deployment, event }: Rollback): Promise<void> {
-    const written = await this.#context.client.update(resources.deployments, deployment, { signal: turn.signal });
+  async #rollBack(sync: DeploymentSync, { deployment, event }: Rollback): Promise<void> {
+    const written = await this.#context.client.update(resources.deployments, deployment, { signal: sync.signal });
     const resourceVersion = written.metadata?.resourceVersion;
-    this.#keyed.own.wrote(turn.key, this.#deployments, resourceVersion);
-    turn.done.push({ verb: 'rollback', key: `deployments/${turn.key}`, resourceVersion });
-    const regarding = referenceTo('apps/v1', 'Deployment', turn.deployment);
+    this.#controller.ownWrites.wrote(sync.key, this.#deployments, resourceVersion);
+    sync.done.push({ verb: 'rollback', key: `deployments/${sync.key}`, resourceVersion });
+    const regarding = referenceTo('apps/v1', 'Deployment', sync.deployment);
     this.#recorder.event(regarding, event.type, event.reason, event.message);
   }
 
-  async #settleOwnership(turn: Turn, adopt: readonly ReplicaSet[], release: readonly ReplicaSet[]): Promise<void> {
+  async #adoptAndRelease(
+    sync: DeploymentSync,
+    adopt: readonly ReplicaSet[],
+    release: readonly ReplicaSet[],
+  ): Promise<void> {
     const { client } = this.#context;
-    const { owner, signal } = turn;
+    const { owner, signal } = sync;
     if (adopt.length > 0) await confirmCanAdopt(client, resources.deployments, owner, signal);
-    await actOnEach(adopt, (set) =>
-      this.#patch(turn, set, 'adopt', adoptionPatch(owner, set.metadata?.uid ?? ''), 'strategic'),
+    await forEachConcurrently(adopt, (set) =>
+      this.#patch(sync, set, 'adopt', adoptionPatch(owner, set.metadata?.uid ?? ''), 'strategic'),
     );
-    await actOnEach(release, (set) =>
-      this.#patch(turn, set, 'release', releasePatch([owner.uid], set.metadata?.uid ?? ''), 'strategic'),
+    await forEachConcurrently(release, (set) =>
+      this.#patch(sync, set, 'release', releasePatch([owner.uid], set.metadata?.uid ?? ''), 'strategic'),
     );
   }
 
-  /** @returns false when the plan cannot go on and must be made again */
-  async #act(turn: Turn, action: DeploymentAction): Promise<boolean> {
+  /** @returns false if the rest of the plan must be dropped */
+  async #act(sync: DeploymentSync, action: DeploymentAction): Promise<boolean> {
     switch (action.kind) {
       case 'create':
-        return this.#create(turn, action.replicaSet);
+        return this.#create(sync, action.replicaSet);
       case 'update': {
         const { replicas, minReadySeconds, annotations } = action;
         const spec = {
@@ -163,104 +171,113 @@ class DeploymentController {
           ...(minReadySeconds !== undefined && { minReadySeconds }),
         };
         const current = this.#replicaSets.get(objectKey(action.replicaSet));
-        // The version makes the write miss if anybody else has resized it; own writes of this turn come first.
-        const resourceVersion = this.#versionOf(turn, action.replicaSet) ?? current?.metadata?.resourceVersion;
+        // The resourceVersion makes the patch conflict with a concurrent resize. Prefer one that this reconcile wrote.
+        const resourceVersion = this.#versionOf(sync, action.replicaSet) ?? current?.metadata?.resourceVersion;
         const patch = { metadata: { resourceVersion, annotations }, spec };
-        await this.#patch(turn, action.replicaSet, replicas === undefined ? 'update' : 'scale', patch, 'merge');
+        await this.#patch(sync, action.replicaSet, replicas === undefined ? 'update' : 'scale', patch, 'merge');
         return true;
       }
       case 'delete': {
         const { name = '', namespace = '', uid = '' } = action.replicaSet.metadata ?? {};
         try {
-          const options = { namespace, preconditions: { uid }, signal: turn.signal };
+          const options = { namespace, preconditions: { uid }, signal: sync.signal };
           await this.#context.client.delete(resources.replicasets, name, options);
         } catch (error) {
           if (!isNotFound(error)) throw error;
         }
-        this.#keyed.own.deleted(turn.key, this.#replicaSets, objectKey(action.replicaSet), uid);
-        turn.done.push({ verb: 'delete', key: keyOf(action.replicaSet) });
+        this.#controller.ownWrites.deleted(sync.key, this.#replicaSets, objectKey(action.replicaSet), uid);
+        sync.done.push({ verb: 'delete', key: keyOf(action.replicaSet) });
         return true;
       }
     }
   }
 
-  #versionOf(turn: Turn, replicaSet: ReplicaSet): string | undefined {
-    return turn.done.findLast(({ key }) => key === keyOf(replicaSet))?.resourceVersion;
+  #versionOf(sync: DeploymentSync, replicaSet: ReplicaSet): string | undefined {
+    return sync.done.findLast(({ key }) => key === keyOf(replicaSet))?.resourceVersion;
   }
 
-  async #create(turn: Turn, replicaSet: ReplicaSet): Promise<boolean> {
+  async #create(sync: DeploymentSync, replicaSet: ReplicaSet): Promise<boolean> {
     const { client } = this.#context;
     try {
-      const created = await client.create(resources.replicasets, replicaSet, { signal: turn.signal });
-      this.#wrote(turn, 'create', created);
+      const created = await client.create(resources.replicasets, replicaSet, { signal: sync.signal });
+      this.#wrote(sync, 'create', created);
       return true;
     } catch (error) {
-      if (isAlreadyExists(error)) return this.#resolveCollision(turn, replicaSet);
-      if (!isNamespaceTerminating(error)) await this.#reportFailedCreate(turn, replicaSet, error);
+      if (isAlreadyExists(error)) return this.#resolveCollision(sync, replicaSet);
+      if (!isNamespaceTerminating(error)) await this.#reportFailedCreate(sync, replicaSet, error);
       throw error;
     }
   }
 
-  /** The name is taken: by our own ReplicaSet, which the cache will show, or by another, then the hash is salted anew. */
-  async #resolveCollision(turn: Turn, replicaSet: ReplicaSet): Promise<boolean> {
+  /**
+   * Handles AlreadyExists. If the ReplicaSet is ours, the cache is only behind. Otherwise it is a hash collision, and
+   * collisionCount is incremented to change the hash.
+   */
+  async #resolveCollision(sync: DeploymentSync, replicaSet: ReplicaSet): Promise<boolean> {
     const { client } = this.#context;
     const { name = '', namespace = '' } = replicaSet.metadata ?? {};
-    const existing = await client.get(resources.replicasets, name, { namespace, signal: turn.signal });
-    const ours = controllerOf(existing.metadata)?.uid === turn.owner.uid;
+    const existing = await client.get(resources.replicasets, name, { namespace, signal: sync.signal });
+    const ours = controllerOf(existing.metadata)?.uid === sync.owner.uid;
     if (ours && sameTemplate(existing.spec?.template, replicaSet.spec?.template)) {
-      this.#keyed.own.wrote(turn.key, this.#replicaSets, existing.metadata?.resourceVersion);
-      this.#keyed.queue.add(turn.key);
+      this.#controller.ownWrites.wrote(sync.key, this.#replicaSets, existing.metadata?.resourceVersion);
+      this.#controller.queue.add(sync.key);
     } else {
-      const status = turn.deployment.status ?? {};
-      await this.#putStatus(turn, {
-        ...turn.deployment,
+      const status = sync.deployment.status ?? {};
+      await this.#putStatus(sync, {
+        ...sync.deployment,
         status: { ...status, collisionCount: (status.collisionCount ?? 0) + 1 },
       });
     }
-    turn.done.push({ verb: 'collide', key: keyOf(existing), resourceVersion: existing.metadata?.resourceVersion });
+    sync.done.push({ verb: 'collide', key: keyOf(existing), resourceVersion: existing.metadata?.resourceVersion });
     return false;
   }
 
-  async #reportFailedCreate(turn: Turn, replicaSet: ReplicaSet, error: unknown): Promise<void> {
-    const message = `Failed to create new replica set "${replicaSet.metadata?.name}": ${textOf(error)}`;
+  async #reportFailedCreate(sync: DeploymentSync, replicaSet: ReplicaSet, error: unknown): Promise<void> {
+    const message = `Failed to create new replica set "${replicaSet.metadata?.name}": ${errorMessage(error)}`;
     const reason = 'ReplicaSetCreateError';
-    this.#recorder.event(referenceTo('apps/v1', 'Deployment', turn.deployment), 'Warning', reason, message);
-    if (turn.deployment.spec?.progressDeadlineSeconds === undefined) return;
+    this.#recorder.event(referenceTo('apps/v1', 'Deployment', sync.deployment), 'Warning', reason, message);
+    if (sync.deployment.spec?.progressDeadlineSeconds === undefined) return;
     const conditions = withCondition(
-      turn.deployment.status?.conditions ?? [],
+      sync.deployment.status?.conditions ?? [],
       { type: 'Progressing', status: 'False', reason, message },
       rfc3339(this.#context.clock.now()),
     );
-    if (conditions === turn.deployment.status?.conditions) return;
-    await this.#putStatus(turn, { ...turn.deployment, status: { ...turn.deployment.status, conditions } });
+    if (conditions === sync.deployment.status?.conditions) return;
+    await this.#putStatus(sync, { ...sync.deployment, status: { ...sync.deployment.status, conditions } });
   }
 
-  async #patch(turn: Turn, set: ReplicaSet, verb: string, patch: object, type: 'merge' | 'strategic'): Promise<void> {
+  async #patch(
+    sync: DeploymentSync,
+    set: ReplicaSet,
+    verb: string,
+    patch: object,
+    type: 'merge' | 'strategic',
+  ): Promise<void> {
     const { name = '', namespace = '' } = set.metadata ?? {};
-    const options = { namespace, type, signal: turn.signal };
-    this.#wrote(turn, verb, await this.#context.client.patch(resources.replicasets, name, patch, options));
+    const options = { namespace, type, signal: sync.signal };
+    this.#wrote(sync, verb, await this.#context.client.patch(resources.replicasets, name, patch, options));
   }
 
-  #wrote(turn: Turn, verb: string, written: ReplicaSet): void {
+  #wrote(sync: DeploymentSync, verb: string, written: ReplicaSet): void {
     const resourceVersion = written.metadata?.resourceVersion;
-    this.#keyed.own.wrote(turn.key, this.#replicaSets, resourceVersion);
-    turn.done.push({ verb, key: keyOf(written), resourceVersion });
+    this.#controller.ownWrites.wrote(sync.key, this.#replicaSets, resourceVersion);
+    sync.done.push({ verb, key: keyOf(written), resourceVersion });
   }
 
-  async #writeStatus(turn: Turn, plan: DeploymentPlan): Promise<void> {
+  async #writeStatus(sync: DeploymentSync, plan: DeploymentPlan): Promise<void> {
     if (plan.status === undefined) return;
-    const { metadata } = turn.deployment;
+    const { metadata } = sync.deployment;
     const annotations = { ...metadata?.annotations, ...(plan.revision !== undefined && { [REVISION]: plan.revision }) };
-    await this.#putStatus(turn, { ...turn.deployment, metadata: { ...metadata, annotations }, status: plan.status });
+    await this.#putStatus(sync, { ...sync.deployment, metadata: { ...metadata, annotations }, status: plan.status });
   }
 
-  /** Status and revision annotation travel together: the status subresource takes a Deployment's annotations. */
-  async #putStatus(turn: Turn, deployment: Deployment): Promise<void> {
-    const options = { subresource: 'status', signal: turn.signal };
+  /** Also writes the revision annotation: a Deployment's status subresource accepts annotations. */
+  async #putStatus(sync: DeploymentSync, deployment: Deployment): Promise<void> {
+    const options = { subresource: 'status', signal: sync.signal };
     const written = await this.#context.client.update(resources.deployments, deployment, options);
     const resourceVersion = written.metadata?.resourceVersion;
-    this.#keyed.own.wrote(turn.key, this.#deployments, resourceVersion);
-    turn.done.push({ verb: 'update-status', key: `deployments/${turn.key}`, resourceVersion });
+    this.#controller.ownWrites.wrote(sync.key, this.#deployments, resourceVersion);
+    sync.done.push({ verb: 'update-status', key: `deployments/${sync.key}`, resourceVersion });
   }
 }
 

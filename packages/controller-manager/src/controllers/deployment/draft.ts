@@ -1,20 +1,15 @@
 import type { Deployment, ReplicaSet } from '@wherry/api';
+import type { PlannedEvent } from '../../status/events.ts';
 import { DESIRED_REPLICAS, MAX_REPLICAS, sizeAnnotations } from './annotations.ts';
 import { annotatedNumber, desiredReplicas, maxSurge, specReplicas } from './arithmetic.ts';
 import { withAnnotations, withReplicas } from './replica-sets.ts';
-
-export interface PlannedEvent {
-  readonly type: 'Normal' | 'Warning';
-  readonly reason: string;
-  readonly message: string;
-}
 
 export type DeploymentAction =
   | { readonly kind: 'create'; readonly replicaSet: ReplicaSet; readonly event: PlannedEvent | undefined }
   | {
       readonly kind: 'update';
       readonly replicaSet: ReplicaSet;
-      /** undefined leaves the size alone */
+      /** Undefined leaves the replicas unchanged. */
       readonly replicas: number | undefined;
       readonly minReadySeconds: number | undefined;
       readonly annotations: Readonly<Record<string, string>>;
@@ -22,7 +17,7 @@ export type DeploymentAction =
     }
   | { readonly kind: 'delete'; readonly replicaSet: ReplicaSet };
 
-/** The ReplicaSets as they will be once the actions collected so far are done. */
+/** Collects a plan's actions, and tracks the ReplicaSets as they will be after those actions. */
 export class Draft {
   readonly deployment: Deployment;
   readonly actions: DeploymentAction[] = [];
@@ -41,20 +36,20 @@ export class Draft {
     return [...this.#replicaSets.values()];
   }
 
-  /** The ReplicaSet of that name as it will be. */
+  /** The ReplicaSet after the actions so far. */
   current(replicaSet: ReplicaSet): ReplicaSet {
     return this.#replicaSets.get(nameOf(replicaSet)) ?? replicaSet;
   }
 
   create(replicaSet: ReplicaSet): void {
     const replicas = specReplicas(replicaSet);
-    const event = replicas > 0 ? scaled('up', replicaSet, 0, replicas) : undefined;
+    const event = replicas > 0 ? scalingEvent('up', replicaSet, 0, replicas) : undefined;
     this.#replicaSets.set(nameOf(replicaSet), replicaSet);
     this.actions.push({ kind: 'create', replicaSet, event });
     this.why.push(`no ReplicaSet has the current template: create ${nameOf(replicaSet)} with ${replicas}`);
   }
 
-  /** Annotations and minReadySeconds of the newest ReplicaSet, before anything is scaled. */
+  /** Updates annotations and minReadySeconds of the new ReplicaSet. Call it before scaling. */
   adjust(
     replicaSet: ReplicaSet,
     annotations: Readonly<Record<string, string>>,
@@ -69,11 +64,11 @@ export class Draft {
       annotations,
       event: undefined,
     });
-    this.why.push(`${nameOf(replicaSet)} takes over the Deployment's annotations`);
+    this.why.push(`${nameOf(replicaSet)} inherits the Deployment's annotations`);
     this.#replicaSets.set(nameOf(replicaSet), withAnnotations(replicaSet, annotations));
   }
 
-  /** @returns whether its size changes; size annotations alone may be brought up to date as well */
+  /** Also refreshes stale size annotations. @returns whether the replicas change */
   scale(replicaSet: ReplicaSet, replicas: number, why: string): boolean {
     const current = this.current(replicaSet);
     const from = specReplicas(current);
@@ -88,7 +83,7 @@ export class Draft {
       replicas: resized ? replicas : undefined,
       minReadySeconds: undefined,
       annotations: this.#sizeAnnotations,
-      event: resized ? scaled(replicas > from ? 'up' : 'down', current, from, replicas) : undefined,
+      event: resized ? scalingEvent(replicas > from ? 'up' : 'down', current, from, replicas) : undefined,
     });
     if (resized) this.why.push(`${nameOf(current)} ${from} → ${replicas}: ${why}`);
     this.#replicaSets.set(nameOf(current), withAnnotations(withReplicas(current, replicas), this.#sizeAnnotations));
@@ -101,7 +96,7 @@ export class Draft {
   }
 }
 
-function scaled(direction: 'up' | 'down', replicaSet: ReplicaSet, from: number, to: number): PlannedEvent {
+function scalingEvent(direction: 'up' | 'down', replicaSet: ReplicaSet, from: number, to: number): PlannedEvent {
   return {
     type: 'Normal',
     reason: 'ScalingReplicaSet',

@@ -1,9 +1,12 @@
+// Upstream: pkg/controller/deployment: sync.go, rolling.go and recreate.go.
+
 import { type Deployment, type DeploymentStatus, isPodTerminal, type Pod, type ReplicaSet } from '@wherry/api';
 import type { Owner } from '../../pods/ownership.ts';
+import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
 import { DESIRED_REPLICAS, newestAnnotations, REVISION, revisionOf } from './annotations.ts';
 import { annotatedNumber, desiredReplicas, isRolling, specReplicas, statusReplicas, sumOf } from './arithmetic.ts';
-import { type DeploymentAction, Draft, type PlannedEvent } from './draft.ts';
+import { type DeploymentAction, Draft } from './draft.ts';
 import { buildReplicaSet, byRevision, findNewest, nextRevision } from './replica-sets.ts';
 import { rollingStep, scaleProportionally } from './scaling.ts';
 import {
@@ -20,18 +23,18 @@ import {
 export interface DeploymentInput {
   readonly deployment: Deployment;
   readonly owner: Owner;
-  /** Those it owns. */
+  /** The ReplicaSets that the Deployment owns. */
   readonly replicaSets: readonly ReplicaSet[];
-  /** Pods of one of them; only asked when strategy is Recreate. */
+  /** The pods of a ReplicaSet; called only for the Recreate strategy. */
   readonly podsOf: (replicaSet: ReplicaSet) => readonly Pod[];
   readonly nowMs: number;
-  /** The same instant as metav1.Time. */
+  /** `nowMs` in RFC 3339. */
   readonly now: string;
 }
 
 export interface DeploymentPlan {
   readonly actions: readonly DeploymentAction[];
-  /** Only when it differs from the stored one. */
+  /** Undefined if unchanged. */
   readonly status: DeploymentStatus | undefined;
   /** New value of the Deployment's revision annotation, written along with the status. */
   readonly revision: string | undefined;
@@ -54,12 +57,12 @@ const SELECTS_ALL: PlannedEvent = {
   message: 'This deployment is selecting all pods. A non-empty selector is required.',
 };
 
-/** One level-based step of a Deployment: what to do to its ReplicaSets, and its status if that works out. */
+/** Plans one step of a Deployment: the changes to its ReplicaSets, and the status to write if they succeed. */
 export function planDeployment(input: DeploymentInput): DeploymentPlan {
   const selector = input.deployment.spec?.selector;
   const selectsAll =
     Object.keys(selector?.matchLabels ?? {}).length === 0 && (selector?.matchExpressions ?? []).length === 0;
-  if (selectsAll) return refuse(input.deployment);
+  if (selectsAll) return rejectEmptySelector(input.deployment);
   const deployment = withPauseCondition(input.deployment, input.now);
   const draft = new Draft(deployment, input.replicaSets);
   const newest = findNewest(deployment, input.replicaSets);
@@ -68,7 +71,7 @@ export function planDeployment(input: DeploymentInput): DeploymentPlan {
   }
   const old = input.replicaSets.filter((replicaSet) => replicaSet !== newest);
   const paused = deployment.spec?.paused === true;
-  if (paused || isScaled(deployment, input.replicaSets)) {
+  if (paused || isScalingEvent(deployment, input.replicaSets)) {
     const known = newest === undefined ? undefined : adjustNewest(draft, newest, old, input.now);
     scaleProportionally(draft, known?.newest, old);
     if (paused) cleanUp(draft, old);
@@ -79,7 +82,7 @@ export function planDeployment(input: DeploymentInput): DeploymentPlan {
   return isRolling(deployment) ? rollOut(input, draft, newest, old) : recreate(input, draft, newest, old);
 }
 
-function refuse(deployment: Deployment): DeploymentPlan {
+function rejectEmptySelector(deployment: Deployment): DeploymentPlan {
   const generation = deployment.metadata?.generation ?? 0;
   const observed = deployment.status?.observedGeneration ?? 0;
   return {
@@ -113,7 +116,7 @@ function recreate(
   const known = found === undefined ? undefined : adjustNewest(draft, found, old, input.now);
   let scaledDown = false;
   for (const replicaSet of old.filter((entry) => specReplicas(entry) > 0)) {
-    scaledDown = draft.scale(replicaSet, 0, 'the old replicas end before new ones start') || scaledDown;
+    scaledDown = draft.scale(replicaSet, 0, 'old pods must terminate before new ones start') || scaledDown;
   }
   if (scaledDown || oldPodsRun(input, old)) {
     const current = known === undefined ? undefined : draft.current(known.newest);
@@ -121,7 +124,7 @@ function recreate(
     return finish(input, draft, rolloutStatus(basis, draft.all, current, input), known?.revision);
   }
   const { deployment, newest, revision } = known ?? ensureNewest(input, draft, found, old);
-  draft.scale(newest, desiredReplicas(deployment), 'no old pod runs any more');
+  draft.scale(newest, desiredReplicas(deployment), 'all old pods have terminated');
   if (isComplete(deployment, deployment.status ?? {})) cleanUp(draft, old);
   return finish(input, draft, rolloutStatus(deployment, draft.all, draft.current(newest), input), revision);
 }
@@ -131,10 +134,10 @@ function oldPodsRun(input: DeploymentInput, old: readonly ReplicaSet[]): boolean
   return old.some((replicaSet) => input.podsOf(replicaSet).some((pod) => !isPodTerminal(pod)));
 }
 
-/** The newest ReplicaSet with what goes along with it. */
+/** The ReplicaSet of the current template (upstream's "new ReplicaSet"). */
 interface Newest {
   readonly newest: ReplicaSet;
-  /** The Deployment with the condition that tells of it. */
+  /** The Deployment with its Progressing condition updated. */
   readonly deployment: Deployment;
   readonly revision: string | undefined;
 }
@@ -197,8 +200,8 @@ function withConditions(deployment: Deployment, change: (conditions: Conditions)
   return { ...deployment, status: { ...deployment.status, conditions } };
 }
 
-/** The Deployment was resized since its ReplicaSets got their sizes. */
-function isScaled(deployment: Deployment, replicaSets: readonly ReplicaSet[]): boolean {
+/** Whether spec.replicas changed since the ReplicaSets were last scaled (upstream's isScalingEvent). */
+function isScalingEvent(deployment: Deployment, replicaSets: readonly ReplicaSet[]): boolean {
   const desired = desiredReplicas(deployment);
   return replicaSets.some((replicaSet) => {
     const annotated = annotatedNumber(replicaSet, DESIRED_REPLICAS);
@@ -206,15 +209,15 @@ function isScaled(deployment: Deployment, replicaSets: readonly ReplicaSet[]): b
   });
 }
 
-/** Deletes the oldest revisions beyond the history limit, never one that has or awaits pods. */
+/** Deletes the oldest ReplicaSets beyond revisionHistoryLimit, unless they have or want pods. */
 function cleanUp(draft: Draft, old: readonly ReplicaSet[]): void {
   const limit = draft.deployment.spec?.revisionHistoryLimit;
   if (limit === undefined) return;
   const alive = old.filter((replicaSet) => replicaSet.metadata?.deletionTimestamp === undefined).sort(byRevision);
   for (const replicaSet of alive.slice(0, Math.max(0, alive.length - limit))) {
     const { generation = 0 } = replicaSet.metadata ?? {};
-    const settled = generation <= (replicaSet.status?.observedGeneration ?? 0);
-    if (specReplicas(draft.current(replicaSet)) === 0 && statusReplicas(replicaSet) === 0 && settled) {
+    const isObserved = generation <= (replicaSet.status?.observedGeneration ?? 0);
+    if (specReplicas(draft.current(replicaSet)) === 0 && statusReplicas(replicaSet) === 0 && isObserved) {
       draft.remove(replicaSet);
     }
   }

@@ -5,7 +5,7 @@ import { canonicalJson, hashedName, templateHash } from '../../pods/template-has
 import { newestAnnotations, REVISION_HISTORY, revisionOf, sizeAnnotations } from './annotations.ts';
 import { desiredReplicas, maxSurge, newReplicaSetSize, specReplicas } from './arithmetic.ts';
 
-/** Label that tells the pods of one ReplicaSet from those of its siblings. */
+/** Label that distinguishes the pods of a Deployment's ReplicaSets. */
 export const TEMPLATE_HASH_LABEL = 'pod-template-hash';
 
 export function byAge(left: ReplicaSet, right: ReplicaSet): number {
@@ -21,7 +21,7 @@ export function byRevision(left: ReplicaSet, right: ReplicaSet): number {
   return byAge(left, right);
 }
 
-/** Whether two templates ask for the same pods, the hash label aside. */
+/** Whether two templates are equal, ignoring the hash label. */
 export function sameTemplate(left: PodTemplateSpec | undefined, right: PodTemplateSpec | undefined): boolean {
   return canonicalJson(withoutHash(left)) === canonicalJson(withoutHash(right));
 }
@@ -32,19 +32,19 @@ export function withoutHash(template: PodTemplateSpec | undefined): PodTemplateS
   return { ...template, metadata: { ...template.metadata, labels } };
 }
 
-/** The ReplicaSet of the current template: the oldest, should there be several. */
+/** The ReplicaSet of the current template; the oldest if there are several. */
 export function findNewest(deployment: Deployment, replicaSets: readonly ReplicaSet[]): ReplicaSet | undefined {
   return [...replicaSets]
     .sort(byAge)
     .find((replicaSet) => sameTemplate(replicaSet.spec?.template, deployment.spec?.template));
 }
 
-/** The revision that the ReplicaSet of the current template must have at least. */
+/** One more than the highest revision of the old ReplicaSets. */
 export function nextRevision(old: readonly ReplicaSet[]): bigint {
   return revisionOf([...old].sort(byRevision).at(-1) ?? {}) + 1n;
 }
 
-/** The ReplicaSet to create for the current template, sized for the step the rollout is at. */
+/** The ReplicaSet to create for the current template, with as many replicas as the strategy allows now. */
 export function buildReplicaSet(deployment: Deployment, owner: Owner, old: readonly ReplicaSet[]): ReplicaSet {
   const template: PodTemplateSpec = deployment.spec?.template ?? {};
   const hash = templateHash(template, deployment.status?.collisionCount);

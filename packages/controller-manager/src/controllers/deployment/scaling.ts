@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/deployment/rolling.go, rolloutRolling; sync.go, scale.
 import type { ReplicaSet } from '@wherry/api';
 import {
   availableReplicas,
@@ -23,32 +24,32 @@ function scaleNewest(draft: Draft, newest: ReplicaSet): boolean {
   const desired = desiredReplicas(draft.deployment);
   const current = specReplicas(newest);
   if (current === desired) return false;
-  if (current > desired) return draft.scale(newest, desired, 'the Deployment wants fewer');
+  if (current > desired) return draft.scale(newest, desired, 'the Deployment was scaled down');
   const size = newReplicaSetSize(draft.deployment, draft.all, newest);
-  return draft.scale(newest, size, `at most ${desired + maxSurge(draft.deployment)} replicas may exist in all`);
+  return draft.scale(newest, size, `at most ${desired + maxSurge(draft.deployment)} replicas may exist in total`);
 }
 
 function scaleOld(draft: Draft, newest: ReplicaSet, old: readonly ReplicaSet[]): boolean {
   if (sumOf(old, specReplicas) === 0) return false;
   const minAvailable = desiredReplicas(draft.deployment) - maxUnavailable(draft.deployment);
   const newUnavailable = specReplicas(newest) - availableReplicas(newest);
-  const most = sumOf(draft.all, specReplicas) - minAvailable - newUnavailable;
-  if (most <= 0) return false;
-  const cleaned = removeUnhealthy(draft, old, most);
+  const removable = sumOf(draft.all, specReplicas) - minAvailable - newUnavailable;
+  if (removable <= 0) return false;
+  const cleaned = removeUnhealthy(draft, old, removable);
   const removed = removeHealthy(draft, old, minAvailable);
   return cleaned + removed > 0;
 }
 
-/** Old replicas that serve nobody go first: they would only hold up the rollout. */
-function removeUnhealthy(draft: Draft, old: readonly ReplicaSet[], most: number): number {
+/** Unavailable old replicas are removed first: they serve no traffic and would block the rollout. */
+function removeUnhealthy(draft: Draft, old: readonly ReplicaSet[], removable: number): number {
   let total = 0;
   for (const replicaSet of [...old].sort(byAge)) {
     const size = specReplicas(replicaSet);
-    if (total >= most) break;
+    if (total >= removable) break;
     const unhealthy = size - availableReplicas(replicaSet);
     if (size === 0 || unhealthy === 0) continue;
-    const count = Math.min(most - total, unhealthy);
-    // More available than wanted: its controller is scaling it down already.
+    const count = Math.min(removable - total, unhealthy);
+    // More replicas are available than desired: the ReplicaSet is already scaling down.
     if (count <= 0) continue;
     draft.scale(replicaSet, size - count, `${unhealthy} of its replicas are not available`);
     total += count;
@@ -57,28 +58,28 @@ function removeUnhealthy(draft: Draft, old: readonly ReplicaSet[], most: number)
 }
 
 function removeHealthy(draft: Draft, old: readonly ReplicaSet[], minAvailable: number): number {
-  // A status may still count pods that a smaller size has doomed (upstream relies on them, and may go too far).
+  // A stale status may count pods that are about to be deleted. Upstream trusts it and can exceed maxUnavailable.
   const available = sumOf(draft.all, (replicaSet) => Math.min(availableReplicas(replicaSet), specReplicas(replicaSet)));
-  const most = available - minAvailable;
+  const removable = available - minAvailable;
   let total = 0;
   for (const replicaSet of old.map((entry) => draft.current(entry)).sort(byAge)) {
-    if (total >= most) break;
+    if (total >= removable) break;
     const size = specReplicas(replicaSet);
-    const count = Math.min(size, most - total);
+    const count = Math.min(size, removable - total);
     if (count <= 0) continue;
-    draft.scale(replicaSet, size - count, `${available} are available, ${minAvailable} must be`);
+    draft.scale(replicaSet, size - count, `${available} are available, ${minAvailable} are required`);
     total += count;
   }
   return total;
 }
 
-/** Brings the size of the Deployment, changed or met while paused, to its ReplicaSets. */
+/** Applies spec.replicas to the ReplicaSets after a scaling event or while the Deployment is paused. */
 export function scaleProportionally(draft: Draft, newest: ReplicaSet | undefined, old: readonly ReplicaSet[]): void {
   const { deployment } = draft;
   const desired = desiredReplicas(deployment);
   const single = activeOrLatest(newest, old);
   if (single !== undefined) {
-    if (specReplicas(single) !== desired) draft.scale(single, desired, `the Deployment wants ${desired}`);
+    if (specReplicas(single) !== desired) draft.scale(single, desired, `the Deployment specifies ${desired}`);
     return;
   }
   if (isSaturated(deployment, newest)) {
@@ -87,10 +88,10 @@ export function scaleProportionally(draft: Draft, newest: ReplicaSet | undefined
     }
     return;
   }
-  if (isRolling(deployment)) shareOut(draft, newest, old);
+  if (isRolling(deployment)) distributeReplicas(draft, newest, old);
 }
 
-function shareOut(draft: Draft, newest: ReplicaSet | undefined, old: readonly ReplicaSet[]): void {
+function distributeReplicas(draft: Draft, newest: ReplicaSet | undefined, old: readonly ReplicaSet[]): void {
   const { deployment } = draft;
   const active = [...old, ...(newest === undefined ? [] : [newest])].filter((entry) => specReplicas(entry) > 0);
   const desired = desiredReplicas(deployment);
@@ -106,13 +107,13 @@ function shareOut(draft: Draft, newest: ReplicaSet | undefined, old: readonly Re
     return specReplicas(replicaSet) + share;
   });
   active.forEach((replicaSet, index) => {
-    // The largest takes what rounding left over.
+    // The largest ReplicaSet absorbs the rounding remainder.
     const leftover = index === 0 && toAdd !== 0 ? toAdd - added : 0;
     draft.scale(replicaSet, Math.max(0, (sizes[index] ?? 0) + leftover), `its share of ${toAdd} replicas`);
   });
 }
 
-/** The only ReplicaSet with replicas, or the newest when none has any; undefined when several have. */
+/** The only ReplicaSet with replicas, or the newest if none has any; undefined if several have. */
 function activeOrLatest(newest: ReplicaSet | undefined, old: readonly ReplicaSet[]): ReplicaSet | undefined {
   const all = newest === undefined ? old : [...old, newest];
   const active = all.filter((replicaSet) => specReplicas(replicaSet) > 0);

@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/deployment/progress.go, syncRolloutStatus.
 import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from '@wherry/api';
 import { timeMs } from '../../pods/readiness.ts';
 import {
@@ -10,7 +11,7 @@ import {
   sumOf,
 } from './arithmetic.ts';
 
-/** What the API takes for "no deadline". */
+/** The value of progressDeadlineSeconds that means no deadline. */
 const NO_DEADLINE_SECONDS = 2 ** 31 - 1;
 
 export type Conditions = readonly DeploymentCondition[];
@@ -23,7 +24,9 @@ export function withoutCondition(conditions: Conditions, type: string): Conditio
   return conditions.filter((condition) => condition.type !== type);
 }
 
-/** Replaces the condition of this type, unless status and reason stay; the transition time moves with the status. */
+/**
+ * Replaces the condition unless its status and reason are unchanged. lastTransitionTime changes only with the status.
+ */
 export function withCondition(
   conditions: Conditions,
   condition: Pick<DeploymentCondition, 'type' | 'status' | 'reason' | 'message'>,
@@ -43,7 +46,7 @@ export function hasDeadline(deployment: Deployment): boolean {
   return seconds !== undefined && seconds !== NO_DEADLINE_SECONDS;
 }
 
-/** Counts and the Available condition; the other conditions are carried over. */
+/** The replica counts and the Available condition; other conditions are carried over. */
 export function computeStatus(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -83,7 +86,7 @@ export function computeStatus(
   };
 }
 
-/** Unknown while any of them does not tell. */
+/** Undefined unless every ReplicaSet reports the count. */
 function sumTerminating(all: readonly ReplicaSet[]): number | undefined {
   let sum = 0;
   for (const replicaSet of all) {
@@ -122,7 +125,7 @@ function isTimedOut(deployment: Deployment, status: DeploymentStatus, nowMs: num
   return since !== undefined && since + (deployment.spec?.progressDeadlineSeconds ?? 0) * 1000 < nowMs;
 }
 
-/** The whole status while a rollout is under way or done. */
+/** The full status during or after a rollout, with the Progressing and ReplicaFailure conditions. */
 export function rolloutStatus(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -162,7 +165,7 @@ function progressed(
     const current = findCondition(conditions, 'Progressing');
     const since = current?.status === 'True' ? (current.lastTransitionTime ?? time.now) : time.now;
     const others = withoutCondition(conditions, 'Progressing');
-    // Always replaced: its update time restarts the deadline with each sign of progress.
+    // Always replace the condition: its lastUpdateTime restarts the progress deadline.
     return [
       ...others,
       {
@@ -184,7 +187,7 @@ function progressed(
   );
 }
 
-/** The newest ReplicaSet's failure counts more than those of the old ones. */
+/** The ReplicaFailure condition of the new ReplicaSet, or else of an old one. */
 function replicaFailures(all: readonly ReplicaSet[], newest: ReplicaSet | undefined): DeploymentCondition | undefined {
   for (const replicaSet of newest === undefined ? all : [newest, ...all]) {
     const failure = replicaSet.status?.conditions?.find((condition) => condition.type === 'ReplicaFailure');
@@ -195,13 +198,13 @@ function replicaFailures(all: readonly ReplicaSet[], newest: ReplicaSet | undefi
   return undefined;
 }
 
-/** When to look again whether the deadline has passed. */
+/** The delay until the progress deadline must be checked again. */
 export function deadlineCheckMs(deployment: Deployment, status: DeploymentStatus, nowMs: number): number | undefined {
   const progressing = findCondition(status.conditions, 'Progressing');
   if (!hasDeadline(deployment) || progressing === undefined) return undefined;
   if (isComplete(deployment, status) || progressing.reason === 'ProgressDeadlineExceeded') return undefined;
   const since = timeMs(progressing.lastUpdateTime) ?? nowMs;
   const left = since + (deployment.spec?.progressDeadlineSeconds ?? 0) * 1000 - nowMs;
-  // One second more, since the API's times are cut to whole seconds.
+  // Add a second, because API timestamps are truncated to seconds.
   return Math.max(0, left) + 1000;
 }

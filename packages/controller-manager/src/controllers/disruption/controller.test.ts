@@ -5,7 +5,7 @@ import { World } from '../../testing/world.ts';
 let world: World;
 afterEach(() => world.close());
 
-/** Two pods of an owner, and what a budget says that lets one of them be missing. */
+/** The status of a budget with maxUnavailable 1 over two pods of one owner. */
 async function statusWith(owner: { apiVersion: string; kind: string; name: string; uid: string }) {
   const pod = (name: string): Pod => ({
     metadata: { name, namespace: 'ns', labels: { app: 'a' }, ownerReferences: [{ ...owner, controller: true }] },
@@ -18,7 +18,7 @@ async function statusWith(owner: { apiVersion: string; kind: string; name: strin
   return world.api.list(resources.poddisruptionbudgets)[0]?.status;
 }
 
-it('asks an owner of any kind for its scale', async () => {
+it('reads the scale subresource of a custom owner', async () => {
   world = new World('disruption-controller');
   // No pod of a Deployment is its own: to the controller it is a kind like any that is custom.
   const metadata = { name: 'web', namespace: 'ns' };

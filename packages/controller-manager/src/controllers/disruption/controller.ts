@@ -1,62 +1,70 @@
-import { objectKey, type Pod, type PodDisruptionBudget, type PodDisruptionBudgetStatus, resources } from '@wherry/api';
+// Upstream: pkg/controller/disruption/disruption.go, trySync.
+import {
+  type ApiObject,
+  objectKey,
+  type Pod,
+  type PodDisruptionBudget,
+  type PodDisruptionBudgetStatus,
+  resources,
+} from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
 import { OwnerScales, UnknownScale } from '../../clients/owner-scales.ts';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { sameStatus } from '../../status/zeros.ts';
 import { failSafe, needsScales, planDisruption, protectedPods } from './plan.ts';
 
-/** Owners of custom kinds are not watched. */
+/** Polling interval after a scale lookup fails: custom owner kinds are not watched. */
 const UNKNOWN_SCALE_RETRY_MS = 30_000;
 
 export function startDisruption(context: ControllerContext): void {
-  new DisruptionController(context).start();
+  new DisruptionReconciler(context).start();
 }
 
-/** Keeps the status of budgets, by which the API server grants or refuses evictions. */
-class DisruptionController {
+/** Maintains the status of PodDisruptionBudgets, which the API server uses to allow or deny evictions. */
+class DisruptionReconciler {
   readonly #context: ControllerContext;
   readonly #budgets: Informer<PodDisruptionBudget>;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #recorder: EventRecorder;
   readonly #scales: OwnerScales;
 
   constructor(context: ControllerContext) {
     this.#context = context;
     this.#budgets = context.caches.of(resources.poddisruptionbudgets);
-    this.#keyed = new Keyed(context, 'disruption-controller');
+    this.#controller = new Controller(context, 'disruption-controller');
     this.#recorder = context.recorder('controllermanager');
     this.#scales = new OwnerScales(context);
   }
 
   start(): void {
     const { caches } = this.#context;
-    this.#keyed.followOwn(this.#budgets);
-    this.#keyed.follow(caches.pods, ({ object, previous }) => [
-      ...this.#protecting(object),
-      ...(previous === undefined ? [] : this.#protecting(previous)),
+    this.#controller.watchPrimary(this.#budgets);
+    this.#controller.watch(caches.pods, ({ object, previous }) => [
+      ...this.#budgetKeys(object),
+      ...(previous === undefined ? [] : this.#budgetKeys(previous)),
     ]);
-    const scaled = [
-      anyCache(caches.of(resources.replicasets)),
-      anyCache(caches.of(resources.deployments)),
-      anyCache(caches.of(resources.statefulsets)),
-      anyCache(caches.of(resources.replicationcontrollers)),
+    const workloads: readonly Informer<ApiObject>[] = [
+      caches.of(resources.replicasets),
+      caches.of(resources.deployments),
+      caches.of(resources.statefulsets),
+      caches.of(resources.replicationcontrollers),
     ];
-    for (const cache of scaled) {
-      // A resize changes what is expected of every budget beside it.
-      this.#keyed.follow(cache, ({ object, previous }) =>
+    for (const cache of workloads) {
+      // Scaling a workload can change expectedPods of any budget in its namespace.
+      this.#controller.watch(cache, ({ object, previous }) =>
         object.metadata?.generation === previous?.metadata?.generation
           ? []
           : this.#budgets.byIndex(BY_NAMESPACE, object.metadata?.namespace ?? '').map(objectKey),
       );
     }
-    const needed = [anyCache(this.#budgets), anyCache(caches.pods), ...scaled];
-    this.#keyed.run(1, needed, (key, signal) => this.#reconcile(key, signal));
+    const needed = [this.#budgets, caches.pods, ...workloads];
+    this.#controller.run(1, needed, (key, signal) => this.#reconcile(key, signal));
   }
 
-  #protecting(pod: Pod): readonly string[] {
+  #budgetKeys(pod: Pod): readonly string[] {
     return this.#budgets
       .byIndex(BY_NAMESPACE, pod.metadata?.namespace ?? '')
       .filter((budget) => protectedPods(budget, [pod]).length > 0)
@@ -102,9 +110,9 @@ class DisruptionController {
     const options = { subresource: 'status', signal };
     const written = await this.#context.client.update(resources.poddisruptionbudgets, { ...budget, status }, options);
     const { resourceVersion } = written.metadata ?? {};
-    this.#keyed.own.wrote(key, this.#budgets, resourceVersion);
+    this.#controller.ownWrites.wrote(key, this.#budgets, resourceVersion);
     const actions = [{ verb: 'update-status', key: `poddisruptionbudgets/${key}`, resourceVersion }];
-    this.#keyed.acted(
+    this.#controller.logPlan(
       key,
       [budget, ...pods],
       `${status.currentHealthy} of ${status.desiredHealthy} are healthy`,

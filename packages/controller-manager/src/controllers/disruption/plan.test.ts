@@ -43,7 +43,7 @@ describe('planDisruption', () => {
     expect(result.status).toMatchObject({ currentHealthy: 2, disruptedPods: { a: '2025-01-01T00:09:30Z' } });
     expect(result.requeueAfterMs).toBe(90_000);
   });
-  it('says whether it allows anything, and repeats nothing', () => {
+  it('sets DisruptionAllowed, and writes no unchanged status', () => {
     const { status } = plan(budgetOf({ minAvailable: 3 }));
     expect(status?.conditions?.[0]).toMatchObject({
       type: 'DisruptionAllowed',
@@ -60,7 +60,7 @@ describe('planDisruption', () => {
   });
 });
 
-it('protects what it selects, also pods that have ended', () => {
+it('covers all selected pods, including terminated ones', () => {
   const ended: Pod = { ...podOf('e'), status: { phase: 'Failed' } };
   const select = (selector: object | undefined) =>
     protectedPods(budgetOf({ ...(selector && { selector }) }), [podOf('a'), ended]).length;

@@ -10,14 +10,14 @@ import {
 import { timeMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 
-/** An eviction that was granted counts as under way for so long, even if the pod does not go. */
+/** A granted eviction counts as a disruption for this long if the pod is not deleted (upstream's DeletionTimeout). */
 const EVICTION_MS_MAX = 2 * 60_000;
 
 export interface DisruptionInput {
   readonly budget: PodDisruptionBudget;
-  /** Those its selector matches. */
+  /** The pods that the budget selects. */
   readonly pods: readonly Pod[];
-  /** Replicas wanted by the owner of a pod: undefined when it has no owner that can be scaled. */
+  /** The desired replicas of a pod's controller; undefined if it has no scalable controller. */
   readonly scaleOf: (pod: Pod) => { readonly owner: string; readonly replicas: number } | undefined;
   readonly nowMs: number;
   readonly now: string;
@@ -25,13 +25,13 @@ export interface DisruptionInput {
 
 export interface DisruptionPlan {
   readonly status: PodDisruptionBudgetStatus | undefined;
-  /** Pods without a scalable owner, whose number nobody promises. */
+  /** Pods without a scalable controller, which cannot be counted into expectedPods. */
   readonly unmanaged: readonly Pod[];
-  /** When a granted eviction stops counting. */
+  /** Time until the first granted eviction expires. */
   readonly requeueAfterMs: number | undefined;
 }
 
-/** Pods of the namespace that the budget protects; an empty selector protects all. */
+/** The pods that the budget selects. An empty selector matches all, a missing one none. */
 export function protectedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly Pod[] {
   const selector = budget.spec?.selector;
   if (selector === undefined) return [];
@@ -40,7 +40,7 @@ export function protectedPods(budget: PodDisruptionBudget, pods: readonly Pod[])
 
 export function planDisruption(input: DisruptionInput): DisruptionPlan {
   const { budget, pods } = input;
-  const { disruptedPods, requeueAfterMs } = underWay(input);
+  const { disruptedPods, requeueAfterMs } = pendingEvictions(input);
   const healthy = pods.filter(
     (pod) =>
       isPodReady(pod) && pod.metadata?.deletionTimestamp === undefined && !Object.hasOwn(disruptedPods, podName(pod)),
@@ -60,7 +60,7 @@ export function planDisruption(input: DisruptionInput): DisruptionPlan {
   return { status: same ? undefined : status, unmanaged, requeueAfterMs };
 }
 
-/** The status of a budget that cannot be worked out: it allows nothing. */
+/** The status when expectedPods cannot be computed: no disruptions are allowed. */
 export function failSafe(budget: PodDisruptionBudget, message: string, now: string): PodDisruptionBudgetStatus {
   const { conditions = [], ...status } = budget.status ?? {
     currentHealthy: 0,
@@ -83,8 +83,8 @@ export function failSafe(budget: PodDisruptionBudget, message: string, now: stri
 
 const podName = (pod: Pod): string => pod.metadata?.name ?? '';
 
-/** Evictions granted by the API server whose pods have not begun to go. */
-function underWay({ budget, pods, nowMs }: DisruptionInput): {
+/** Evictions that the API server granted and whose pods are not being deleted yet. */
+function pendingEvictions({ budget, pods, nowMs }: DisruptionInput): {
   readonly disruptedPods: Readonly<Record<string, string>>;
   readonly requeueAfterMs: number | undefined;
 } {
@@ -102,7 +102,7 @@ function underWay({ budget, pods, nowMs }: DisruptionInput): {
   return { disruptedPods: left, requeueAfterMs };
 }
 
-/** Whether it matters how many pods their owners want. */
+/** Whether the budget depends on the desired replicas of the pods' controllers. */
 export function needsScales({ spec }: PodDisruptionBudget): boolean {
   return spec?.maxUnavailable !== undefined || typeof spec?.minAvailable === 'string';
 }
@@ -125,7 +125,7 @@ function expectations(input: DisruptionInput): {
   return { expected: minAvailable === undefined ? 0 : input.pods.length, desired: minAvailable ?? 0, unmanaged: [] };
 }
 
-/** What the pods' owners want, each owner counted once. */
+/** The sum of the desired replicas of the pods' controllers. */
 function expectedScale({ pods, scaleOf }: DisruptionInput): {
   readonly expected: number;
   readonly unmanaged: readonly Pod[];

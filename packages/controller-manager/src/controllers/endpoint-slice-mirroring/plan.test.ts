@@ -14,7 +14,7 @@ const endpointsOf = (metadata: Endpoints['metadata'] = {}): Endpoints => ({
 });
 const service: Service = { spec: {} };
 
-it('makes a slice a family, once', () => {
+it('creates one slice for each IP family, once', () => {
   const plan = planMirror(endpointsOf(), []);
   expect(
     plan.create.map(({ addressType, endpoints }) => [addressType, endpoints.map(({ addresses }) => addresses[0])]),

@@ -8,14 +8,14 @@ import { hasSelector } from '../endpoint-slice/selection.ts';
 
 export const MIRROR_MANAGED_BY = 'endpointslicemirroring-controller.k8s.io';
 const SKIP_LABEL = 'endpointslice.kubernetes.io/skip-mirror';
-/** Endpoints by which old leader elections kept their locks. */
+/** Marks Endpoints that are legacy leader election locks. */
 const LEADER_ANNOTATION = 'control-plane.alpha.kubernetes.io/leader';
 const NOT_COPIED: readonly string[] = [TRIGGER_TIME, 'kubectl.kubernetes.io/last-applied-configuration'];
-/** Endpoints mirrored of one subset, and endpoints of one slice (upstream's defaults). */
+/** Upstream's defaults. */
 const ENDPOINTS_PER_SUBSET_MAX = 1000;
 const ENDPOINTS_PER_SLICE_MAX = 100;
 
-/** Hand-made Endpoints of a Service without a selector are mirrored, so that consumers need only read slices. */
+/** The Endpoints of a Service without a selector are mirrored, so that consumers only need to read EndpointSlices. */
 export function isMirrored(endpoints: Endpoints | undefined, service: Service | undefined): boolean {
   if (endpoints === undefined || service === undefined || hasSelector(service)) return false;
   const { labels, annotations, deletionTimestamp } = endpoints.metadata ?? {};

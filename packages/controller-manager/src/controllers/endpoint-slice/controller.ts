@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/endpointslice/endpointslice_controller.go, syncService.
+
 import {
   type EndpointSlice,
   isNamespaceTerminating,
@@ -7,30 +9,30 @@ import {
   resources,
   type Service,
 } from '@wherry/api';
-import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
-import { textOf } from '../../clients/pod-control.ts';
+import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { writeSlices } from '../../clients/slice-control.ts';
 import { BY_NAMESPACE, BY_NODE, BY_SERVICE } from '../../runtime/caches.ts';
-import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import type { Action } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { MANAGED_BY, MANAGED_BY_LABEL, planSlices } from './plan.ts';
 import { affectsEndpoints, isSelecting, selects } from './selection.ts';
 import { isTopologyAware, zoneCapacity, zoneShares } from './zone-hints.ts';
 
-/** First wait after a failed write, and the longest. */
+/** Back-off after a failed write. */
 const BACKOFF = { baseMs: 1_000, maxMs: 1_000_000 };
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 export function startEndpointSlices(context: ControllerContext): void {
-  new EndpointSliceController(context).start();
+  new EndpointSliceReconciler(context).start();
 }
 
-class EndpointSliceController {
+class EndpointSliceReconciler {
   readonly #context: ControllerContext;
   readonly #services: Informer<Service>;
   readonly #slices: Informer<EndpointSlice>;
   readonly #nodes: Informer<Node>;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #recorder: EventRecorder;
 
   constructor(context: ControllerContext) {
@@ -38,31 +40,31 @@ class EndpointSliceController {
     this.#services = context.caches.of(resources.services);
     this.#slices = context.caches.of(resources.endpointslices);
     this.#nodes = context.caches.of(resources.nodes);
-    this.#keyed = new Keyed(context, 'endpointslice-controller', BACKOFF);
+    this.#controller = new Controller(context, 'endpointslice-controller', BACKOFF);
     this.#recorder = context.recorder('endpoint-slice-controller');
   }
 
   start(): void {
     const { pods } = this.#context.caches;
-    this.#keyed.followOwn(this.#services);
-    this.#keyed.follow(pods, ({ object, previous, kind }) => {
+    this.#controller.watchPrimary(this.#services);
+    this.#controller.watch(pods, ({ object, previous, kind }) => {
       if (kind === 'updated' && !affectsEndpoints(object, previous)) return [];
-      return this.#selecting(previous === undefined ? [object] : [object, previous]);
+      return this.#serviceKeys(previous === undefined ? [object] : [object, previous]);
     });
-    this.#keyed.follow(this.#slices, ({ object }) => [ownServiceOf(object)]);
-    this.#keyed.follow(this.#nodes, ({ kind, object, previous }) => {
+    this.#controller.watch(this.#slices, ({ object }) => [managedServiceKey(object)]);
+    this.#controller.watch(this.#nodes, ({ kind, object, previous }) => {
       const zone = (node: Node | undefined) => node?.metadata?.labels?.[ZONE_LABEL];
       const moved = kind !== 'updated' || zone(object) !== zone(previous);
-      const keys = moved ? this.#selecting(pods.byIndex(BY_NODE, object.metadata?.name ?? '')) : new Set<string>();
+      const keys = moved ? this.#serviceKeys(pods.byIndex(BY_NODE, object.metadata?.name ?? '')) : new Set<string>();
       if (kind === 'updated' && zoneCapacity(object) === zoneCapacity(previous)) return keys;
       return [...keys, ...this.#services.list().filter(isTopologyAware).map(objectKey)];
     });
-    const caches = [anyCache(this.#services), anyCache(pods), anyCache(this.#slices), anyCache(this.#nodes)];
+    const caches = [this.#services, pods, this.#slices, this.#nodes];
     const workers = this.#context.options.concurrent.serviceEndpoint;
-    this.#keyed.run(workers, caches, (key, signal) => this.#reconcile(key, signal));
+    this.#controller.run(workers, caches, (key, signal) => this.#reconcile(key, signal));
   }
 
-  #selecting(pods: readonly Pod[]): Set<string> {
+  #serviceKeys(pods: readonly Pod[]): Set<string> {
     const keys = new Set<string>();
     for (const pod of pods) {
       for (const service of this.#services.byIndex(BY_NAMESPACE, pod.metadata?.namespace ?? '')) {
@@ -74,9 +76,9 @@ class EndpointSliceController {
 
   async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const service = this.#services.get(key);
-    // Without their Service slices are the garbage collector's.
+    // The garbage collector deletes the slices of a deleted Service.
     if (service === undefined || !isSelecting(service)) return undefined;
-    const slices = this.#slices.byIndex(BY_SERVICE, key).filter((slice) => ownServiceOf(slice) !== undefined);
+    const slices = this.#slices.byIndex(BY_SERVICE, key).filter((slice) => managedServiceKey(slice) !== undefined);
     const pods = this.#context.caches.pods
       .byIndex(BY_NAMESPACE, service.metadata?.namespace ?? '')
       .filter((pod) => selects(service, pod.metadata?.labels));
@@ -87,26 +89,26 @@ class EndpointSliceController {
       nodeOf: (name) => this.#nodes.get(name),
       zoneShares: () => zoneShares(this.#nodes.list()),
     });
-    for (const { type, reason, message } of plan.notices) {
+    for (const { type, reason, message } of plan.events) {
       this.#recorder.event(referenceTo('v1', 'Service', service), type, reason, message);
     }
-    const done: PlanRecord['actions'][number][] = [];
+    const done: Action[] = [];
     try {
-      await writeSlices(this.#context, this.#keyed, { key, signal, done }, plan);
+      await writeSlices(this.#context, this.#controller, { key, signal, done }, plan);
     } catch (error) {
       if (isNamespaceTerminating(error)) return undefined;
-      const message = `Error updating Endpoint Slices for Service ${key}: ${textOf(error)}`;
+      const message = `Error updating Endpoint Slices for Service ${key}: ${errorMessage(error)}`;
       this.#recorder.event(referenceTo('v1', 'Service', service), 'Warning', 'FailedToUpdateEndpointSlices', message);
       throw error;
     } finally {
-      this.#keyed.acted(key, [service, ...slices, ...pods], `${pods.length} pods match`, done);
+      this.#controller.logPlan(key, [service, ...slices, ...pods], `${pods.length} pods match`, done);
     }
     return undefined;
   }
 }
 
-/** Key of the Service, if the slice is one of ours. */
-function ownServiceOf(slice: EndpointSlice): string | undefined {
+/** The key of the slice's Service, if this controller manages the slice. */
+function managedServiceKey(slice: EndpointSlice): string | undefined {
   const labels = slice.metadata?.labels;
   if (labels?.[MANAGED_BY_LABEL] !== MANAGED_BY) return undefined;
   return `${slice.metadata?.namespace ?? ''}/${labels['kubernetes.io/service-name'] ?? ''}`;

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/endpointslice/utils.go.
 import {
   type DiscoveryV1EndpointPort,
   type Endpoint,
@@ -13,7 +14,7 @@ import { readySinceMs } from '../../pods/readiness.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { isTopologyAware } from './zone-hints.ts';
 
-/** Endpoints that share one list of ports, which is what a slice can hold. */
+/** Endpoints with the same list of ports; only those can share a slice. */
 export interface PortGroup {
   readonly ports: readonly DiscoveryV1EndpointPort[];
   readonly endpoints: ReadonlyMap<string, DesiredEndpoint>;
@@ -21,7 +22,7 @@ export interface PortGroup {
 
 export interface DesiredEndpoint {
   readonly endpoint: Endpoint;
-  /** Since when it is as it is; undefined when nobody knows. */
+  /** When the pod's readiness last changed; undefined if unknown. */
   readonly sinceMs: number | undefined;
 }
 
@@ -31,14 +32,14 @@ export function isHeadless(service: Service): boolean {
   return service.spec?.clusterIP === 'None';
 }
 
-/** Families the Service has. */
+/** The Service's IP families. */
 export function addressTypes({ spec }: Service): readonly IpFamily[] {
   const { clusterIP = '', ipFamilies = [] } = spec ?? {};
   if (ipFamilies.length === 0) return [familyOf(clusterIP)];
   return ipFamilies.map((family) => (family === 'IPv6' ? 'IPv6' : 'IPv4'));
 }
 
-/** The Service's endpoints of one family, by the ports they really offer (named ports may differ by pod). */
+/** The Service's endpoints of one family, grouped by resolved ports: a named port may differ between pods. */
 export function desiredGroups(
   service: Service,
   pods: readonly Pod[],
@@ -53,7 +54,7 @@ export function desiredGroups(
     const addresses = podAddresses(pod).filter((address) => familyOf(address) === addressType);
     if (addresses.length === 0 || isPodTerminal(pod)) continue;
     const node = nodeOf(pod.spec?.nodeName ?? '');
-    // A pod on a node that is gone serves nobody; the node's return brings the Service back to us.
+    // Skip pods whose node is gone. If the node returns, its watch event requeues the Service.
     if (node === undefined && service.spec?.publishNotReadyAddresses !== true) continue;
     const ports = endpointPorts(service, pod);
     const group = groups.get(portsKey(ports)) ?? { ports, endpoints: new Map<string, DesiredEndpoint>() };
@@ -71,7 +72,7 @@ export function portsKey(ports: readonly DiscoveryV1EndpointPort[]): string {
     .join();
 }
 
-/** Says which endpoint it is, whatever its conditions. */
+/** The identity of an endpoint, independent of its conditions. */
 export function endpointKey(endpoint: Endpoint): string {
   return `${endpoint.targetRef?.uid ?? ''} ${[...endpoint.addresses].sort().join()}`;
 }
@@ -102,7 +103,7 @@ function podEndpoint(service: Service, pod: Pod, node: Node | undefined, address
   };
 }
 
-/** A pod has a DNS name of its own where its subdomain is the Service. */
+/** A pod gets a DNS hostname if its subdomain is the Service's name. */
 export function endpointHostname(service: Service, pod: Pod): string | undefined {
   const { hostname, subdomain } = pod.spec ?? {};
   if (hostname === undefined || hostname === '' || subdomain !== service.metadata?.name) return undefined;
@@ -111,7 +112,7 @@ export function endpointHostname(service: Service, pod: Pod): string | undefined
 
 function hintsFor(service: Service, zone: string | undefined, nodeName: string | undefined): Endpoint['hints'] {
   const distribution = service.spec?.trafficDistribution ?? '';
-  // With topology-aware routing, zones are given out for all endpoints together.
+  // Topology Aware Routing assigns hints to all endpoints together; see `withZoneHints`.
   if (isTopologyAware(service) || !['PreferClose', 'PreferSameZone', 'PreferSameNode'].includes(distribution)) {
     return undefined;
   }
@@ -138,7 +139,7 @@ function endpointPorts(service: Service, pod: Pod): DiscoveryV1EndpointPort[] {
   return ports;
 }
 
-/** The number behind a Service port on this pod; a name is looked up in its containers and sidecars. */
+/** Resolves a Service's targetPort on a pod. A name is looked up in containers and sidecars. */
 export function findPort(pod: Pod, servicePort: ServicePort): number | undefined {
   const target = servicePort.targetPort ?? servicePort.port;
   if (typeof target === 'number') return target === 0 ? servicePort.port : target;

@@ -1,13 +1,14 @@
+// Upstream: k8s.io/endpointslice/reconciler.go, reconcileByPortMapping.
 import type { Endpoint, EndpointSlice, OwnerReference } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { type DesiredEndpoint, endpointKey, type PortGroup, portsKey } from './desired.ts';
 
-/** Annotation by which consumers measure how long a change took to reach them. */
+/** Annotation that lets consumers measure network programming latency. */
 export const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
 
-/** What all slices of one Service have in common. */
-export interface SliceFrame {
+/** The metadata and limits that all slices of one Service share. */
+export interface SliceTemplate {
   readonly generateName: string;
   readonly namespace: string;
   readonly owner: OwnerReference;
@@ -16,7 +17,7 @@ export interface SliceFrame {
   readonly endpointsMax: number;
   /** Keep one empty slice when there are no endpoints. */
   readonly placeholder: boolean;
-  /** Since when what the slices tell of exists. */
+  /** The trigger time of the first slices: when their source was created. */
   readonly createdMs: number | undefined;
 }
 
@@ -26,7 +27,7 @@ export interface SlicePlan {
   readonly delete: readonly EndpointSlice[];
 }
 
-/** A slice in the making. */
+/** A slice being filled. `slice` is undefined for a new one. */
 interface Draft {
   readonly slice: EndpointSlice | undefined;
   readonly ports: PortGroup['ports'];
@@ -35,29 +36,29 @@ interface Draft {
 }
 
 /**
- * Brings slices to the endpoints wanted for each family, touching as few as it can.
- * @param existing slices managed by the same controller for the same Service
+ * Distributes the desired endpoints of each family over slices, changing as few slices as possible.
+ * @param existing the slices that this controller manages for the Service
  */
 export function packSlices(
-  frame: SliceFrame,
+  template: SliceTemplate,
   wanted: ReadonlyMap<IpFamily, ReadonlyMap<string, PortGroup>>,
   existing: readonly EndpointSlice[],
 ): SlicePlan {
   const alive = existing.filter((slice) => slice.metadata?.deletionTimestamp === undefined);
   const usable = (slice: EndpointSlice) =>
-    (slice.metadata?.ownerReferences ?? []).some(({ uid }) => uid === frame.owner.uid) &&
+    (slice.metadata?.ownerReferences ?? []).some(({ uid }) => uid === template.owner.uid) &&
     [...wanted.keys()].some((family) => family === slice.addressType);
   const plan = { create: [] as EndpointSlice[], update: [] as EndpointSlice[], delete: [] as EndpointSlice[] };
   plan.delete.push(...alive.filter((slice) => !usable(slice)));
   for (const [family, groups] of wanted) {
     const slices = alive.filter((slice) => usable(slice) && slice.addressType === family);
-    packFamily(frame, family, groups, slices, plan);
+    packFamily(template, family, groups, slices, plan);
   }
   return plan;
 }
 
 function packFamily(
-  frame: SliceFrame,
+  template: SliceTemplate,
   family: IpFamily,
   groups: ReadonlyMap<string, PortGroup>,
   slices: readonly EndpointSlice[],
@@ -66,17 +67,17 @@ function packFamily(
   const byPorts = Map.groupBy(slices, (slice) => portsKey(slice.ports ?? []));
   const drafts: Draft[] = [];
   const spare: EndpointSlice[] = [];
-  const changes: (number | undefined)[] = slices.length === 0 ? [frame.createdMs] : [];
-  for (const [key, group] of groups) fill(frame, group, byPorts.get(key) ?? [], drafts, spare, changes);
+  const changes: (number | undefined)[] = slices.length === 0 ? [template.createdMs] : [];
+  for (const [key, group] of groups) fill(template, group, byPorts.get(key) ?? [], drafts, spare, changes);
   for (const [key, unused] of byPorts) if (!groups.has(key)) spare.push(...unused);
-  // A Service always has a slice, so that consumers can tell "none" from "not known yet".
-  if (drafts.length === 0 && frame.placeholder) drafts.push(placeholder(spare));
+  // A Service always has a slice, so that consumers can distinguish "no endpoints" from "not synced yet".
+  if (drafts.length === 0 && template.placeholder) drafts.push(placeholder(spare));
   const trigger = triggerTime(changes);
   for (const draft of drafts) {
-    if (draft.slice !== undefined && !draft.changed && sameFrame(frame, draft.slice)) continue;
-    // A slice that would go is turned into one that would come: one write instead of two.
+    if (draft.slice !== undefined && !draft.changed && matchesTemplate(template, draft.slice)) continue;
+    // Reuse a slice that would be deleted instead of creating one: one write instead of two.
     const base = draft.slice ?? spare.shift();
-    (base === undefined ? plan.create : plan.update).push(sliceOf(frame, family, base, draft, trigger));
+    (base === undefined ? plan.create : plan.update).push(buildSlice(template, family, base, draft, trigger));
   }
   plan.delete.push(...spare);
 }
@@ -88,9 +89,9 @@ function placeholder(spare: EndpointSlice[]): Draft {
   return { slice, ports: [], endpoints: [], changed: false };
 }
 
-/** Keeps endpoints in the slices they are in, then fills slices that change anyway, then others, then new ones. */
+/** Keeps endpoints in their current slices. New ones fill slices that change anyway, then others, then new slices. */
 function fill(
-  frame: SliceFrame,
+  template: SliceTemplate,
   group: PortGroup,
   existing: readonly EndpointSlice[],
   drafts: Draft[],
@@ -118,14 +119,14 @@ function fill(
   }
   const rest = [...missing.values()];
   changes.push(...rest.map(({ sinceMs }) => sinceMs));
-  place(frame, rest, kept.filter((draft) => draft.changed).sort(fullestFirst));
+  place(template, rest, kept.filter((draft) => draft.changed).sort(fullestFirst));
   if (rest.length > 0) {
-    const roomy = kept.filter((draft) => draft.endpoints.length + rest.length <= frame.endpointsMax);
-    place(frame, rest, roomy.sort(fullestFirst));
+    const withCapacity = kept.filter((draft) => draft.endpoints.length + rest.length <= template.endpointsMax);
+    place(template, rest, withCapacity.sort(fullestFirst));
   }
   while (rest.length > 0) {
     const fresh: Draft = { slice: undefined, ports: group.ports, endpoints: [], changed: true };
-    place(frame, rest, [fresh]);
+    place(template, rest, [fresh]);
     kept.push(fresh);
   }
   for (const draft of kept) {
@@ -136,9 +137,9 @@ function fill(
 
 const fullestFirst = (left: Draft, right: Draft) => right.endpoints.length - left.endpoints.length;
 
-function place(frame: SliceFrame, rest: DesiredEndpoint[], drafts: readonly Draft[]): void {
+function place(template: SliceTemplate, rest: DesiredEndpoint[], drafts: readonly Draft[]): void {
   for (const draft of drafts) {
-    while (rest.length > 0 && draft.endpoints.length < frame.endpointsMax) {
+    while (rest.length > 0 && draft.endpoints.length < template.endpointsMax) {
       const next = rest.shift();
       if (next === undefined) return;
       draft.endpoints.push(next.endpoint);
@@ -147,14 +148,14 @@ function place(frame: SliceFrame, rest: DesiredEndpoint[], drafts: readonly Draf
   }
 }
 
-function sliceOf(
-  frame: SliceFrame,
+function buildSlice(
+  template: SliceTemplate,
   addressType: IpFamily,
   base: EndpointSlice | undefined,
   draft: Draft,
   trigger: string | undefined,
 ): EndpointSlice {
-  const { generateName, namespace, owner, labels, annotations } = frame;
+  const { generateName, namespace, owner, labels, annotations } = template;
   const { [TRIGGER_TIME]: _, ...kept } = base?.metadata?.annotations ?? {};
   return {
     apiVersion: 'discovery.k8s.io/v1',
@@ -170,12 +171,12 @@ function sliceOf(
   };
 }
 
-function sameFrame({ labels, annotations }: SliceFrame, { metadata }: EndpointSlice): boolean {
+function matchesTemplate({ labels, annotations }: SliceTemplate, { metadata }: EndpointSlice): boolean {
   if (canonicalJson(labels) !== canonicalJson(metadata?.labels ?? {})) return false;
   return Object.entries(annotations).every(([key, value]) => metadata?.annotations?.[key] === value);
 }
 
-/** When the oldest of the changes happened that a write tells of. */
+/** The time of the oldest change that a write publishes. */
 export function triggerTime(changes: readonly (number | undefined)[]): string | undefined {
   const known = changes.filter((time) => time !== undefined);
   return known.length === 0 ? undefined : new Date(Math.min(...known)).toISOString().replace('.000Z', 'Z');

@@ -143,7 +143,7 @@ describe('planSlices', () => {
     expect(counts(plan(serviceOf(), [podOf('a')], first))).toEqual([0, 0, 0]);
   });
 
-  it('updates a slice when a pod becomes ready, and says since when', () => {
+  it('updates a slice when a pod becomes ready, and sets the trigger time', () => {
     const first = stored(plan(serviceOf(), [podOf('a', { ready: false })]));
     const result = plan(serviceOf(), [podOf('a')], first);
     expect(counts(result)).toEqual([0, 1, 0]);
@@ -159,7 +159,7 @@ describe('planSlices', () => {
     expect(result.update[0]?.endpoints).toEqual([]);
   });
 
-  it('groups pods by what a named port means to them', () => {
+  it('groups pods by their resolved named port', () => {
     const service = serviceOf({ ports: [{ name: 'http', port: 80, targetPort: 'web' }] });
     const result = plan(service, [podOf('a'), podOf('b', { ip: '10.244.1.3', port: 9090 })]);
     expect(result.create.map((slice) => slice.ports?.[0]?.port)).toEqual([8080, 9090]);
@@ -209,7 +209,7 @@ describe('planSlices', () => {
     expect(create[0]?.endpoints.map(({ hints }) => hints)).toEqual([expected]);
   });
 
-  it('shares endpoints out between zones where the annotation asks for it, and says whether it could', () => {
+  it('adds zone hints if the annotation enables them, and records an event', () => {
     const service = serviceOf({ trafficDistribution: 'PreferClose' });
     const aware = {
       ...service,
@@ -219,7 +219,7 @@ describe('planSlices', () => {
       [...create, ...update].flatMap(({ endpoints }) => endpoints.map(({ hints }) => hints?.forZones?.[0]?.name));
     const few = plan(aware, [podOf('a')]);
     expect(hintsOf(few)).toEqual([undefined]);
-    expect(few.notices).toEqual([
+    expect(few.events).toEqual([
       {
         type: 'Warning',
         reason: 'TopologyAwareHintsDisabled',
@@ -229,8 +229,8 @@ describe('planSlices', () => {
     const pods = [...many(4), podOf('late', { ip: '10.244.9.9', ready: false })];
     const enough = plan(aware, pods, stored(few));
     expect(hintsOf(enough)).toEqual(['z2', 'z2', 'z1', 'z1', undefined]);
-    expect(enough.notices.map(({ reason }) => reason)).toEqual(['TopologyAwareHintsEnabled']);
+    expect(enough.events.map(({ reason }) => reason)).toEqual(['TopologyAwareHintsEnabled']);
     const again = plan(aware, pods, stored(enough));
-    expect([counts(again), again.notices]).toEqual([[0, 0, 0], []]);
+    expect([counts(again), again.events]).toEqual([[0, 0, 0], []]);
   });
 });

@@ -1,12 +1,13 @@
 import type { EndpointSlice, Node, Pod, Service } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
 import { timeMs } from '../../pods/readiness.ts';
+import type { PlannedEvent } from '../../status/events.ts';
 import { addressTypes, desiredGroups, isHeadless, type PortGroup } from './desired.ts';
-import { type HintsNotice, withZoneHints } from './hinted-groups.ts';
+import { withZoneHints } from './hinted-groups.ts';
 import { packSlices, type SlicePlan } from './packing.ts';
 import { isTopologyAware, type ZoneShares } from './zone-hints.ts';
 
-/** Endpoints of one slice (upstream's default). */
+/** Upstream's default. */
 export const ENDPOINTS_PER_SLICE_MAX = 100;
 export const MANAGED_BY_LABEL = 'endpointslice.kubernetes.io/managed-by';
 export const MANAGED_BY = 'endpointslice-controller.k8s.io';
@@ -17,30 +18,30 @@ const RESERVED_LABELS: readonly string[] = [MANAGED_BY_LABEL, SERVICE_NAME_LABEL
 
 export interface SliceInput {
   readonly service: Service;
-  /** Those its selector matches. */
+  /** The pods that the Service selects. */
   readonly pods: readonly Pod[];
   readonly nodeOf: (name: string) => Node | undefined;
   /** Slices of the Service that this controller manages. */
   readonly slices: readonly EndpointSlice[];
-  /** Asked only for Services whose traffic goes by them. */
+  /** Called only for Services that use Topology Aware Routing. */
   readonly zoneShares: () => ZoneShares;
 }
 
-/** Brings the slices of a Service to what its pods say. */
-export function planSlices(input: SliceInput): SlicePlan & { readonly notices: readonly HintsNotice[] } {
+/** Plans the EndpointSlices of a Service from its pods. */
+export function planSlices(input: SliceInput): SlicePlan & { readonly events: readonly PlannedEvent[] } {
   const { service, pods, nodeOf, slices } = input;
   const { name = '', namespace = '', uid = '', creationTimestamp } = service.metadata ?? {};
   const wanted = new Map<IpFamily, ReadonlyMap<string, PortGroup>>();
-  const notices: HintsNotice[] = [];
+  const events: PlannedEvent[] = [];
   for (const family of addressTypes(service)) {
     const groups = desiredGroups(service, pods, nodeOf, family);
     if (isTopologyAware(service)) {
       const hinted = withZoneHints(groups, family, slices, input.zoneShares());
       wanted.set(family, hinted.groups);
-      notices.push(...hinted.notices);
+      events.push(...hinted.events);
     } else wanted.set(family, groups);
   }
-  const frame = {
+  const template = {
     generateName: `${name}-`,
     namespace,
     owner: { apiVersion: 'v1', kind: 'Service', name, uid, controller: true, blockOwnerDeletion: true },
@@ -50,12 +51,12 @@ export function planSlices(input: SliceInput): SlicePlan & { readonly notices: r
     placeholder: true,
     createdMs: timeMs(creationTimestamp),
   };
-  const plan = packSlices(frame, wanted, slices);
-  // The garbage collector would only have to delete them again.
-  return { ...plan, ...(service.metadata?.deletionTimestamp !== undefined && { create: [] }), notices };
+  const plan = packSlices(template, wanted, slices);
+  // Create nothing for a Service that is being deleted: the garbage collector would only delete it again.
+  return { ...plan, ...(service.metadata?.deletionTimestamp !== undefined && { create: [] }), events };
 }
 
-/** The Service's own labels, and those by which slices are found. */
+/** The Service's labels plus the reserved ones. */
 function sliceLabels(service: Service): Readonly<Record<string, string>> {
   const own = Object.entries(service.metadata?.labels ?? {}).filter(([key]) => !RESERVED_LABELS.includes(key));
   return {

@@ -2,12 +2,12 @@ import { isPodReady, isPodTerminal, type Pod, type Service } from '@wherry/api';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { podAddresses } from './desired.ts';
 
-/** An empty selector is none: whoever wrote it keeps the endpoints by hand. */
+/** An empty selector counts as none: the user manages the endpoints. */
 export function hasSelector(service: Service): boolean {
   return Object.keys(service.spec?.selector ?? {}).length > 0;
 }
 
-/** A Service whose endpoints controllers keep: it has a selector and is no mere alias. */
+/** Whether controllers manage the Service's endpoints: it has a selector and is not of type ExternalName. */
 export function isSelecting(service: Service): boolean {
   return hasSelector(service) && service.spec?.type !== 'ExternalName';
 }
@@ -18,12 +18,12 @@ export function selects(service: Service, labels: Readonly<Record<string, string
   return selector.length > 0 && selector.every(([key, value]) => labels?.[key] === value);
 }
 
-/** Whether a change of the pod can change endpoints; most changes of status cannot. */
+/** Whether a pod update can change endpoints; most status updates cannot. */
 export function affectsEndpoints(pod: Pod, previous: Pod | undefined): boolean {
-  return previous === undefined || relevant(pod) !== relevant(previous);
+  return previous === undefined || endpointFields(pod) !== endpointFields(previous);
 }
 
-function relevant(pod: Pod): string {
+function endpointFields(pod: Pod): string {
   return canonicalJson([
     isPodReady(pod),
     isPodTerminal(pod),

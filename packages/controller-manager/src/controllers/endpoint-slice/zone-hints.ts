@@ -1,20 +1,21 @@
-// Topology Aware Routing (KEP-2433), which a Service asks for by an annotation: each zone gets as many of the endpoints as it has
-// of the CPUs, its own first. Where a zone could not have enough nobody gets any, for too few would have too much to do.
+// Topology Aware Routing (KEP-2433). Upstream: k8s.io/endpointslice/topologycache/topologycache.go, AddHints.
+// Each zone gets endpoints in proportion to its allocatable CPU, its own endpoints first. If any zone would be
+// overloaded, no hints are set.
 import { type Node, quantityToNumber, type Service } from '@wherry/api';
 
-/** Share of the cluster's CPUs by zone; undefined where nodes do not say, or are all in one. */
+/** Each zone's share of allocatable CPU; undefined if a node lacks zone or CPU, or there is only one zone. */
 export type ZoneShares = ReadonlyMap<string, number> | undefined;
 
 export interface HintedEndpoint {
   readonly zone: string | undefined;
-  /** The zone that it is meant for until now. */
+  /** The endpoint's current hint. */
   readonly hint: string | undefined;
 }
 
 export type ZoneHints =
   /** A zone for each endpoint. */
   | { readonly kind: 'hints'; readonly zones: readonly string[] }
-  /** In upstream's words. */
+  /** `why` is upstream's event message. */
   | { readonly kind: 'none'; readonly why: string };
 
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
@@ -24,7 +25,7 @@ const CONTROL_PLANE_LABELS: readonly string[] = [
 ];
 const OVERLOAD_MAX = 0.2;
 
-/** The older name of the annotation counts first, as upstream has it. */
+/** The deprecated annotation takes precedence, as upstream. */
 export function isTopologyAware({ metadata }: Service): boolean {
   const { annotations = {} } = metadata ?? {};
   const mode =
@@ -32,7 +33,7 @@ export function isTopologyAware({ metadata }: Service): boolean {
   return mode === 'Auto' || mode === 'auto';
 }
 
-/** What of a node counts here; '' if it does not count. */
+/** A node's zone and allocatable CPU; '' for unready and control plane nodes, which are not counted. */
 export function zoneCapacity(node: Node | undefined): string {
   const { labels = {} } = node?.metadata ?? {};
   const isReady = node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
@@ -52,7 +53,7 @@ export function zoneShares(nodes: readonly Node[]): ZoneShares {
   return cpus.size < 2 ? undefined : new Map([...cpus].map(([zone, amount]) => [zone, amount / total]));
 }
 
-/** @param endpoints that are ready */
+/** @param endpoints the ready endpoints */
 export function zoneHints(endpoints: readonly HintedEndpoint[], shares: ZoneShares): ZoneHints {
   const none = (why: string): ZoneHints => ({ kind: 'none', why });
   if (shares === undefined) {
@@ -60,10 +61,10 @@ export function zoneHints(endpoints: readonly HintedEndpoint[], shares: ZoneShar
   }
   const numbers = `(${endpoints.length} endpoints, ${shares.size} zones)`;
   if (shares.size > endpoints.length) return none(`Insufficient number of endpoints ${numbers}`);
-  const least = new Map(
+  const minimums = new Map(
     [...shares].map(([zone, share]) => [zone, Math.ceil((share * endpoints.length) / (1 + OVERLOAD_MAX))]),
   );
-  const spare = endpoints.length - [...least.values()].reduce((sum, count) => sum + count, 0);
+  const spare = endpoints.length - [...minimums.values()].reduce((sum, count) => sum + count, 0);
   if (spare < 0) {
     const why = 'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold';
     return none(`${why} ${numbers}`);
@@ -71,25 +72,28 @@ export function zoneHints(endpoints: readonly HintedEndpoint[], shares: ZoneShar
   const own = endpoints.flatMap(({ zone }) => zone ?? []);
   if (own.length < endpoints.length) return none('One or more endpoints do not have a zone specified');
   const known = endpoints.flatMap(({ hint }) => (hint !== undefined && shares.has(hint) ? [hint] : []));
-  // Whoever has enough keeps what it has: each change is told to all nodes.
-  const isEnough = [...least].every(([zone, count]) => known.filter((hint) => hint === zone).length >= count);
+  // Keep the current hints while every zone has its minimum: each change is sent to all nodes.
+  const isEnough = [...minimums].every(([zone, count]) => known.filter((hint) => hint === zone).length >= count);
   if (known.length === endpoints.length && isEnough) return { kind: 'hints', zones: known };
   const wanted = new Map(
-    [...shares].map(([zone, share]) => [zone, Math.max(share * endpoints.length, least.get(zone) ?? 0)]),
+    [...shares].map(([zone, share]) => [zone, Math.max(share * endpoints.length, minimums.get(zone) ?? 0)]),
   );
-  return { kind: 'hints', zones: sharedOut(own, wanted) };
+  return { kind: 'hints', zones: redistribute(own, wanted) };
 }
 
-/** Endpoints go from the zone that has most too many to the one that lacks most, as long as that makes up for half of one. */
-function sharedOut(own: readonly string[], wanted: ReadonlyMap<string, number>): readonly string[] {
+/**
+ * Moves endpoints from the zone with the largest surplus to the one with the largest deficit, while both exceed half an
+ * endpoint.
+ */
+function redistribute(own: readonly string[], wanted: ReadonlyMap<string, number>): readonly string[] {
   const zones = [...own];
   const surplus = new Map([...wanted].map(([zone, count]) => [zone, -count]));
   for (const zone of own) surplus.set(zone, (surplus.get(zone) ?? 0) + 1);
   for (;;) {
-    const [[needy, lack] = ['', 0], ...others] = [...surplus].sort(([, left], [, right]) => left - right);
+    const [[receiver, lack] = ['', 0], ...others] = [...surplus].sort(([, left], [, right]) => left - right);
     const [giver, excess] = others.at(-1) ?? ['', 0];
     if (Math.min(excess, -lack) < 0.5 || Math.max(excess, -lack) < 1) return zones;
-    zones[zones.indexOf(giver)] = needy;
-    surplus.set(giver, excess - 1).set(needy, lack + 1);
+    zones[zones.indexOf(giver)] = receiver;
+    surplus.set(giver, excess - 1).set(receiver, lack + 1);
   }
 }

@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/endpoint/endpoints_controller.go, syncService.
+
 import {
   type Endpoints,
   isNamespaceTerminating,
@@ -7,50 +9,50 @@ import {
   resources,
   type Service,
 } from '@wherry/api';
-import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
-import { textOf } from '../../clients/pod-control.ts';
+import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
-import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import type { Action } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { affectsEndpoints, isSelecting, selects } from '../endpoint-slice/selection.ts';
 import { planEndpoints } from './plan.ts';
 
 const BACKOFF = { baseMs: 1_000, maxMs: 1_000_000 };
 
 export function startEndpoints(context: ControllerContext): void {
-  new EndpointsController(context).start();
+  new EndpointsReconciler(context).start();
 }
 
-/** The older, single-object form of a Service's endpoints. */
-class EndpointsController {
+/** Maintains the Endpoints object of each Service, the predecessor of EndpointSlices. */
+class EndpointsReconciler {
   readonly #context: ControllerContext;
   readonly #services: Informer<Service>;
   readonly #endpoints: Informer<Endpoints>;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #recorder: EventRecorder;
 
   constructor(context: ControllerContext) {
     this.#context = context;
     this.#services = context.caches.of(resources.services);
     this.#endpoints = context.caches.of(resources.endpoints);
-    this.#keyed = new Keyed(context, 'endpoints-controller', BACKOFF);
+    this.#controller = new Controller(context, 'endpoints-controller', BACKOFF);
     this.#recorder = context.recorder('endpoint-controller');
   }
 
   start(): void {
     const { pods } = this.#context.caches;
-    this.#keyed.followOwn(this.#services);
-    this.#keyed.follow(this.#endpoints, ({ key }) => [this.#services.get(key) === undefined ? undefined : key]);
-    this.#keyed.follow(pods, ({ object, previous, kind }) => {
+    this.#controller.watchPrimary(this.#services);
+    this.#controller.watch(this.#endpoints, ({ key }) => [this.#services.get(key) === undefined ? undefined : key]);
+    this.#controller.watch(pods, ({ object, previous, kind }) => {
       if (kind === 'updated' && !affectsEndpoints(object, previous)) return [];
-      return this.#selecting(previous === undefined ? [object] : [object, previous]);
+      return this.#serviceKeys(previous === undefined ? [object] : [object, previous]);
     });
-    const caches = [anyCache(this.#services), anyCache(pods), anyCache(this.#endpoints)];
+    const caches = [this.#services, pods, this.#endpoints];
     const workers = this.#context.options.concurrent.endpoint;
-    this.#keyed.run(workers, caches, (key, signal) => this.#reconcile(key, signal));
+    this.#controller.run(workers, caches, (key, signal) => this.#reconcile(key, signal));
   }
 
-  #selecting(pods: readonly Pod[]): Set<string> {
+  #serviceKeys(pods: readonly Pod[]): Set<string> {
     const keys = new Set<string>();
     for (const pod of pods) {
       for (const service of this.#services.byIndex(BY_NAMESPACE, pod.metadata?.namespace ?? '')) {
@@ -74,28 +76,30 @@ class EndpointsController {
     try {
       const written = await this.#context.client[verb](resources.endpoints, next, { signal });
       const { resourceVersion } = written.metadata ?? {};
-      this.#keyed.own.wrote(key, this.#endpoints, resourceVersion);
-      const done: PlanRecord['actions'] = [{ verb, key: `endpoints/${key}`, resourceVersion }];
-      this.#keyed.acted(key, [service, ...pods], `${pods.length} pods match`, done);
+      this.#controller.ownWrites.wrote(key, this.#endpoints, resourceVersion);
+      const done: readonly Action[] = [{ verb, key: `endpoints/${key}`, resourceVersion }];
+      this.#controller.logPlan(key, [service, ...pods], `${pods.length} pods match`, done);
     } catch (error) {
       if (isNamespaceTerminating(error)) return undefined;
       const reason = existing === undefined ? 'FailedToCreateEndpoint' : 'FailedToUpdateEndpoint';
-      const message = `Failed to ${verb} endpoint ${key}: ${textOf(error)}`;
+      const message = `Failed to ${verb} endpoint ${key}: ${errorMessage(error)}`;
       this.#recorder.event(referenceTo('v1', 'Endpoints', next), 'Warning', reason, message);
       throw error;
     }
     return undefined;
   }
 
-  /** An Endpoints object has no owner reference: it goes when its Service goes. */
+  /** Endpoints have no owner reference, so this controller deletes them with their Service. */
   async #remove(key: string, signal: AbortSignal): Promise<undefined> {
     const existing = this.#endpoints.get(key);
     if (existing === undefined) return undefined;
     const { name = '', namespace = '', uid = '' } = existing.metadata ?? {};
     try {
       await this.#context.client.delete(resources.endpoints, name, { namespace, signal });
-      this.#keyed.own.deleted(key, this.#endpoints, key, uid);
-      this.#keyed.acted(key, [existing], 'its Service is gone', [{ verb: 'delete', key: `endpoints/${key}` }]);
+      this.#controller.ownWrites.deleted(key, this.#endpoints, key, uid);
+      this.#controller.logPlan(key, [existing], 'the Service was deleted', [
+        { verb: 'delete', key: `endpoints/${key}` },
+      ]);
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }

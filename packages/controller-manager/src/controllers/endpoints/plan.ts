@@ -16,7 +16,7 @@ import { addressTypes, endpointHostname, findPort, isHeadless, podAddresses } fr
 import { TRIGGER_TIME, triggerTime } from '../endpoint-slice/packing.ts';
 import { HEADLESS_LABEL } from '../endpoint-slice/plan.ts';
 
-/** Addresses one Endpoints object holds at most; what is beyond is left out and said so. */
+/** Addresses beyond this are dropped, and the object is annotated as over capacity. */
 const ADDRESSES_MAX = 1000;
 const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
 const MANAGED_BY_LABEL = 'endpoints.kubernetes.io/managed-by';
@@ -24,14 +24,14 @@ const MANAGED_BY = 'endpoint-controller';
 
 export interface EndpointsInput {
   readonly service: Service;
-  /** Those its selector matches. */
+  /** The pods that the Service selects. */
   readonly pods: readonly Pod[];
   readonly existing: Endpoints | undefined;
 }
 
-/** The Endpoints object to store, or undefined when the stored one is right. */
+/** The Endpoints object to store; undefined if unchanged. */
 export function planEndpoints({ service, pods, existing }: EndpointsInput): Endpoints | undefined {
-  const all = subsetsOf(service, pods);
+  const all = buildSubsets(service, pods);
   const subsets = truncate(all);
   const labels = endpointsLabels(service);
   const overCapacity = existing?.metadata?.annotations?.[OVER_CAPACITY];
@@ -67,45 +67,45 @@ function endpointsLabels(service: Service): Readonly<Record<string, string>> {
   return { ...own, ...(isHeadless(service) && { [HEADLESS_LABEL]: '' }), [MANAGED_BY_LABEL]: MANAGED_BY };
 }
 
-interface Offer {
+interface Backend {
   readonly address: EndpointAddress;
   readonly ready: boolean;
   readonly pod: Pod;
 }
 
-/** As upstream packs them: each port with all addresses that have it, and ports with the same addresses together. */
-function subsetsOf(service: Service, pods: readonly Pod[]): readonly EndpointSubset[] {
+/** Packs subsets as upstream's RepackSubsets does: ports with the same set of addresses share a subset. */
+function buildSubsets(service: Service, pods: readonly Pod[]): readonly EndpointSubset[] {
   const publishAll = service.spec?.publishNotReadyAddresses === true;
   const [family] = addressTypes(service);
-  const offers = pods.flatMap((pod): Offer[] => {
+  const backends = pods.flatMap((pod): Backend[] => {
     const ip = podAddresses(pod).find((address) => familyOf(address) === family);
-    const ending = pod.metadata?.deletionTimestamp !== undefined && !publishAll;
-    if (ip === undefined || isPodTerminal(pod) || ending) return [];
+    const terminating = pod.metadata?.deletionTimestamp !== undefined && !publishAll;
+    if (ip === undefined || isPodTerminal(pod) || terminating) return [];
     return [{ address: addressOf(service, pod, ip), ready: publishAll || isPodReady(pod), pod }];
   });
   const servicePorts = service.spec?.ports ?? [];
-  if (servicePorts.length === 0) return isHeadless(service) && offers.length > 0 ? [subsetOf(offers, [])] : [];
-  const groups = new Map<string, { readonly offers: readonly Offer[]; readonly ports: EndpointPort[] }>();
+  if (servicePorts.length === 0) return isHeadless(service) && backends.length > 0 ? [buildSubset(backends, [])] : [];
+  const groups = new Map<string, { readonly backends: readonly Backend[]; readonly ports: EndpointPort[] }>();
   for (const servicePort of servicePorts) {
-    for (const [port, serving] of Map.groupBy(offers, ({ pod }) => findPort(pod, servicePort))) {
+    for (const [port, serving] of Map.groupBy(backends, ({ pod }) => findPort(pod, servicePort))) {
       if (port === undefined) continue;
       const key = serving.map(({ address }) => address.targetRef?.name).join();
-      const group = groups.get(key) ?? { offers: serving, ports: [] };
+      const group = groups.get(key) ?? { backends: serving, ports: [] };
       group.ports.push(portOf(servicePort, port));
       groups.set(key, group);
     }
   }
   return [...groups.values()]
-    .map((group) => subsetOf(group.offers, group.ports.sort(byJson)))
+    .map((group) => buildSubset(group.backends, group.ports.sort(byJson)))
     .sort((left, right) => byJson(left.ports, right.ports));
 }
 
 const byJson = (left: unknown, right: unknown): number => (canonicalJson(left) < canonicalJson(right) ? -1 : 1);
 
-function subsetOf(offers: readonly Offer[], ports: readonly EndpointPort[]): EndpointSubset {
-  const sorted = [...offers].sort((left, right) => compareAddresses(left.address, right.address));
-  const ready = sorted.filter((offer) => offer.ready).map((offer) => offer.address);
-  const notReady = sorted.filter((offer) => !offer.ready).map((offer) => offer.address);
+function buildSubset(backends: readonly Backend[], ports: readonly EndpointPort[]): EndpointSubset {
+  const sorted = [...backends].sort((left, right) => compareAddresses(left.address, right.address));
+  const ready = sorted.filter((backend) => backend.ready).map((backend) => backend.address);
+  const notReady = sorted.filter((backend) => !backend.ready).map((backend) => backend.address);
   return {
     ...(ready.length > 0 && { addresses: ready }),
     ...(notReady.length > 0 && { notReadyAddresses: notReady }),
@@ -139,17 +139,17 @@ function portOf({ name, protocol = 'TCP', appProtocol }: ServicePort, port: numb
   };
 }
 
-/** Ready addresses stay before those that are not. */
+/** Keeps ready addresses in preference to unready ones. */
 function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[] {
   const total = subsets.reduce(
     (sum, { addresses, notReadyAddresses }) => sum + (addresses?.length ?? 0) + (notReadyAddresses?.length ?? 0),
     0,
   );
   if (total <= ADDRESSES_MAX) return subsets;
-  let room = ADDRESSES_MAX;
+  let remaining = ADDRESSES_MAX;
   const take = (addresses: readonly EndpointAddress[] = []): readonly EndpointAddress[] => {
-    const taken = addresses.slice(0, room);
-    room -= taken.length;
+    const taken = addresses.slice(0, remaining);
+    remaining -= taken.length;
     return taken;
   };
   const ready = subsets.map(({ addresses }) => take(addresses));
@@ -167,7 +167,7 @@ function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[]
   });
 }
 
-/** Pods whose readiness is not what the stored object says. */
+/** Pods whose readiness differs from the stored Endpoints. */
 function changedPods(pods: readonly Pod[], existing: Endpoints | undefined): readonly Pod[] {
   const ready = new Set<string>();
   for (const subset of existing?.subsets ?? []) {

@@ -2,15 +2,15 @@ import { claimNameOf, foreignClaimProblem, type PersistentVolumeClaim, type Pod 
 
 export type EphemeralPlan =
   | { readonly kind: 'create'; readonly volume: string; readonly claim: PersistentVolumeClaim }
-  /** A claim of that name is somebody else's: the pod waits. */
+  /** A claim of that name exists but is not owned by the pod, so the pod cannot start. */
   | { readonly kind: 'taken'; readonly volume: string; readonly problem: string };
 
-/** Whether the pod may need claims made for it. */
+/** Whether the pod may need claims to be created. */
 export function hasEphemeralVolumes({ metadata, spec }: Pod): boolean {
   return metadata?.deletionTimestamp === undefined && (spec?.volumes ?? []).some(({ ephemeral }) => ephemeral);
 }
 
-/** One for each ephemeral volume whose claim is not there. The claim belongs to the pod, and goes with it. */
+/** One step for each ephemeral volume that lacks its claim. The pod owns the claim, so both are deleted together. */
 export function planEphemeralVolumes(
   pod: Pod,
   claimOf: (name: string) => PersistentVolumeClaim | undefined,

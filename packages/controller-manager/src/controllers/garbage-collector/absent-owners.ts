@@ -1,25 +1,26 @@
-import type { Coordinates } from './graph.ts';
+// Upstream: pkg/controller/garbagecollector/uid_cache.go.
+import type { ObjectIdentity } from './graph.ts';
 
-/** Owners remembered as gone; uids never come back, so entries do not age. */
+/** Entries need no expiry, because a uid is never reused. */
 const ABSENT_MAX = 5_000;
 
-/** Remembers which owners are gone, so that a thousand dependents cost one question. The oldest entry makes room. */
+/** Caches owners known to be absent, so that their dependents share one GET. When full, it evicts the oldest entry. */
 export class AbsentOwners {
   readonly #known = new Set<string>();
 
-  add(coordinates: Coordinates): void {
+  add(identity: ObjectIdentity): void {
     if (this.#known.size >= ABSENT_MAX) {
       const [oldest] = this.#known;
       if (oldest !== undefined) this.#known.delete(oldest);
     }
-    this.#known.add(keyOf(coordinates));
+    this.#known.add(keyOf(identity));
   }
 
-  has(coordinates: Coordinates): boolean {
-    return this.#known.has(keyOf(coordinates));
+  has(identity: ObjectIdentity): boolean {
+    return this.#known.has(keyOf(identity));
   }
 }
 
-function keyOf({ apiVersion, kind, namespace, name, uid }: Coordinates): string {
+function keyOf({ apiVersion, kind, namespace, name, uid }: ObjectIdentity): string {
   return `${apiVersion}/${kind}/${namespace}/${name}/${uid}`;
 }

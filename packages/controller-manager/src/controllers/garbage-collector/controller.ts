@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/garbagecollector/garbagecollector.go.
+
 import {
   type ApiObject,
   isConflict,
@@ -7,26 +9,27 @@ import {
   type Resource,
   statusErrorOf,
 } from '@wherry/api';
-import type { EventRecorder, Outcome, PlanRecord } from '@wherry/client';
+import type { EventRecorder, Outcome } from '@wherry/client';
 import { pause } from '@wherry/daemon';
-import { actOnEach } from '../../runtime/batches.ts';
+import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { Keyed } from '../../runtime/controller.ts';
+import type { Action } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { resourceOfKind } from '../../runtime/discovery.ts';
 import { AbsentOwners } from './absent-owners.ts';
 import {
   type Affected,
-  type Coordinates,
-  coordinatesOf,
   type GraphNode,
+  type ObjectIdentity,
   ORPHAN_FINALIZER,
   OwnerGraph,
+  ownerIdentity,
   pointsAt,
   waitsForDependents,
 } from './graph.ts';
-import { judge, type OwnerState } from './plan.ts';
+import { type OwnerState, planCollection } from './plan.ts';
 
-/** How long to wait for all caches before working with those that are there (upstream's). */
+/** How long to wait for all caches to sync before starting with those that have, as upstream. */
 const FIRST_SYNC_MS_MAX = 30_000;
 
 export function startGarbageCollector(context: ControllerContext): void {
@@ -37,14 +40,14 @@ class GarbageCollector {
   readonly #context: ControllerContext;
   readonly #graph = new OwnerGraph();
   readonly #absent = new AbsentOwners();
-  readonly #judging: Keyed;
-  readonly #orphaning: Keyed;
+  readonly #deleteController: Controller;
+  readonly #orphanController: Controller;
   readonly #recorder: EventRecorder;
 
   constructor(context: ControllerContext) {
     this.#context = context;
-    this.#judging = new Keyed(context, 'garbage-collector');
-    this.#orphaning = new Keyed(context, 'garbage-collector-orphaning');
+    this.#deleteController = new Controller(context, 'garbage-collector');
+    this.#orphanController = new Controller(context, 'garbage-collector-orphaning');
     this.#recorder = context.recorder('garbage-collector-controller');
   }
 
@@ -57,8 +60,8 @@ class GarbageCollector {
       const lists = (await served.caches()).map((cache) => cache.synced(signal));
       await Promise.race([Promise.all(lists), pause(clock, FIRST_SYNC_MS_MAX, signal)]);
       const workers = options.concurrent.garbageCollector;
-      this.#judging.run(workers, [], (uid, workSignal) => this.#judge(uid, workSignal));
-      this.#orphaning.run(workers, [], (uid, workSignal) => this.#orphan(uid, workSignal));
+      this.#deleteController.run(workers, [], (uid, workSignal) => this.#attemptToDelete(uid, workSignal));
+      this.#orphanController.run(workers, [], (uid, workSignal) => this.#attemptToOrphan(uid, workSignal));
     });
   }
 
@@ -69,16 +72,16 @@ class GarbageCollector {
   #forget(object: ApiObject): Affected {
     const uid = object.metadata?.uid ?? '';
     const node = this.#graph.get(uid);
-    if (node !== undefined && node.dependents.size > 0) this.#absent.add(node.coordinates);
+    if (node !== undefined && node.dependents.size > 0) this.#absent.add(node.identity);
     return this.#graph.remove(uid);
   }
 
-  #enqueue({ judge: judged, orphan }: Affected, changed?: ApiObject): void {
-    for (const uid of judged) this.#judging.wake(uid, changed);
-    for (const uid of orphan) this.#orphaning.queue.add(uid);
+  #enqueue({ toDelete, toOrphan }: Affected, changed?: ApiObject): void {
+    for (const uid of toDelete) this.#deleteController.enqueue(uid, changed);
+    for (const uid of toOrphan) this.#orphanController.queue.add(uid);
   }
 
-  async #judge(uid: string, signal: AbortSignal): Promise<Outcome | undefined> {
+  async #attemptToDelete(uid: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const node = this.#graph.get(uid);
     if (node === undefined) return undefined;
     if (!node.observed) {
@@ -89,71 +92,70 @@ class GarbageCollector {
     for (const owner of waitsForDependents(node) || node.beingDeleted ? [] : node.owners) {
       states.set(owner.uid, await this.#stateOf(owner, node, signal));
     }
-    const judgement = judge(node, (owner) => states.get(owner.uid) ?? 'solid');
-    switch (judgement.kind) {
+    const plan = planCollection(node, (owner) => states.get(owner.uid) ?? 'solid');
+    switch (plan.kind) {
       case 'keep':
         return undefined;
       case 'await-dependents':
-        for (const dependent of judgement.judge) this.#judging.queue.add(dependent);
+        for (const dependent of plan.toDelete) this.#deleteController.queue.add(dependent);
         return undefined;
       case 'drop-owners':
-        await this.#dropOwners(node, judgement.uids, 'drop-owners', judgement.why, signal);
+        await this.#dropOwners(node, plan.uids, 'drop-owners', plan.why, signal);
         return undefined;
       case 'remove-finalizer':
-        await this.#removeFinalizer(node, judgement.finalizer, judgement.why, signal);
+        await this.#removeFinalizer(node, plan.finalizer, plan.why, signal);
         return undefined;
       case 'delete':
-        if (judgement.unblock) await this.#unblock(node, signal);
-        await this.#delete(node, judgement.policy, judgement.why, signal);
+        if (plan.unblock) await this.#unblock(node, signal);
+        await this.#delete(node, plan.policy, plan.why, signal);
         return undefined;
     }
   }
 
-  /** An owner known only by references: if the server does not know it either, its dependents are judged. */
+  /** Verifies a virtual node. If the API server does not have the object, its dependents are queued. */
   async #verify(node: GraphNode, signal: AbortSignal): Promise<void> {
-    const { coordinates } = node;
-    if (!this.#absent.has(coordinates)) {
-      const state = await this.#ask(coordinates, signal);
-      // It exists: its own event will bring it.
+    const { identity } = node;
+    if (!this.#absent.has(identity)) {
+      const state = await this.#fetchOwnerState(identity, signal);
+      // The object exists; its watch event will replace the virtual node.
       if (state === 'solid') return;
-      this.#absent.add(coordinates);
+      this.#absent.add(identity);
     }
-    for (const dependent of node.dependents) this.#judging.queue.add(dependent.uid);
+    for (const dependent of node.dependents) this.#deleteController.queue.add(dependent.uid);
   }
 
   async #stateOf(reference: OwnerReference, dependent: GraphNode, signal: AbortSignal): Promise<OwnerState> {
-    const coordinates = coordinatesOf(reference, dependent);
-    if (this.#absent.has(coordinates)) return 'absent';
+    const identity = ownerIdentity(reference, dependent);
+    if (this.#absent.has(identity)) return 'absent';
     const owner = this.#graph.get(reference.uid);
     if (owner?.observed === true) {
-      if (pointsAt(reference, dependent, owner.coordinates)) return waitsForDependents(owner) ? 'waiting' : 'solid';
-      const { namespace } = owner.coordinates;
-      if (namespace !== '' && namespace !== coordinates.namespace) this.#warnWrongReference(reference, dependent);
+      if (pointsAt(reference, dependent, owner.identity)) return waitsForDependents(owner) ? 'waiting' : 'solid';
+      const { namespace } = owner.identity;
+      if (namespace !== '' && namespace !== identity.namespace) this.#warnWrongReference(reference, dependent);
     }
-    return this.#ask(coordinates, signal);
+    return this.#fetchOwnerState(identity, signal);
   }
 
-  /** Only the server's word makes an owner absent; caches may lag behind. */
-  async #ask(coordinates: Coordinates, signal: AbortSignal): Promise<OwnerState> {
-    const resource = resourceOfKind(this.#context.served.resources, coordinates.apiVersion, coordinates.kind);
-    // Tried again without a warning: its CustomResourceDefinition may come later, or never.
-    if (resource === undefined)
-      throw notFound({ group: coordinates.apiVersion, resource: coordinates.kind }, coordinates.name);
-    // A cluster-wide object cannot have an owner in a namespace: nobody can tell which, so it stays.
-    if (resource.namespaced && coordinates.namespace === '') return 'solid';
-    const options = { signal, ...(resource.namespaced && { namespace: coordinates.namespace }) };
+  /** Only a GET can show that an owner is absent, because caches may lag. */
+  async #fetchOwnerState(identity: ObjectIdentity, signal: AbortSignal): Promise<OwnerState> {
+    const resource = resourceOfKind(this.#context.served.resources, identity.apiVersion, identity.kind);
+    // NotFound is retried without a warning: the CustomResourceDefinition may be created later.
+    if (resource === undefined) throw notFound({ group: identity.apiVersion, resource: identity.kind }, identity.name);
+    // A cluster-scoped object cannot have a namespaced owner. The reference cannot be resolved, so keep the object.
+    if (resource.namespaced && identity.namespace === '') return 'solid';
+    const options = { signal, ...(resource.namespaced && { namespace: identity.namespace }) };
     try {
-      const found = await this.#context.client.get(resource, coordinates.name, options);
-      if (found.metadata?.uid === coordinates.uid) return 'solid';
+      const found = await this.#context.client.get(resource, identity.name, options);
+      if (found.metadata?.uid === identity.uid) return 'solid';
     } catch (error) {
       if (!isObjectGone(error)) throw error;
     }
-    this.#absent.add(coordinates);
+    this.#absent.add(identity);
     return 'absent';
   }
 
-  #warnWrongReference(reference: OwnerReference, { coordinates }: GraphNode): void {
-    const { apiVersion, kind, namespace, name, uid } = coordinates;
+  #warnWrongReference(reference: OwnerReference, { identity }: GraphNode): void {
+    const { apiVersion, kind, namespace, name, uid } = identity;
     const owner = `[${reference.apiVersion}/${reference.kind}, namespace: ${namespace}, name: ${reference.name}, uid: ${reference.uid}]`;
     const message = `ownerRef ${owner} does not exist in namespace "${namespace}"`;
     const regarding = { apiVersion, kind, name, uid, ...(namespace !== '' && { namespace }) };
@@ -161,8 +163,8 @@ class GarbageCollector {
   }
 
   /**
-   * Deletes exactly the version that was judged: an object whose owners changed meanwhile is judged again when its
-   * change arrives.
+   * Deletes the resourceVersion that was classified. If the owners changed since, the watch event queues the object
+   * again.
    */
   async #delete(
     node: GraphNode,
@@ -173,7 +175,7 @@ class GarbageCollector {
     const { resourceVersion, uid } = node;
     const resource = this.#resourceOf(node);
     if (resource === undefined) return;
-    const { name, namespace } = node.coordinates;
+    const { name, namespace } = node.identity;
     const preconditions = { uid, ...(resourceVersion !== undefined && { resourceVersion }) };
     const options = { propagationPolicy: policy, signal, ...(namespace !== '' && { namespace }) };
     try {
@@ -181,7 +183,7 @@ class GarbageCollector {
     } catch (error) {
       if (isObjectGone(error)) return this.#enqueue(this.#graph.remove(uid));
       if (!isConflict(error)) throw error;
-      // Changed since: only the owners matter, so delete it all the same if these are as they were.
+      // The object changed. Only its owners matter, so delete it anyway if they are the same.
       if (!(await this.#ownersUnchanged(node, signal))) throw error;
       try {
         await this.#context.client.delete(resource, name, { ...options, preconditions: { uid } });
@@ -189,14 +191,14 @@ class GarbageCollector {
         if (!isObjectGone(again) && !isConflict(again)) throw again;
       }
     }
-    this.#acted(node, why, { verb: `delete-${policy.toLowerCase()}`, key: keyOf(node) });
+    this.#logPlan(node, why, { verb: `delete-${policy.toLowerCase()}`, key: keyOf(node) });
   }
 
   async #ownersUnchanged(node: GraphNode, signal: AbortSignal): Promise<boolean> {
     const { uid } = node;
     const resource = this.#resourceOf(node);
     if (resource === undefined) return false;
-    const { name, namespace } = node.coordinates;
+    const { name, namespace } = node.identity;
     try {
       const options = { signal, ...(namespace !== '' && { namespace }) };
       const latest = await this.#context.client.get(resource, name, options);
@@ -210,7 +212,7 @@ class GarbageCollector {
 
   async #unblock(node: GraphNode, signal: AbortSignal): Promise<void> {
     const ownerReferences = node.owners.map((owner) => ({ ...owner, blockOwnerDeletion: false }));
-    await this.#patch(node, { ownerReferences }, 'unblock', 'it is part of a circle of owners', signal);
+    await this.#patch(node, { ownerReferences }, 'unblock', 'the object is part of an ownership cycle', signal);
   }
 
   async #dropOwners(
@@ -230,39 +232,39 @@ class GarbageCollector {
   }
 
   /**
-   * Changes metadata of exactly the version that was judged, by a merge patch, which every kind understands. On a
-   * conflict the key is tried again: the change is on its way to the graph. A gone object needs nothing.
+   * Patches the metadata of the resourceVersion that was classified, with a merge patch, which every kind supports. A
+   * conflict is retried, because the newer version will reach the graph. A deleted object is dropped.
    */
   async #patch(node: GraphNode, metadata: object, verb: string, why: string, signal: AbortSignal): Promise<void> {
     const { uid, resourceVersion } = node;
     const resource = this.#resourceOf(node);
     if (resource === undefined) return;
     const patch = { metadata: { ...metadata, uid, resourceVersion } };
-    const { name, namespace } = node.coordinates;
+    const { name, namespace } = node.identity;
     try {
       const options = { type: 'merge', signal, ...(namespace !== '' && { namespace }) } as const;
       const written = await this.#context.client.patch(resource, name, patch, options);
-      this.#acted(node, why, { verb, key: keyOf(node), resourceVersion: written.metadata?.resourceVersion });
+      this.#logPlan(node, why, { verb, key: keyOf(node), resourceVersion: written.metadata?.resourceVersion });
     } catch (error) {
       if (isObjectGone(error)) return this.#enqueue(this.#graph.remove(node.uid));
       throw error;
     }
   }
 
-  /** Cuts the dependents loose, then lets the owner go. */
-  async #orphan(uid: string, signal: AbortSignal): Promise<Outcome | undefined> {
+  /** Removes the owner from its dependents' references, then removes its orphan finalizer. */
+  async #attemptToOrphan(uid: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const node = this.#graph.get(uid);
     if (node === undefined || !node.finalizers.includes(ORPHAN_FINALIZER)) return undefined;
     const dependents = [...node.dependents];
-    await actOnEach(dependents, (dependent) =>
-      this.#dropOwners(dependent, [uid], 'orphan', 'its owner leaves it behind', signal),
+    await forEachConcurrently(dependents, (dependent) =>
+      this.#dropOwners(dependent, [uid], 'orphan', 'the owner is deleted with the orphan policy', signal),
     );
     await this.#removeFinalizer(node, ORPHAN_FINALIZER, `${dependents.length} dependents are orphaned`, signal);
     return undefined;
   }
 
-  #acted(node: GraphNode, why: string, action: PlanRecord['actions'][number]): void {
-    const { namespace, name, uid } = node.coordinates;
+  #logPlan(node: GraphNode, why: string, action: Action): void {
+    const { namespace, name, uid } = node.identity;
     const input: ApiObject = {
       metadata: {
         name,
@@ -271,16 +273,16 @@ class GarbageCollector {
         ...(node.resourceVersion && { resourceVersion: node.resourceVersion }),
       },
     };
-    this.#judging.acted(keyOf(node), [input], why, [action], uid);
+    this.#deleteController.logPlan(keyOf(node), [input], why, [action], uid);
   }
 }
 
-function keyOf({ resource, coordinates }: GraphNode): string {
-  const { namespace, name } = coordinates;
-  return `${resource?.resource ?? coordinates.kind}/${namespace === '' ? name : `${namespace}/${name}`}`;
+function keyOf({ resource, identity }: GraphNode): string {
+  const { namespace, name } = identity;
+  return `${resource?.resource ?? identity.kind}/${namespace === '' ? name : `${namespace}/${name}`}`;
 }
 
-/** A 404 that names no object is about the path: that version is not served any more, and the object may well exist. */
+/** A 404 without an object name means that the version is no longer served; the object may still exist. */
 function isObjectGone(error: unknown): boolean {
   return isNotFound(error) && (statusErrorOf(error)?.status.details?.name ?? '') !== '';
 }

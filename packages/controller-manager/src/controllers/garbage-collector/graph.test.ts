@@ -1,7 +1,7 @@
 import { type ApiObject, type OwnerReference, type Resource, resources } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { OwnerGraph } from './graph.ts';
-import { judge, type OwnerState } from './plan.ts';
+import { type OwnerState, planCollection } from './plan.ts';
 
 const refOf = (uid: string, more: Partial<OwnerReference> = {}): OwnerReference => ({
   apiVersion: 'apps/v1',
@@ -31,43 +31,43 @@ const sets: Resource = resources.replicasets;
 const pods: Resource = resources.pods;
 
 describe('OwnerGraph', () => {
-  it('asks after an owner that it has not seen', () => {
+  it('queues an owner that it has not observed', () => {
     const graph = new OwnerGraph();
-    expect([...graph.upsert(pods, objectOf('p', { owners: [refOf('rs')] })).judge]).toEqual(['rs']);
+    expect([...graph.upsert(pods, objectOf('p', { owners: [refOf('rs')] })).toDelete]).toEqual(['rs']);
     expect(graph.get('rs')?.observed).toBe(false);
-    expect([...graph.upsert(sets, objectOf('rs')).judge]).toEqual([]);
+    expect([...graph.upsert(sets, objectOf('rs')).toDelete]).toEqual([]);
     expect([...(graph.get('rs')?.dependents ?? [])].map(({ uid }) => uid)).toEqual(['p']);
   });
-  it('judges dependents when their owner goes', () => {
+  it('queues dependents when their owner is deleted', () => {
     const graph = new OwnerGraph();
     graph.upsert(sets, objectOf('rs'));
     graph.upsert(pods, objectOf('p', { owners: [refOf('rs')] }));
-    expect([...graph.remove('rs').judge]).toEqual(['p']);
+    expect([...graph.remove('rs').toDelete]).toEqual(['p']);
   });
   it('starts foreground and orphan deletion once', () => {
     const graph = new OwnerGraph();
     graph.upsert(sets, objectOf('rs'));
     graph.upsert(pods, objectOf('p', { owners: [refOf('rs')] }));
     const foreground = objectOf('rs', { deleting: true, finalizers: ['foregroundDeletion'] });
-    expect([...graph.upsert(sets, foreground).judge]).toEqual(['rs', 'p']);
-    expect([...graph.upsert(sets, foreground).judge]).toEqual([]);
-    expect([...graph.upsert(sets, objectOf('o', { deleting: true, finalizers: ['orphan'] })).orphan]).toEqual(['o']);
+    expect([...graph.upsert(sets, foreground).toDelete]).toEqual(['rs', 'p']);
+    expect([...graph.upsert(sets, foreground).toDelete]).toEqual([]);
+    expect([...graph.upsert(sets, objectOf('o', { deleting: true, finalizers: ['orphan'] })).toOrphan]).toEqual(['o']);
   });
-  it('goes on with a waiting owner when a dependent goes, lets it loose or unblocks it', () => {
+  it('queues a waiting owner when a dependent is deleted, drops its reference or unblocks it', () => {
     const graph = new OwnerGraph();
     graph.upsert(sets, objectOf('rs', { deleting: true, finalizers: ['foregroundDeletion'] }));
     for (const uid of ['a', 'b', 'c']) graph.upsert(pods, objectOf(uid, { owners: [refOf('rs')] }));
-    expect([...graph.remove('a').judge]).toEqual(['rs']);
-    expect([...graph.upsert(pods, objectOf('b')).judge]).toEqual(['rs']);
+    expect([...graph.remove('a').toDelete]).toEqual(['rs']);
+    expect([...graph.upsert(pods, objectOf('b')).toDelete]).toEqual(['rs']);
     const unblocked = objectOf('c', { owners: [refOf('rs', { blockOwnerDeletion: false })] });
-    expect([...graph.upsert(pods, unblocked).judge]).toEqual(['rs']);
+    expect([...graph.upsert(pods, unblocked).toDelete]).toEqual(['rs']);
   });
-  it('judges a dependent that describes its owner wrongly', () => {
+  it('queues a dependent with an invalid owner reference', () => {
     const graph = new OwnerGraph();
     graph.upsert(pods, objectOf('p', { owners: [refOf('rs', { name: 'other' })] }));
-    expect([...graph.upsert(sets, objectOf('rs')).judge]).toEqual(['p']);
+    expect([...graph.upsert(sets, objectOf('rs')).toDelete]).toEqual(['p']);
   });
-  it('forgets places that nobody refers to', () => {
+  it('drops virtual nodes without dependents', () => {
     const graph = new OwnerGraph();
     graph.upsert(pods, objectOf('p', { owners: [refOf('rs')] }));
     graph.remove('p');
@@ -75,7 +75,7 @@ describe('OwnerGraph', () => {
   });
 });
 
-describe('judge', () => {
+describe('planCollection', () => {
   const nodeOf = (shape: Shape, dependents: readonly Shape[] = []) => {
     const graph = new OwnerGraph();
     graph.upsert(pods, objectOf('n', shape));
@@ -121,7 +121,7 @@ describe('judge', () => {
       { deleting: true, finalizers: ['foregroundDeletion'] },
       [{}],
       {},
-      { kind: 'await-dependents', judge: ['d0'] },
+      { kind: 'await-dependents', toDelete: ['d0'] },
     ],
     [
       'waits for nobody',
@@ -132,6 +132,6 @@ describe('judge', () => {
     ],
   ];
   it.each(cases)('%s', (_, shape, dependents, states, expected) => {
-    expect(judge(nodeOf(shape, dependents), (owner) => states[owner.uid] ?? 'solid')).toMatchObject(expected);
+    expect(planCollection(nodeOf(shape, dependents), (owner) => states[owner.uid] ?? 'solid')).toMatchObject(expected);
   });
 });

@@ -1,10 +1,11 @@
+// Upstream: pkg/controller/garbagecollector/graph.go and graph_builder.go.
 import type { ApiObject, OwnerReference, Resource } from '@wherry/api';
 
 export const FOREGROUND_FINALIZER = 'foregroundDeletion';
 export const ORPHAN_FINALIZER = 'orphan';
 
-/** Where an object can be found. */
-export interface Coordinates {
+/** Identifies an object, as an owner reference does, with its namespace. */
+export interface ObjectIdentity {
   readonly apiVersion: string;
   readonly kind: string;
   readonly namespace: string;
@@ -12,10 +13,10 @@ export interface Coordinates {
   readonly uid: string;
 }
 
-/** One object. `observed` is false for an owner that is only known by a reference to it. */
+/** One object. `observed` is false for a virtual node: an owner known only from a reference to it. */
 export interface GraphNode {
   readonly uid: string;
-  coordinates: Coordinates;
+  identity: ObjectIdentity;
   resource: Resource | undefined;
   owners: readonly OwnerReference[];
   finalizers: readonly string[];
@@ -25,12 +26,12 @@ export interface GraphNode {
   readonly dependents: Set<GraphNode>;
 }
 
-/** What must be looked at after a change. */
+/** The uids to queue after a change of the graph. */
 export interface Affected {
-  /** Nodes that may have to be deleted, or whose deletion may go on. */
-  readonly judge: ReadonlySet<string>;
+  /** Objects that may have to be deleted, or whose foreground deletion may continue. */
+  readonly toDelete: ReadonlySet<string>;
   /** Owners whose dependents are to be orphaned. */
-  readonly orphan: ReadonlySet<string>;
+  readonly toOrphan: ReadonlySet<string>;
 }
 
 export function waitsForDependents(node: GraphNode): boolean {
@@ -41,7 +42,7 @@ function orphansDependents(node: GraphNode): boolean {
   return node.beingDeleted && node.finalizers.includes(ORPHAN_FINALIZER);
 }
 
-/** Who owns whom, by uid, for every object of the cluster. Kept by events alone; it decides nothing. */
+/** The ownership graph of all objects, by uid. Watch events update it; it makes no decisions. */
 export class OwnerGraph {
   readonly #nodes = new Map<string, GraphNode>();
 
@@ -53,21 +54,21 @@ export class OwnerGraph {
     return this.#nodes.get(uid);
   }
 
-  /** The object was seen, new or changed. */
+  /** Adds or updates an observed object. */
   upsert(resource: Resource, object: ApiObject): Affected {
     const { uid = '', name = '', namespace = '', ownerReferences = [], finalizers = [] } = object.metadata ?? {};
-    const judge = new Set<string>();
-    const orphan = new Set<string>();
+    const toDelete = new Set<string>();
+    const toOrphan = new Set<string>();
     const known = this.#nodes.get(uid);
     const before =
       known?.observed === true ? { waits: waitsForDependents(known), orphans: orphansDependents(known) } : undefined;
     const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
-    const coordinates: Coordinates = { apiVersion, kind: resource.kind, namespace, name, uid };
-    const node: GraphNode = known ?? emptyNode(coordinates);
-    if (known !== undefined && !known.observed) this.#judgeMisled(known, coordinates, judge);
+    const identity: ObjectIdentity = { apiVersion, kind: resource.kind, namespace, name, uid };
+    const node: GraphNode = known ?? virtualNode(identity);
+    if (known !== undefined && !known.observed) this.#queueInvalidReferences(known, identity, toDelete);
     const oldOwners = node.owners;
     Object.assign(node, {
-      coordinates,
+      identity,
       resource,
       owners: ownerReferences,
       finalizers,
@@ -76,80 +77,80 @@ export class OwnerGraph {
       observed: true,
     });
     this.#nodes.set(uid, node);
-    this.#relink(node, oldOwners, judge);
+    this.#relink(node, oldOwners, toDelete);
     if (waitsForDependents(node) && before?.waits !== true) {
-      judge.add(uid);
-      for (const dependent of node.dependents) judge.add(dependent.uid);
+      toDelete.add(uid);
+      for (const dependent of node.dependents) toDelete.add(dependent.uid);
     }
-    if (orphansDependents(node) && before?.orphans !== true) orphan.add(uid);
-    return { judge, orphan };
+    if (orphansDependents(node) && before?.orphans !== true) toOrphan.add(uid);
+    return { toDelete, toOrphan };
   }
 
-  /** The object is gone, or never was (an owner known by reference only). */
+  /** Removes a deleted object, or a virtual node that proved absent. */
   remove(uid: string): Affected {
-    const judge = new Set<string>();
+    const toDelete = new Set<string>();
     const node = this.#nodes.get(uid);
-    if (node === undefined) return { judge, orphan: new Set() };
+    if (node === undefined) return { toDelete, toOrphan: new Set() };
     this.#nodes.delete(uid);
-    for (const owner of node.owners) this.#unlink(node, owner, judge);
-    for (const dependent of node.dependents) judge.add(dependent.uid);
-    // Dependents keep pointing at it; should it appear after all, they are linked to it again.
-    if (node.dependents.size > 0) this.#keepPlace(node);
-    return { judge, orphan: new Set() };
+    for (const owner of node.owners) this.#unlink(node, owner, toDelete);
+    for (const dependent of node.dependents) toDelete.add(dependent.uid);
+    // Dependents still refer to the uid. Keep their links in case the object is observed after all.
+    if (node.dependents.size > 0) this.#keepVirtualNode(node);
+    return { toDelete, toOrphan: new Set() };
   }
 
-  /** A placeholder so that dependents can still be found under the uid; judged again when it is asked for. */
-  #keepPlace(node: GraphNode): void {
-    const place = emptyNode(node.coordinates);
-    for (const dependent of node.dependents) place.dependents.add(dependent);
-    this.#nodes.set(node.uid, place);
+  /** Leaves a virtual node, so that the dependents can still be found by the owner's uid. */
+  #keepVirtualNode(node: GraphNode): void {
+    const virtual = virtualNode(node.identity);
+    for (const dependent of node.dependents) virtual.dependents.add(dependent);
+    this.#nodes.set(node.uid, virtual);
   }
 
-  /** Dependents that gave other coordinates for this uid have a wrong reference. */
-  #judgeMisled(place: GraphNode, actual: Coordinates, judge: Set<string>): void {
-    for (const dependent of place.dependents) {
-      const reference = dependent.owners.find((owner) => owner.uid === place.uid);
-      if (reference !== undefined && !pointsAt(reference, dependent, actual)) judge.add(dependent.uid);
+  /** Queues the dependents whose reference does not match the object observed under its uid. */
+  #queueInvalidReferences(virtual: GraphNode, actual: ObjectIdentity, toDelete: Set<string>): void {
+    for (const dependent of virtual.dependents) {
+      const reference = dependent.owners.find((owner) => owner.uid === virtual.uid);
+      if (reference !== undefined && !pointsAt(reference, dependent, actual)) toDelete.add(dependent.uid);
     }
   }
 
-  #relink(node: GraphNode, oldOwners: readonly OwnerReference[], judge: Set<string>): void {
+  #relink(node: GraphNode, oldOwners: readonly OwnerReference[], toDelete: Set<string>): void {
     const wanted = new Set(node.owners.map((owner) => owner.uid));
-    for (const old of oldOwners) if (!wanted.has(old.uid)) this.#unlink(node, old, judge);
+    for (const old of oldOwners) if (!wanted.has(old.uid)) this.#unlink(node, old, toDelete);
     for (const reference of node.owners) {
       const owner = this.#nodes.get(reference.uid);
       if (owner === undefined) {
-        const place = emptyNode(coordinatesOf(reference, node));
-        place.dependents.add(node);
-        this.#nodes.set(reference.uid, place);
-        judge.add(reference.uid);
+        const virtual = virtualNode(ownerIdentity(reference, node));
+        virtual.dependents.add(node);
+        this.#nodes.set(reference.uid, virtual);
+        toDelete.add(reference.uid);
         continue;
       }
       const isNew = !owner.dependents.has(node);
       owner.dependents.add(node);
-      if (!owner.observed && isNew) judge.add(reference.uid);
-      if (owner.observed && (waitsForDependents(owner) || !pointsAt(reference, node, owner.coordinates))) {
-        if (isNew) judge.add(node.uid);
+      if (!owner.observed && isNew) toDelete.add(reference.uid);
+      if (owner.observed && (waitsForDependents(owner) || !pointsAt(reference, node, owner.identity))) {
+        if (isNew) toDelete.add(node.uid);
       }
       const before = oldOwners.find((old) => old.uid === reference.uid);
       const unblocked = before?.blockOwnerDeletion === true && reference.blockOwnerDeletion !== true;
-      if (unblocked && waitsForDependents(owner)) judge.add(owner.uid);
+      if (unblocked && waitsForDependents(owner)) toDelete.add(owner.uid);
     }
   }
 
-  #unlink(node: GraphNode, reference: OwnerReference, judge: Set<string>): void {
+  #unlink(node: GraphNode, reference: OwnerReference, toDelete: Set<string>): void {
     const owner = this.#nodes.get(reference.uid);
     if (owner === undefined) return;
     owner.dependents.delete(node);
-    if (waitsForDependents(owner)) judge.add(owner.uid);
+    if (waitsForDependents(owner)) toDelete.add(owner.uid);
     if (!owner.observed && owner.dependents.size === 0) this.#nodes.delete(owner.uid);
   }
 }
 
-function emptyNode(coordinates: Coordinates): GraphNode {
+function virtualNode(identity: ObjectIdentity): GraphNode {
   return {
-    uid: coordinates.uid,
-    coordinates,
+    uid: identity.uid,
+    identity,
     resource: undefined,
     owners: [],
     finalizers: [],
@@ -160,20 +161,20 @@ function emptyNode(coordinates: Coordinates): GraphNode {
   };
 }
 
-/** Where a reference points: a namespaced owner is always in its dependent's namespace. */
-export function coordinatesOf(reference: OwnerReference, dependent: GraphNode): Coordinates {
+/** The owner that a reference names. A namespaced owner is always in its dependent's namespace. */
+export function ownerIdentity(reference: OwnerReference, dependent: GraphNode): ObjectIdentity {
   const { apiVersion, kind, name, uid } = reference;
-  return { apiVersion, kind, name, uid, namespace: dependent.coordinates.namespace };
+  return { apiVersion, kind, name, uid, namespace: dependent.identity.namespace };
 }
 
-/** Whether the object found under a reference's uid is the one it describes; versions of one group are alike. */
-export function pointsAt(reference: OwnerReference, dependent: GraphNode, actual: Coordinates): boolean {
+/** Whether the object with a reference's uid matches the reference. API versions of one group are equivalent. */
+export function pointsAt(reference: OwnerReference, dependent: GraphNode, actual: ObjectIdentity): boolean {
   const groupOf = (apiVersion: string) =>
     apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
   return (
     reference.kind === actual.kind &&
     reference.name === actual.name &&
     groupOf(reference.apiVersion) === groupOf(actual.apiVersion) &&
-    (actual.namespace === '' || actual.namespace === dependent.coordinates.namespace)
+    (actual.namespace === '' || actual.namespace === dependent.identity.namespace)
   );
 }

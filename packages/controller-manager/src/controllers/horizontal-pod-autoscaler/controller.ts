@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/podautoscaler/horizontal.go, reconcileAutoscaler.
+
 import {
   type HorizontalPodAutoscaler,
   type LabelFilter,
@@ -15,8 +17,8 @@ import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { ownValue, rfc3339 } from '@wherry/formats';
 import { MetricsApi } from '../../clients/metrics-api.ts';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
-import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { discover, resourceOfKind } from '../../runtime/discovery.ts';
 import type { History } from './history.ts';
 import { selectorText } from './metric-proposals.ts';
@@ -31,46 +33,48 @@ import {
 import { MetricFailure, type PodMetric, type Reading } from './readings.ts';
 
 export function startHorizontalPodAutoscalers(context: ControllerContext): void {
-  new HorizontalPodAutoscalerController(context).start();
+  new HorizontalPodAutoscalerReconciler(context).start();
 }
 
-/** A target whose scale was read. */
+/** An autoscaler's target, with its current scale subresource. */
 interface Target {
   readonly resource: Resource<Scale>;
   readonly scale: Scale;
 }
 
-/** Sizes workloads by what their pods use. Each autoscaler is looked at once in --horizontal-pod-autoscaler-sync-period. */
-class HorizontalPodAutoscalerController {
+/** Scales workloads by their metrics. Each autoscaler is reconciled every --horizontal-pod-autoscaler-sync-period. */
+class HorizontalPodAutoscalerReconciler {
   readonly #context: ControllerContext;
   readonly #autoscalers: Informer<HorizontalPodAutoscaler>;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #recorder: EventRecorder;
   readonly #metrics: MetricsApi;
   readonly #histories = new Map<string, History>();
-  /** Whose pods each autoscaler measures. */
+  /** The pod selector of each autoscaler, to detect overlapping autoscalers. */
   readonly #selectors = new Map<string, LabelFilter>();
 
   constructor(context: ControllerContext) {
     this.#context = context;
     this.#autoscalers = context.caches.of(resources.horizontalpodautoscalers);
-    this.#keyed = new Keyed(context, 'horizontal-pod-autoscaler-controller');
+    this.#controller = new Controller(context, 'horizontal-pod-autoscaler-controller');
     this.#recorder = context.recorder('horizontal-pod-autoscaler');
     this.#metrics = new MetricsApi(context.client);
   }
 
   start(): void {
     const { caches, options } = this.#context;
-    this.#keyed.follow(this.#autoscalers, ({ key, kind, object, previous }) => {
-      // Its status is what this controller writes itself.
-      const isNews = kind === 'deleted' || JSON.stringify(object.spec) !== JSON.stringify(previous?.spec);
-      return isNews ? [key] : [];
+    this.#controller.watch(this.#autoscalers, ({ key, kind, object, previous }) => {
+      // Ignore status updates: this controller writes them.
+      const specChanged = kind === 'deleted' || JSON.stringify(object.spec) !== JSON.stringify(previous?.spec);
+      return specChanged ? [key] : [];
     });
-    const needed = [anyCache(this.#autoscalers), anyCache(caches.pods)];
-    this.#keyed.run(options.concurrent.horizontalPodAutoscaler, needed, (key, signal) => this.#look(key, signal));
+    const needed = [this.#autoscalers, caches.pods];
+    this.#controller.run(options.concurrent.horizontalPodAutoscaler, needed, (key, signal) =>
+      this.#reconcile(key, signal),
+    );
   }
 
-  async #look(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
+  async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const autoscaler = this.#autoscalers.get(key);
     if (autoscaler === undefined) {
       this.#histories.delete(key);
@@ -78,31 +82,31 @@ class HorizontalPodAutoscalerController {
       return undefined;
     }
     try {
-      await this.#reconcile(key, autoscaler, signal);
+      await this.#autoscale(key, autoscaler, signal);
     } catch (error) {
       if (signal.aborted) throw error;
-      // What cannot be done now is tried at the next look, as any other change.
-      this.#keyed.logger.warn({ key, err: error }, 'an autoscaler cannot do its work');
+      // No back-off: the next sync period retries.
+      this.#controller.logger.warn({ key, err: error }, 'cannot reconcile a HorizontalPodAutoscaler');
     }
     return { requeueAfterMs: this.#context.options.autoscaling.syncPeriodMs };
   }
 
-  async #reconcile(key: string, autoscaler: HorizontalPodAutoscaler, signal: AbortSignal): Promise<void> {
+  async #autoscale(key: string, autoscaler: HorizontalPodAutoscaler, signal: AbortSignal): Promise<void> {
     const { clock, options } = this.#context;
     const now = rfc3339(clock.now());
     let target: Target;
     try {
-      target = await this.#targetOf(autoscaler, signal);
+      target = await this.#getTarget(autoscaler, signal);
     } catch (error) {
-      await this.#tellNoScale(autoscaler, error, now, signal);
+      await this.#reportScaleError(autoscaler, error, now, signal);
       throw error;
     }
     const { scale } = target;
     const selector = scale.status?.selector ?? '';
     const isMeasured = needsReadings(autoscaler, scale);
-    const pods = isMeasured ? this.#podsOf(key, autoscaler, selector) : [];
+    const pods = isMeasured ? this.#selectPods(key, autoscaler, selector) : [];
     if (typeof pods === 'string') {
-      await this.#tellBadSelector(autoscaler, pods, now, signal);
+      await this.#reportSelectorError(autoscaler, pods, now, signal);
       return;
     }
     const specs = isMeasured ? (autoscaler.spec?.metrics ?? []) : [];
@@ -114,13 +118,13 @@ class HorizontalPodAutoscalerController {
     this.#histories.set(key, plan.history);
     const { rescale } = plan;
     const done = rescale === undefined ? plan : await this.#rescale(key, target, input, plan, rescale, signal);
-    this.#tell(autoscaler, done);
+    this.#recordEvents(autoscaler, done);
     await this.#writeStatus(autoscaler, done.status, signal);
   }
 
-  async #targetOf({ metadata, spec }: HorizontalPodAutoscaler, signal: AbortSignal): Promise<Target> {
+  async #getTarget({ metadata, spec }: HorizontalPodAutoscaler, signal: AbortSignal): Promise<Target> {
     const { apiVersion = '', kind = '', name = '' } = spec?.scaleTargetRef ?? {};
-    const resource = await this.#resourceOf(apiVersion, kind, signal);
+    const resource = await this.#resolveResource(apiVersion, kind, signal);
     if (resource === undefined)
       throw new Error(
         `no matches for kind ${JSON.stringify(kind)} in group ${JSON.stringify(apiVersion.split('/')[0])}`,
@@ -131,20 +135,20 @@ class HorizontalPodAutoscalerController {
     return { resource: scalable, scale };
   }
 
-  /** Built-in kinds need no question to the server. */
-  async #resourceOf(apiVersion: string, kind: string, signal: AbortSignal) {
+  /** Uses discovery only for kinds that are not built in. */
+  async #resolveResource(apiVersion: string, kind: string, signal: AbortSignal) {
     const known = resourceOfKind([], apiVersion, kind);
     return known ?? resourceOfKind((await discover(this.#context.client, signal)).resources, apiVersion, kind);
   }
 
-  /** @returns what is wrong with the selector when the pods cannot be told */
-  #podsOf(key: string, { metadata }: HorizontalPodAutoscaler, selector: string): readonly Pod[] | string {
+  /** @returns the selected pods, or an error message if the selector is missing, invalid or ambiguous */
+  #selectPods(key: string, { metadata }: HorizontalPodAutoscaler, selector: string): readonly Pod[] | string {
     if (selector === '') return "the HPA target's scale is missing a selector";
     let filter: LabelFilter;
     try {
       filter = parseLabelSelector(selector);
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       return `couldn't convert selector into a corresponding internal selector object: ${reason}`;
     }
     this.#selectors.set(key, filter);
@@ -152,7 +156,8 @@ class HorizontalPodAutoscalerController {
     const inNamespace = this.#context.caches.pods.byIndex(BY_NAMESPACE, namespace);
     const pods = inNamespace.filter((pod) => labelsMatch(filter, pod.metadata?.labels));
     const others = [...this.#selectors].filter(
-      ([other, its]) => other.startsWith(`${namespace}/`) && pods.some((pod) => labelsMatch(its, pod.metadata?.labels)),
+      ([other, otherFilter]) =>
+        other.startsWith(`${namespace}/`) && pods.some((pod) => labelsMatch(otherFilter, pod.metadata?.labels)),
     );
     if (others.length <= 1) return pods;
     const named = others.map(([other]) => `{${other.split('/').reverse().join(' ')}}`).join(' ');
@@ -175,22 +180,22 @@ class HorizontalPodAutoscalerController {
       }
       if (pods !== undefined) {
         const selectors = { objects: selector, metric: pods.metric.selector };
-        const found = await within(`unable to get metric ${pods.metric.name}`, () =>
-          this.#metrics.ofObjects(namespace, 'pods/*', pods.metric.name, selectors, signal),
+        const found = await wrapError(`unable to get metric ${pods.metric.name}`, () =>
+          this.#metrics.objectMetrics(namespace, 'pods/*', pods.metric.name, selectors, signal),
         );
-        return { kind: 'pods', metrics: new Map(found.map((one) => [one.object, one])) };
+        return { kind: 'pods', metrics: new Map(found.map((entry) => [entry.object, entry])) };
       }
       if (object !== undefined) {
         const { metric, describedObject } = object;
-        const where = await this.#objectPath(
+        const path = await this.#objectPath(
           describedObject.apiVersion ?? '',
           describedObject.kind,
           describedObject.name,
           signal,
         );
-        const [found] = await within(
+        const [found] = await wrapError(
           `unable to get metric ${metric.name}`,
-          () => this.#metrics.ofObjects(namespace, where, metric.name, { metric: metric.selector }, signal),
+          () => this.#metrics.objectMetrics(namespace, path, metric.name, { metric: metric.selector }, signal),
           ` on ${describedObject.kind} ${namespace}/${describedObject.name}`,
         );
         return { kind: 'value', value: found?.value ?? 0 };
@@ -198,7 +203,7 @@ class HorizontalPodAutoscalerController {
       if (external === undefined)
         return { kind: 'failed', message: `unknown metric source type ${JSON.stringify(spec.type)}` };
       const { name, selector: chosen } = external.metric;
-      const values = await within(`unable to get external metric ${namespace}/${name}/${selectorText(chosen)}`, () =>
+      const values = await wrapError(`unable to get external metric ${namespace}/${name}/${selectorText(chosen)}`, () =>
         this.#metrics.external(namespace, name, chosen, signal),
       );
       return { kind: 'value', value: values.reduce((sum, value) => sum + value, 0) };
@@ -208,7 +213,7 @@ class HorizontalPodAutoscalerController {
     }
   }
 
-  /** @param container only this one's; empty for whole pods, of which each container must be known */
+  /** @param container the container to measure; '' for the whole pod, which needs a metric for every container */
   async #resource(
     namespace: string,
     selector: string,
@@ -216,8 +221,8 @@ class HorizontalPodAutoscalerController {
     container: string,
     signal: AbortSignal,
   ): Promise<Reading> {
-    const found = await within(`unable to get metrics for resource ${resource}`, () =>
-      this.#metrics.ofPods(namespace, selector, signal),
+    const found = await wrapError(`unable to get metrics for resource ${resource}`, () =>
+      this.#metrics.podMetrics(namespace, selector, signal),
     );
     const metrics = new Map<string, PodMetric>();
     for (const { pod, atMs, windowMs, containers } of found) {
@@ -231,7 +236,7 @@ class HorizontalPodAutoscalerController {
 
   async #objectPath(apiVersion: string, kind: string, name: string, signal: AbortSignal): Promise<string> {
     if (kind === 'Namespace' && !apiVersion.includes('/')) return '';
-    const resource = await this.#resourceOf(apiVersion, kind, signal);
+    const resource = await this.#resolveResource(apiVersion, kind, signal);
     if (resource === undefined) throw new MetricFailure(`unable to map kind ${kind} to resource`);
     return `${resource.resource}${resource.group === '' ? '' : `.${resource.group}`}/${name}`;
   }
@@ -250,11 +255,13 @@ class HorizontalPodAutoscalerController {
       const written = await this.#context.client.update(resource, wanted, { subresource: 'scale', signal });
       const { resourceVersion } = written.metadata ?? {};
       const actions = [{ verb: 'scale', key: `${resource.resource}/${objectKey(scale)}`, resourceVersion }];
-      this.#keyed.acted(key, [autoscaler], `${scale.spec?.replicas ?? 0} to ${replicas}: ${reason}`, actions);
+      this.#controller.logPlan(key, [autoscaler], `${scale.spec?.replicas ?? 0} to ${replicas}: ${reason}`, actions);
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
+      const why = errorMessage(error);
       const message = `New size: ${replicas}; reason: ${reason}; error: ${why}`;
-      this.#tell(autoscaler, { events: [...plan.events, { type: 'Warning', reason: 'FailedRescale', message }] });
+      this.#recordEvents(autoscaler, {
+        events: [...plan.events, { type: 'Warning', reason: 'FailedRescale', message }],
+      });
       const unable = {
         reason: 'FailedUpdateScale',
         message: `the HPA controller was unable to update the target scale: ${why}`,
@@ -270,20 +277,20 @@ class HorizontalPodAutoscalerController {
     return { ...after, events: [...after.events, { type: 'Normal', reason: 'SuccessfulRescale', message }] };
   }
 
-  #tell(autoscaler: HorizontalPodAutoscaler, { events }: Pick<AutoscalerPlan, 'events'>): void {
+  #recordEvents(autoscaler: HorizontalPodAutoscaler, { events }: Pick<AutoscalerPlan, 'events'>): void {
     const regarding = referenceTo('autoscaling/v2', 'HorizontalPodAutoscaler', autoscaler);
     for (const { type, reason, message } of events) this.#recorder.event(regarding, type, reason, message);
   }
 
-  async #tellNoScale(
+  async #reportScaleError(
     autoscaler: HorizontalPodAutoscaler,
     error: unknown,
     now: string,
     signal: AbortSignal,
   ): Promise<void> {
     if (signal.aborted) return;
-    const why = error instanceof Error ? error.message : String(error);
-    this.#tell(autoscaler, { events: [{ type: 'Warning', reason: 'FailedGetScale', message: why }] });
+    const why = errorMessage(error);
+    this.#recordEvents(autoscaler, { events: [{ type: 'Warning', reason: 'FailedGetScale', message: why }] });
     const unable = {
       reason: 'FailedGetScale',
       message: `the HPA controller was unable to get the target's current scale: ${why}`,
@@ -293,7 +300,7 @@ class HorizontalPodAutoscalerController {
     await this.#writeStatus(autoscaler, { desiredReplicas: 0, ...status, conditions }, signal);
   }
 
-  async #tellBadSelector(
+  async #reportSelectorError(
     autoscaler: HorizontalPodAutoscaler,
     message: string,
     now: string,
@@ -302,7 +309,7 @@ class HorizontalPodAutoscalerController {
     const isMissing = message.endsWith('missing a selector');
     const reason = message.startsWith('pods by selector') ? 'AmbiguousSelector' : 'InvalidSelector';
     const event = isMissing ? { reason: 'SelectorRequired', message: 'selector is required' } : { reason, message };
-    this.#tell(autoscaler, { events: [{ type: 'Warning', ...event }] });
+    this.#recordEvents(autoscaler, { events: [{ type: 'Warning', ...event }] });
     const { status } = autoscaler;
     const conditions = withCondition(status?.conditions ?? [], 'ScalingActive', 'False', { reason, message }, now);
     await this.#writeStatus(autoscaler, { desiredReplicas: 0, ...status, conditions }, signal);
@@ -320,16 +327,16 @@ class HorizontalPodAutoscalerController {
       { ...autoscaler, status },
       { subresource: 'status', signal },
     );
-    this.#keyed.own.wrote(objectKey(autoscaler), this.#autoscalers, written.metadata?.resourceVersion);
+    this.#controller.ownWrites.wrote(objectKey(autoscaler), this.#autoscalers, written.metadata?.resourceVersion);
   }
 }
 
-/** Puts what was attempted before the failure, as upstream's texts do. */
-async function within<T>(prefix: string, work: () => Promise<T>, suffix = ''): Promise<T> {
+/** Wraps an error in a MetricFailure with upstream's message prefix. */
+async function wrapError<T>(prefix: string, work: () => Promise<T>, suffix = ''): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     throw new MetricFailure(`${prefix}: ${reason}${suffix}`, { cause: error });
   }
 }

@@ -1,11 +1,12 @@
-// What an autoscaler remembers between two looks: a value that plans answer anew.
+// The recommendations and scale events that an autoscaler keeps between reconciles. Immutable: each plan returns a new
+// one.
 
 interface Recommendation {
   readonly replicas: number;
   readonly atMs: number;
 }
 interface ScaleEvent {
-  /** How many came or went. */
+  /** Replicas added or removed. */
   readonly change: number;
   readonly atMs: number;
 }
@@ -16,7 +17,9 @@ export interface History {
   readonly downs: readonly ScaleEvent[];
 }
 
-/** Of an autoscaler that is seen for the first time: nothing goes down at once because a controller was restarted. */
+/**
+ * Starts with the current replicas as a recommendation, so that a controller restart causes no immediate scale-down.
+ */
 export function newHistory(currentReplicas: number, nowMs: number): History {
   return { recommendations: [{ replicas: currentReplicas, atMs: nowMs }], ups: [], downs: [] };
 }
@@ -26,7 +29,7 @@ export function recommend(history: History, replicas: number, windowMs: number, 
   return { ...history, recommendations: [...kept, { replicas, atMs: nowMs }] };
 }
 
-/** @param periodMs longest period that a policy looks back */
+/** Records a scale event. @param periodMs the longest policy period; older events are dropped */
 export function scaled(history: History, from: number, to: number, periodMs: number, nowMs: number): History {
   const add = (events: readonly ScaleEvent[]) => [
     ...events.filter(({ atMs }) => atMs >= nowMs - periodMs),

@@ -1,7 +1,7 @@
 import type { HPAScalingRules } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { type History, newHistory, scaled } from './history.ts';
-import { limitByBehavior, limitPlainly } from './limits.ts';
+import { limitByBehavior, limitByDefault } from './limits.ts';
 
 const nowMs = 1_000_000;
 const second = 1_000;
@@ -43,7 +43,7 @@ describe('limitPlainly', () => {
       'DesiredWithinRange',
     ],
   ])('%s', (_what, given, replicas, able, limited) => {
-    expect(limitPlainly(given)).toMatchObject({ replicas, able: { reason: able }, limited: { reason: limited } });
+    expect(limitByDefault(given)).toMatchObject({ replicas, able: { reason: able }, limited: { reason: limited } });
   });
 });
 

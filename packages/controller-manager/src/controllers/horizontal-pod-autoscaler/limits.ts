@@ -1,8 +1,10 @@
-// From what the figures ask for to what may be done now: bounds, rates and stabilisation, in upstream's order and words.
+// Applies stabilization, rate limits and min/max replicas to a proposed replica count.
+// Upstream: pkg/controller/podautoscaler/horizontal.go, normalizeDesiredReplicas and
+// normalizeDesiredReplicasWithBehaviors.
 import type { HorizontalPodAutoscalerBehavior, HPAScalingRules } from '@wherry/api';
 import { changeWithin, type History, recommend } from './history.ts';
 
-export interface Said {
+export interface Explanation {
   readonly reason: string;
   readonly message: string;
 }
@@ -14,15 +16,15 @@ export interface Bounds {
 
 export interface Limited {
   readonly replicas: number;
-  /** Whether recent recommendations count more than this one. */
-  readonly able: Said;
-  readonly limited: Said & { readonly status: 'True' | 'False' };
+  /** For the AbleToScale condition: whether stabilization overrode the proposal. */
+  readonly able: Explanation;
+  readonly limited: Explanation & { readonly status: 'True' | 'False' };
   readonly history: History;
 }
 
 export interface LimitInput {
   readonly current: number;
-  /** What the figures ask for. */
+  /** The replicas that the metrics propose. */
   readonly wanted: number;
   readonly bounds: Bounds;
   readonly history: History;
@@ -31,63 +33,71 @@ export interface LimitInput {
   readonly nowMs: number;
 }
 
-const readyForNewScale: Said = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' };
-const upStabilized: Said = {
+const readyForNewScale: Explanation = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' };
+const upStabilized: Explanation = {
   reason: 'ScaleUpStabilized',
   message: 'recent recommendations were lower than current one, applying the lowest recent recommendation',
 };
-const downStabilized: Said = {
+const downStabilized: Explanation = {
   reason: 'ScaleDownStabilized',
   message: 'recent recommendations were higher than current one, applying the highest recent recommendation',
 };
-const withinRange: Said = {
+const withinRange: Explanation = {
   reason: 'DesiredWithinRange',
   message: 'the desired count is within the acceptable range',
 };
-const tooMany: Said = {
+const tooMany: Explanation = {
   reason: 'TooManyReplicas',
   message: 'the desired replica count is more than the maximum replica count',
 };
-const tooFew: Said = {
+const tooFew: Explanation = {
   reason: 'TooFewReplicas',
   message: 'the desired replica count is less than the minimum replica count',
 };
-const upLimit: Said = {
+const upLimit: Explanation = {
   reason: 'ScaleUpLimit',
   message: 'the desired replica count is increasing faster than the maximum scale rate',
 };
-const downLimit: Said = {
+const downLimit: Explanation = {
   reason: 'ScaleDownLimit',
   message: 'the desired replica count is decreasing faster than the maximum scale rate',
 };
 
 interface Bounded {
   readonly replicas: number;
-  readonly said: Said;
+  readonly explanation: Explanation;
 }
 
-function result(input: LimitInput, stable: number, stabilized: Said, bounded: Bounded, history: History): Limited {
+function result(
+  input: LimitInput,
+  stable: number,
+  stabilized: Explanation,
+  bounded: Bounded,
+  history: History,
+): Limited {
   return {
     replicas: bounded.replicas,
     able: stable === input.wanted ? readyForNewScale : stabilized,
-    limited: { status: bounded.replicas === stable ? 'False' : 'True', ...bounded.said },
+    limited: { status: bounded.replicas === stable ? 'False' : 'True', ...bounded.explanation },
     history,
   };
 }
 
-/** Without a behavior: at most twice as many (or four) at once, and down only as far as was ever asked for lately. */
-export function limitPlainly(input: LimitInput): Limited {
+/**
+ * Without spec.behavior: scale up to at most twice the replicas (or 4), and down to the highest recent recommendation.
+ */
+export function limitByDefault(input: LimitInput): Limited {
   const { current, wanted, bounds, downscaleStabilizationMs, nowMs } = input;
   const history = recommend(input.history, wanted, downscaleStabilizationMs, nowMs);
   const stable = Math.max(...history.recommendations.map(({ replicas }) => replicas));
-  const fastest = Math.max(2 * current, 4);
-  const [most, said] = bounds.max > fastest ? [fastest, upLimit] : [bounds.max, tooMany];
+  const rateLimit = Math.max(2 * current, 4);
+  const [upper, explanation] = bounds.max > rateLimit ? [rateLimit, upLimit] : [bounds.max, tooMany];
   const bounded: Bounded =
     stable < bounds.min
-      ? { replicas: bounds.min, said: tooFew }
-      : stable > most
-        ? { replicas: most, said }
-        : { replicas: stable, said: withinRange };
+      ? { replicas: bounds.min, explanation: tooFew }
+      : stable > upper
+        ? { replicas: upper, explanation }
+        : { replicas: stable, explanation: withinRange };
   return result(input, stable, downStabilized, bounded, history);
 }
 
@@ -116,43 +126,43 @@ function bound(
   down: HPAScalingRules,
 ): Bounded {
   if (stable > current) {
-    const fastest = Math.max(current, fastestUp(current, history, up, nowMs));
-    const [most, said] = bounds.max > fastest ? [fastest, upLimit] : [bounds.max, tooMany];
-    if (stable > most) return { replicas: most, said };
+    const rateLimit = Math.max(current, scaleUpLimit(current, history, up, nowMs));
+    const [upper, explanation] = bounds.max > rateLimit ? [rateLimit, upLimit] : [bounds.max, tooMany];
+    if (stable > upper) return { replicas: upper, explanation };
   } else if (stable < current) {
-    const fastest = Math.min(current, fastestDown(current, history, down, nowMs));
-    const [least, said] = bounds.min < fastest ? [fastest, downLimit] : [bounds.min, tooFew];
-    if (stable < least) return { replicas: least, said };
+    const rateLimit = Math.min(current, scaleDownLimit(current, history, down, nowMs));
+    const [lower, explanation] = bounds.min < rateLimit ? [rateLimit, downLimit] : [bounds.min, tooFew];
+    if (stable < lower) return { replicas: lower, explanation };
   }
-  return { replicas: stable, said: withinRange };
+  return { replicas: stable, explanation: withinRange };
 }
 
-/** How many there were when a policy's period began. */
-function atStartOf(periodSeconds: number, current: number, { ups, downs }: History, nowMs: number): number {
+/** The replicas at the start of a policy's period. */
+function replicasAtPeriodStart(periodSeconds: number, current: number, { ups, downs }: History, nowMs: number): number {
   const periodMs = periodSeconds * secondMs;
   return current - changeWithin(ups, periodMs, nowMs) + changeWithin(downs, periodMs, nowMs);
 }
 
-function fastestUp(current: number, history: History, rules: HPAScalingRules, nowMs: number): number {
+function scaleUpLimit(current: number, history: History, rules: HPAScalingRules, nowMs: number): number {
   if (rules.selectPolicy === 'Disabled') return current;
   const proposed = (rules.policies ?? []).map(({ type, value, periodSeconds }) => {
-    const before = atStartOf(periodSeconds, current, history, nowMs);
-    // Rounded up: a small set could never grow otherwise.
+    const before = replicasAtPeriodStart(periodSeconds, current, history, nowMs);
+    // Round up, or a small workload could never grow.
     return type === 'Pods' ? before + value : Math.ceil(before * (1 + value / 100));
   });
   return rules.selectPolicy === 'Min' ? Math.min(...proposed) : Math.max(...proposed);
 }
 
-function fastestDown(current: number, history: History, rules: HPAScalingRules, nowMs: number): number {
+function scaleDownLimit(current: number, history: History, rules: HPAScalingRules, nowMs: number): number {
   if (rules.selectPolicy === 'Disabled') return current;
   const proposed = (rules.policies ?? []).map(({ type, value, periodSeconds }) => {
-    const before = atStartOf(periodSeconds, current, history, nowMs);
+    const before = replicasAtPeriodStart(periodSeconds, current, history, nowMs);
     return type === 'Pods' ? before - value : Math.trunc(before * (1 - value / 100));
   });
   return rules.selectPolicy === 'Min' ? Math.max(...proposed) : Math.min(...proposed);
 }
 
-/** How far back any policy looks. */
+/** The longest periodSeconds of the policies, in milliseconds. */
 export function longestPeriodMs(rules: HPAScalingRules | undefined): number {
   return Math.max(0, ...(rules?.policies ?? []).map(({ periodSeconds }) => periodSeconds)) * secondMs;
 }

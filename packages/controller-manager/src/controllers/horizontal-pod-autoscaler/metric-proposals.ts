@@ -1,4 +1,5 @@
-// One metric of an autoscaler: what its reading asks for, and how its status shows it.
+// Turns the reading of one metric into a proposed replica count and a MetricStatus.
+// Upstream: pkg/controller/podautoscaler/horizontal.go, computeReplicasForMetric.
 import {
   type LabelSelector,
   type MetricSpec,
@@ -9,23 +10,23 @@ import {
   quantityOfMilli,
 } from '@wherry/api';
 import { MetricFailure, type PodMetrics, type Reading } from './readings.ts';
-import { byShare, byUsage, byUtilization, byValue, type Proposal, type Situation } from './replicas.ts';
+import { byAverageValue, byUsage, byUtilization, byValue, type Proposal, type ReplicaInput } from './replicas.ts';
 
 export interface MetricProposal {
   readonly replicas: number;
-  /** Called so in conditions and events. */
+  /** The metric's name in conditions and events. */
   readonly name: string;
   readonly status: MetricStatus;
 }
 
-/** Reasons and words for a metric that says nothing. */
-export interface MetricWords {
+/** How the failure to get a metric is reported. */
+export interface FailureText {
   readonly reason: string;
-  /** Before the failure in events about the whole autoscaler. */
+  /** Prefix of the error in the FailedComputeMetricsReplicas event. */
   readonly prefix: string;
 }
 
-export function wordsOf({ type, resource, containerResource, external }: MetricSpec): MetricWords {
+export function failureText({ type, resource, containerResource, external }: MetricSpec): FailureText {
   switch (type) {
     case 'Resource':
       return { reason: 'FailedGetResourceMetric', prefix: `failed to get ${resource?.name} resource metric value` };
@@ -46,7 +47,7 @@ export function wordsOf({ type, resource, containerResource, external }: MetricS
   }
 }
 
-/** A selector as Go prints it, for upstream's texts have it so. */
+/** A selector as Go prints it, which upstream's messages contain. */
 export function selectorText(selector: LabelSelector | undefined): string {
   if (selector === undefined) return 'nil';
   const labels = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => `${key}: ${value},`);
@@ -58,30 +59,30 @@ export function selectorText(selector: LabelSelector | undefined): string {
 }
 
 const average = (usage: number): MetricValueStatus => ({ averageValue: quantityOfMilli(usage) });
-const whole = (usage: number): MetricValueStatus => ({ value: quantityOfMilli(usage) });
+const total = (usage: number): MetricValueStatus => ({ value: quantityOfMilli(usage) });
 
-function podsOf(reading: Reading): PodMetrics {
+function podMetrics(reading: Reading): PodMetrics {
   if (reading.kind === 'pods') return reading.metrics;
-  throw new MetricFailure(reading.kind === 'failed' ? reading.message : 'no pods are told of');
+  throw new MetricFailure(reading.kind === 'failed' ? reading.message : 'no pod metrics returned');
 }
 
 function singleValue(reading: Reading): number {
   if (reading.kind === 'value') return reading.value;
-  throw new MetricFailure(reading.kind === 'failed' ? reading.message : 'no value is told');
+  throw new MetricFailure(reading.kind === 'failed' ? reading.message : 'no metric value returned');
 }
 
 /** @throws MetricFailure */
 function resourceProposal(
-  situation: Situation,
+  state: ReplicaInput,
   reading: Reading,
   { name, target, container }: { readonly name: string; readonly target: MetricTarget; readonly container: string },
-): Proposal & { readonly current: MetricValueStatus; readonly called: string } {
+): Proposal & { readonly current: MetricValueStatus; readonly metricName: string } {
   const kind = container === '' ? '' : 'container ';
   if (target.averageValue !== undefined) {
-    const proposal = within(`failed to get ${name} usage`, () =>
-      byUsage(situation, podsOf(reading), name, milliValue(target.averageValue ?? '0')),
+    const proposal = wrapError(`failed to get ${name} usage`, () =>
+      byUsage(state, podMetrics(reading), name, milliValue(target.averageValue ?? '0')),
     );
-    return { ...proposal, current: average(proposal.usage), called: `${name} ${kind}resource` };
+    return { ...proposal, current: average(proposal.usage), metricName: `${name} ${kind}resource` };
   }
   const wanted = target.averageUtilization;
   if (wanted === undefined) {
@@ -89,15 +90,15 @@ function resourceProposal(
       'invalid resource metric source: neither an average utilization target nor an average value (usage) target was set',
     );
   }
-  const proposal = within(`failed to get ${name} utilization`, () =>
-    byUtilization(situation, podsOf(reading), name, container, wanted),
+  const proposal = wrapError(`failed to get ${name} utilization`, () =>
+    byUtilization(state, podMetrics(reading), name, container, wanted),
   );
   const { utilization, usage } = proposal;
   const current = { ...(utilization !== undefined && { averageUtilization: utilization }), ...average(usage) };
-  return { ...proposal, current, called: `${name} ${kind}resource utilization (percentage of request)` };
+  return { ...proposal, current, metricName: `${name} ${kind}resource utilization (percentage of request)` };
 }
 
-function within<T>(prefix: string, work: () => T): T {
+function wrapError<T>(prefix: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -106,26 +107,29 @@ function within<T>(prefix: string, work: () => T): T {
   }
 }
 
-/** @param statusReplicas how many replicas there are @throws MetricFailure in upstream's words */
-export function proposalOf(
+/**
+ * @param statusReplicas the target's status.replicas
+ * @throws MetricFailure with upstream's message
+ */
+export function proposeReplicas(
   spec: MetricSpec,
   reading: Reading,
-  situation: Situation,
+  state: ReplicaInput,
   statusReplicas: number,
 ): MetricProposal {
   const { type, resource, containerResource, pods, object, external } = spec;
   if (resource !== undefined) {
-    const { replicas, current, called } = resourceProposal(situation, reading, { ...resource, container: '' });
-    return { replicas, name: called, status: { type, resource: { name: resource.name, current } } };
+    const { replicas, current, metricName } = resourceProposal(state, reading, { ...resource, container: '' });
+    return { replicas, name: metricName, status: { type, resource: { name: resource.name, current } } };
   }
   if (containerResource !== undefined) {
     const { name, container } = containerResource;
-    const { replicas, current, called } = resourceProposal(situation, reading, containerResource);
-    return { replicas, name: called, status: { type, containerResource: { name, container, current } } };
+    const { replicas, current, metricName } = resourceProposal(state, reading, containerResource);
+    return { replicas, name: metricName, status: { type, containerResource: { name, container, current } } };
   }
   if (pods !== undefined) {
     const { metric, target } = pods;
-    const { replicas, usage } = byUsage(situation, podsOf(reading), undefined, milliValue(target.averageValue ?? '0'));
+    const { replicas, usage } = byUsage(state, podMetrics(reading), undefined, milliValue(target.averageValue ?? '0'));
     return {
       replicas,
       name: `pods metric ${metric.name}`,
@@ -136,15 +140,15 @@ export function proposalOf(
   if (source === undefined) throw new MetricFailure(`unknown metric source type ${JSON.stringify(type)}`);
   const { metric, target } = source;
   const value = singleValue(reading);
-  const isShared = target.averageValue !== undefined;
-  const proposal = isShared
-    ? byShare(situation.tolerances, statusReplicas, value, milliValue(target.averageValue))
-    : byValue(situation, value, milliValue(target.value ?? '0'));
-  const current = isShared ? average(proposal.usage) : whole(proposal.usage);
+  const isAverage = target.averageValue !== undefined;
+  const proposal = isAverage
+    ? byAverageValue(state.tolerances, statusReplicas, value, milliValue(target.averageValue))
+    : byValue(state, value, milliValue(target.value ?? '0'));
+  const current = isAverage ? average(proposal.usage) : total(proposal.usage);
   const { replicas } = proposal;
   if (object !== undefined) {
     const { describedObject } = object;
-    const name = isShared
+    const name = isAverage
       ? `external metric ${metric.name}(${selectorText(metric.selector)})`
       : `${describedObject.kind} metric ${metric.name}`;
     return { replicas, name, status: { type, object: { describedObject, metric, current } } };

@@ -55,7 +55,7 @@ const conditionsOf = ({ plan }: ReturnType<typeof planOf>) =>
   plan.status.conditions?.map(({ type, status, reason }) => `${type} ${status} ${reason}`);
 
 describe('planAutoscaler', () => {
-  it('does what the most demanding metric asks for, and shows them all', () => {
+  it('follows the highest proposal, and reports all metrics', () => {
     const found = planOf(4, [using(600, 4), { kind: 'value', value: 80_000 }]);
     expect(found.plan.rescale).toEqual({
       replicas: 8,
@@ -78,7 +78,7 @@ describe('planAutoscaler', () => {
     expect(plan.rescale).toEqual({ replicas: 4, reason: 'All metrics below target' });
   });
 
-  it('scales up without a metric that says nothing, but never down', () => {
+  it('scales up despite a failed metric, but never down', () => {
     const value: Reading = { kind: 'value', value: 80_000 };
     expect(planOf(4, [failed, value]).plan).toMatchObject({
       rescale: { replicas: 8 },
@@ -110,14 +110,14 @@ describe('planAutoscaler', () => {
     ['above its maximum', 12, { replicas: 10, reason: 'Current number of replicas above Spec.MaxReplicas' }],
     ['below its minimum', 1, { replicas: 2, reason: 'Current number of replicas below Spec.MinReplicas' }],
     ['switched off', 0, undefined],
-  ])('reads no figures of a target that is %s', (_what, replicas, rescale) => {
+  ])('reads no metrics of a target that is %s', (_what, replicas, rescale) => {
     const found = planOf(replicas, []);
     expect(needsReadings(found.input.autoscaler, found.input.scale)).toBe(false);
     expect(found.plan.rescale).toEqual(rescale);
     if (replicas === 0) expect(conditionsOf(found)).toContain('ScalingActive False ScalingDisabled');
   });
 
-  it('remembers what was done for policies that look back', () => {
+  it('records scale events for behavior policies', () => {
     const behavior = { scaleUp: { policies: [{ type: 'Pods', value: 9, periodSeconds: 60 }] }, scaleDown: {} };
     const { input, plan } = planOf(4, [using(800, 4), failed], { behavior });
     const after = afterRescale(input, plan, 7);

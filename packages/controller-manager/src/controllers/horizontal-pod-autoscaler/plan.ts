@@ -1,4 +1,5 @@
-// One look at an autoscaler: from its target's scale and the readings of its metrics to a new scale, a status and events.
+// One reconcile of an autoscaler: computes the new replicas, status and events from the target's scale and the metrics.
+
 import {
   type HorizontalPodAutoscaler,
   type HorizontalPodAutoscalerCondition,
@@ -8,39 +9,34 @@ import {
   quantityToNumber,
   type Scale,
 } from '@wherry/api';
+import type { PlannedEvent } from '../../status/events.ts';
 import { type History, newHistory, scaled } from './history.ts';
-import { type LimitInput, limitByBehavior, limitPlainly, longestPeriodMs } from './limits.ts';
-import { proposalOf, wordsOf } from './metric-proposals.ts';
-import type { Patience } from './pod-groups.ts';
+import { type LimitInput, limitByBehavior, limitByDefault, longestPeriodMs } from './limits.ts';
+import { failureText, proposeReplicas } from './metric-proposals.ts';
+import type { ReadinessSettings } from './pod-groups.ts';
 import { MetricFailure, type Reading } from './readings.ts';
 import type { Tolerances } from './replicas.ts';
 
-export interface AutoscalerSettings extends Patience {
+export interface AutoscalerSettings extends ReadinessSettings {
   readonly tolerance: number;
   readonly downscaleStabilizationMs: number;
 }
 
-export interface AutoscalerEvent {
-  readonly type: 'Normal' | 'Warning';
-  readonly reason: string;
-  readonly message: string;
-}
-
 export interface AutoscalerPlan {
-  /** The size that the target is to get; undefined when it stays. */
+  /** The target's new replica count; undefined if unchanged. */
   readonly rescale: { readonly replicas: number; readonly reason: string } | undefined;
   readonly status: HorizontalPodAutoscalerStatus;
-  readonly events: readonly AutoscalerEvent[];
+  readonly events: readonly PlannedEvent[];
   readonly history: History;
 }
 
 export interface PlanInput {
   readonly autoscaler: HorizontalPodAutoscaler;
   readonly scale: Scale;
-  /** Of each metric in the spec, in its order; only asked for when `needsReadings`. */
+  /** One for each of spec.metrics, in order; empty unless `needsReadings`. */
   readonly readings: readonly Reading[];
   readonly pods: readonly Pod[];
-  /** undefined at the first look. */
+  /** Undefined on the first reconcile. */
   readonly history: History | undefined;
   readonly settings: AutoscalerSettings;
   readonly nowMs: number;
@@ -56,10 +52,10 @@ export function withCondition(
   { reason, message }: { readonly reason: string; readonly message: string },
   now: string,
 ): Conditions {
-  const before = conditions.find((one) => one.type === type);
+  const before = conditions.find((entry) => entry.type === type);
   const lastTransitionTime = before?.status === status ? (before.lastTransitionTime ?? now) : now;
   const next = { type, status, lastTransitionTime, reason, message };
-  return before === undefined ? [...conditions, next] : conditions.map((one) => (one === before ? next : one));
+  return before === undefined ? [...conditions, next] : conditions.map((entry) => (entry === before ? next : entry));
 }
 
 const gotScale = {
@@ -75,7 +71,7 @@ function boundsOf({ spec }: HorizontalPodAutoscaler) {
   return { min: spec?.minReplicas ?? 1, max: spec?.maxReplicas ?? 1 };
 }
 
-/** Outside of its bounds, or switched off, no figure matters. */
+/** Metrics are irrelevant if the replicas are outside min and max, or if 0 replicas disable scaling. */
 export function needsReadings(autoscaler: HorizontalPodAutoscaler, scale: Scale): boolean {
   const current = scale.spec?.replicas ?? 0;
   const { min, max } = boundsOf(autoscaler);
@@ -89,10 +85,10 @@ export function planAutoscaler(input: PlanInput): AutoscalerPlan {
   const history = input.history ?? newHistory(current, nowMs);
   const before = autoscaler.status?.conditions ?? [];
   const conditions = withCondition(before, 'AbleToScale', 'True', gotScale, now);
-  const still = { rescale: undefined, events: [], history };
+  const unchanged = { rescale: undefined, events: [], history };
   if (current === 0 && min !== 0) {
     const off = withCondition(conditions, 'ScalingActive', 'False', disabled, now);
-    return { ...still, status: statusOf(input, off, current, current, []) };
+    return { ...unchanged, status: buildStatus(input, off, current, current, []) };
   }
   const outside =
     current > max
@@ -101,12 +97,12 @@ export function planAutoscaler(input: PlanInput): AutoscalerPlan {
         ? { replicas: min, reason: 'Current number of replicas below Spec.MinReplicas' }
         : undefined;
   if (outside !== undefined) {
-    return { ...still, rescale: outside, status: statusOf(input, conditions, current, outside.replicas, []) };
+    return { ...unchanged, rescale: outside, status: buildStatus(input, conditions, current, outside.replicas, []) };
   }
   return planByMetrics(input, history, conditions);
 }
 
-function statusOf(
+function buildStatus(
   { autoscaler }: PlanInput,
   conditions: Conditions,
   currentReplicas: number,
@@ -123,9 +119,9 @@ function statusOf(
   };
 }
 
-function tolerancesOf({ spec }: HorizontalPodAutoscaler, usual: number): Tolerances {
+function tolerancesOf({ spec }: HorizontalPodAutoscaler, fallback: number): Tolerances {
   const { scaleUp, scaleDown } = spec?.behavior ?? {};
-  const read = (text: string | undefined) => (text === undefined ? usual : quantityToNumber(text));
+  const read = (text: string | undefined) => (text === undefined ? fallback : quantityToNumber(text));
   return { up: read(scaleUp?.tolerance), down: read(scaleDown?.tolerance) };
 }
 
@@ -134,35 +130,38 @@ function planByMetrics(input: PlanInput, history: History, before: Conditions): 
   const current = scale.spec?.replicas ?? 0;
   const specs = autoscaler.spec?.metrics ?? [];
   const tolerances = tolerancesOf(autoscaler, settings.tolerance);
-  const situation = { currentReplicas: current, pods, tolerances, patience: settings, nowMs };
-  const failures: { readonly reason: string; readonly message: string; readonly told: string }[] = [];
+  const state = { currentReplicas: current, pods, tolerances, readiness: settings, nowMs };
+  const failures: { readonly reason: string; readonly message: string; readonly detail: string }[] = [];
   const proposals = specs.flatMap((spec, index) => {
     try {
-      const reading = input.readings[index] ?? { kind: 'failed', message: 'it was not read' };
-      return [proposalOf(spec, reading, situation, scale.status?.replicas ?? 0)];
+      const reading = input.readings[index] ?? { kind: 'failed', message: 'the metric was not read' };
+      return [proposeReplicas(spec, reading, state, scale.status?.replicas ?? 0)];
     } catch (error) {
       if (!(error instanceof MetricFailure)) throw error;
-      const { reason, prefix } = wordsOf(spec);
-      failures.push({ reason, message: error.message, told: `${prefix}: ${error.message}` });
+      const { reason, prefix } = failureText(spec);
+      failures.push({ reason, message: error.message, detail: `${prefix}: ${error.message}` });
       return [];
     }
   });
-  const events = failures.map(({ reason, message }): AutoscalerEvent => ({ type: 'Warning', reason, message }));
-  const highest = proposals.reduce((best, one) => (one.replicas > (best?.replicas ?? -1) ? one : best), proposals[0]);
+  const events = failures.map(({ reason, message }): PlannedEvent => ({ type: 'Warning', reason, message }));
+  const highest = proposals.reduce(
+    (best, entry) => (entry.replicas > (best?.replicas ?? -1) ? entry : best),
+    proposals[0],
+  );
   const [failure] = failures;
   const statuses = proposals.map(({ status }) => status);
-  // A metric that says nothing might have said "more": nothing goes down without it.
+  // A failed metric might have proposed more replicas, so never scale down without it.
   if (highest === undefined || (failure !== undefined && highest.replicas < current)) {
-    const { reason = 'InvalidMetricSourceType', message = 'no metrics', told = message } = failure ?? {};
+    const { reason = 'InvalidMetricSourceType', message = 'no metrics', detail = message } = failure ?? {};
     const unable = { reason, message: `the HPA was unable to compute the replica count: ${message}` };
     const conditions = withCondition(before, 'ScalingActive', 'False', unable, now);
     const count = `${failures.length} invalid out of ${specs.length}`;
-    const summary = `invalid metrics (${count}), first error is: ${told}`;
+    const summary = `invalid metrics (${count}), first error is: ${detail}`;
     return {
       rescale: undefined,
       history,
       events: [...events, { type: 'Warning', reason: 'FailedComputeMetricsReplicas', message: summary }],
-      status: statusOf(input, conditions, current, autoscaler.status?.desiredReplicas ?? 0, statuses),
+      status: buildStatus(input, conditions, current, autoscaler.status?.desiredReplicas ?? 0, statuses),
     };
   }
   const found = `the HPA was able to successfully calculate a replica count from ${highest.name}`;
@@ -176,7 +175,7 @@ function planByMetrics(input: PlanInput, history: History, before: Conditions): 
     nowMs,
   };
   const behavior = autoscaler.spec?.behavior;
-  const limited = behavior === undefined ? limitPlainly(limits) : limitByBehavior(limits, behavior);
+  const limited = behavior === undefined ? limitByDefault(limits) : limitByBehavior(limits, behavior);
   const able = withCondition(active, 'AbleToScale', 'True', limited.able, now);
   const conditions = withCondition(able, 'ScalingLimited', limited.limited.status, limited.limited, now);
   const reason = highest.replicas > current ? `${highest.name} above target` : 'All metrics below target';
@@ -184,11 +183,11 @@ function planByMetrics(input: PlanInput, history: History, before: Conditions): 
     rescale: limited.replicas === current ? undefined : { replicas: limited.replicas, reason },
     history: limited.history,
     events,
-    status: statusOf(input, conditions, current, limited.replicas, statuses),
+    status: buildStatus(input, conditions, current, limited.replicas, statuses),
   };
 }
 
-/** The plan's status and memory once the target has its new size. */
+/** The plan's status and history after the target has been scaled. */
 export function afterRescale(input: PlanInput, plan: AutoscalerPlan, replicas: number): AutoscalerPlan {
   const { autoscaler, scale, nowMs, now } = input;
   const current = scale.spec?.replicas ?? 0;
@@ -202,7 +201,7 @@ export function afterRescale(input: PlanInput, plan: AutoscalerPlan, replicas: n
   return {
     ...plan,
     status: { ...plan.status, conditions, lastScaleTime: now },
-    // Only policies look back at it.
+    // Only the policies of spec.behavior use scale events.
     history:
       behavior === undefined ? plan.history : scaled(plan.history, current, replicas, longestPeriodMs(rules), nowMs),
   };

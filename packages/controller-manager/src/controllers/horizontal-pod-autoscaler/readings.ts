@@ -1,10 +1,10 @@
-// What the metrics APIs have said about one metric of an autoscaler.
+// The result of querying a metrics API for one metric of an autoscaler.
 
-/** All values are thousandths. */
+/** `value` is in milli-units. */
 export interface PodMetric {
   readonly value: number;
   readonly atMs: number;
-  /** What the value is an average of. */
+  /** The window over which the value was averaged. */
   readonly windowMs: number;
 }
 
@@ -13,11 +13,11 @@ export type PodMetrics = ReadonlyMap<string, PodMetric>;
 
 export type Reading =
   | { readonly kind: 'pods'; readonly metrics: PodMetrics }
-  /** Of an object, or of something outside the cluster. */
+  /** An Object or External metric. */
   | { readonly kind: 'value'; readonly value: number }
   | { readonly kind: 'failed'; readonly message: string };
 
-/** Why a metric says nothing; clients see the message. */
+/** A metric is unavailable. The message appears in conditions and events. */
 export class MetricFailure extends Error {
   override readonly name = 'MetricFailure';
 }

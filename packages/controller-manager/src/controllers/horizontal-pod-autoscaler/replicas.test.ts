@@ -2,7 +2,7 @@
 import type { Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { PodMetrics } from './readings.ts';
-import { byShare, byUsage, byUtilization, byValue, type Situation } from './replicas.ts';
+import { byAverageValue, byUsage, byUtilization, byValue, type ReplicaInput } from './replicas.ts';
 
 const nowMs = Date.parse('2026-01-01T12:00:00Z');
 const minuteMs = 60_000;
@@ -23,7 +23,7 @@ function podsOf(kinds: Kinds, cpu = '1'): readonly Pod[] {
       status: {
         phase,
         startTime: at(startedMs),
-        // Never ready when unready; of hot ones the last figures are from before they were ready.
+        // Never ready when unready; the samples of hot ones predate their readiness.
         conditions: [{ type: 'Ready', status, lastTransitionTime: at(isHot ? nowMs - 5_000 : startedMs) }],
       },
     };
@@ -38,11 +38,11 @@ function metricsOf(levels: readonly (number | undefined)[]): PodMetrics {
   );
 }
 
-const situation = (currentReplicas: number, kinds: Kinds, more: Partial<Situation> = {}): Situation => ({
+const state = (currentReplicas: number, kinds: Kinds, more: Partial<ReplicaInput> = {}): ReplicaInput => ({
   currentReplicas,
   pods: podsOf(kinds),
   tolerances: { up: 0.1, down: 0.1 },
-  patience: { cpuInitializationMs: 2 * minuteMs, initialReadinessDelayMs: 10_000 },
+  readiness: { cpuInitializationMs: 2 * minuteMs, initialReadinessDelayMs: 10_000 },
   nowMs,
   ...more,
 });
@@ -68,13 +68,13 @@ describe('byUtilization', () => {
     ['stays when missing pods would turn it', 2, '++', [1000, _], 100, 2, 100],
     ['stays when missing pods would turn a scale-down', 2, '++', [400, _], 50, 2, 40],
   ])('%s', (_what, current, kinds, levels, target, replicas, utilization) => {
-    const found = byUtilization(situation(current, kinds), metricsOf(levels), 'cpu', '', target);
+    const found = byUtilization(state(current, kinds), metricsOf(levels), 'cpu', '', target);
     expect(found).toMatchObject({ replicas, utilization });
   });
 
   it('has a tolerance for each direction', () => {
-    const with40 = (tolerances: Situation['tolerances']) =>
-      byUtilization(situation(2, '++', { tolerances }), metricsOf([600, 600]), 'cpu', '', 50).replicas;
+    const with40 = (tolerances: ReplicaInput['tolerances']) =>
+      byUtilization(state(2, '++', { tolerances }), metricsOf([600, 600]), 'cpu', '', 50).replicas;
     expect(with40({ up: 0.1, down: 0.1 })).toBe(3);
     expect(with40({ up: 0.25, down: 0.1 })).toBe(2);
   });
@@ -85,11 +85,11 @@ describe('byUtilization', () => {
       resources: { requests: { cpu: name === 'app' ? '1' : '9' } },
     }));
     const pods = podsOf('++').map((pod) => ({ ...pod, spec: { containers } }));
-    const found = byUtilization(situation(2, '++', { pods }), metricsOf([1000, 1000]), 'cpu', 'app', 50);
+    const found = byUtilization(state(2, '++', { pods }), metricsOf([1000, 1000]), 'cpu', 'app', 50);
     expect(found).toMatchObject({ replicas: 4, utilization: 100 });
   });
 
-  it.each<[string, Partial<Situation>, (number | undefined)[], string]>([
+  it.each<[string, Partial<ReplicaInput>, (number | undefined)[], string]>([
     [
       'no requests',
       { pods: podsOf('+').map((pod) => ({ ...pod, spec: { containers: [{ name: 'c' }] } })) },
@@ -98,11 +98,11 @@ describe('byUtilization', () => {
     ],
     ['no pods', { pods: [] }, [1], 'no pods returned by selector while calculating replica count'],
     ['no figures', {}, [], 'did not receive metrics for targeted pods (pods might be unready)'],
-  ])('says why there is no answer: %s', (_what, more, levels, message) => {
-    expect(() => byUtilization(situation(1, '+', more), metricsOf(levels), 'cpu', '', 50)).toThrow(message);
+  ])('fails with a reason: %s', (_what, more, levels, message) => {
+    expect(() => byUtilization(state(1, '+', more), metricsOf(levels), 'cpu', '', 50)).toThrow(message);
   });
   it('finds no request for a resource named constructor', () => {
-    const utilization = () => byUtilization(situation(1, '+'), metricsOf([1]), 'constructor', '', 50);
+    const utilization = () => byUtilization(state(1, '+'), metricsOf([1]), 'constructor', '', 50);
     expect(utilization).toThrow('missing request for constructor');
   });
 });
@@ -114,7 +114,7 @@ describe('byUsage', () => {
     ['does not mind it at all', 3, 'H+H', [50_000, 15_000, 30_000], 15_000, 7, 31_666],
     ['scales down', 5, '+++++', [12_000, 12_000, 12_000, 12_000, 12_000], 20_000, 3, 12_000],
   ])('%s', (_what, current, kinds, levels, target, replicas, usage) => {
-    expect(byUsage(situation(current, kinds), metricsOf(levels), undefined, target)).toEqual({ replicas, usage });
+    expect(byUsage(state(current, kinds), metricsOf(levels), undefined, target)).toEqual({ replicas, usage });
   });
 });
 
@@ -125,13 +125,13 @@ describe('one value for all', () => {
     ['scales down', 5, '+++++', 12_000, 20_000, 3],
     ['scales from zero', 0, '', 3_000, 1_000, 3],
   ])('%s', (_what, current, kinds, usage, target, replicas) => {
-    expect(byValue(situation(current, kinds), usage, target)).toEqual({ replicas, usage });
+    expect(byValue(state(current, kinds), usage, target)).toEqual({ replicas, usage });
   });
 
   it.each([
     ['shares it out', 3, 20_000, 5_000, 4, 6_667],
     ['shares it out among fewer', 5, 6_000, 2_000, 3, 1_200],
   ])('%s', (_what, current, usage, target, replicas, each) => {
-    expect(byShare({ up: 0.1, down: 0.1 }, current, usage, target)).toEqual({ replicas, usage: each });
+    expect(byAverageValue({ up: 0.1, down: 0.1 }, current, usage, target)).toEqual({ replicas, usage: each });
   });
 });

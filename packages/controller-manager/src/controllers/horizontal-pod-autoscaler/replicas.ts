@@ -1,28 +1,28 @@
-// Upstream's replica calculator: from figures to a number of replicas.
+// Computes replica counts from metrics. Upstream: pkg/controller/podautoscaler/replica_calculator.go.
 import type { Pod } from '@wherry/api';
-import { groupPods, type Patience, type PodGroups, podRequests } from './pod-groups.ts';
+import { groupPods, type PodGroups, podRequests, type ReadinessSettings } from './pod-groups.ts';
 import { MetricFailure, type PodMetric, type PodMetrics } from './readings.ts';
 
-/** How far from its target a ratio may be before anything is done, by direction. */
+/** How far the usage ratio may deviate from 1 without scaling, for each direction. */
 export interface Tolerances {
   readonly up: number;
   readonly down: number;
 }
 
-export interface Situation {
+export interface ReplicaInput {
   readonly currentReplicas: number;
-  /** Those that the target's selector finds. */
+  /** The pods that the target selects. */
   readonly pods: readonly Pod[];
   readonly tolerances: Tolerances;
-  readonly patience: Patience;
+  readonly readiness: ReadinessSettings;
   readonly nowMs: number;
 }
 
 export interface Proposal {
   readonly replicas: number;
-  /** Thousandths used by a pod on average, or of the whole for an object's metric. */
+  /** In milli-units: the average for each pod, or the total for a Value target. */
   readonly usage: number;
-  /** Per cent of the requests. */
+  /** Percent of the requests. */
   readonly utilization?: number;
 }
 
@@ -58,94 +58,94 @@ function usageRatio(target: number): Measure {
   };
 }
 
-function guess(value: number): PodMetric {
+function assumed(value: number): PodMetric {
   return { value, atMs: 0, windowMs: 0 };
 }
 
-/** Figures that count as they are. @throws MetricFailure when there are none */
-function judgedOf(metrics: PodMetrics, { unready, ignored }: PodGroups): Map<string, PodMetric> {
-  const judged = new Map(metrics);
-  for (const name of [...unready, ...ignored]) judged.delete(name);
-  if (judged.size === 0) {
+/** The metrics of ready pods. @throws MetricFailure if there are none */
+function usableMetrics(metrics: PodMetrics, { unready, ignored }: PodGroups): Map<string, PodMetric> {
+  const usable = new Map(metrics);
+  for (const name of [...unready, ...ignored]) usable.delete(name);
+  if (usable.size === 0) {
     throw new MetricFailure('did not receive metrics for targeted pods (pods might be unready)');
   }
-  return judged;
+  return usable;
 }
 
 /**
- * The heart of it: pods that cannot be judged are guessed so that they speak against the change that the others ask for,
- * and if they would turn it around, nothing is done.
- * @param judged of `judgedOf`; changed
- * @param fullUse what a missing pod is taken to use when the others use too little
+ * Proposes replicas from per-pod metrics. Missing and unready pods are assumed to have the usage that most dampens the
+ * change; if that reverses its direction, the replicas stay.
+ * @param usable from `usableMetrics`; modified
+ * @param fullUse the usage assumed for a missing pod on scale-down
  */
 function replicasByPods(
-  { currentReplicas, tolerances }: Situation,
+  { currentReplicas, tolerances }: ReplicaInput,
   { ready, unready, missing }: PodGroups,
-  judged: Map<string, PodMetric>,
+  usable: Map<string, PodMetric>,
   measure: Measure,
   fullUse: (pod: string) => number,
 ): Proposal {
-  const { ratio, ...told } = measure(judged);
-  const stay: Proposal = { replicas: currentReplicas, ...told };
+  const { ratio, ...measured } = measure(usable);
+  const unchanged: Proposal = { replicas: currentReplicas, ...measured };
   const countsUnready = unready.length > 0 && ratio > 1;
   if (!countsUnready && missing.length === 0) {
-    return isWithin(tolerances, ratio) ? stay : { ...told, replicas: Math.ceil(ratio * ready) };
+    return isWithin(tolerances, ratio) ? unchanged : { ...measured, replicas: Math.ceil(ratio * ready) };
   }
   for (const name of missing) {
-    if (ratio < 1) judged.set(name, guess(fullUse(name)));
-    else if (ratio > 1) judged.set(name, guess(0));
+    if (ratio < 1) usable.set(name, assumed(fullUse(name)));
+    else if (ratio > 1) usable.set(name, assumed(0));
   }
-  if (countsUnready) for (const name of unready) judged.set(name, guess(0));
-  const { ratio: guessed } = measure(judged);
-  const turns = (ratio < 1 && guessed > 1) || (ratio > 1 && guessed < 1);
-  if (turns || isWithin(tolerances, guessed)) return stay;
-  const replicas = Math.ceil(guessed * judged.size);
-  const isOdd = (guessed < 1 && replicas > currentReplicas) || (guessed > 1 && replicas < currentReplicas);
-  return isOdd ? stay : { ...told, replicas };
+  if (countsUnready) for (const name of unready) usable.set(name, assumed(0));
+  const { ratio: newRatio } = measure(usable);
+  const reverses = (ratio < 1 && newRatio > 1) || (ratio > 1 && newRatio < 1);
+  if (reverses || isWithin(tolerances, newRatio)) return unchanged;
+  const replicas = Math.ceil(newRatio * usable.size);
+  const contradicts = (newRatio < 1 && replicas > currentReplicas) || (newRatio > 1 && replicas < currentReplicas);
+  return contradicts ? unchanged : { ...measured, replicas };
 }
 
-function requirePods({ pods }: Situation): void {
+function requirePods({ pods }: ReplicaInput): void {
   if (pods.length === 0) throw new MetricFailure('no pods returned by selector while calculating replica count');
 }
 
-/** A resource as a percentage of what pods asked for. @param container only this one's; empty for all */
+/** For a Utilization target: usage as a percentage of requests. @param container the container to count; '' for all */
 export function byUtilization(
-  situation: Situation,
+  state: ReplicaInput,
   metrics: PodMetrics,
   resource: string,
   container: string,
   target: number,
 ): Proposal {
-  const { pods, patience, nowMs } = situation;
-  requirePods(situation);
-  const groups = groupPods(pods, metrics, resource, patience, nowMs);
-  const judged = judgedOf(metrics, groups);
+  const { pods, readiness, nowMs } = state;
+  requirePods(state);
+  const groups = groupPods(pods, metrics, resource, readiness, nowMs);
+  const usable = usableMetrics(metrics, groups);
   const requests = podRequests(pods, container, resource);
   const full = (name: string) => Math.trunc(((requests.get(name) ?? 0) * Math.max(100, target)) / 100);
-  return replicasByPods(situation, groups, judged, utilizationRatio(requests, target), full);
+  return replicasByPods(state, groups, usable, utilizationRatio(requests, target), full);
 }
 
-/** An average amount for each pod. @param resource undefined for metrics that are no resource */
+/** For an AverageValue target of a per-pod metric. @param resource undefined for custom metrics */
 export function byUsage(
-  situation: Situation,
+  state: ReplicaInput,
   metrics: PodMetrics,
   resource: string | undefined,
   target: number,
 ): Proposal {
-  const { pods, patience, nowMs } = situation;
-  requirePods(situation);
-  const groups = groupPods(pods, metrics, resource, patience, nowMs);
-  return replicasByPods(situation, groups, judgedOf(metrics, groups), usageRatio(target), () => target);
+  const { pods, readiness, nowMs } = state;
+  requirePods(state);
+  const groups = groupPods(pods, metrics, resource, readiness, nowMs);
+  return replicasByPods(state, groups, usableMetrics(metrics, groups), usageRatio(target), () => target);
 }
 
-/** One value for all together. */
-export function byValue(situation: Situation, usage: number, target: number): Proposal {
-  const { currentReplicas, tolerances, pods } = situation;
+/** For a Value target of an Object or External metric. */
+export function byValue(state: ReplicaInput, usage: number, target: number): Proposal {
+  const { currentReplicas, tolerances, pods } = state;
   const ratio = usage / target;
-  // From zero there is nobody to be ready.
+  // When scaling from zero there are no ready pods to count.
   if (currentReplicas === 0) return { replicas: Math.ceil(ratio), usage };
   if (isWithin(tolerances, ratio)) return { replicas: currentReplicas, usage };
-  requirePods(situation);
+  requirePods(state);
   const ready = pods.filter(
     ({ status }) =>
       status?.phase === 'Running' &&
@@ -154,8 +154,13 @@ export function byValue(situation: Situation, usage: number, target: number): Pr
   return { replicas: Math.ceil(ratio * ready.length), usage };
 }
 
-/** One value that is shared out evenly. @param statusReplicas how many there are */
-export function byShare(tolerances: Tolerances, statusReplicas: number, usage: number, target: number): Proposal {
+/** For an AverageValue target of an Object or External metric. @param statusReplicas the target's status.replicas */
+export function byAverageValue(
+  tolerances: Tolerances,
+  statusReplicas: number,
+  usage: number,
+  target: number,
+): Proposal {
   const ratio = usage / (target * statusReplicas);
   const replicas = isWithin(tolerances, ratio) ? statusReplicas : Math.ceil(usage / target);
   return { replicas, usage: statusReplicas === 0 ? 0 : Math.ceil(usage / statusReplicas) };

@@ -7,7 +7,7 @@ import { TRACKING_FINALIZER } from './new-pods.ts';
 let world: World;
 afterEach(() => world.close());
 
-it('leaves a Job that somebody else manages alone, and its pods, from the beginning to the end', async () => {
+it('ignores a Job with a different managedBy, and its pods', async () => {
   world = new World('job-controller');
   const { metadata } = await world.client.create(resources.jobs, job({ managedBy: 'example.com/kueue' }));
   const owner = { apiVersion: 'batch/v1', kind: 'Job', name: 'work', uid: metadata?.uid ?? '', controller: true };

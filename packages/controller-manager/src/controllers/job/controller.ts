@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/job/job_controller.go, syncJob.
+
 import {
   controllerOf,
   isNamespaceTerminating,
@@ -10,68 +12,62 @@ import {
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
 import { confirmCanAdopt } from '../../clients/adoption.ts';
-import { type Actor, PodActions } from '../../clients/pod-control.ts';
+import { PodControl, type SyncContext } from '../../clients/pod-control.ts';
 import { claim, ownerOf } from '../../pods/ownership.ts';
-import { actOnEach, slowStart } from '../../runtime/batches.ts';
+import { forEachConcurrently, slowStart } from '../../runtime/batches.ts';
 import { BY_CONTROLLER, BY_TRACKING_JOB, ORPHANS } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
-import { orphanOwners } from '../../runtime/owner-keys.ts';
+import { Controller } from '../../runtime/controller.ts';
+import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
 import { isFinished, type JobPlan, planJob } from './plan.ts';
+import { isTracked } from './tracking.ts';
 
-/** First wait after a failed reconciliation, and the longest (upstream's limits for Jobs). */
+/** Back-off after a failed reconcile, as upstream. */
 const BACKOFF = { baseMs: 1_000, maxMs: 60_000 };
-/** Value of spec.managedBy that means us. */
+/** The value of spec.managedBy for this controller. */
 const MANAGED_BY = 'kubernetes.io/job-controller';
 
 export function startJobs(context: ControllerContext): void {
-  new JobController(context).start();
+  new JobReconciler(context).start();
 }
 
-class JobController {
+class JobReconciler {
   readonly #context: ControllerContext;
   readonly #jobs: Informer<Job>;
   readonly #pods: Informer<Pod>;
-  readonly #keyed: Keyed;
-  readonly #actions: PodActions;
+  readonly #controller: Controller;
+  readonly #podControl: PodControl;
   readonly #recorder: EventRecorder;
 
   constructor(context: ControllerContext) {
     this.#context = context;
     this.#jobs = context.caches.of(resources.jobs);
     this.#pods = context.caches.pods;
-    this.#keyed = new Keyed(context, 'job-controller', BACKOFF);
+    this.#controller = new Controller(context, 'job-controller', BACKOFF);
     this.#recorder = context.recorder('job-controller');
-    this.#actions = new PodActions(context, this.#keyed, this.#recorder);
+    this.#podControl = new PodControl(context, this.#controller, this.#recorder);
   }
 
   start(): void {
-    this.#keyed.followOwn(this.#jobs);
-    this.#keyed.follow(this.#pods, ({ object, previous }) => this.#keysOf(object, previous));
-    const caches = [anyCache(this.#jobs), anyCache(this.#pods)];
-    this.#keyed.run(this.#context.options.concurrent.job, caches, (key, signal) => this.#reconcile(key, signal));
-  }
-
-  /** A pod's Job; for an orphan the Jobs that select it, and its namespace, should it hold our finalizer. */
-  #keysOf(pod: Pod, previous: Pod | undefined): readonly string[] {
-    const keys: string[] = [];
-    const namespace = pod.metadata?.namespace ?? '';
-    for (const version of previous === undefined ? [pod] : [pod, previous]) {
-      const owner = controllerOf(version.metadata);
-      if (owner?.kind === 'Job') keys.push(`${namespace}/${owner.name}`);
-    }
-    if (controllerOf(pod.metadata) !== undefined) return keys;
-    if (pod.metadata?.finalizers?.includes(TRACKING_FINALIZER)) keys.push(namespace);
-    return [...keys, ...orphanOwners(this.#jobs, pod, (job) => job.spec?.selector)];
+    this.#controller.watchPrimary(this.#jobs);
+    this.#controller.watch(this.#pods, (change) => {
+      const keys = ownerKeys(change, 'Job', this.#jobs, (job) => job.spec?.selector);
+      const { metadata } = change.object;
+      // An orphan with the tracking finalizer is released under the key of its namespace.
+      const isTrackedOrphan = controllerOf(metadata) === undefined && isTracked(change.object);
+      return isTrackedOrphan ? [metadata?.namespace ?? '', ...keys] : keys;
+    });
+    const caches = [this.#jobs, this.#pods];
+    this.#controller.run(this.#context.options.concurrent.job, caches, (key, signal) => this.#reconcile(key, signal));
   }
 
   async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const job = this.#jobs.get(key);
     const live = job !== undefined && !isFinished(job);
-    const isOurs = (job?.spec?.managedBy ?? MANAGED_BY) === MANAGED_BY;
-    await this.#freeStrays(key, live || !isOurs ? job : undefined, signal);
-    if (job?.spec === undefined || !live || !isOurs) return undefined;
+    const isManaged = (job?.spec?.managedBy ?? MANAGED_BY) === MANAGED_BY;
+    await this.#releaseOrphans(key, live || !isManaged ? job : undefined, signal);
+    if (job?.spec === undefined || !live || !isManaged) return undefined;
     const regarding = referenceTo('batch/v1', 'Job', job);
     if (!['NonIndexed', 'Indexed', undefined].includes(job.spec.completionMode)) {
       const message = 'Skipped Job sync because completion mode is unknown';
@@ -79,75 +75,85 @@ class JobController {
       return undefined;
     }
     const owner = ownerOf('batch/v1', 'Job', job);
-    const actor: Actor = { key, regarding, signal, done: [] };
+    const sync: SyncContext = { key, regarding, signal, done: [] };
     const claimed = claim(owner, job.spec.selector ?? {}, [
       ...this.#pods.byIndex(BY_CONTROLLER, owner.uid),
       ...(job.spec.selector === undefined ? [] : this.#pods.byIndex(ORPHANS, owner.namespace)),
     ]);
     if (claimed.adopt.length + claimed.release.length > 0) {
       if (claimed.adopt.length > 0) await confirmCanAdopt(this.#context.client, resources.jobs, owner, signal);
-      await actOnEach(claimed.adopt, (pod) => this.#actions.adopt(actor, owner, pod, [TRACKING_FINALIZER]));
-      await actOnEach(claimed.release, (pod) => this.#actions.release(actor, owner.uid, pod, [TRACKING_FINALIZER]));
-      this.#keyed.acted(key, [job, ...claimed.adopt, ...claimed.release], 'selector and owner differ', actor.done);
-      this.#keyed.queue.add(key);
+      await forEachConcurrently(claimed.adopt, (pod) => this.#podControl.adopt(sync, owner, pod, [TRACKING_FINALIZER]));
+      await forEachConcurrently(claimed.release, (pod) =>
+        this.#podControl.release(sync, owner.uid, pod, [TRACKING_FINALIZER]),
+      );
+      this.#controller.logPlan(
+        key,
+        [job, ...claimed.adopt, ...claimed.release],
+        'adopting or releasing objects to match the selector',
+        sync.done,
+      );
+      this.#controller.queue.add(key);
       return undefined;
     }
     const nowMs = this.#context.clock.now();
     const plan = planJob({ job, owner, pods: claimed.owned, nowMs, now: rfc3339(nowMs) });
     try {
-      await this.#act(actor, job, plan);
+      await this.#act(sync, job, plan);
     } finally {
-      this.#keyed.acted(key, [job, ...claimed.owned], plan.why, actor.done);
+      this.#controller.logPlan(key, [job, ...claimed.owned], plan.why, sync.done);
     }
     return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
   }
 
-  async #act(actor: Actor, job: Job, plan: JobPlan): Promise<void> {
-    await actOnEach(plan.deleteCounted, (pod) => this.#actions.delete(actor, pod));
-    await actOnEach(plan.deleteUncounted, async (pod) => {
-      await this.#free(actor, pod);
-      await this.#actions.delete(actor, pod);
+  async #act(sync: SyncContext, job: Job, plan: JobPlan): Promise<void> {
+    await forEachConcurrently(plan.deleteCounted, (pod) => this.#podControl.delete(sync, pod));
+    await forEachConcurrently(plan.deleteUncounted, async (pod) => {
+      await this.#removeFinalizer(sync, pod);
+      await this.#podControl.delete(sync, pod);
     });
     const created = await slowStart(plan.create.length, async (index) => {
       const pod = plan.create[index];
-      if (pod !== undefined) await this.#actions.create(actor, pod);
+      if (pod !== undefined) await this.#podControl.create(sync, pod);
     });
     if (plan.status !== undefined) {
       const missing = plan.create.length - created.succeeded;
       const status = missing === 0 ? plan.status : { ...plan.status, active: (plan.status.active ?? 0) - missing };
-      await this.#writeStatus(actor, job, status);
+      await this.#writeStatus(sync, job, status);
     }
-    for (const event of plan.events) this.#recorder.event(actor.regarding, event.type, event.reason, event.message);
-    await actOnEach(plan.release, (pod) => this.#free(actor, pod));
+    for (const event of plan.events) this.#recorder.event(sync.regarding, event.type, event.reason, event.message);
+    await forEachConcurrently(plan.release, (pod) => this.#removeFinalizer(sync, pod));
     if (created.failed && !isNamespaceTerminating(created.failure)) throw created.failure;
   }
 
-  async #writeStatus(actor: Actor, job: Job, status: JobStatus): Promise<void> {
-    const options = { subresource: 'status', signal: actor.signal };
+  async #writeStatus(sync: SyncContext, job: Job, status: JobStatus): Promise<void> {
+    const options = { subresource: 'status', signal: sync.signal };
     const written = await this.#context.client.update(resources.jobs, { ...job, status }, options);
     const resourceVersion = written.metadata?.resourceVersion;
-    this.#keyed.own.wrote(actor.key, this.#jobs, resourceVersion);
-    actor.done.push({ verb: 'update-status', key: `jobs/${actor.key}`, resourceVersion });
+    this.#controller.ownWrites.wrote(sync.key, this.#jobs, resourceVersion);
+    sync.done.push({ verb: 'update-status', key: `jobs/${sync.key}`, resourceVersion });
   }
 
-  async #free(actor: Actor, pod: Pod): Promise<void> {
-    if (!pod.metadata?.finalizers?.includes(TRACKING_FINALIZER)) return;
+  async #removeFinalizer(sync: SyncContext, pod: Pod): Promise<void> {
+    if (!isTracked(pod)) return;
     const patch = { metadata: { '$deleteFromPrimitiveList/finalizers': [TRACKING_FINALIZER] } };
-    await this.#actions.patch(actor, pod, 'release-finalizer', patch);
+    await this.#podControl.patch(sync, pod, 'release-finalizer', patch);
   }
 
-  /** Pods that hold our finalizer although their Job is gone, finished or not theirs would never go away. */
-  async #freeStrays(key: string, job: Job | undefined, signal: AbortSignal): Promise<void> {
+  /**
+   * Removes the tracking finalizer from pods whose Job is deleted, finished or replaced; they could never be deleted
+   * otherwise.
+   */
+  async #releaseOrphans(key: string, job: Job | undefined, signal: AbortSignal): Promise<void> {
     const uid = job?.metadata?.uid;
-    const strays = this.#pods
+    const orphans = this.#pods
       .byIndex(BY_TRACKING_JOB, key)
       .filter((pod) => uid === undefined || controllerOf(pod.metadata)?.uid !== uid);
-    if (strays.length === 0) return;
-    // The cache of Jobs may lag behind that of pods: only the server knows that a Job is gone.
+    if (orphans.length === 0) return;
+    // The Job cache may lag behind the pod cache, so confirm with the API server.
     if (job === undefined && key.includes('/') && !(await this.#isGoneOrFinished(key, signal))) return;
-    const actor: Actor = { key, regarding: { kind: 'Job', name: key }, signal, done: [] };
-    await actOnEach(strays, (pod) => this.#free(actor, pod));
-    this.#keyed.acted(key, strays, 'their Job is gone or finished', actor.done);
+    const sync: SyncContext = { key, regarding: { kind: 'Job', name: key }, signal, done: [] };
+    await forEachConcurrently(orphans, (pod) => this.#removeFinalizer(sync, pod));
+    this.#controller.logPlan(key, orphans, 'the Job of these pods is deleted or finished', sync.done);
   }
 
   async #isGoneOrFinished(key: string, signal: AbortSignal): Promise<boolean> {

@@ -1,14 +1,15 @@
+// Upstream: pkg/controller/job/backoff_utils.go.
 import type { Job, Pod } from '@wherry/api';
 import { exponentialBackoffMs } from '@wherry/formats';
 import { timeMs } from '../../pods/readiness.ts';
 import { completionIndex } from './indexes.ts';
-import { judgeFailure } from './policies.ts';
+import { matchFailurePolicy } from './policies.ts';
 
-/** Wait after the first failed pod, doubled with each further one up to the maximum. */
+/** Back-off after the first failed pod; it doubles with each further failure up to the maximum. */
 const BACKOFF_MS_MIN = 10_000;
 const BACKOFF_MS_MAX = 600_000;
 
-/** How often an index failed before this pod was made for it. */
+/** The number of failures of the pod's index before this pod was created. */
 export const INDEX_FAILURES = 'batch.kubernetes.io/job-index-failure-count';
 export const INDEX_IGNORED_FAILURES = 'batch.kubernetes.io/job-index-ignored-failure-count';
 
@@ -16,7 +17,7 @@ export function replacesOnlyFailed(job: Job): boolean {
   return job.spec?.podReplacementPolicy === 'Failed';
 }
 
-/** A deleted pod counts as failed at once unless the Job waits for its true end. */
+/** A terminating pod counts as failed at once, unless podReplacementPolicy is Failed. */
 export function isPodFailed(job: Job, pod: Pod): boolean {
   if (pod.status?.phase === 'Failed') return true;
   if (replacesOnlyFailed(job)) return false;
@@ -24,8 +25,8 @@ export function isPodFailed(job: Job, pod: Pod): boolean {
 }
 
 /**
- * How long to wait before the next pod, after the failures since the last success. It is read from the pods
- * themselves (they stay until the Job is deleted), so that a restart of this process does not forget it.
+ * The remaining back-off for the failures since the last success. It is computed from the pods, which stay until the
+ * Job is deleted, so it survives a restart of the controller.
  */
 export function backoffLeftMs(job: Job, pods: readonly Pod[], nowMs: number): number {
   let lastSuccessMs = 0;
@@ -33,25 +34,25 @@ export function backoffLeftMs(job: Job, pods: readonly Pod[], nowMs: number): nu
   for (const pod of pods) {
     const finished = finishedMs(pod) ?? nowMs;
     if (pod.status?.phase === 'Succeeded') lastSuccessMs = Math.max(lastSuccessMs, finished);
-    else if (isSetback(job, pod)) failures.push(finished);
+    else if (causesBackoff(job, pod)) failures.push(finished);
   }
   const since = failures.filter((failure) => failure > lastSuccessMs);
   return since.length === 0 ? 0 : leftMs(since.length, Math.max(...since), nowMs);
 }
 
 /**
- * Pods deleted without being counted (surplus, suspension) are no failures: they have lost their finalizer. A failure
- * that the pod failure policy ignores is one, or pods that always fail would be created without pause.
+ * Pods that the controller deleted without counting (excess, suspension) have lost their finalizer and cause no
+ * back-off. Failures that the pod failure policy ignores do, or always-failing pods would be recreated in a tight loop.
  */
-function isSetback(job: Job, pod: Pod): boolean {
+function causesBackoff(job: Job, pod: Pod): boolean {
   if (!isPodFailed(job, pod)) return false;
   return pod.metadata?.deletionTimestamp === undefined || pod.metadata.finalizers !== undefined;
 }
 
-/** The same for one index with its own limit, after its last failed pod. */
+/** The remaining back-off of one index under backoffLimitPerIndex, from its last failed pod. */
 export function indexBackoffLeftMs(last: Pod | undefined, nowMs: number): number {
   if (last === undefined) return 0;
-  const count = annotated(last, INDEX_FAILURES) + annotated(last, INDEX_IGNORED_FAILURES) + 1;
+  const count = annotatedCount(last, INDEX_FAILURES) + annotatedCount(last, INDEX_IGNORED_FAILURES) + 1;
   return leftMs(count, finishedMs(last) ?? nowMs, nowMs);
 }
 
@@ -60,7 +61,7 @@ function leftMs(failures: number, lastMs: number, nowMs: number): number {
   return Math.max(0, lastMs + backoffMs - nowMs);
 }
 
-/** When the last container ended; for pods that never ran, when they were given up. */
+/** When the last container finished; otherwise when the pod was deleted, last changed readiness, or was created. */
 function finishedMs(pod: Pod): number | undefined {
   let latest: number | undefined;
   for (const status of pod.status?.containerStatuses ?? []) {
@@ -75,33 +76,33 @@ function finishedMs(pod: Pod): number | undefined {
   return timeMs(ready?.lastTransitionTime) ?? timeMs(creationTimestamp);
 }
 
-export function annotated(pod: Pod, annotation: string): number {
+export function annotatedCount(pod: Pod, annotation: string): number {
   const text = pod.metadata?.annotations?.[annotation];
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : 0;
 }
 
-/** The pod's failure is the last its index may have. */
+/** Whether the pod's failure fails its whole index. */
 export function isIndexFailed(job: Job, pod: Pod): boolean {
   const limit = job.spec?.backoffLimitPerIndex;
   if (limit === undefined || !isPodFailed(job, pod) || completionIndex(pod) === undefined) return false;
-  const { action } = judgeFailure(job, pod);
+  const { action } = matchFailurePolicy(job, pod);
   if (action === 'FailIndex') return true;
-  return action !== 'Ignore' && annotated(pod, INDEX_FAILURES) >= limit;
+  return action !== 'Ignore' && annotatedCount(pod, INDEX_FAILURES) >= limit;
 }
 
-/** Annotations by which the next pod of an index inherits its count of failures. */
+/** The annotations that pass an index's failure counts on to its next pod. */
 export function inheritedFailures(job: Job, last: Pod | undefined): Readonly<Record<string, string>> {
   if (last === undefined) return { [INDEX_FAILURES]: '0' };
-  const ignored = judgeFailure(job, last).action === 'Ignore';
-  const failures = annotated(last, INDEX_FAILURES) + (ignored ? 0 : 1);
-  const ignoredFailures = annotated(last, INDEX_IGNORED_FAILURES) + (ignored ? 1 : 0);
+  const ignored = matchFailurePolicy(job, last).action === 'Ignore';
+  const failures = annotatedCount(last, INDEX_FAILURES) + (ignored ? 0 : 1);
+  const ignoredFailures = annotatedCount(last, INDEX_IGNORED_FAILURES) + (ignored ? 1 : 0);
   return {
     [INDEX_FAILURES]: String(failures),
     ...(ignoredFailures > 0 && { [INDEX_IGNORED_FAILURES]: String(ignoredFailures) }),
   };
 }
 
-/** Restarts in place count against the limit of a Job whose containers restart on failure. */
+/** With restartPolicy OnFailure, container restarts count against backoffLimit. */
 export function restartsBeyondLimit(job: Job, pods: readonly Pod[]): boolean {
   if (job.spec?.template.spec?.restartPolicy !== 'OnFailure') return false;
   let restarts = 0;

@@ -2,13 +2,13 @@ import type { Job, JobCondition } from '@wherry/api';
 import { timeMs } from '../../pods/readiness.ts';
 import { isPodFailed, restartsBeyondLimit } from './failures.ts';
 import type { JobView } from './plan.ts';
-import { judgeFailure, matchSuccessPolicy } from './policies.ts';
+import { matchFailurePolicy, matchSuccessPolicy } from './policies.ts';
 
-export function conditionOf(type: string, reason: string, message: string, now: string): JobCondition {
+export function newCondition(type: string, reason: string, message: string, now: string): JobCondition {
   return { type, status: 'True', reason, message, lastProbeTime: now, lastTransitionTime: now };
 }
 
-/** Replaces the condition of this type; it stays as it is when it says the same. */
+/** Sets the condition of this type, unless its status, reason and message are unchanged. */
 export function withCondition(conditions: readonly JobCondition[], next: JobCondition): readonly JobCondition[] {
   const index = conditions.findIndex((condition) => condition.type === next.type);
   const current = conditions[index];
@@ -17,24 +17,19 @@ export function withCondition(conditions: readonly JobCondition[], next: JobCond
   return same ? conditions : conditions.with(index, next);
 }
 
-export interface FinishInput {
-  readonly view: JobView;
-  readonly startTime: string | undefined;
-}
-
 /**
- * Whether the Job is to end although it may still have active pods, in upstream's order of reasons. A decision once
- * stored (SuccessCriteriaMet, FailureTarget) is final.
+ * The condition that ends the Job even if pods are still active, checked in upstream's order. A stored
+ * SuccessCriteriaMet or FailureTarget is final.
  */
-export function findFinish({ view, startTime }: FinishInput): JobCondition | undefined {
+export function findFinish(view: JobView, startTime: string | undefined): JobCondition | undefined {
   const { job, now } = view;
   const stored = storedDecision(job, now);
   if (stored !== undefined) return stored;
-  const fail = (reason: string, message: string) => conditionOf('FailureTarget', reason, message, now);
+  const fail = (reason: string, message: string) => newCondition('FailureTarget', reason, message, now);
   for (const pod of job.spec?.podFailurePolicy === undefined ? [] : view.pods) {
     if (!isPodFailed(job, pod)) continue;
-    const verdict = judgeFailure(job, pod);
-    if (verdict.action === 'FailJob') return fail('PodFailurePolicy', verdict.message);
+    const match = matchFailurePolicy(job, pod);
+    if (match.action === 'FailJob') return fail('PodFailurePolicy', match.message);
   }
   if (view.failed > (job.spec?.backoffLimit ?? 6) || restartsBeyondLimit(job, view.pods)) {
     return fail('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
@@ -60,7 +55,7 @@ function findIndexedFinish(
     }
   }
   const met = matchSuccessPolicy(job, view.succeededIndexes);
-  return met === undefined ? undefined : conditionOf('SuccessCriteriaMet', 'SuccessPolicy', met, view.now);
+  return met === undefined ? undefined : newCondition('SuccessCriteriaMet', 'SuccessPolicy', met, view.now);
 }
 
 function storedDecision(job: Job, now: string): JobCondition | undefined {
@@ -69,7 +64,7 @@ function storedDecision(job: Job, now: string): JobCondition | undefined {
   const success = isTrue('SuccessCriteriaMet');
   if (success !== undefined) return success;
   const failure = isTrue('FailureTarget');
-  return failure && conditionOf('Failed', failure.reason ?? '', failure.message ?? '', now);
+  return failure && newCondition('Failed', failure.reason ?? '', failure.message ?? '', now);
 }
 
 function isPastDeadline({ job, nowMs }: JobView, startTime: string | undefined): boolean {

@@ -1,16 +1,17 @@
+// Upstream: pkg/controller/job/indexed_job_utils.go.
 import type { Pod } from '@wherry/api';
 
 export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index';
 
-/** Index of a pod of an indexed Job; undefined when it has none or one that makes no sense. */
+/** The completion index of a pod; undefined if it is missing or invalid. */
 export function completionIndex(pod: Pod): number | undefined {
   const text = pod.metadata?.annotations?.[COMPLETION_INDEX];
   return text !== undefined && /^(0|[1-9]\d*)$/.test(text) ? Number(text) : undefined;
 }
 
 /**
- * Reads `1,3-5,7`. Indexes from `limit` on are left out: completions may have been lowered. What cannot be read
- * counts as nothing, as upstream does.
+ * Parses `1,3-5,7`. Indexes from `limit` on are dropped, because completions may have been lowered. Malformed parts are
+ * skipped, as upstream.
  */
 export function parseIndexes(text: string | undefined, limit: number): Set<number> {
   const indexes = new Set<number>();
@@ -24,7 +25,7 @@ export function parseIndexes(text: string | undefined, limit: number): Set<numbe
   return indexes;
 }
 
-/** Writes `1,3-5,7`; two in a row stay apart by a comma, as upstream writes them. */
+/** Formats as `1,3-5,7`. Two consecutive indexes are separated by a comma, as upstream. */
 export function formatIndexes(indexes: ReadonlySet<number>): string {
   const sorted = [...indexes].sort((left, right) => left - right);
   const parts: string[] = [];

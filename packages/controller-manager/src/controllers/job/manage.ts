@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/job/job_controller.go, manageJob.
 import type { Pod } from '@wherry/api';
 import { compareForDeletion } from '../../pods/ranking.ts';
 import { backoffLeftMs, indexBackoffLeftMs, replacesOnlyFailed } from './failures.ts';
@@ -5,25 +6,25 @@ import { completionIndex, firstFreeIndexes } from './indexes.ts';
 import { jobPod } from './new-pods.ts';
 import type { JobView } from './plan.ts';
 
-/** Pods created or deleted at most in one go. */
+/** Most pods created or deleted in one reconcile. */
 const BURST_PODS_MAX = 500;
 
 export interface Managed {
   readonly create: readonly Pod[];
   readonly remove: readonly Pod[];
-  /** Pods are wanted, but not before the back-off has passed. */
+  /** Set if pods are needed but the back-off has not passed. */
   readonly requeueAfterMs: number | undefined;
 }
 
 const NOTHING: Managed = { create: [], remove: [], requeueAfterMs: undefined };
 
-/** How many pods run: as many as parallelism and the missing successes allow. Deletions come before creations. */
+/** Creates or deletes pods to match parallelism and the remaining completions. Deletions take precedence. */
 export function manage(view: JobView): Managed {
   const { job, active } = view;
   const { parallelism = 1, completions, suspend } = job.spec ?? {};
   if (suspend === true) return { ...NOTHING, remove: podsToRemove(view, active.length) };
   let wanted = completions === undefined ? parallelism : Math.min(completions - view.succeeded, parallelism);
-  // Without a number of completions the first success means that no more are needed: the rest may run to its end.
+  // Without spec.completions, no pods are created after the first success; active ones run to completion.
   if (completions === undefined && view.succeeded > 0) wanted = active.length;
   wanted = Math.max(0, wanted);
   const remove = podsToRemove(view, Math.max(0, active.length - wanted)).slice(0, BURST_PODS_MAX);
@@ -49,7 +50,7 @@ function create(view: JobView, count: number): Managed {
   for (const pod of occupied) running.add(completionIndex(pod) ?? -1);
   const taken = [view.succeededIndexes, view.failedIndexes ?? new Set<number>(), running];
   const indexes = firstFreeIndexes(count, job.spec?.completions ?? 0, taken);
-  const waits = indexes.map((index) => indexBackoffLeftMs(perIndex ? view.held.get(index) : undefined, nowMs));
+  const waits = indexes.map((index) => indexBackoffLeftMs(perIndex ? view.lastFailed.get(index) : undefined, nowMs));
   const ready = indexes.filter((_, position) => waits[position] === 0);
   if (ready.length === 0 && indexes.length > 0) {
     return { ...NOTHING, requeueAfterMs: Math.min(...waits) };
@@ -57,12 +58,12 @@ function create(view: JobView, count: number): Managed {
   const later = waits.filter((wait) => wait > 0);
   return {
     ...NOTHING,
-    create: ready.map((index) => jobPod(job, owner, index, view.held.get(index))),
+    create: ready.map((index) => jobPod(job, owner, index, view.lastFailed.get(index))),
     requeueAfterMs: later.length > 0 ? Math.min(...later) : undefined,
   };
 }
 
-/** Pods of indexes that are invalid or taken twice, and then as many more as are too many. */
+/** Pods with an invalid or duplicate index, then further pods up to `atLeast`. */
 function podsToRemove(view: JobView, atLeast: number): Pod[] {
   const ranked = [...view.active].sort((left, right) =>
     compareForDeletion({ pod: left, rank: 0 }, { pod: right, rank: 0 }, view.nowMs),
@@ -71,7 +72,7 @@ function podsToRemove(view: JobView, atLeast: number): Pod[] {
   const remove: Pod[] = [];
   const kept: Pod[] = [];
   const seen = new Set<number>();
-  // From the worthiest on, so that of two pods with one index the one further along stays.
+  // Visit the most advanced pod first, so that it is the one kept among duplicates.
   for (const pod of ranked.toReversed()) {
     const index = completionIndex(pod);
     if (index === undefined || index >= (view.job.spec?.completions ?? 0) || seen.has(index)) remove.push(pod);

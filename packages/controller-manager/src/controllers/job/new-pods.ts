@@ -7,13 +7,13 @@ import { COMPLETION_INDEX } from './indexes.ts';
 /** Keeps a finished pod until the Job has counted it. */
 export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
 
-/** Longest prefix that leaves the server room for its suffix in a name of 63 characters. */
+/** The longest generateName that leaves room for the random suffix in 63 characters. */
 const PREFIX_LENGTH_MAX = 58;
 const INDEX_VARIABLE = 'JOB_COMPLETION_INDEX';
 
 /**
- * @param index completion index, in an indexed Job
- * @param predecessor the failed pod it replaces, where indexes have failure limits of their own
+ * @param index the completion index, in an Indexed Job
+ * @param predecessor the failed pod that it replaces, under backoffLimitPerIndex
  */
 export function jobPod(job: Job, owner: Owner, index: number | undefined, predecessor: Pod | undefined): Pod {
   const pod = podFromTemplate(job.spec?.template ?? {}, owner);

@@ -160,7 +160,7 @@ describe('planJob, counting', () => {
     expect(result.status).toBeUndefined();
   });
 
-  it('fails beyond the backoff limit: ends what runs, waits for it, then says Failed', () => {
+  it('fails beyond the backoff limit: deletes active pods, waits for them, then sets Failed', () => {
     const job = jobOf({ backoffLimit: 0, parallelism: 2, completions: 2 });
     const first = plan(job, [podOf('bad', 'Failed'), podOf('good', 'Running')]);
     expect(names(first.deleteCounted)).toEqual(['good']);

@@ -1,12 +1,13 @@
 import { isPodActive, isPodReady, type Job, type JobCondition, type JobStatus, type Pod } from '@wherry/api';
 import type { Owner } from '../../pods/ownership.ts';
 import { isPodTerminating, timeMs } from '../../pods/readiness.ts';
+import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
 import { isIndexFailed, isPodFailed } from './failures.ts';
-import { conditionOf, type FinishInput, findFinish, withCondition } from './finish.ts';
+import { findFinish, newCondition, withCondition } from './finish.ts';
 import { completionIndex, formatIndexes, parseIndexes } from './indexes.ts';
 import { manage } from './manage.ts';
-import { judgeFailure } from './policies.ts';
+import { matchFailurePolicy } from './policies.ts';
 import { isSuccess, isTracked, type Tracking, track } from './tracking.ts';
 
 const OPTIONAL_COUNTS = ['active', 'succeeded', 'failed'] as const;
@@ -14,24 +15,18 @@ const OPTIONAL_COUNTS = ['active', 'succeeded', 'failed'] as const;
 export interface JobInput {
   readonly job: Job;
   readonly owner: Owner;
-  /** Those it owns. */
+  /** The pods that the Job owns. */
   readonly pods: readonly Pod[];
   readonly nowMs: number;
-  /** The same instant as metav1.Time. */
+  /** `nowMs` in RFC 3339. */
   readonly now: string;
 }
 
-export interface PlannedEvent {
-  readonly type: 'Normal' | 'Warning';
-  readonly reason: string;
-  readonly message: string;
-}
-
-/** Carried out in the order of the fields. */
+/** Applied in the order of the fields. */
 export interface JobPlan {
-  /** Deleted, but still to be counted. */
+  /** Deleted with their finalizer in place, so that they are still counted. */
   readonly deleteCounted: readonly Pod[];
-  /** Deleted and forgotten: their finalizer is removed first. */
+  /** Deleted without being counted: their finalizer is removed first. */
   readonly deleteUncounted: readonly Pod[];
   readonly create: readonly Pod[];
   readonly status: JobStatus | undefined;
@@ -42,7 +37,7 @@ export interface JobPlan {
   readonly why: string;
 }
 
-/** What all steps of the plan look at. */
+/** The input, with the counts that all steps of the plan share. */
 export interface JobView extends JobInput {
   readonly indexed: boolean;
   readonly active: readonly Pod[];
@@ -51,8 +46,8 @@ export interface JobView extends JobInput {
   readonly failed: number;
   readonly succeededIndexes: ReadonlySet<number>;
   readonly failedIndexes: ReadonlySet<number> | undefined;
-  /** Last failed pod of each index that has failures of its own to inherit. */
-  readonly held: ReadonlyMap<number, Pod>;
+  /** The last failed pod of each index that awaits a replacement, under backoffLimitPerIndex. */
+  readonly lastFailed: ReadonlyMap<number, Pod>;
 }
 
 export function isFinished(job: Job): boolean {
@@ -64,17 +59,16 @@ export function isFinished(job: Job): boolean {
 export const isSuspended = (job: Job): boolean => job.spec?.suspend === true;
 
 export function planJob(input: JobInput): JobPlan {
-  const view = look(input);
+  const view = buildView(input);
   const startTime = input.job.status?.startTime ?? (isSuspended(input.job) ? undefined : input.now);
-  const finishInput: FinishInput = { view, startTime };
-  let finished = findFinish(finishInput);
+  let finished = findFinish(view, startTime);
   const managed = finished === undefined && !input.owner.deleting ? manage(view) : undefined;
   const deleteCounted = finished === undefined ? [] : view.active;
   const removed = deleteCounted.length + (managed?.remove.length ?? 0);
   const activeAfter = view.active.length - removed + (managed?.create.length ?? 0);
   if (finished === undefined && activeAfter === 0 && isDone(view)) {
     const message = 'Reached expected number of succeeded pods';
-    finished = conditionOf('SuccessCriteriaMet', 'CompletionsReached', message, input.now);
+    finished = newCondition('SuccessCriteriaMet', 'CompletionsReached', message, input.now);
   }
   const suspension = managed === undefined || finished !== undefined ? undefined : suspend(input, startTime);
   const tracking = track({
@@ -82,7 +76,7 @@ export function planJob(input: JobInput): JobPlan {
     pods: [...input.pods].sort(byIndex),
     indexed: view.indexed,
     finished,
-    held: new Set([...view.held.values()].map((pod) => pod.metadata?.uid ?? '')),
+    lastFailed: new Set([...view.lastFailed.values()].map((pod) => pod.metadata?.uid ?? '')),
   });
   const gone = new Set([...deleteCounted, ...(managed?.remove ?? [])]);
   const counts = {
@@ -91,7 +85,7 @@ export function planJob(input: JobInput): JobPlan {
     terminating: view.terminating + removed,
     startTime: suspension?.startTime ?? startTime,
   };
-  const { status, events } = conclude(view, tracking, finished, counts, suspension?.conditions);
+  const { status, events } = buildStatus(view, tracking, finished, counts, suspension?.conditions);
   return {
     deleteCounted,
     deleteUncounted: managed?.remove ?? [],
@@ -104,22 +98,22 @@ export function planJob(input: JobInput): JobPlan {
   };
 }
 
-function look(input: JobInput): JobView {
+function buildView(input: JobInput): JobView {
   const { job, pods } = input;
   const status = job.status ?? {};
   const completions = job.spec?.completions ?? 0;
   const indexed = job.spec?.completionMode === 'Indexed';
   const isValid = (pod: Pod) => !indexed || (completionIndex(pod) ?? completions) < completions;
   const stored = status.uncountedTerminatedPods ?? {};
-  const fresh = pods.filter((pod) => isTracked(pod) && isValid(pod));
+  const tracked = pods.filter((pod) => isTracked(pod) && isValid(pod));
   const notIn = (uids: readonly string[] | undefined) => (pod: Pod) => !uids?.includes(pod.metadata?.uid ?? '');
-  const newSucceeded = fresh.filter((pod) => pod.status?.phase === 'Succeeded').filter(notIn(stored.succeeded));
-  const newFailed = fresh
-    .filter((pod) => isPodFailed(job, pod) && judgeFailure(job, pod).action !== 'Ignore')
+  const newSucceeded = tracked.filter((pod) => pod.status?.phase === 'Succeeded').filter(notIn(stored.succeeded));
+  const newFailed = tracked
+    .filter((pod) => isPodFailed(job, pod) && matchFailurePolicy(job, pod).action !== 'Ignore')
     .filter(notIn(stored.failed));
   const succeededIndexes = parseIndexes(indexed ? status.completedIndexes : '', completions);
   if (indexed) for (const pod of newSucceeded) succeededIndexes.add(completionIndex(pod) ?? 0);
-  const failedIndexes = job.spec?.backoffLimitPerIndex === undefined ? undefined : findFailedIndexes(input, fresh);
+  const failedIndexes = job.spec?.backoffLimitPerIndex === undefined ? undefined : findFailedIndexes(input, tracked);
   const active = pods.filter(isPodActive);
   return {
     ...input,
@@ -132,33 +126,34 @@ function look(input: JobInput): JobView {
     failed: (status.failed ?? 0) + newFailed.length + (stored.failed ?? []).length,
     succeededIndexes,
     failedIndexes,
-    held: failedIndexes === undefined ? new Map() : findHeld(job, fresh, active, succeededIndexes, failedIndexes),
+    lastFailed:
+      failedIndexes === undefined ? new Map() : findLastFailed(job, tracked, active, succeededIndexes, failedIndexes),
   };
 }
 
-function findFailedIndexes({ job }: JobInput, fresh: readonly Pod[]): ReadonlySet<number> {
+function findFailedIndexes({ job }: JobInput, tracked: readonly Pod[]): ReadonlySet<number> {
   const failed = parseIndexes(job.status?.failedIndexes, job.spec?.completions ?? 0);
-  for (const pod of fresh) if (isIndexFailed(job, pod)) failed.add(completionIndex(pod) ?? 0);
+  for (const pod of tracked) if (isIndexFailed(job, pod)) failed.add(completionIndex(pod) ?? 0);
   return failed;
 }
 
-function findHeld(
+function findLastFailed(
   job: Job,
-  fresh: readonly Pod[],
+  tracked: readonly Pod[],
   active: readonly Pod[],
   succeeded: ReadonlySet<number>,
   failed: ReadonlySet<number>,
 ): ReadonlyMap<number, Pod> {
   const activeIndexes = new Set(active.map(completionIndex));
-  const held = new Map<number, Pod>();
-  for (const pod of fresh) {
+  const lastFailed = new Map<number, Pod>();
+  for (const pod of tracked) {
     const index = completionIndex(pod);
     if (index === undefined || !isPodFailed(job, pod)) continue;
     if (activeIndexes.has(index) || succeeded.has(index) || failed.has(index)) continue;
-    const known = held.get(index);
-    if (known === undefined || failuresOf(known) <= failuresOf(pod)) held.set(index, pod);
+    const known = lastFailed.get(index);
+    if (known === undefined || failuresOf(known) <= failuresOf(pod)) lastFailed.set(index, pod);
   }
-  return held;
+  return lastFailed;
 }
 
 function failuresOf(pod: Pod): number {
@@ -180,14 +175,14 @@ interface Suspension {
   readonly startTime: string | undefined;
 }
 
-/** Resuming starts the deadline's clock anew. */
+/** Updates the Suspended condition. Resuming resets startTime, and with it activeDeadlineSeconds. */
 function suspend({ job, now }: JobInput, startTime: string | undefined): Suspension | undefined {
   const suspended = isSuspended(job);
   const current = job.status?.conditions?.find((condition) => condition.type === 'Suspended');
   if (suspended === (current?.status === 'True')) return undefined;
   if (!suspended && current === undefined) return undefined;
   const [reason, message] = suspended ? ['JobSuspended', 'Job suspended'] : ['JobResumed', 'Job resumed'];
-  const condition = { ...conditionOf('Suspended', reason, message, now), status: suspended ? 'True' : 'False' };
+  const condition = { ...newCondition('Suspended', reason, message, now), status: suspended ? 'True' : 'False' };
   return {
     conditions: withCondition(job.status?.conditions ?? [], condition),
     events: [{ type: 'Normal', reason: suspended ? 'Suspended' : 'Resumed', message }],
@@ -202,8 +197,8 @@ interface Counts {
   readonly startTime: string | undefined;
 }
 
-/** The status to store; the last condition only once every pod is counted and gone. */
-function conclude(
+/** The status to store. Complete or Failed is set only when every pod is counted and terminated. */
+function buildStatus(
   view: JobView,
   tracking: Tracking,
   finished: JobCondition | undefined,
@@ -219,11 +214,11 @@ function conclude(
       conditions = withCondition(conditions, finished);
     }
     const { succeeded, failed } = tracking.uncounted;
-    const unsettled = succeeded.length + failed.length + counts.terminating;
+    const outstanding = succeeded.length + failed.length + counts.terminating;
     const countedIndexes = tracking.release.length === 0 && !tracking.more;
-    if (unsettled === 0 && countedIndexes) {
+    if (outstanding === 0 && countedIndexes) {
       const type = isSuccess(finished) ? 'Complete' : 'Failed';
-      conditions = withCondition(conditions, conditionOf(type, finished.reason ?? '', finished.message ?? '', now));
+      conditions = withCondition(conditions, newCondition(type, finished.reason ?? '', finished.message ?? '', now));
       if (type === 'Complete') completionTime = now;
       events.push(...finishedEvents(view, tracking, finished));
     }

@@ -1,13 +1,14 @@
+// Upstream: pkg/controller/job/pod_failure_policy.go and success_policy.go.
 import type { ContainerStatus, Job, Pod, PodFailurePolicyRule } from '@wherry/api';
 import { parseIndexes } from './indexes.ts';
 
-/** What a pod failure policy says about one failed pod. */
-export type FailureVerdict =
+/** The outcome of the pod failure policy for one failed pod. */
+export type FailureAction =
   | { readonly action: 'Count' | 'Ignore' | 'FailIndex' }
   | { readonly action: 'FailJob'; readonly message: string };
 
 /** The first rule that matches decides; without one the failure counts. */
-export function judgeFailure(job: Job, pod: Pod): FailureVerdict {
+export function matchFailurePolicy(job: Job, pod: Pod): FailureAction {
   const rules = job.spec?.podFailurePolicy?.rules ?? [];
   for (const [index, rule] of rules.entries()) {
     const matched = matchRule(rule, pod);
@@ -26,7 +27,7 @@ export function judgeFailure(job: Job, pod: Pod): FailureVerdict {
   return { action: 'Count' };
 }
 
-/** @returns the beginning of the message when the rule matches */
+/** @returns the start of the failure message if the rule matches */
 function matchRule(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
   const { namespace, name } = pod.metadata ?? {};
   if (rule.onExitCodes !== undefined) {

@@ -1,10 +1,11 @@
+// Upstream: pkg/controller/job/job_controller.go, trackJobStatusAndRemoveFinalizers.
 import type { Job, JobCondition, JobStatus, Pod } from '@wherry/api';
 import { isPodFailed } from './failures.ts';
 import { completionIndex } from './indexes.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
-import { judgeFailure } from './policies.ts';
+import { matchFailurePolicy } from './policies.ts';
 
-/** Finished pods named in the status at once, so that it stays small. */
+/** Most uids in status.uncountedTerminatedPods, to keep the object small. */
 const UNCOUNTED_MAX = 500;
 
 export const isTracked = (pod: Pod): boolean => pod.metadata?.finalizers?.includes(TRACKING_FINALIZER) ?? false;
@@ -15,9 +16,9 @@ export interface Tracking {
   readonly uncounted: { readonly succeeded: readonly string[]; readonly failed: readonly string[] };
   /** Indexes that succeeded since the status was written. */
   readonly newIndexes: ReadonlySet<number>;
-  /** Safe to release once the status that names them is stored. */
+  /** Pods whose finalizer may be removed once the status is stored. */
   readonly release: readonly Pod[];
-  /** More pods wait for another round. */
+  /** More finished pods remain for the next reconcile. */
   readonly more: boolean;
 }
 
@@ -26,14 +27,14 @@ export interface TrackingInput {
   readonly pods: readonly Pod[];
   readonly indexed: boolean;
   readonly finished: JobCondition | undefined;
-  /** Failed pods whose failure count a replacement must inherit first. */
-  readonly held: ReadonlySet<string>;
+  /** Uids of failed pods that keep their finalizer until a replacement has inherited their failure count. */
+  readonly lastFailed: ReadonlySet<string>;
 }
 
 /**
- * Counts each finished pod exactly once: its uid is first stored in the status, then its finalizer is removed, then
- * the uid becomes a number. A crash between any two of these steps repeats none of the counting. Succeeded pods of
- * indexed Jobs need no uid: their index is in the status once and for all.
+ * Counts each finished pod exactly once: its uid is stored in the status, then its finalizer is removed, then the uid
+ * is replaced by an incremented counter. A crash between these steps counts nothing twice. Succeeded pods of Indexed
+ * Jobs need no uid, because recording an index is idempotent.
  */
 export function track(input: TrackingInput): Tracking {
   const { job, pods, indexed, finished } = input;
@@ -64,7 +65,7 @@ export function track(input: TrackingInput): Tracking {
     }
     const endsWithJob = finished !== undefined && !isSuccess(finished);
     if (!valid || !(isPodFailed(job, pod) || endsWithJob)) continue;
-    if (judgeFailure(job, pod).action !== 'Ignore') uncountedFailed.add(uid);
+    if (matchFailurePolicy(job, pod).action !== 'Ignore') uncountedFailed.add(uid);
   }
   return {
     succeeded: (status.succeeded ?? 0) + (stored.succeeded ?? []).length - succeededLeft.length,
@@ -76,10 +77,10 @@ export function track(input: TrackingInput): Tracking {
   };
 }
 
-function mayRelease({ job, finished, held }: TrackingInput, pod: Pod): boolean {
+function mayRelease({ job, finished, lastFailed }: TrackingInput, pod: Pod): boolean {
   if (job.metadata?.deletionTimestamp !== undefined || finished !== undefined) return true;
   if (pod.status?.phase === 'Succeeded') return true;
-  return isPodFailed(job, pod) && !held.has(pod.metadata?.uid ?? '');
+  return isPodFailed(job, pod) && !lastFailed.has(pod.metadata?.uid ?? '');
 }
 
 export function isSuccess(condition: JobCondition): boolean {

@@ -1,36 +1,38 @@
-import { type ApiObject, isNotFound, type Namespace, type Resource, resources, statusErrorOf } from '@wherry/api';
-import type { Informer, Outcome, PlanRecord } from '@wherry/client';
-import { rfc3339 } from '@wherry/formats';
-import { textOf } from '../../clients/pod-control.ts';
-import { actOnEach } from '../../runtime/batches.ts';
-import type { ControllerContext } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
-import { type Discovered, discover, isEvents } from '../../runtime/discovery.ts';
-import { groupResource, KUBERNETES_FINALIZER, planNamespace, type Round } from './plan.ts';
+// Upstream: pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
 
-/** A change of a terminating namespace brings it back after this long. */
+import { type ApiObject, isNotFound, type Namespace, type Resource, resources, statusErrorOf } from '@wherry/api';
+import type { Informer, Outcome } from '@wherry/client';
+import { rfc3339 } from '@wherry/formats';
+import { forEachConcurrently } from '../../runtime/batches.ts';
+import type { ControllerContext } from '../../runtime/context.ts';
+import { errorMessage } from '../../runtime/context.ts';
+import type { Action } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
+import { type Discovered, discover, isEvents } from '../../runtime/discovery.ts';
+import { type DeletionResult, groupResource, KUBERNETES_FINALIZER, planNamespace } from './plan.ts';
+
+/** Requeue delay after a terminating namespace changes. */
 const CHANGED_MS = 250;
-/** Deletions in a terminating namespace bring it back after this long, many of them at once. */
-const GATHER_MS = 50;
-/** Items of one page of a list. */
+/** Requeue delay after an object in a terminating namespace is deleted; it batches deletions. */
+const BATCH_MS = 50;
 const PAGE_LIMIT = 500;
 const BACKOFF = { baseMs: 500, maxMs: 60_000 };
 
 export function startNamespaces(context: ControllerContext): void {
-  new NamespaceController(context).start();
+  new NamespaceReconciler(context).start();
 }
 
-class NamespaceController {
+class NamespaceReconciler {
   readonly #context: ControllerContext;
   readonly #namespaces: Informer<Namespace>;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   /** When the content of each terminating namespace may first be deleted, on the monotonic clock. */
   readonly #dueMs = new Map<string, number>();
 
   constructor(context: ControllerContext) {
     this.#context = context;
     this.#namespaces = context.caches.of(resources.namespaces);
-    this.#keyed = new Keyed(context, 'namespace-controller', BACKOFF);
+    this.#controller = new Controller(context, 'namespace-controller', BACKOFF);
   }
 
   start(): void {
@@ -43,18 +45,18 @@ class NamespaceController {
       }
     });
     scope.onClose(stop);
-    // The last object's end is what a terminating namespace waits for.
+    // A terminating namespace waits for the deletion of its last object.
     served.onChange((_, { kind, object }) => {
-      if (kind === 'deleted') this.#enqueue(object.metadata?.namespace ?? '', GATHER_MS);
+      if (kind === 'deleted') this.#enqueue(object.metadata?.namespace ?? '', BATCH_MS);
     });
     const workers = options.concurrent.namespace;
-    this.#keyed.run(workers, [anyCache(this.#namespaces)], (key, signal) => this.#reconcile(key, signal));
+    this.#controller.run(workers, [this.#namespaces], (key, signal) => this.#reconcile(key, signal));
   }
 
   #enqueue(name: string, afterMs: number): void {
     const dueMs = this.#dueMs.get(name);
     if (dueMs === undefined) return;
-    this.#keyed.queue.addAfter(name, Math.max(afterMs, dueMs - this.#context.clock.monotonicMs()));
+    this.#controller.queue.addAfter(name, Math.max(afterMs, dueMs - this.#context.clock.monotonicMs()));
   }
 
   async #reconcile(name: string, signal: AbortSignal): Promise<Outcome | undefined> {
@@ -62,39 +64,39 @@ class NamespaceController {
     const namespace = this.#namespaces.get(name);
     if (namespace === undefined || !isTerminating(namespace)) return undefined;
     if (!namespace.spec?.finalizers?.includes(KUBERNETES_FINALIZER)) return undefined;
-    // A wait that was meant for an earlier namespace of this name.
+    // The key may have been queued for an earlier namespace of the same name.
     const earlyMs = (this.#dueMs.get(name) ?? 0) - clock.monotonicMs();
     if (earlyMs > 0) return { requeueAfterMs: earlyMs };
     const discovered = await discover(client, signal);
-    const done: PlanRecord['actions'][number][] = [];
-    const round = await this.#empty(name, discovered, signal, done);
-    const step = planNamespace(namespace, round, rfc3339(clock.now()));
+    const done: Action[] = [];
+    const result = await this.#deleteContent(name, discovered, signal, done);
+    const step = planNamespace(namespace, result, rfc3339(clock.now()));
     try {
       if (step.kind === 'finalize') await this.#finalize(namespace, signal, done);
       else if (step.conditions !== undefined) await this.#report(namespace, step.conditions, signal, done);
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }
-    this.#keyed.acted(name, [namespace], step.why, done);
+    this.#controller.logPlan(name, [namespace], step.why, done);
     return step.kind === 'wait' ? { requeueAfterMs: step.afterMs } : undefined;
   }
 
-  /** Pods first: what they use (secrets, policies, accounts) must outlive them. */
-  async #empty(
+  /** Deletes pods first: the Secrets, NetworkPolicies and ServiceAccounts that they use must outlive them. */
+  async #deleteContent(
     namespace: string,
     discovered: Discovered,
     signal: AbortSignal,
-    done: PlanRecord['actions'][number][],
-  ): Promise<Round> {
-    const round = {
+    done: Action[],
+  ): Promise<DeletionResult> {
+    const result = {
       discoveryFailures: discovered.failed,
       deletionFailures: [] as string[],
       remaining: new Map<string, number>(),
       finalizers: new Map<string, number>(),
       graceSeconds: 0,
     };
-    await this.#emptyResource(resources.pods, true, namespace, round, signal, done);
-    if (round.remaining.size + round.deletionFailures.length > 0) return round;
+    await this.#deleteResource(resources.pods, true, namespace, result, signal, done);
+    if (result.remaining.size + result.deletionFailures.length > 0) return result;
     const others = discovered.resources.filter(
       (resource) =>
         resource.namespaced &&
@@ -102,25 +104,25 @@ class NamespaceController {
         !(resource.group === '' && resource.resource === 'pods') &&
         !(isEvents(resource) && resource.group !== ''),
     );
-    await actOnEach(others, (resource) => {
-      const together = resource.verbs.includes('deletecollection');
-      return this.#emptyResource(resource, together, namespace, round, signal, done);
+    await forEachConcurrently(others, (resource) => {
+      const useCollection = resource.verbs.includes('deletecollection');
+      return this.#deleteResource(resource, useCollection, namespace, result, signal, done);
     });
-    return round;
+    return result;
   }
 
-  async #emptyResource(
+  async #deleteResource(
     resource: Resource,
-    together: boolean,
+    useCollection: boolean,
     namespace: string,
-    round: {
+    result: {
       deletionFailures: string[];
       remaining: Map<string, number>;
       finalizers: Map<string, number>;
       graceSeconds: number;
     },
     signal: AbortSignal,
-    done: PlanRecord['actions'][number][],
+    done: Action[],
   ): Promise<void> {
     const { client } = this.#context;
     try {
@@ -128,24 +130,24 @@ class NamespaceController {
       if (before.length === 0) return;
       if (before.some((object) => object.metadata?.deletionTimestamp === undefined)) {
         const options = { namespace, propagationPolicy: 'Background', signal } as const;
-        if (together) await client.deleteCollection(resource, options);
-        else await actOnEach(before, (object) => this.#deleteOne(resource, object, namespace, signal));
+        if (useCollection) await client.deleteCollection(resource, options);
+        else await forEachConcurrently(before, (object) => this.#deleteOne(resource, object, namespace, signal));
         done.push({ verb: 'deletecollection', key: `${resource.resource}/${namespace}` });
       }
       const after = await this.#list(resource, namespace, signal);
       if (after.length === 0) return;
-      round.remaining.set(groupResource(resource), after.length);
+      result.remaining.set(groupResource(resource), after.length);
       for (const { metadata } of after) {
-        round.graceSeconds = Math.max(round.graceSeconds, Number(metadata?.deletionGracePeriodSeconds ?? 0));
+        result.graceSeconds = Math.max(result.graceSeconds, Number(metadata?.deletionGracePeriodSeconds ?? 0));
         for (const finalizer of metadata?.finalizers ?? []) {
-          round.finalizers.set(finalizer, (round.finalizers.get(finalizer) ?? 0) + 1);
+          result.finalizers.set(finalizer, (result.finalizers.get(finalizer) ?? 0) + 1);
         }
       }
     } catch (error) {
       if (signal.aborted) throw error;
-      // A resource that is gone has no content; one that does not list or delete cannot hold us up either.
+      // A resource that is no longer served, or does not support list or delete, does not block the namespace.
       if (isNotFound(error) || statusErrorOf(error)?.code === 405) return;
-      round.deletionFailures.push(`${groupResource(resource)}: ${textOf(error)}`);
+      result.deletionFailures.push(`${groupResource(resource)}: ${errorMessage(error)}`);
     }
   }
 
@@ -174,7 +176,7 @@ class NamespaceController {
     namespace: Namespace,
     conditions: NonNullable<NonNullable<Namespace['status']>['conditions']>,
     signal: AbortSignal,
-    done: PlanRecord['actions'][number][],
+    done: Action[],
   ): Promise<void> {
     const status = { ...namespace.status, phase: 'Terminating', conditions };
     const options = { subresource: 'status', signal };
@@ -182,8 +184,8 @@ class NamespaceController {
     this.#wrote('update-status', namespace, written, done);
   }
 
-  /** The server removes a namespace whose last finalizer goes. */
-  async #finalize(namespace: Namespace, signal: AbortSignal, done: PlanRecord['actions'][number][]): Promise<void> {
+  /** The API server deletes a namespace when its last finalizer is removed. */
+  async #finalize(namespace: Namespace, signal: AbortSignal, done: Action[]): Promise<void> {
     const finalizers = (namespace.spec?.finalizers ?? []).filter((finalizer) => finalizer !== KUBERNETES_FINALIZER);
     const body = { apiVersion: 'v1', kind: 'Namespace', ...namespace, spec: { ...namespace.spec, finalizers } };
     const options = { subresource: 'finalize', signal };
@@ -191,10 +193,10 @@ class NamespaceController {
     this.#wrote('finalize', namespace, written, done);
   }
 
-  #wrote(verb: string, namespace: Namespace, written: Namespace, done: PlanRecord['actions'][number][]): void {
+  #wrote(verb: string, namespace: Namespace, written: Namespace, done: Action[]): void {
     const { resourceVersion } = written.metadata ?? {};
     const name = namespace.metadata?.name ?? '';
-    this.#keyed.own.wrote(name, this.#namespaces, resourceVersion);
+    this.#controller.ownWrites.wrote(name, this.#namespaces, resourceVersion);
     done.push({ verb, key: `namespaces/${name}`, resourceVersion });
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { planNamespace, type Round } from './plan.ts';
+import { type DeletionResult, planNamespace } from './plan.ts';
 
-const empty: Round = {
+const empty: DeletionResult = {
   discoveryFailures: [],
   deletionFailures: [],
   remaining: new Map(),
@@ -10,18 +10,18 @@ const empty: Round = {
 };
 
 describe('planNamespace', () => {
-  it('lets an empty namespace go', () => {
+  it('finalizes an empty namespace', () => {
     expect(planNamespace({}, empty, 'now').kind).toBe('finalize');
   });
   it.each([
     ['half of the grace period', { remaining: new Map([['pods.', 2]]), graceSeconds: 30 }, 16_000],
     ['half of the usual estimate', { remaining: new Map([['widgets.example.com', 1]]) }, 8_000],
     ['a second after a failure', { deletionFailures: ['pods.: no'] }, 1_000],
-  ] as const)('waits %s', (_, round, afterMs) => {
-    expect(planNamespace({}, { ...empty, ...round }, 'now')).toMatchObject({ kind: 'wait', afterMs });
+  ] as const)('waits %s', (_, result, afterMs) => {
+    expect(planNamespace({}, { ...empty, ...result }, 'now')).toMatchObject({ kind: 'wait', afterMs });
   });
-  it('says what is left and what holds it', () => {
-    const round = {
+  it('reports remaining content and finalizers', () => {
+    const result = {
       ...empty,
       remaining: new Map([
         ['pods.', 2],
@@ -29,7 +29,7 @@ describe('planNamespace', () => {
       ]),
       finalizers: new Map([['a/b', 1]]),
     };
-    const told = planNamespace({}, round, 'now').conditions?.map(({ type, status, message }) => [
+    const told = planNamespace({}, result, 'now').conditions?.map(({ type, status, message }) => [
       type,
       status,
       message,

@@ -1,18 +1,19 @@
+// Upstream: pkg/controller/namespace/deletion/status_condition_utils.go.
 import type { Namespace, NamespaceCondition } from '@wherry/api';
 
 /** The finalizer in spec that holds a namespace until it is empty. */
 export const KUBERNETES_FINALIZER = 'kubernetes';
 
-/** What a round of emptying a namespace found. */
-export interface Round {
+/** The outcome of one pass that deletes a namespace's content. */
+export interface DeletionResult {
   /** Group versions that could not be discovered. */
   readonly discoveryFailures: readonly string[];
   readonly deletionFailures: readonly string[];
-  /** Objects still there, by `resource.group`. */
+  /** Remaining objects, by `resource.group`. */
   readonly remaining: ReadonlyMap<string, number>;
-  /** Objects still there, by finalizer. */
+  /** Remaining objects, by finalizer. */
   readonly finalizers: ReadonlyMap<string, number>;
-  /** Longest grace period of a pod that is still ending. */
+  /** The longest grace period of a terminating pod. */
   readonly graceSeconds: number;
 }
 
@@ -23,7 +24,7 @@ export interface NamespaceStep {
   readonly why: string;
 }
 
-/** Time that content without a known grace period is expected to need, as upstream estimates it. */
+/** Upstream's estimate of the time that content without a grace period needs. */
 const ESTIMATE_SECONDS = 15;
 
 interface Finding {
@@ -33,23 +34,23 @@ interface Finding {
   readonly message: string;
 }
 
-/** What a round means: finished, or wait and look again; and what to tell about it. */
-export function planNamespace(namespace: Namespace, round: Round, now: string): NamespaceStep {
-  const conditions = mergeConditions(namespace.status?.conditions ?? [], findings(round), now);
-  const failed = round.discoveryFailures.length + round.deletionFailures.length > 0;
-  const left = [...round.remaining.values()].reduce((sum, count) => sum + count, 0);
-  if (!failed && left === 0) return { kind: 'finalize', afterMs: 0, conditions, why: 'nothing is left in it' };
-  const estimate = round.graceSeconds > 0 ? round.graceSeconds : ESTIMATE_SECONDS;
+/** Decides whether to finalize the namespace or to wait, and computes its conditions. */
+export function planNamespace(namespace: Namespace, result: DeletionResult, now: string): NamespaceStep {
+  const conditions = mergeConditions(namespace.status?.conditions ?? [], findings(result), now);
+  const failed = result.discoveryFailures.length + result.deletionFailures.length > 0;
+  const left = [...result.remaining.values()].reduce((sum, count) => sum + count, 0);
+  if (!failed && left === 0) return { kind: 'finalize', afterMs: 0, conditions, why: 'the namespace is empty' };
+  const estimate = result.graceSeconds > 0 ? result.graceSeconds : ESTIMATE_SECONDS;
   return {
     kind: 'wait',
     afterMs: failed ? 1_000 : Math.floor(estimate / 2 + 1) * 1_000,
     conditions,
-    why: failed ? 'part of it could not be deleted' : `${left} objects are left`,
+    why: failed ? 'some content could not be deleted' : `${left} objects are left`,
   };
 }
 
-function findings(round: Round): readonly Finding[] {
-  const { discoveryFailures, deletionFailures } = round;
+function findings(result: DeletionResult): readonly Finding[] {
+  const { discoveryFailures, deletionFailures } = result;
   return [
     discoveryFailures.length > 0
       ? {
@@ -83,8 +84,8 @@ function findings(round: Round): readonly Finding[] {
           reason: 'ContentDeleted',
           message: 'All content successfully deleted, may be waiting on finalization',
         },
-    remainingFinding(round.remaining),
-    finalizersFinding(round.finalizers),
+    remainingFinding(result.remaining),
+    finalizersFinding(result.finalizers),
   ];
 }
 
@@ -137,7 +138,7 @@ function mergeConditions(
   return changed ? merged : undefined;
 }
 
-/** `pods.`, `deployments.apps`: as upstream's conditions name a resource. */
+/** `pods.`, `deployments.apps`: how upstream's conditions name a resource. */
 export function groupResource(of: { readonly resource: string; readonly group: string }): string {
   return `${of.resource}.${of.group}`;
 }

@@ -1,18 +1,18 @@
-/** Prefix lengths of the ranges that nodes get, by family. */
+/** Prefix lengths of the nodes' pod CIDRs, by IP family. */
 export interface NodeMaskSizes {
   readonly IPv4: number;
   readonly IPv6: number;
 }
 
-/** As flags give them; 0: not given. */
+/** The values of the flags; 0 means not set. */
 export interface GivenMaskSizes extends NodeMaskSizes {
-  /** For the one family of a cluster that has one. */
+  /** --node-cidr-mask-size, for single-stack clusters. */
   readonly single: number;
 }
 
 const DEFAULTS: NodeMaskSizes = { IPv4: 24, IPv6: 64 };
 
-/** `problem`, as upstream, for a size that is not about this cluster. */
+/** Applies the defaults. `problem` is set if a flag does not fit the cluster's IP families, as upstream. */
 export function nodeMaskSizes(
   { single, IPv4, IPv6 }: GivenMaskSizes,
   clusterCidr: string,

@@ -22,7 +22,7 @@ it('leaves the addresses of Services alone', () => {
   const allocations = planAllocations([nodeOf('a')], parseClusterRanges('10.96.0.0/14', sizes(16)), ['10.96.0.0/15']);
   expect(allocations[0]?.podCIDRs).toEqual(['10.98.0.0/16']);
 });
-it('says when none is left', () => {
+it('reports that no CIDR is free', () => {
   const small = parseClusterRanges('10.0.0.0/24', sizes(25));
   expect(told([nodeOf('a'), nodeOf('b'), nodeOf('c')], small)).toEqual(['10.0.0.0/25', '10.0.0.128/25', undefined]);
 });

@@ -3,22 +3,22 @@ import { bitsOf, formatIpNumber, type IpBlock, parseIpBlock } from '@wherry/form
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 import type { NodeMaskSizes } from './mask-sizes.ts';
 
-/** Upstream's limit, so that a cluster has no more than 65,536 of them. */
+/** Upstream's limit: at most 65,536 node CIDRs in an IPv6 cluster CIDR. */
 const IPV6_RANGE_BITS_MAX = 16;
 
-/** A cluster range that is cut into one range a node. */
+/** A cluster CIDR, divided into one CIDR for each node. */
 export interface ClusterRange {
   readonly block: IpBlock;
   readonly nodeMaskSize: number;
-  /** Addresses of one node's range. */
+  /** The number of addresses in a node CIDR. */
   readonly nodeSize: bigint;
-  /** Number of node ranges it holds. */
+  /** The number of node CIDRs. */
   readonly count: bigint;
 }
 
 /**
- * @param clusterCidr one range, or two of different families separated by a comma
- * @throws when a range cannot be read or cut
+ * @param clusterCidr one CIDR, or two of different families separated by a comma
+ * @throws if a CIDR is invalid or cannot be divided by the mask size
  */
 export function parseClusterRanges(clusterCidr: string, nodeMaskSizes: NodeMaskSizes): readonly ClusterRange[] {
   const ranges = clusterCidr.split(',').map((text): ClusterRange => {
@@ -42,13 +42,13 @@ export function parseClusterRanges(clusterCidr: string, nodeMaskSizes: NodeMaskS
 
 export interface Allocation {
   readonly node: Node;
-  /** undefined when no range is free. */
+  /** Undefined if no CIDR is free. */
   readonly podCIDRs: readonly string[] | undefined;
 }
 
 /**
- * Ranges for the nodes that have none, never one that any node has.
- * @param reserved CIDRs that are no node's, such as that of Services
+ * Allocates unused CIDRs to the nodes that have none.
+ * @param reserved CIDRs that no node may get, such as the Service CIDR
  */
 export function planAllocations(
   nodes: readonly Node[],
@@ -57,11 +57,11 @@ export function planAllocations(
 ): readonly Allocation[] {
   const taken = [...reserved, ...nodes.flatMap(({ spec }) => podCidrs(spec))];
   const used = ranges.map((range) => new Set(taken.flatMap((cidr) => indexesIn(range, cidr))));
-  const needy = nodes.filter(
+  const unassigned = nodes.filter(
     (node) => podCidrs(node.spec).length === 0 && node.metadata?.deletionTimestamp === undefined,
   );
   const next = ranges.map(() => 0n);
-  return needy.map((node) => {
+  return unassigned.map((node) => {
     const podCIDRs: string[] = [];
     for (const [at, range] of ranges.entries()) {
       const occupied = used[at] ?? new Set<bigint>();
@@ -75,7 +75,7 @@ export function planAllocations(
   });
 }
 
-/** What a CIDR covers of a range, by index; it may be larger or smaller than a node's. */
+/** The indexes of the node CIDRs that `cidr` overlaps; it may be larger or smaller than one of them. */
 function indexesIn({ block, nodeSize, count }: ClusterRange, cidr: string): bigint[] {
   const taken = parseIpBlock(cidr);
   if (taken?.family !== block.family) return [];

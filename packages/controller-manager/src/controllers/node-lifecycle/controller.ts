@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go.
+
 import {
   isConflict,
   isNotFound,
@@ -8,18 +10,19 @@ import {
   resources,
   type Taint,
 } from '@wherry/api';
-import type { EventRecorder, Informer, Outcome, PlanRecord } from '@wherry/client';
+import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { type Actor, PodActions } from '../../clients/pod-control.ts';
+import { PodControl, type SyncContext } from '../../clients/pod-control.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
-import { actOnEach } from '../../runtime/batches.ts';
+import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import type { Action } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { type Health, observe } from './health.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
-import { type Allowance, assessZones, takeToken, type Zones, zoneOf } from './zones.ts';
+import { assessZones, type TokenBucket, takeToken, type Zones, zoneOf } from './zones.ts';
 
 const WORKERS = 8;
 const LEASE_NAMESPACE = 'kube-node-lease';
@@ -28,39 +31,39 @@ export function startNodeLifecycle(context: ControllerContext): void {
   new NodeLifecycle(context).start();
 }
 
-/** Keys are names of nodes; all of them come once a monitor period, and each when it changes. */
+/** Keys are node names. Each node is queued once in every monitor period, and whenever it changes. */
 class NodeLifecycle {
   readonly #context: ControllerContext;
   readonly #nodes: Informer<Node>;
   readonly #leases: Informer<Lease>;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #recorder: EventRecorder;
-  readonly #pods: PodActions;
+  readonly #pods: PodControl;
   readonly #health = new Map<string, Health>();
-  readonly #allowances = new Map<string, Allowance>();
+  readonly #buckets = new Map<string, TokenBucket>();
   #zones: Zones = { states: new Map(), rates: new Map(), allDown: false };
 
   constructor(context: ControllerContext) {
     this.#context = context;
     this.#nodes = context.caches.of(resources.nodes);
     this.#leases = context.caches.of(resources.leases);
-    this.#keyed = new Keyed(context, 'node-lifecycle-controller');
+    this.#controller = new Controller(context, 'node-lifecycle-controller');
     this.#recorder = context.recorder('node-controller');
-    this.#pods = new PodActions(context, this.#keyed, this.#recorder);
+    this.#pods = new PodControl(context, this.#controller, this.#recorder);
   }
 
   start(): void {
     const { caches, scope } = this.#context;
-    this.#keyed.follow(this.#nodes, ({ kind, key, object }) => {
-      if (kind === 'added') this.#tell(object, 'RegisteredNode', `Registered Node ${key} in Controller`);
+    this.#controller.watch(this.#nodes, ({ kind, key, object }) => {
+      if (kind === 'added') this.#recordEvent(object, 'RegisteredNode', `Registered Node ${key} in Controller`);
       if (kind === 'deleted') {
         this.#health.delete(key);
-        this.#tell(object, 'RemovingNode', `Removing Node ${key} from Controller`);
+        this.#recordEvent(object, 'RemovingNode', `Removing Node ${key} from Controller`);
       }
       return kind === 'deleted' ? [] : [key];
     });
-    const needed = [anyCache(this.#nodes), anyCache(this.#leases), anyCache(caches.pods)];
-    this.#keyed.run(WORKERS, needed, (key, signal) => this.#reconcile(key, signal));
+    const needed = [this.#nodes, this.#leases, caches.pods];
+    this.#controller.run(WORKERS, needed, (key, signal) => this.#reconcile(key, signal));
     scope.run('node monitor', async (signal) => {
       await Promise.all(needed.map((cache) => cache.synced(signal)));
       do this.#monitor();
@@ -68,22 +71,22 @@ class NodeLifecycle {
     });
   }
 
-  #tell(node: Node, reason: string, what: string): void {
-    const message = `Node ${node.metadata?.name} event: ${what}`;
-    this.#recorder.event(referenceTo('v1', 'Node', node), 'Normal', reason, message);
+  #recordEvent(node: Node, reason: string, message: string): void {
+    const text = `Node ${node.metadata?.name} event: ${message}`;
+    this.#recorder.event(referenceTo('v1', 'Node', node), 'Normal', reason, text);
   }
 
-  /** Looks at all nodes: their zones decide how fast pods may be evicted. */
+  /** Queues all nodes, and updates the zone states that set the eviction rates. */
   #monitor(): void {
     const { clock, options } = this.#context;
     const nodes = this.#nodes.list();
     const wasDown = this.#zones.allDown;
     this.#zones = assessZones(nodes, options);
     if (wasDown && !this.#zones.allDown) {
-      // We were cut off, not they: everybody gets a full grace period to report.
+      // The control plane was probably partitioned from the nodes: give each of them a full grace period.
       for (const [name, health] of this.#health) this.#health.set(name, { ...health, probedMs: clock.monotonicMs() });
     }
-    for (const node of nodes) this.#keyed.queue.add(node.metadata?.name ?? '');
+    for (const node of nodes) this.#controller.queue.add(node.metadata?.name ?? '');
   }
 
   async #reconcile(name: string, signal: AbortSignal): Promise<Outcome | undefined> {
@@ -103,45 +106,40 @@ class NodeLifecycle {
       startupGracePeriodMs: options.nodeStartupGracePeriodMs,
       allDown: this.#zones.allDown,
     });
-    const done: PlanRecord['actions'][number][] = [];
+    const done: Action[] = [];
     const version = await this.#writeConditions(node, plan, signal, done);
     if (plan.podsNotReady) await this.#markPods(name, node, signal, done);
-    await this.#writeTaintsAndLabels(node, version, this.#taintsOf(node, plan, monotonicMs), signal, done);
-    this.#keyed.acted(name, [node], plan.why, done);
+    await this.#writeTaintsAndLabels(node, version, this.#rateLimitedTaints(node, plan, monotonicMs), signal, done);
+    this.#controller.logPlan(name, [node], plan.why, done);
     return undefined;
   }
 
-  /** @returns the version of the node that further writes build on */
-  async #writeConditions(
-    node: Node,
-    plan: NodePlan,
-    signal: AbortSignal,
-    done: PlanRecord['actions'][number][],
-  ): Promise<string | undefined> {
+  /** @returns the resourceVersion for further writes to the node */
+  async #writeConditions(node: Node, plan: NodePlan, signal: AbortSignal, done: Action[]): Promise<string | undefined> {
     const { name = '', resourceVersion } = node.metadata ?? {};
     if (plan.conditions.length === 0) return resourceVersion;
-    // With the version: a kubelet that reports at this very moment wins.
+    // The resourceVersion lets a concurrent status update from the kubelet win.
     const patch = { metadata: { resourceVersion }, status: { conditions: plan.conditions } };
     const options = { subresource: 'status', type: 'strategic', signal } as const;
     const written = await this.#context.client.patch(resources.nodes, name, patch, options);
     const version = written.metadata?.resourceVersion;
-    this.#keyed.own.wrote(name, this.#nodes, version);
+    this.#controller.ownWrites.wrote(name, this.#nodes, version);
     done.push({ verb: 'update-status', key: `nodes/${name}`, resourceVersion: version });
-    if (plan.lost) {
+    if (plan.becameNotReady) {
       const message = `Node ${name} status is now: NodeNotReady`;
       this.#recorder.event(referenceTo('v1', 'Node', node), 'Normal', 'NodeNotReady', message);
     }
     return version;
   }
 
-  #taintsOf(node: Node, plan: NodePlan, monotonicMs: number): readonly Taint[] {
+  #rateLimitedTaints(node: Node, plan: NodePlan, monotonicMs: number): readonly Taint[] {
     const { eviction, taints } = plan;
     if (eviction === undefined) return taints;
     if (isBeingEvicted(taints)) return withEviction(taints, eviction);
     const zone = zoneOf(node);
     const rate = this.#zones.rates.get(zone) ?? this.#context.options.nodeEvictionRate;
-    const { taken, next } = takeToken(this.#allowances.get(zone), rate, monotonicMs);
-    this.#allowances.set(zone, next);
+    const { taken, next } = takeToken(this.#buckets.get(zone), rate, monotonicMs);
+    this.#buckets.set(zone, next);
     return taken ? withEviction(taints, eviction) : taints;
   }
 
@@ -150,7 +148,7 @@ class NodeLifecycle {
     resourceVersion: string | undefined,
     taints: readonly Taint[],
     signal: AbortSignal,
-    done: PlanRecord['actions'][number][],
+    done: Action[],
   ): Promise<void> {
     const labels = betaLabels(node);
     const isLabelled = Object.keys(labels).length === 0;
@@ -159,25 +157,25 @@ class NodeLifecycle {
     try {
       const patch = { metadata: { resourceVersion, ...(!isLabelled && { labels }) }, spec: { taints } };
       const written = await this.#context.client.patch(resources.nodes, name, patch, { signal });
-      this.#keyed.own.wrote(name, this.#nodes, written.metadata?.resourceVersion);
+      this.#controller.ownWrites.wrote(name, this.#nodes, written.metadata?.resourceVersion);
       done.push({ verb: 'taint', key: `nodes/${name}`, resourceVersion: written.metadata?.resourceVersion });
     } catch (error) {
       if (isNotFound(error)) return;
       if (!isConflict(error)) throw error;
-      this.#keyed.queue.addRateLimited(name);
+      this.#controller.queue.addRateLimited(name);
     }
   }
 
-  /** Nobody on a silent node can say that its pods still serve: take them out of their Services. */
-  async #markPods(name: string, node: Node, signal: AbortSignal, done: PlanRecord['actions'][number][]): Promise<void> {
+  /** Marks the pods of an unreachable node as not ready, which removes them from their Services' endpoints. */
+  async #markPods(name: string, node: Node, signal: AbortSignal, done: Action[]): Promise<void> {
     const ready = this.#context.caches.pods.byIndex(BY_NODE, name).filter(isPodReady);
-    await actOnEach(ready, async (pod: Pod) => {
+    await forEachConcurrently(ready, async (pod: Pod) => {
       const regarding = referenceTo('v1', 'Pod', pod);
       this.#recorder.event(regarding, 'Warning', 'NodeNotReady', 'Node is not ready');
-      const actor: Actor = { key: node.metadata?.name ?? '', regarding, signal, done };
+      const sync: SyncContext = { key: node.metadata?.name ?? '', regarding, signal, done };
       const lastTransitionTime = rfc3339(this.#context.clock.now());
       const status = { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime }] };
-      await this.#pods.patch(actor, pod, 'mark-not-ready', { metadata: { uid: pod.metadata?.uid }, status }, 'status');
+      await this.#pods.patch(sync, pod, 'mark-not-ready', { metadata: { uid: pod.metadata?.uid }, status }, 'status');
     });
   }
 }

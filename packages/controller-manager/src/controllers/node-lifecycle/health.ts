@@ -1,7 +1,9 @@
 import { getCondition, type Lease, type Node, type NodeCondition } from '@wherry/api';
 import { timeMs } from '../../pods/readiness.ts';
 
-/** What this process has seen of a node's heartbeats. Times are monotonic: the node's own clock does not matter. */
+/**
+ * The heartbeats observed from a node. Times are on this process's monotonic clock, so node clock skew has no effect.
+ */
 export interface Health {
   /** When the last new heartbeat was seen. */
   readonly probedMs: number;
@@ -16,18 +18,18 @@ export interface Observation {
   readonly monotonicMs: number;
 }
 
-/** A heartbeat is any change of the lease's renew time or of the Ready condition's heartbeat. */
+/** A heartbeat is any change of the Lease's renewTime or of the Ready condition's lastHeartbeatTime. */
 export function observe(previous: Health | undefined, seen: Observation): Health {
   const ready = getCondition(seen.node.status?.conditions, 'Ready');
   const heartbeat = ready?.lastHeartbeatTime;
   const leaseRenewed = seen.lease?.spec?.renewTime;
   if (previous === undefined) {
-    // A node that never reported is as old as its registration; of one that did, no news is known yet.
+    // A node that never reported is timed from its creation; any other from now.
     const ageMs = Math.max(0, seen.nowMs - (timeMs(seen.node.metadata?.creationTimestamp) ?? seen.nowMs));
     return { probedMs: ready === undefined ? seen.monotonicMs - ageMs : seen.monotonicMs, heartbeat, leaseRenewed };
   }
   const renewed = leaseRenewed !== undefined && leaseRenewed !== previous.leaseRenewed;
-  // What we wrote ourselves into the condition is no heartbeat: it leaves the heartbeat's time alone.
+  // This controller's own condition updates keep lastHeartbeatTime, so they do not count.
   const reported = heartbeat !== previous.heartbeat;
   return { probedMs: renewed || reported ? seen.monotonicMs : previous.probedMs, heartbeat, leaseRenewed };
 }
@@ -36,8 +38,8 @@ const NEVER_UPDATED = { reason: 'NodeStatusNeverUpdated', message: 'Kubelet neve
 const STOPPED = { reason: 'NodeStatusUnknown', message: 'Kubelet stopped posting node status.' };
 const WATCHED: readonly string[] = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
-/** Conditions of a node that has been silent for too long: nobody knows. Only those that change. */
-export function silentConditions(node: Node, now: string): readonly NodeCondition[] {
+/** The conditions to set to Unknown after the grace period; those that already are Unknown are omitted. */
+export function unknownConditions(node: Node, now: string): readonly NodeCondition[] {
   const created = node.metadata?.creationTimestamp ?? now;
   return WATCHED.flatMap((type) => {
     const current = getCondition(node.status?.conditions, type);

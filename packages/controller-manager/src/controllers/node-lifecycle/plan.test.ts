@@ -40,10 +40,10 @@ describe('planNode', () => {
       conditions: [],
       taints: [],
       eviction: undefined,
-      lost: false,
+      becameNotReady: false,
     });
   });
-  it('gives a silent node up', () => {
+  it('marks a node without heartbeats unreachable', () => {
     const result = plan(nodeOf('True'), 50_001);
     expect(statuses(result.conditions)).toEqual([
       'Ready=Unknown NodeStatusUnknown',
@@ -57,20 +57,25 @@ describe('planNode', () => {
     });
     expect(brief(result.taints)).toEqual(['unreachable:NoSchedule']);
     expect(result.eviction).toEqual({ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute', timeAdded: NOW });
-    expect([result.lost, result.podsNotReady]).toEqual([true, true]);
+    expect([result.becameNotReady, result.podsNotReady]).toEqual([true, true]);
   });
   it('gives a node that never reported the longer startup period', () => {
     expect(plan(nodeOf(undefined), 55_000).conditions).toEqual([]);
     expect(statuses(plan(nodeOf(undefined), 61_000).conditions)[0]).toBe('Ready=Unknown NodeStatusNeverUpdated');
   });
-  it('says so once', () => {
+  it('updates the conditions only once', () => {
     const first = plan(nodeOf('True'), 60_000);
     const node = {
       ...nodeOf('True'),
       spec: { taints: withEviction(first.taints, first.eviction ?? { key: '', effect: '' }) },
       status: { conditions: first.conditions },
     };
-    expect(plan(node, 90_000)).toMatchObject({ conditions: [], eviction: undefined, lost: false, podsNotReady: true });
+    expect(plan(node, 90_000)).toMatchObject({
+      conditions: [],
+      eviction: undefined,
+      becameNotReady: false,
+      podsNotReady: true,
+    });
     expect(plan(node, 90_000).taints).toEqual(node.spec.taints);
   });
   it('taints by what the kubelet reports', () => {
@@ -78,7 +83,7 @@ describe('planNode', () => {
     expect(brief(plan(node, 0).taints)).toEqual(['unschedulable:NoSchedule', 'not-ready:NoSchedule']);
     expect(plan(node, 0).eviction?.key).toBe('node.kubernetes.io/not-ready');
   });
-  it('takes all of it back when the node is ready, and nothing of others', () => {
+  it('removes its own taints when the node is ready, and keeps others', () => {
     const taints = [
       { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' },
       { key: 'node.kubernetes.io/unreachable', effect: 'NoSchedule' },
@@ -95,7 +100,7 @@ describe('planNode', () => {
       ),
     ).toEqual(['mine:NoExecute']);
   });
-  it('evicts nobody while all zones are down', () => {
+  it('evicts no pods while all zones are down', () => {
     const taints = [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' }];
     const result = plan(nodeOf('Unknown', { taints }), 60_000, true);
     expect([result.eviction, brief(result.taints)]).toEqual([undefined, ['unreachable:NoSchedule']]);

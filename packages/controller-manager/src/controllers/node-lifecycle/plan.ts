@@ -1,10 +1,10 @@
 import { getCondition, type Node, type NodeCondition, type Taint } from '@wherry/api';
-import { type Health, silentConditions } from './health.ts';
+import { type Health, unknownConditions } from './health.ts';
 
 export const NOT_READY = 'node.kubernetes.io/not-ready';
 export const UNREACHABLE = 'node.kubernetes.io/unreachable';
 
-/** Conditions that keep new pods away, with the status that does. */
+/** The conditions that cause a NoSchedule taint. */
 const NO_SCHEDULE: readonly (readonly [type: string, status: string, taint: string])[] = [
   ['Ready', 'False', NOT_READY],
   ['Ready', 'Unknown', UNREACHABLE],
@@ -24,20 +24,20 @@ export interface NodeInput {
   readonly now: string;
   readonly gracePeriodMs: number;
   readonly startupGracePeriodMs: number;
-  /** Nobody is evicted: all zones are down. */
+  /** All zones are down, so no pods are evicted. */
   readonly allDown: boolean;
 }
 
 export interface NodePlan {
-  /** Conditions to change, if the node has been silent for too long. */
+  /** Conditions to update if the grace period has passed without a heartbeat. */
   readonly conditions: readonly NodeCondition[];
-  /** Taints for `node` with those conditions, evictions aside. */
+  /** The node's taints under those conditions, without `eviction`. */
   readonly taints: readonly Taint[];
-  /** The NoExecute taint it should get, when its zone's rate allows. */
+  /** The NoExecute taint to add when the zone's eviction rate allows. */
   readonly eviction: Taint | undefined;
-  /** Ready went from True to something else by our hand. */
-  readonly lost: boolean;
-  /** Its pods can no longer be called ready. */
+  /** This plan changes Ready from True. */
+  readonly becameNotReady: boolean;
+  /** The node's pods must be marked not ready. */
   readonly podsNotReady: boolean;
   readonly why: string;
 }
@@ -47,7 +47,7 @@ export function planNode(input: NodeInput): NodePlan {
   const reported = getCondition(node.status?.conditions, 'Ready');
   const graceMs = reported === undefined ? input.startupGracePeriodMs : input.gracePeriodMs;
   const silentMs = monotonicMs - health.probedMs;
-  const conditions = silentMs > graceMs ? silentConditions(node, now) : [];
+  const conditions = silentMs > graceMs ? unknownConditions(node, now) : [];
   const all = merge(node.status?.conditions ?? [], conditions);
   const ready = getCondition(all, 'Ready')?.status;
   const wanted = evictionTaint(ready, now);
@@ -58,7 +58,7 @@ export function planNode(input: NodeInput): NodePlan {
     conditions,
     taints: withNoSchedule(kept, all, node.spec?.unschedulable === true, now),
     eviction: has || input.allDown ? undefined : wanted,
-    lost: reported?.status === 'True' && ready !== 'True',
+    becameNotReady: reported?.status === 'True' && ready !== 'True',
     podsNotReady: ready === 'Unknown',
     why: conditions.length > 0 ? `no heartbeat for ${Math.round(silentMs)} ms` : `Ready is ${ready ?? 'not known'}`,
   };
@@ -75,8 +75,8 @@ function evictionTaint(ready: string | undefined, now: string): Taint | undefine
 }
 
 /**
- * A NoExecute taint of ours goes when the node is ready again, or when nobody is to be evicted. While it is not
- * ready a taint of the other kind is swapped at once: the node has paid its zone's rate already.
+ * The not-ready and unreachable NoExecute taints are removed when the node is ready again or all zones are down.
+ * Otherwise one is swapped for the other at once, because the node has already passed the zone's rate limit.
  */
 function keepsNoExecute(taint: Taint, ready: string | undefined, allDown: boolean): boolean {
   if (taint.effect !== 'NoExecute' || (taint.key !== NOT_READY && taint.key !== UNREACHABLE)) return true;
@@ -100,7 +100,7 @@ function withNoSchedule(
   return added.length === 0 && kept.length === taints.length ? taints : [...kept, ...added];
 }
 
-/** Exchanges or adds the NoExecute taint; `exchange` says whether the other kind was there. */
+/** Adds the NoExecute taint, replacing the not-ready or unreachable one if present. */
 export function withEviction(taints: readonly Taint[], eviction: Taint): readonly Taint[] {
   const others = taints.filter(
     ({ effect, key }) => effect !== 'NoExecute' || (key !== NOT_READY && key !== UNREACHABLE),
@@ -108,7 +108,7 @@ export function withEviction(taints: readonly Taint[], eviction: Taint): readonl
   return [...others, eviction];
 }
 
-/** Whether the node has a NoExecute taint of ours already, so that another kind of it costs nothing. */
+/** Whether the node already has one of the two NoExecute taints; swapping them is not rate-limited. */
 export function isBeingEvicted(taints: readonly Taint[]): boolean {
   return taints.some(({ effect, key }) => effect === 'NoExecute' && (key === NOT_READY || key === UNREACHABLE));
 }

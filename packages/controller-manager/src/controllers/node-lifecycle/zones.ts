@@ -2,7 +2,7 @@ import { isConditionTrue, type Node } from '@wherry/api';
 
 export type ZoneState = 'normal' | 'partial' | 'full';
 
-/** Below this many unready nodes a zone is never called partially disrupted. */
+/** A zone needs more than this many unready nodes to count as partially disrupted. */
 const UNREADY_MIN = 2;
 
 export interface ZoneLimits {
@@ -14,13 +14,13 @@ export interface ZoneLimits {
 
 export interface Zones {
   readonly states: ReadonlyMap<string, ZoneState>;
-  /** Nodes a second that may be tainted NoExecute, by zone. */
+  /** Nodes per second that may be tainted NoExecute, by zone. */
   readonly rates: ReadonlyMap<string, number>;
-  /** Every zone is down: more likely we are cut off ourselves, so nobody is evicted. */
+  /** Every zone is down. A partitioned control plane is the likelier cause, so no pods are evicted. */
   readonly allDown: boolean;
 }
 
-/** Region and zone of a node; nodes without both make one zone. */
+/** The node's region and zone. Nodes without these labels form one zone. */
 export function zoneOf(node: Node): string {
   const labels = node.metadata?.labels ?? {};
   const region = labels['topology.kubernetes.io/region'] ?? '';
@@ -52,21 +52,19 @@ function rateOf(state: ZoneState, size: number, limits: ZoneLimits): number {
   return size > limits.largeClusterSizeThreshold ? limits.secondaryNodeEvictionRate : 0;
 }
 
-/** When a zone's next node may be tainted: a bucket of one token that fills at the zone's rate. */
-export interface Allowance {
+/** Limits a zone's NoExecute taints: it holds one token and fills at the zone's rate. */
+export interface TokenBucket {
   readonly tokens: number;
   readonly atMs: number;
 }
 
 export function takeToken(
-  allowance: Allowance | undefined,
+  bucket: TokenBucket | undefined,
   ratePerSecond: number,
   monotonicMs: number,
-): { readonly taken: boolean; readonly next: Allowance } {
+): { readonly taken: boolean; readonly next: TokenBucket } {
   const filled =
-    allowance === undefined
-      ? 1
-      : Math.min(1, allowance.tokens + ((monotonicMs - allowance.atMs) / 1000) * ratePerSecond);
+    bucket === undefined ? 1 : Math.min(1, bucket.tokens + ((monotonicMs - bucket.atMs) / 1000) * ratePerSecond);
   const taken = ratePerSecond > 0 && filled >= 1;
   return { taken, next: { tokens: taken ? filled - 1 : filled, atMs: monotonicMs } };
 }

@@ -5,7 +5,7 @@ import { World } from '../../testing/world.ts';
 let world: World;
 afterEach(() => world.close());
 
-it('routes go with their node, and their network is free for the next one', async () => {
+it('routes are removed with their node, and the CIDR can be reused', async () => {
   world = new World('node-route-controller');
   const commands: string[] = [];
   let shown = '[]';
@@ -23,7 +23,7 @@ it('routes go with their node, and their network is free for the next one', asyn
   });
   await world.client.create(resources.nodes, node('old', '172.30.0.11'));
   await world.run(1_000);
-  // Looks that find nothing to do must not forget where the route came from.
+  // Resyncs without changes must not forget the gateway of the route.
   await world.run(60_000, 10_000);
   await world.client.delete(resources.nodes, 'old');
   await world.client.create(resources.nodes, node('new', '172.30.0.12'));

@@ -4,38 +4,38 @@ import { changeRoutes, presentRoutes } from '../../clients/kernel-routes.ts';
 import { routeCommands } from '../../routes/host-routes.ts';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { planNodeRoutes } from './plan.ts';
 
-/** All routes are planned together. */
+/** The only key: all routes are planned together. */
 const ALL_ROUTES = 'routes';
-/** How often they are compared with the kernel's: whoever restarts the network takes them away. */
+/** Resync period: restarting the host's network removes the routes. */
 const CHECK_MS = 30_000;
 const BACKOFF = { baseMs: 1_000, maxMs: 60_000 };
 
 /**
- * Lets this host reach the pods, as a cloud's routes do upstream: API servers on it call webhooks, extension servers and
- * what people ask for through `proxy`.
+ * Adds routes from this host to each node's pod CIDRs, in place of upstream's cloud route controller. API servers on
+ * this host need them to reach webhooks, aggregated API servers and the targets of `proxy`.
  */
 export function startNodeRoutes(context: ControllerContext): void {
   const { caches, options, runHostCommand, logger } = context;
   if (!options.configureCloudRoutes) return;
   const nodes = caches.of(resources.nodes);
-  const keyed = new Keyed(context, 'node-route-controller', BACKOFF);
-  let known = '';
-  /** Where nodes were that have gone or moved, as long as routes lead there. */
+  const controller = new Controller(context, 'node-route-controller', BACKOFF);
+  let lastConflicts = '';
+  /** Addresses of deleted or changed nodes, kept until their routes are removed. */
   const former = new Set<string>();
-  /** Those that pods have had addresses of: a host may know only one. */
+  /** Only the families of pod CIDRs are queried: the host may not support the other. */
   const families = new Set<IpFamily>();
-  keyed.follow(nodes, ({ kind, object, previous }) => {
-    if (kind !== 'deleted' && placeOf(object) === placeOf(previous)) return [];
+  controller.watch(nodes, ({ kind, object, previous }) => {
+    if (kind !== 'deleted' && routingKey(object) === routingKey(previous)) return [];
     for (const node of [object, previous]) {
       for (const { address } of node?.status?.addresses ?? []) former.add(address);
     }
     return [ALL_ROUTES];
   });
-  keyed.queue.add(ALL_ROUTES);
-  keyed.run(1, [anyCache(nodes)], async () => {
+  controller.queue.add(ALL_ROUTES);
+  controller.run(1, [nodes], async () => {
     const ranges = nodes.list().flatMap(({ spec }) => podCidrs(spec));
     for (const range of ranges) families.add(familyOf(range));
     const present = await presentRoutes(runHostCommand, families);
@@ -46,14 +46,14 @@ export function startNodeRoutes(context: ControllerContext): void {
       logger.info({ commands: commands.split('\n') }, 'routes to pods changed');
     }
     for (const address of left) former.delete(address);
-    if (taken.join() !== known && taken.length > 0) {
+    if (taken.join() !== lastConflicts && taken.length > 0) {
       logger.warn({ networks: taken }, 'this host cannot reach these pods: another cluster on it has the same network');
     }
-    known = taken.join();
+    lastConflicts = taken.join();
     return { requeueAfterMs: CHECK_MS };
   });
 }
 
-function placeOf(node: Node | undefined): string {
+function routingKey(node: Node | undefined): string {
   return JSON.stringify([podCidrs(node?.spec), node?.status?.addresses, node?.metadata?.deletionTimestamp]);
 }

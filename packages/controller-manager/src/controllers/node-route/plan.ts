@@ -4,16 +4,16 @@ import { type HostRoute, nodeAddress } from '../../routes/host-routes.ts';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 
 export interface NodeRoutes {
-  /** Present routes of ours: those that lead to this cluster's nodes, or to where they were. */
+  /** Existing routes through current or former nodes of this cluster. */
   readonly own: readonly HostRoute[];
   readonly wanted: readonly HostRoute[];
-  /** Pod networks that lead elsewhere already: another cluster on this host has the same. */
+  /** Pod CIDRs that are already routed elsewhere, because another cluster on this host uses them. */
   readonly taken: readonly string[];
 }
 
 /**
- * Routes to each node's pods. A route of somebody else's is never replaced.
- * @param former addresses that nodes of this cluster have had
+ * Plans a route to each node's pod CIDRs. Routes of other clusters are never replaced.
+ * @param former addresses that nodes of this cluster had earlier
  */
 export function planNodeRoutes(
   nodes: readonly Node[],
@@ -29,7 +29,7 @@ export function planNodeRoutes(
     }
   }
   const gateways = new Set([...addresses.values(), ...former]);
-  // Routes to load balancer addresses lead to the same nodes, but to no network.
+  // Load balancer routes use the same gateways, but their destinations are single addresses.
   const networks = present.filter(({ destination }) => destination.includes('/'));
   const own = networks.filter(({ via }) => gateways.has(via));
   const foreign = new Set(networks.filter(({ via }) => !gateways.has(via)).map(({ destination }) => destination));

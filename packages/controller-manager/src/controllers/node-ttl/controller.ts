@@ -1,6 +1,7 @@
+// Upstream: pkg/controller/ttl/ttl_controller.go.
 import { isNotFound, objectKey, resources } from '@wherry/api';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { TTL_ANNOTATION, ttlOf, ttlStep } from './plan.ts';
 
 const WORKERS = 5;
@@ -8,17 +9,17 @@ const WORKERS = 5;
 export function startNodeTtl(context: ControllerContext): void {
   const { caches, client } = context;
   const nodes = caches.of(resources.nodes);
-  const keyed = new Keyed(context, 'ttl-controller');
+  const controller = new Controller(context, 'ttl-controller');
   let count = 0;
   let step = 0;
-  keyed.follow(nodes, ({ kind, key }) => {
+  controller.watch(nodes, ({ kind, key }) => {
     if (kind === 'added') count++;
     if (kind === 'deleted') count--;
     const before = step;
     step = ttlStep(count, step);
     return step === before ? [key] : nodes.list().map(objectKey);
   });
-  keyed.run(WORKERS, [anyCache(nodes)], async (name, signal) => {
+  controller.run(WORKERS, [nodes], async (name, signal) => {
     const node = nodes.get(name);
     const ttl = ttlOf(step);
     if (node === undefined || node.metadata?.annotations?.[TTL_ANNOTATION] === ttl) return undefined;
@@ -26,9 +27,9 @@ export function startNodeTtl(context: ControllerContext): void {
       const patch = { metadata: { annotations: { [TTL_ANNOTATION]: ttl } } };
       const written = await client.patch(resources.nodes, name, patch, { signal });
       const { resourceVersion } = written.metadata ?? {};
-      keyed.own.wrote(name, nodes, resourceVersion);
+      controller.ownWrites.wrote(name, nodes, resourceVersion);
       const action = { verb: 'annotate', key: `nodes/${name}`, resourceVersion };
-      keyed.acted(name, [node], `the cluster has ${count} nodes`, [action]);
+      controller.logPlan(name, [node], `the cluster has ${count} nodes`, [action]);
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }

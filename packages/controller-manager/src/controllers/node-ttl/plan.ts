@@ -1,7 +1,7 @@
-/** How long clients on a node may keep what they have read of secrets and config maps: longer the larger the cluster. */
+/** How long a kubelet may cache Secrets and ConfigMaps. It grows with the size of the cluster. */
 export const TTL_ANNOTATION = 'node.alpha.kubernetes.io/ttl';
 
-/** Upstream's steps overlap, so that a cluster at the edge of one does not go back and forth. */
+/** The steps overlap, as upstream's do, so that a cluster near a boundary does not flap. */
 const STEPS = [
   { nodesMin: 0, nodesMax: 100, seconds: 0 },
   { nodesMin: 90, nodesMax: 500, seconds: 15 },
@@ -10,7 +10,7 @@ const STEPS = [
   { nodesMin: 1_800, nodesMax: Number.POSITIVE_INFINITY, seconds: 300 },
 ] as const;
 
-/** @param step the one that holds now; 0 at first */
+/** @param step the current step; 0 at first */
 export function ttlStep(nodes: number, step: number): number {
   let next = step;
   while (nodes > (STEPS[next]?.nodesMax ?? 0)) next++;

@@ -1,20 +1,20 @@
+// Upstream: pkg/controller/podgc/gc_controller.go.
 import { isConflict, isNotFound, isPodTerminal, type Node, objectKey, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { actOnEach } from '../../runtime/batches.ts';
+import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { type PodGcAction, planPodGc } from './plan.ts';
 
-/** Between two rounds. */
 const PERIOD_MS = 20_000;
-/** A node must be missing this long before its pods go: it may only be registering anew. */
+/** A node must be missing for this long before its pods are deleted: it may only be re-registering. */
 const QUARANTINE_MS = 40_000;
 
 export function startPodGc(context: ControllerContext): void {
   const { caches, clock, scope } = context;
   const nodes = caches.of(resources.nodes);
-  /** Missing nodes that pods name, since when (monotonic). */
+  /** For each missing node that a pod is bound to, when it was first missed (monotonic clock). */
   const missing = new Map<string, number>();
   scope.run('pod garbage collector', async (signal) => {
     await Promise.all([caches.pods.synced(signal), nodes.synced(signal)]);
@@ -24,10 +24,13 @@ export function startPodGc(context: ControllerContext): void {
         const known = new Map<string, Node>(nodes.list().map((node) => [node.metadata?.name ?? '', node]));
         const terminatedMax = context.options.terminatedPodGcThreshold;
         const actions = planPodGc({ pods: caches.pods.list(), nodes: known, goneNodes, terminatedMax });
-        await actOnEach(actions, (action) => remove(context, action, signal));
+        await forEachConcurrently(actions, (action) => remove(context, action, signal));
       } catch (error) {
         if (signal.aborted) return;
-        context.logger.warn({ controller: 'pod-garbage-collector', err: error }, 'round failed, the next one will do');
+        context.logger.warn(
+          { controller: 'pod-garbage-collector', err: error },
+          'pod garbage collection failed, will retry',
+        );
       }
     }
   });

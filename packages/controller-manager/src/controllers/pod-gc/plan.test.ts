@@ -33,7 +33,7 @@ it.each([
   expect(plan(pods)).toEqual(expected);
 });
 
-it('keeps the youngest of the ended pods, evicted ones go first', () => {
+it('keeps the newest terminated pods, and deletes evicted ones first', () => {
   const pods = [
     podOf('old', { phase: 'Succeeded', created: '2024-01-01T00:00:00Z' }),
     podOf('evicted', { phase: 'Failed', reason: 'Evicted' }),

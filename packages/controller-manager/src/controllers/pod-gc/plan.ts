@@ -5,7 +5,7 @@ const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
 
 export interface PodGcAction {
   readonly pod: Pod;
-  /** Why its life ends; undefined for pods that have ended already. */
+  /** The DisruptionTarget condition to add, if any. */
   readonly disruption: { readonly reason: string; readonly message: string } | undefined;
   readonly why: string;
 }
@@ -13,13 +13,13 @@ export interface PodGcAction {
 export interface PodGcInput {
   readonly pods: readonly Pod[];
   readonly nodes: ReadonlyMap<string, Node>;
-  /** Nodes known to be gone for good: missing for longer than the quarantine, and confirmed by the server. */
+  /** Nodes missing for longer than the quarantine, as confirmed by the API server. */
   readonly goneNodes: ReadonlySet<string>;
-  /** Ended pods to keep; 0 keeps all. */
+  /** Terminated pods to keep; 0 keeps all. */
   readonly terminatedMax: number;
 }
 
-/** Pods to remove at once because nobody else would. */
+/** The pods to force-delete: those that no kubelet will clean up, and terminated ones beyond the threshold. */
 export function planPodGc(input: PodGcInput): readonly PodGcAction[] {
   const actions = new Map<string, PodGcAction>();
   const add = (action: PodGcAction) => {
@@ -39,19 +39,19 @@ export function planPodGc(input: PodGcInput): readonly PodGcAction[] {
     }
   }
   for (const pod of surplus(input))
-    add({ pod, disruption: undefined, why: `more than ${input.terminatedMax} ended pods` });
+    add({ pod, disruption: undefined, why: `more than ${input.terminatedMax} terminated pods` });
   return [...actions.values()];
 }
 
 /** Evicted pods first, then the oldest. */
 function surplus({ pods, terminatedMax }: PodGcInput): readonly Pod[] {
   if (terminatedMax <= 0) return [];
-  const ended = pods.filter((pod) => !['Pending', 'Running', 'Unknown', undefined].includes(pod.status?.phase));
-  if (ended.length <= terminatedMax) return [];
+  const terminated = pods.filter((pod) => !['Pending', 'Running', 'Unknown', undefined].includes(pod.status?.phase));
+  if (terminated.length <= terminatedMax) return [];
   const isEvicted = (pod: Pod) => Number(pod.status?.phase === 'Failed' && pod.status.reason === 'Evicted');
   const createdMs = (pod: Pod) => timeMs(pod.metadata?.creationTimestamp) ?? 0;
-  ended.sort((left, right) => isEvicted(right) - isEvicted(left) || createdMs(left) - createdMs(right));
-  return ended.slice(0, ended.length - terminatedMax);
+  terminated.sort((left, right) => isEvicted(right) - isEvicted(left) || createdMs(left) - createdMs(right));
+  return terminated.slice(0, terminated.length - terminatedMax);
 }
 
 function isOutOfService(node: Node | undefined): boolean {

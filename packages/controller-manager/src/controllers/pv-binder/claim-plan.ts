@@ -1,4 +1,6 @@
-// What becomes of a claim: which volume it gets, what it waits for, or that it has lost what it had.
+// Plans a claim: bind it, provision for it, wait, or mark it Lost.
+// Upstream: pkg/controller/volume/persistentvolume/pv_controller.go, syncClaim.
+
 import {
   BIND_COMPLETED,
   BOUND_BY_CONTROLLER,
@@ -14,34 +16,29 @@ import {
   STORAGE_PROVISIONER,
   type StorageClass,
 } from '@wherry/api';
-
-export interface StorageEvent {
-  readonly type: 'Normal' | 'Warning';
-  readonly reason: string;
-  readonly message: string;
-}
+import type { PlannedEvent } from '../../status/events.ts';
 
 export interface ClaimInput {
   readonly claim: PersistentVolumeClaim;
   readonly volume: (name: string) => PersistentVolume | undefined;
   readonly volumes: Iterable<PersistentVolume>;
-  /** Names of volumes that have just been given away, which the cache does not show yet. */
+  /** Names of volumes that were just bound, which the cache still shows as available. */
   readonly taken: ReadonlySet<string>;
   readonly storageClass: (name: string) => StorageClass | undefined;
   readonly defaultClass: () => string | undefined;
-  /** Names of pods without a node that use the claim. */
+  /** Names of unscheduled pods that use the claim. */
   readonly waitingPods: () => readonly string[];
 }
 
 export type ClaimPlan =
   | { readonly kind: 'bind'; readonly volume: PersistentVolume }
-  | { readonly kind: 'wait'; readonly event?: StorageEvent }
+  | { readonly kind: 'wait'; readonly event?: PlannedEvent }
   | { readonly kind: 'assign-class'; readonly storageClass: string }
-  | { readonly kind: 'provision'; readonly provisioner: string; readonly event: StorageEvent }
-  | { readonly kind: 'lost'; readonly event: StorageEvent };
+  | { readonly kind: 'provision'; readonly provisioner: string; readonly event: PlannedEvent }
+  | { readonly kind: 'lost'; readonly event: PlannedEvent };
 
-const warning = (reason: string, message: string): StorageEvent => ({ type: 'Warning', reason, message });
-const normal = (reason: string, message: string): StorageEvent => ({ type: 'Normal', reason, message });
+const warning = (reason: string, message: string): PlannedEvent => ({ type: 'Warning', reason, message });
+const normal = (reason: string, message: string): PlannedEvent => ({ type: 'Normal', reason, message });
 
 export function planClaim(input: ClaimInput): ClaimPlan {
   const { claim } = input;
@@ -64,7 +61,7 @@ function planBound({ claim, volume: find }: ClaimInput): ClaimPlan {
   return lost('ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly');
 }
 
-/** The user asked for one volume by name. */
+/** The claim names its volume in spec.volumeName. */
 function planRequested({ claim, volume: find }: ClaimInput, name: string): ClaimPlan {
   const volume = find(name);
   if (volume === undefined) return { kind: 'wait' };
@@ -98,7 +95,7 @@ function planUnbound(input: ClaimInput): ClaimPlan {
   return planProvision(className, storageClass);
 }
 
-function waitingForPod(pods: readonly string[]): StorageEvent {
+function waitingForPod(pods: readonly string[]): PlannedEvent {
   if (pods.length === 0) {
     return normal('WaitForFirstConsumer', 'waiting for first consumer to be created before binding');
   }
@@ -125,7 +122,7 @@ function planProvision(className: string, storageClass: StorageClass | undefined
 
 const betaProvisioner = 'volume.beta.kubernetes.io/storage-provisioner';
 
-/** Annotations that tell a provisioner to begin; undefined if they are there. */
+/** The annotations that trigger an external provisioner; undefined if already set. */
 export function provisionerAnnotations(
   { metadata }: PersistentVolumeClaim,
   provisioner: string,
@@ -135,7 +132,7 @@ export function provisionerAnnotations(
   return has ? undefined : wanted;
 }
 
-/** The claim with its volume named; undefined if it is. */
+/** The claim bound to the volume; undefined if it already is. */
 export function boundClaim(claim: PersistentVolumeClaim, volumeName: string): PersistentVolumeClaim | undefined {
   const { annotations } = claim.metadata ?? {};
   const isNamed = claim.spec?.volumeName === volumeName;
@@ -147,7 +144,7 @@ export function boundClaim(claim: PersistentVolumeClaim, volumeName: string): Pe
       annotations: {
         ...annotations,
         [BIND_COMPLETED]: 'yes',
-        // Whoever named the volume first may take it back.
+        // Records that the controller, not the user, chose the volume.
         ...(!isNamed && { [BOUND_BY_CONTROLLER]: 'yes' }),
       },
     },
@@ -155,7 +152,7 @@ export function boundClaim(claim: PersistentVolumeClaim, volumeName: string): Pe
   };
 }
 
-/** Status of a claim that has the volume; undefined if it says so. */
+/** The status of a bound claim; undefined if unchanged. */
 export function boundStatus(
   claim: PersistentVolumeClaim,
   volume: PersistentVolume,
@@ -169,13 +166,13 @@ export function boundStatus(
     ...status,
     phase: 'Bound',
     accessModes,
-    // Later only a resize changes it: the file system may be smaller than its volume.
+    // After binding, only a resize changes the capacity: the file system may be smaller than its volume.
     ...(status?.phase !== 'Bound' && { capacity: { ...volume.spec?.capacity } }),
     ...(status?.phase !== 'Bound' && attributes !== undefined && { currentVolumeAttributesClassName: attributes }),
   };
 }
 
-/** Status of a claim without a volume; undefined if it says so. */
+/** The status of a Pending or Lost claim; undefined if unchanged. */
 export function unboundStatus(
   { status }: PersistentVolumeClaim,
   phase: 'Pending' | 'Lost',

@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/volume/persistentvolume/pv_controller.go.
+
 import {
   type ApiObject,
   claimClass,
@@ -10,29 +12,30 @@ import {
   type Resource,
   resources,
 } from '@wherry/api';
-import type { EventRecorder, Informer, PlanRecord } from '@wherry/client';
+import type { EventRecorder, Informer } from '@wherry/client';
 import { BY_CLAIM } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import type { Action } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
+import type { PlannedEvent } from '../../status/events.ts';
 import {
   boundClaim,
   boundStatus,
   type ClaimPlan,
   planClaim,
   provisionerAnnotations,
-  type StorageEvent,
   unboundStatus,
 } from './claim-plan.ts';
 import { newestDefaultClass } from './default-class.ts';
 import { claimedVolume, planVolume, unclaimedVolume, type VolumePhase } from './volume-plan.ts';
 
-/** Upstream's --pvclaimbinder-sync-period: what waits is looked at, and its events told, this often. */
-const syncMs = 15_000;
+/** Upstream's --pvclaimbinder-sync-period: how often pending claims are retried and their events repeated. */
+const SYNC_PERIOD_MS = 15_000;
 const VOLUME = 'volume ';
 
 /**
- * Joins claims and volumes. Keys are claims, and volumes with a prefix; one worker, since two would give one volume to two
- * claims.
+ * Binds claims to volumes. Keys are claim keys, or volume names with a prefix. There is one worker, because two could
+ * bind one volume to two claims.
  */
 export function startPvBinder(context: ControllerContext): void {
   new PvBinder(context).start();
@@ -40,16 +43,16 @@ export function startPvBinder(context: ControllerContext): void {
 
 class PvBinder {
   readonly #context: ControllerContext;
-  readonly #keyed: Keyed;
+  readonly #controller: Controller;
   readonly #claims: Informer<PersistentVolumeClaim>;
   readonly #volumes: Informer<PersistentVolume>;
   readonly #recorder: EventRecorder;
-  /** Volumes given away that the cache still shows as free. */
+  /** Volumes that were just bound, which the cache still shows as available. */
   readonly #taken = new Set<string>();
 
   constructor(context: ControllerContext) {
     this.#context = context;
-    this.#keyed = new Keyed(context, 'persistentvolume-binder-controller');
+    this.#controller = new Controller(context, 'persistentvolume-binder-controller');
     this.#claims = context.caches.of(resources.persistentvolumeclaims);
     this.#volumes = context.caches.of(resources.persistentvolumes);
     this.#recorder = context.recorder('persistentvolume-controller');
@@ -58,27 +61,27 @@ class PvBinder {
   start(): void {
     const { caches } = this.#context;
     const classes = caches.of(resources.storageclasses);
-    this.#keyed.follow(this.#claims, ({ kind, key, object }) =>
-      // A claim that is gone leaves its volume behind.
+    this.#controller.watch(this.#claims, ({ kind, key, object }) =>
+      // The volume of a deleted claim must be released.
       kind === 'deleted' && object.spec?.volumeName ? [key, VOLUME + object.spec.volumeName] : [key],
     );
-    this.#keyed.follow(this.#volumes, ({ kind, key, object }) => {
+    this.#controller.watch(this.#volumes, ({ kind, key, object }) => {
       const { namespace, name } = object.spec?.claimRef ?? {};
       if (object.spec?.claimRef !== undefined || kind === 'deleted') this.#taken.delete(key);
       return [VOLUME + key, ...(name === undefined ? this.#waitingClaims(object) : [`${namespace ?? ''}/${name}`])];
     });
-    this.#keyed.follow(classes, ({ kind, key }) =>
+    this.#controller.watch(classes, ({ kind, key }) =>
       kind === 'deleted'
         ? []
         : this.#unbound().flatMap((claim) => (claimClass(claim) === key ? [objectKey(claim)] : [])),
     );
-    const all = [anyCache(this.#claims), anyCache(this.#volumes), anyCache(classes), anyCache(caches.pods)];
-    this.#keyed.run(1, all, async (key, signal) => {
+    const all = [this.#claims, this.#volumes, classes, caches.pods];
+    this.#controller.run(1, all, async (key, signal) => {
       try {
         if (key.startsWith(VOLUME)) return await this.#reconcileVolume(key.slice(VOLUME.length), signal);
         return await this.#reconcileClaim(key, signal);
       } catch (error) {
-        // Somebody else has changed it: the caches will show it, and bring the key back.
+        // Another writer changed the object; retry once the cache has caught up.
         if (isConflict(error)) return { requeueAfterMs: 100 };
         if (isNotFound(error)) return undefined;
         throw error;
@@ -90,7 +93,7 @@ class PvBinder {
     return this.#claims.list().filter(({ spec }) => !spec?.volumeName);
   }
 
-  /** A free volume may be what claims without one have waited for. */
+  /** The keys of the unbound claims that an available volume may satisfy. */
   #waitingClaims({ status, spec }: PersistentVolume): readonly string[] {
     if (status?.phase !== 'Available') return [];
     return this.#unbound()
@@ -116,8 +119,8 @@ class PvBinder {
           .map((pod) => pod.metadata?.name ?? ''),
     });
     const done = await this.#actOnClaim(key, claim, plan, signal);
-    this.#keyed.acted(key, [claim], `claim: ${plan.kind}`, done);
-    return plan.kind === 'wait' || plan.kind === 'provision' ? { requeueAfterMs: syncMs } : undefined;
+    this.#controller.logPlan(key, [claim], `claim: ${plan.kind}`, done);
+    return plan.kind === 'wait' || plan.kind === 'provision' ? { requeueAfterMs: SYNC_PERIOD_MS } : undefined;
   }
 
   async #actOnClaim(
@@ -125,12 +128,12 @@ class PvBinder {
     claim: PersistentVolumeClaim,
     plan: ClaimPlan,
     signal: AbortSignal,
-  ): Promise<PlanRecord['actions']> {
+  ): Promise<readonly Action[]> {
     const { client } = this.#context;
     const { namespace = '', name = '' } = claim.metadata ?? {};
     const patch = (body: object) =>
       client.patch(resources.persistentvolumeclaims, name, body, { namespace, signal }).then((written) => {
-        this.#keyed.own.wrote(key, this.#claims, written.metadata?.resourceVersion);
+        this.#controller.ownWrites.wrote(key, this.#claims, written.metadata?.resourceVersion);
         return written;
       });
     const wrote = (written: ApiObject) => [
@@ -143,7 +146,7 @@ class PvBinder {
         return wrote(await patch({ spec: { storageClassName: plan.storageClass } }));
       case 'provision': {
         const annotations = provisionerAnnotations(claim, plan.provisioner);
-        this.#tell('PersistentVolumeClaim', claim, plan.event);
+        this.#recordEvent('PersistentVolumeClaim', claim, plan.event);
         const done = annotations === undefined ? [] : wrote(await patch({ metadata: { annotations } }));
         return done;
       }
@@ -151,39 +154,46 @@ class PvBinder {
       case 'lost': {
         const status = unboundStatus(claim, plan.kind === 'lost' ? 'Lost' : 'Pending');
         if (plan.event !== undefined && (plan.kind === 'wait' || status !== undefined)) {
-          this.#tell('PersistentVolumeClaim', claim, plan.event);
+          this.#recordEvent('PersistentVolumeClaim', claim, plan.event);
         }
         if (status === undefined) return [];
         const written = await this.#writeStatus(resources.persistentvolumeclaims, { ...claim, status }, signal);
-        this.#keyed.own.wrote(key, this.#claims, written.metadata?.resourceVersion);
+        this.#controller.ownWrites.wrote(key, this.#claims, written.metadata?.resourceVersion);
         return wrote(written);
       }
     }
   }
 
-  /** The volume first: a claim without its volume can be repaired, a volume with two claims cannot. */
+  /**
+   * Writes the volume first: a half-finished binding can be completed, but two claims on one volume cannot be repaired.
+   */
   async #bind(
     key: string,
     claim: PersistentVolumeClaim,
     volume: PersistentVolume,
     signal: AbortSignal,
-  ): Promise<PlanRecord['actions']> {
+  ): Promise<readonly Action[]> {
     const { client } = this.#context;
-    const done: PlanRecord['actions'][number][] = [];
-    const note = <T extends ApiObject>(resource: Resource<T>, cache: Informer<T>, written: T, verb: string): T => {
+    const done: Action[] = [];
+    const recordWrite = <T extends ApiObject>(
+      resource: Resource<T>,
+      cache: Informer<T>,
+      written: T,
+      verb: string,
+    ): T => {
       const { resourceVersion } = written.metadata ?? {};
-      this.#keyed.own.wrote(key, cache, resourceVersion);
+      this.#controller.ownWrites.wrote(key, cache, resourceVersion);
       done.push({ verb, key: `${resource.resource}/${objectKey(written)}`, resourceVersion });
       return written;
     };
     const { persistentvolumes, persistentvolumeclaims } = resources;
     const name = volume.metadata?.name ?? '';
-    let partner = volume;
+    let boundVolume = volume;
     const claimed = claimedVolume(volume, claim);
     if (claimed !== undefined) {
       this.#taken.add(name);
       try {
-        partner = note(
+        boundVolume = recordWrite(
           persistentvolumes,
           this.#volumes,
           await client.update(persistentvolumes, claimed, { signal }),
@@ -194,21 +204,21 @@ class PvBinder {
         throw error;
       }
     }
-    if (partner.status?.phase !== 'Bound') {
-      const status = { ...withoutReason(partner.status), phase: 'Bound' };
-      const written = await this.#writeStatus(persistentvolumes, { ...partner, status }, signal);
-      partner = note(persistentvolumes, this.#volumes, written, 'update-status');
+    if (boundVolume.status?.phase !== 'Bound') {
+      const status = { ...withoutReason(boundVolume.status), phase: 'Bound' };
+      const written = await this.#writeStatus(persistentvolumes, { ...boundVolume, status }, signal);
+      boundVolume = recordWrite(persistentvolumes, this.#volumes, written, 'update-status');
     }
     const bound = boundClaim(claim, name);
     let current = claim;
     if (bound !== undefined) {
       const written = await client.update(persistentvolumeclaims, bound, { signal });
-      current = note(persistentvolumeclaims, this.#claims, written, 'bind');
+      current = recordWrite(persistentvolumeclaims, this.#claims, written, 'bind');
     }
-    const status = boundStatus(current, partner);
+    const status = boundStatus(current, boundVolume);
     if (status !== undefined) {
       const written = await this.#writeStatus(persistentvolumeclaims, { ...current, status }, signal);
-      note(persistentvolumeclaims, this.#claims, written, 'update-status');
+      recordWrite(persistentvolumeclaims, this.#claims, written, 'update-status');
     }
     return done;
   }
@@ -216,21 +226,21 @@ class PvBinder {
   async #reconcileVolume(name: string, signal: AbortSignal) {
     const volume = this.#volumes.get(name);
     if (volume === undefined) return undefined;
-    const claim = await this.#claimOf(volume, signal);
+    const claim = await this.#findClaim(volume, signal);
     const plan = planVolume(volume, claim);
     const key = VOLUME + name;
     const { persistentvolumes } = resources;
     switch (plan.kind) {
-      case 'look-at-claim':
-        if (claim !== undefined) this.#keyed.queue.add(objectKey(claim));
+      case 'sync-claim':
+        if (claim !== undefined) this.#controller.queue.add(objectKey(claim));
         return undefined;
       case 'mismatch':
-        this.#tell('PersistentVolume', volume, plan.forVolume);
-        if (claim !== undefined) this.#tell('PersistentVolumeClaim', claim, plan.forClaim);
-        return { requeueAfterMs: syncMs };
+        this.#recordEvent('PersistentVolume', volume, plan.forVolume);
+        if (claim !== undefined) this.#recordEvent('PersistentVolumeClaim', claim, plan.forClaim);
+        return { requeueAfterMs: SYNC_PERIOD_MS };
       case 'unbind': {
         const written = await this.#context.client.update(persistentvolumes, unclaimedVolume(volume), { signal });
-        this.#wroteVolume(key, volume, written, 'its claim has another volume', 'unbind');
+        this.#wroteVolume(key, volume, written, 'the claim is bound to another volume', 'unbind');
         return undefined;
       }
       case 'phase':
@@ -243,26 +253,28 @@ class PvBinder {
     key: string,
     volume: PersistentVolume,
     phase: VolumePhase,
-    event: StorageEvent | undefined,
+    event: PlannedEvent | undefined,
     signal: AbortSignal,
   ): Promise<void> {
     const now = volume.status?.phase;
-    // What has failed says so until somebody has seen to it.
+    // A Failed volume stays Failed until an administrator intervenes.
     if (now === phase || (phase === 'Released' && now === 'Failed')) return;
     const status = { ...withoutReason(volume.status), phase, ...(event !== undefined && { message: event.message }) };
     const written = await this.#writeStatus(resources.persistentvolumes, { ...volume, status }, signal);
-    if (event !== undefined) this.#tell('PersistentVolume', volume, event);
-    this.#wroteVolume(key, volume, written, `it is ${phase.toLowerCase()}`, 'update-status');
+    if (event !== undefined) this.#recordEvent('PersistentVolume', volume, event);
+    this.#wroteVolume(key, volume, written, `the volume is ${phase.toLowerCase()}`, 'update-status');
   }
 
   #wroteVolume(key: string, volume: PersistentVolume, written: PersistentVolume, why: string, verb: string): void {
     const { name = '', resourceVersion } = written.metadata ?? {};
-    this.#keyed.own.wrote(key, this.#volumes, resourceVersion);
-    this.#keyed.acted(key, [volume], why, [{ verb, key: `persistentvolumes/${name}`, resourceVersion }]);
+    this.#controller.ownWrites.wrote(key, this.#volumes, resourceVersion);
+    this.#controller.logPlan(key, [volume], why, [{ verb, key: `persistentvolumes/${name}`, resourceVersion }]);
   }
 
-  /** The claim that the volume was bound to. That it is gone only the server can say: data may depend on it. */
-  async #claimOf({ spec }: PersistentVolume, signal: AbortSignal): Promise<PersistentVolumeClaim | undefined> {
+  /**
+   * The claim that the volume is bound to. Its absence is confirmed with the API server, because that can delete data.
+   */
+  async #findClaim({ spec }: PersistentVolume, signal: AbortSignal): Promise<PersistentVolumeClaim | undefined> {
     const { namespace = '', name = '', uid } = spec?.claimRef ?? {};
     if (!uid) return undefined;
     const cached = this.#claims.get(`${namespace}/${name}`);
@@ -280,12 +292,12 @@ class PvBinder {
     return this.#context.client.update(resource, object, { subresource: 'status', signal });
   }
 
-  #tell(kind: string, object: ApiObject, { type, reason, message }: StorageEvent): void {
+  #recordEvent(kind: string, object: ApiObject, { type, reason, message }: PlannedEvent): void {
     this.#recorder.event(referenceTo('v1', kind, object), type, reason, message);
   }
 }
 
-/** Reason and message belong to the phase before. */
+/** Drops the reason and message of the previous phase. */
 function withoutReason(status: PersistentVolume['status']): NonNullable<PersistentVolume['status']> {
   const { reason: _reason, message: _message, ...rest } = status ?? {};
   return rest;

@@ -196,7 +196,7 @@ describe('a volume', () => {
     ['is free without a claim', volume('v'), undefined, 'Available'],
     ['is free while it is only kept for one', volume('v', owner('c')), undefined, 'Available'],
     ['is bound once the claim says so too', owned('Retain'), claim('c', { volumeName: 'v' }), 'Bound'],
-    ['waits for its claim', owned('Retain'), claim('c'), 'look-at-claim'],
+    ['waits for its claim', owned('Retain'), claim('c'), 'sync-claim'],
     ['is given back when the claim has another', owned('Retain'), claim('c', { volumeName: 'w' }), 'unbind'],
     [
       'goes when it was made for a claim that has another',

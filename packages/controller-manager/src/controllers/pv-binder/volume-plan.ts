@@ -1,4 +1,6 @@
-// What becomes of a volume: who has it, and what happens once its claim is gone.
+// Plans a volume's phase, and what happens when its claim is deleted.
+// Upstream: pkg/controller/volume/persistentvolume/pv_controller.go, syncVolume.
+
 import {
   BOUND_BY_CONTROLLER,
   isVolumeOfClaim,
@@ -7,25 +9,25 @@ import {
   PROVISIONED_BY,
   sameVolumeMode,
 } from '@wherry/api';
-import type { StorageEvent } from './claim-plan.ts';
+import type { PlannedEvent } from '../../status/events.ts';
 
 export type VolumePhase = 'Available' | 'Bound' | 'Released' | 'Failed';
 
 export type VolumePlan =
-  | { readonly kind: 'phase'; readonly phase: VolumePhase; readonly event?: StorageEvent }
-  /** The claim's worker does the rest. */
-  | { readonly kind: 'look-at-claim' }
-  /** The claim took another volume: this one is free again. */
+  | { readonly kind: 'phase'; readonly phase: VolumePhase; readonly event?: PlannedEvent }
+  /** The claim's reconcile completes the binding. */
+  | { readonly kind: 'sync-claim' }
+  /** The claim is bound to another volume, so this one becomes available again. */
   | { readonly kind: 'unbind' }
-  | { readonly kind: 'mismatch'; readonly forVolume: StorageEvent; readonly forClaim: StorageEvent };
+  | { readonly kind: 'mismatch'; readonly forVolume: PlannedEvent; readonly forClaim: PlannedEvent };
 
-const phase = (to: VolumePhase, event?: StorageEvent): VolumePlan => ({
+const phase = (to: VolumePhase, event?: PlannedEvent): VolumePlan => ({
   kind: 'phase',
   phase: to,
   ...(event !== undefined && { event }),
 });
 
-/** @param claim the one that the volume names, if it exists and is the same that was bound */
+/** @param claim the claim in spec.claimRef, if it exists with that uid */
 export function planVolume(volume: PersistentVolume, claim: PersistentVolumeClaim | undefined): VolumePlan {
   const owner = volume.spec?.claimRef;
   if (owner === undefined || !owner.uid) return phase('Available');
@@ -33,8 +35,8 @@ export function planVolume(volume: PersistentVolume, claim: PersistentVolumeClai
   const taken = claim.spec?.volumeName ?? '';
   if (taken === volume.metadata?.name) return phase('Bound');
   if (taken !== '') return isProvisioned(volume) ? planRelease(volume) : { kind: 'unbind' };
-  if (sameVolumeMode(volume, claim)) return { kind: 'look-at-claim' };
-  const mismatch = (which: string): StorageEvent => ({
+  if (sameVolumeMode(volume, claim)) return { kind: 'sync-claim' };
+  const mismatch = (which: string): PlannedEvent => ({
     type: 'Warning',
     reason: 'VolumeMismatch',
     message: `Cannot bind PersistentVolume ${which} due to incompatible volumeMode.`,
@@ -50,7 +52,7 @@ function isProvisioned({ metadata, spec }: PersistentVolume): boolean {
   return metadata?.annotations?.[PROVISIONED_BY] !== undefined && spec?.persistentVolumeReclaimPolicy === 'Delete';
 }
 
-/** Upstream's outcome without plugins of its own: provisioners delete, nobody recycles. */
+/** As upstream without in-tree plugins: external provisioners delete volumes, and Recycle fails. */
 function planRelease(volume: PersistentVolume): VolumePlan {
   const name = volume.metadata?.name ?? '';
   const failed = (reason: string, message: string): VolumePlan => phase('Failed', { type: 'Warning', reason, message });
@@ -59,8 +61,8 @@ function planRelease(volume: PersistentVolume): VolumePlan {
       return failed('VolumeFailedRecycle', 'No recycler plugin found for the volume!');
     case 'Delete': {
       const provisioner = volume.metadata?.annotations?.[PROVISIONED_BY];
-      const isForeign = provisioner === undefined ? volume.spec.csi !== undefined : !isBuiltIn(provisioner);
-      if (isForeign) return phase('Released');
+      const isExternal = provisioner === undefined ? volume.spec.csi !== undefined : !isBuiltIn(provisioner);
+      if (isExternal) return phase('Released');
       return failed(
         'VolumeFailedDelete',
         `error getting deleter volume plugin for volume "${name}": no deletable volume plugin matched`,
@@ -75,7 +77,7 @@ function isBuiltIn(provisioner: string): boolean {
   return provisioner.startsWith('kubernetes.io/');
 }
 
-/** The volume as the claim's; undefined if it is. */
+/** The volume with its claimRef set to the claim; undefined if it already is. */
 export function claimedVolume(volume: PersistentVolume, claim: PersistentVolumeClaim): PersistentVolume | undefined {
   const { name, namespace, uid, resourceVersion } = claim.metadata ?? {};
   if (volume.spec?.claimRef?.uid !== undefined && volume.spec.claimRef.uid === uid) return undefined;
@@ -92,11 +94,11 @@ export function claimedVolume(volume: PersistentVolume, claim: PersistentVolumeC
   return { ...volume, ...(metadata !== undefined && { metadata }), spec: { ...volume.spec, claimRef } };
 }
 
-/** The volume without its claim. One that a user kept for a claim stays kept for its name. */
+/** The volume unbound. If the user pre-bound it, claimRef keeps the name and loses only the uid. */
 export function unclaimedVolume(volume: PersistentVolume): PersistentVolume {
   const { claimRef, ...spec } = volume.spec ?? {};
-  const { [BOUND_BY_CONTROLLER]: isOurs, ...annotations } = volume.metadata?.annotations ?? {};
-  if (isOurs !== undefined) return { ...volume, metadata: { ...volume.metadata, annotations }, spec };
+  const { [BOUND_BY_CONTROLLER]: boundByController, ...annotations } = volume.metadata?.annotations ?? {};
+  if (boundByController !== undefined) return { ...volume, metadata: { ...volume.metadata, annotations }, spec };
   const { uid: _, ...kept } = claimRef ?? {};
   return { ...volume, spec: { ...spec, claimRef: kept } };
 }

@@ -1,7 +1,7 @@
 import { compareQuantities, type PersistentVolume, type PersistentVolumeClaim } from '@wherry/api';
 
-/** The claim asks for more than its volume holds, and has not been told who sees to that. */
-export function wantsMore(claim: PersistentVolumeClaim, volume: PersistentVolume): boolean {
+/** Whether a bound claim requests more storage than its current capacity. */
+export function needsExpansion(claim: PersistentVolumeClaim, volume: PersistentVolume): boolean {
   const wanted = claim.spec?.resources?.requests?.['storage'];
   const has = claim.status?.capacity?.['storage'];
   if (wanted === undefined || has === undefined || volume.spec?.claimRef?.uid !== claim.metadata?.uid) return false;

@@ -8,19 +8,19 @@ export type VolumePlan = {
   readonly why: string;
 };
 
-/** What becomes of a volume's finalizer: a volume that is bound to a claim stays until the claim is gone. */
+/** Adds the finalizer to a live volume, and removes it from a deleted one that is not bound. */
 export function planVolume(volume: PersistentVolume): VolumePlan | undefined {
   const { finalizers = [], deletionTimestamp } = volume.metadata ?? {};
   const has = finalizers.includes(VOLUME_FINALIZER);
   if (deletionTimestamp === undefined) {
     return has
       ? undefined
-      : { kind: 'add', finalizers: [...finalizers, VOLUME_FINALIZER], why: 'it has no protection yet' };
+      : { kind: 'add', finalizers: [...finalizers, VOLUME_FINALIZER], why: 'the protection finalizer is missing' };
   }
   if (!has || volume.status?.phase === 'Bound') return undefined;
   return {
     kind: 'remove',
     finalizers: finalizers.filter((finalizer) => finalizer !== VOLUME_FINALIZER),
-    why: 'it is deleted and bound to no claim',
+    why: 'the volume is deleted and not bound',
   };
 }

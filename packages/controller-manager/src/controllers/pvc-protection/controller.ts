@@ -1,31 +1,32 @@
+// Upstream: pkg/controller/volume/pvcprotection/pvc_protection_controller.go.
 import { isConflict, isNotFound, type Pod, resources } from '@wherry/api';
 import { LivePods } from '../../clients/live-pods.ts';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM } from '../../runtime/caches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { isShutDown, planClaim, usesClaim } from './plan.ts';
 
-/** They mostly wait, and share what they wait for. */
+/** Many workers are cheap: they mostly wait for a shared pod list. */
 const WORKERS = 50;
 
-/** Keeps deleted claims while pods use them. */
+/** Delays the deletion of a claim while pods use it. */
 export function startPvcProtection(context: ControllerContext): void {
   const { caches, client } = context;
   const claims = caches.of(resources.persistentvolumeclaims);
-  const keyed = new Keyed(context, 'persistentvolumeclaim-protection-controller');
+  const controller = new Controller(context, 'persistentvolumeclaim-protection-controller');
   const live = new LivePods(client, context.scope.signal);
-  keyed.followOwn(claims);
-  keyed.follow(caches.pods, ({ kind, object }) => (kind === 'deleted' || isShutDown(object) ? keysOf(object) : []));
-  keyed.run(WORKERS, [anyCache(claims), anyCache(caches.pods)], async (key, signal) => {
+  controller.watchPrimary(claims);
+  controller.watch(caches.pods, ({ kind, object }) => (kind === 'deleted' || isShutDown(object) ? keysOf(object) : []));
+  controller.run(WORKERS, [claims, caches.pods], async (key, signal) => {
     const claim = claims.get(key);
     if (claim === undefined) return undefined;
     const { namespace = '', uid = '' } = claim.metadata ?? {};
     const plan = planClaim(claim, caches.pods.byIndex(BY_CLAIM, key));
     if (plan === undefined) return undefined;
     if (plan.kind === 'remove') {
-      // A pod that just got its node may not be in the cache, and there is no way back.
-      const pods = await live.of(namespace);
+      // The cache may miss a pod that was just scheduled, and removing the finalizer cannot be undone.
+      const pods = await live.list(namespace);
       if (pods.some((pod) => usesClaim(pod, claim))) return { requeueAfterMs: 1_000 };
     }
     try {
@@ -35,10 +36,10 @@ export function startPvcProtection(context: ControllerContext): void {
         { signal },
       );
       const { resourceVersion } = written.metadata ?? {};
-      if (plan.kind === 'remove') keyed.own.deleted(key, claims, key, uid);
-      else keyed.own.wrote(key, claims, resourceVersion);
+      if (plan.kind === 'remove') controller.ownWrites.deleted(key, claims, key, uid);
+      else controller.ownWrites.wrote(key, claims, resourceVersion);
       const action = { verb: `${plan.kind}-finalizer`, key: `persistentvolumeclaims/${key}`, resourceVersion };
-      keyed.acted(key, [claim], plan.why, [action]);
+      controller.logPlan(key, [claim], plan.why, [action]);
     } catch (error) {
       if (!isNotFound(error) && !isConflict(error)) throw error;
     }

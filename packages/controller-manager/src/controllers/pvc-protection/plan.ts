@@ -3,8 +3,8 @@ import { claimNameOf, foreignClaimProblem, type PersistentVolumeClaim, type Pod 
 export const CLAIM_FINALIZER = 'kubernetes.io/pvc-protection';
 
 /**
- * A pod uses its claims from when it has a node until it is gone: its volumes may be mounted until then. The claim of
- * an ephemeral volume is free once the kubelet has shut the pod down, since a deletion in the foreground waits for it.
+ * A pod uses its claims from scheduling until deletion, because they may be mounted until then. An ephemeral volume's
+ * claim is released once the kubelet has shut the pod down, because foreground deletion of the pod waits for the claim.
  */
 export function usesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
   if ((pod.spec?.nodeName ?? '') === '') return false;
@@ -24,19 +24,19 @@ export type ClaimPlan = {
   readonly why: string;
 };
 
-/** What becomes of a claim's finalizer. Claims get one when they are created; only older ones have to be given it. */
+/** Adds or removes a claim's finalizer. Admission adds it to new claims, so only older ones lack it. */
 export function planClaim(claim: PersistentVolumeClaim, pods: readonly Pod[]): ClaimPlan | undefined {
   const { finalizers = [], deletionTimestamp } = claim.metadata ?? {};
   const has = finalizers.includes(CLAIM_FINALIZER);
   if (deletionTimestamp === undefined) {
     return has
       ? undefined
-      : { kind: 'add', finalizers: [...finalizers, CLAIM_FINALIZER], why: 'it has no protection yet' };
+      : { kind: 'add', finalizers: [...finalizers, CLAIM_FINALIZER], why: 'the protection finalizer is missing' };
   }
   if (!has || pods.some((pod) => usesClaim(pod, claim))) return undefined;
   return {
     kind: 'remove',
     finalizers: finalizers.filter((finalizer) => finalizer !== CLAIM_FINALIZER),
-    why: 'it is deleted and no pod uses it',
+    why: 'the claim is deleted and no pod uses it',
   };
 }

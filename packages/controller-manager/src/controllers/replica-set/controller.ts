@@ -1,3 +1,5 @@
+// Upstream: pkg/controller/replicaset/replica_set.go, syncReplicaSet.
+
 import {
   type ApiObject,
   controllerOf,
@@ -12,17 +14,17 @@ import {
 import type { Informer, Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
 import { confirmCanAdopt } from '../../clients/adoption.ts';
-import { type Actor, PodActions, textOf } from '../../clients/pod-control.ts';
+import { PodControl, type SyncContext } from '../../clients/pod-control.ts';
 import { ownerOf } from '../../pods/ownership.ts';
 import { podFromTemplate } from '../../pods/template.ts';
-import { actOnEach, slowStart } from '../../runtime/batches.ts';
+import { forEachConcurrently, slowStart } from '../../runtime/batches.ts';
 import { BY_CONTROLLER, ORPHANS } from '../../runtime/caches.ts';
-import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
-import { orphanOwners } from '../../runtime/owner-keys.ts';
+import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import { Controller } from '../../runtime/controller.ts';
+import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { planReplicas, type ReplicaFailure, type ReplicaPlan, type ReplicaTarget, replicaStatus } from './plan.ts';
 
-/** How one of the two kinds is read and written; the plan is the same. */
+/** Adapts ReplicaSet or ReplicationController to the plan that they share. */
 export interface ReplicaKind<T extends ApiObject> {
   readonly name: string;
   readonly component: string;
@@ -32,56 +34,43 @@ export interface ReplicaKind<T extends ApiObject> {
   readonly workers: number;
   target(object: T): ReplicaTarget | undefined;
   withStatus(object: T, status: ReplicaSetStatus): T;
-  /** Pods of sets that belong together, for spreading deletions over nodes. */
+  /** The pods of all sets with the same owner, used to spread deletions over nodes. */
   related(object: T, context: ControllerContext): readonly Pod[];
 }
 
 export function startReplicaController<T extends ApiObject>(context: ControllerContext, kind: ReplicaKind<T>): void {
-  const controller = new ReplicaController(context, kind);
-  controller.start();
+  new ReplicaReconciler(context, kind).start();
 }
 
-class ReplicaController<T extends ApiObject> {
+class ReplicaReconciler<T extends ApiObject> {
   readonly #context: ControllerContext;
   readonly #kind: ReplicaKind<T>;
   readonly #cache: Informer<T>;
-  readonly #keyed: Keyed;
-  readonly #pods: PodActions;
+  readonly #controller: Controller;
+  readonly #pods: PodControl;
 
   constructor(context: ControllerContext, kind: ReplicaKind<T>) {
     this.#context = context;
     this.#kind = kind;
     this.#cache = context.caches.of(kind.resource);
-    this.#keyed = new Keyed(context, kind.name);
-    this.#pods = new PodActions(context, this.#keyed, context.recorder(kind.component));
+    this.#controller = new Controller(context, kind.name);
+    this.#pods = new PodControl(context, this.#controller, context.recorder(kind.component));
   }
 
   start(): void {
     const { caches } = this.#context;
-    this.#keyed.followOwn(this.#cache);
-    this.#keyed.follow(caches.pods, (change) => this.#ownersOf(change.object, change.previous));
-    this.#keyed.run(this.#kind.workers, [anyCache(this.#cache), anyCache(caches.pods)], (key, signal) =>
-      this.#reconcile(key, signal),
+    this.#controller.watchPrimary(this.#cache);
+    this.#controller.watch(caches.pods, (change) =>
+      ownerKeys(change, this.#kind.kind, this.#cache, (set) => this.#kind.target(set)?.selector),
     );
-  }
-
-  /** Keys of the sets a pod belongs or belonged to; of all that select it while it belongs to none. */
-  #ownersOf(pod: Pod, previous: Pod | undefined): readonly string[] {
-    const keys: string[] = [];
-    for (const version of previous === undefined ? [pod] : [pod, previous]) {
-      const owner = controllerOf(version.metadata);
-      if (owner?.kind === this.#kind.kind) keys.push(`${version.metadata?.namespace ?? ''}/${owner.name}`);
-    }
-    if (controllerOf(pod.metadata) !== undefined) return keys;
-    const selectors = orphanOwners(this.#cache, pod, (object) => this.#kind.target(object)?.selector);
-    return [...keys, ...selectors];
+    this.#controller.run(this.#kind.workers, [this.#cache, caches.pods], (key, signal) => this.#reconcile(key, signal));
   }
 
   async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const object = this.#cache.get(key);
     const target = object === undefined ? undefined : this.#kind.target(object);
     if (object === undefined || target === undefined) {
-      this.#keyed.own.forget(key);
+      this.#controller.ownWrites.forget(key);
       return undefined;
     }
     const { caches, clock } = this.#context;
@@ -91,62 +80,62 @@ class ReplicaController<T extends ApiObject> {
     ];
     const plan = planReplicas(target, candidates, this.#kind.related(object, this.#context), clock.now());
     const regarding = referenceTo(this.#kind.apiVersion, this.#kind.kind, object);
-    const actor: Actor = { key, regarding, signal, done: [] };
+    const sync: SyncContext = { key, regarding, signal, done: [] };
     try {
-      const outcome = await this.#act(actor, target, plan);
+      const outcome = await this.#act(sync, target, plan);
       const status = replicaStatus(target, plan.counts, outcome.failure, rfc3339(clock.now()));
-      if (status !== undefined) await this.#writeStatus(actor, object, status);
+      if (status !== undefined) await this.#writeStatus(sync, object, status);
       if (outcome.failed && !isNamespaceTerminating(outcome.error)) throw outcome.error;
     } finally {
-      this.#keyed.acted(key, [object, ...plan.adopt, ...plan.release, ...plan.delete], plan.why, actor.done);
+      this.#controller.logPlan(key, [object, ...plan.adopt, ...plan.release, ...plan.delete], plan.why, sync.done);
     }
     return plan.requeueAfterMs === undefined ? undefined : { requeueAfterMs: plan.requeueAfterMs };
   }
 
-  async #act(actor: Actor, target: ReplicaTarget, plan: ReplicaPlan): Promise<Acted> {
+  async #act(sync: SyncContext, target: ReplicaTarget, plan: ReplicaPlan): Promise<ActionResult> {
     try {
       if (plan.adopt.length > 0)
-        await confirmCanAdopt(this.#context.client, this.#kind.resource, target.owner, actor.signal);
-      await actOnEach(plan.adopt, (pod) => this.#pods.adopt(actor, target.owner, pod));
-      await actOnEach(plan.release, (pod) => this.#pods.release(actor, target.owner.uid, pod));
+        await confirmCanAdopt(this.#context.client, this.#kind.resource, target.owner, sync.signal);
+      await forEachConcurrently(plan.adopt, (pod) => this.#pods.adopt(sync, target.owner, pod));
+      await forEachConcurrently(plan.release, (pod) => this.#pods.release(sync, target.owner.uid, pod));
     } catch (error) {
       return { failed: true, error, failure: undefined };
     }
     const pod = podFromTemplate(target.template, target.owner);
-    const created = await slowStart(plan.create, async () => void (await this.#pods.create(actor, pod)));
+    const created = await slowStart(plan.create, async () => void (await this.#pods.create(sync, pod)));
     if (created.failed) return failedWith('FailedCreate', created.failure);
     try {
-      await actOnEach(plan.delete, (surplus) => this.#pods.delete(actor, surplus));
+      await forEachConcurrently(plan.delete, (surplus) => this.#pods.delete(sync, surplus));
     } catch (error) {
       return failedWith('FailedDelete', error);
     }
     return { failed: false, error: undefined, failure: undefined };
   }
 
-  async #writeStatus(actor: Actor, object: T, status: ReplicaSetStatus): Promise<void> {
+  async #writeStatus(sync: SyncContext, object: T, status: ReplicaSetStatus): Promise<void> {
     const next = this.#kind.withStatus(object, status);
     try {
       const { client } = this.#context;
-      const written = await client.update(this.#kind.resource, next, { subresource: 'status', signal: actor.signal });
+      const written = await client.update(this.#kind.resource, next, { subresource: 'status', signal: sync.signal });
       const resourceVersion = written.metadata?.resourceVersion;
-      this.#keyed.own.wrote(actor.key, this.#cache, resourceVersion);
+      this.#controller.ownWrites.wrote(sync.key, this.#cache, resourceVersion);
       const { resource } = this.#kind.resource;
-      actor.done.push({ verb: 'update-status', key: `${resource}/${actor.key}`, resourceVersion });
+      sync.done.push({ verb: 'update-status', key: `${resource}/${sync.key}`, resourceVersion });
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }
   }
 }
 
-interface Acted {
+interface ActionResult {
   readonly failed: boolean;
   readonly error: unknown;
   readonly failure: ReplicaFailure | undefined;
 }
 
-function failedWith(reason: ReplicaFailure['reason'], error: unknown): Acted {
+function failedWith(reason: ReplicaFailure['reason'], error: unknown): ActionResult {
   if (isNamespaceTerminating(error)) return { failed: true, error, failure: undefined };
-  return { failed: true, error, failure: { reason, message: textOf(error) } };
+  return { failed: true, error, failure: { reason, message: errorMessage(error) } };
 }
 
 export function startReplicaSets(context: ControllerContext): void {
@@ -172,14 +161,14 @@ export function startReplicaSets(context: ControllerContext): void {
           },
     withStatus: (object, status) => ({ ...object, status }),
     related: (object, { caches }) => {
-      const family = controllerOf(object.metadata)?.uid;
+      const ownerUid = controllerOf(object.metadata)?.uid;
       const own = object.metadata?.uid ?? '';
       const uids =
-        family === undefined
+        ownerUid === undefined
           ? [own]
           : caches
               .of(resources.replicasets)
-              .byIndex(BY_CONTROLLER, family)
+              .byIndex(BY_CONTROLLER, ownerUid)
               .map((set) => set.metadata?.uid ?? '');
       return uids.flatMap((uid) => caches.pods.byIndex(BY_CONTROLLER, uid));
     },

@@ -188,11 +188,11 @@ describe('replicaStatus', () => {
     availableReplicas: 0,
     terminatingReplicas: 0,
   };
-  it('is nothing when the stored one says the same', () => {
+  it('is undefined if the stored status is equal', () => {
     const status = { replicas: 0, observedGeneration: 2, terminatingReplicas: 0 };
     expect(replicaStatus(targetOf(0, { status }), counts, undefined, 'now')).toBeUndefined();
   });
-  it('tells of a failure and forgets it', () => {
+  it('sets and clears ReplicaFailure', () => {
     const failed = replicaStatus(targetOf(1), counts, { reason: 'FailedCreate', message: 'quota' }, 'now');
     expect(failed?.conditions).toEqual([
       { type: 'ReplicaFailure', status: 'True', lastTransitionTime: 'now', reason: 'FailedCreate', message: 'quota' },

@@ -13,7 +13,7 @@ import { podsToDelete } from '../../pods/ranking.ts';
 import { isPodTerminating, nextAvailabilityMs } from '../../pods/readiness.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
 
-/** Pods created or deleted at most in one go, as upstream's burst. */
+/** Most pods created or deleted in one reconcile (upstream's BurstReplicas). */
 export const BURST_REPLICAS_MAX = 500;
 
 const OPTIONAL_COUNTS = ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'] as const;
@@ -36,7 +36,7 @@ export interface ReplicaPlan {
   readonly release: readonly Pod[];
   readonly create: number;
   readonly delete: readonly Pod[];
-  /** The status when all of it works out; see `replicaStatus` for failures. */
+  /** The counts for the status; `replicaStatus` adds the failure condition. */
   readonly counts: ReplicaCounts;
   readonly requeueAfterMs: number | undefined;
   readonly why: string;
@@ -51,8 +51,8 @@ export interface ReplicaCounts {
 }
 
 /**
- * @param candidates pods owned by the target and orphans of its namespace
- * @param related pods of the same family (other revisions of one Deployment), for spreading deletions over nodes
+ * @param candidates the target's pods, and the orphans of its namespace
+ * @param related the pods of all ReplicaSets of the same Deployment, used to spread deletions over nodes
  */
 export function planReplicas(
   target: ReplicaTarget,
@@ -60,7 +60,7 @@ export function planReplicas(
   related: readonly Pod[],
   nowMs: number,
 ): ReplicaPlan {
-  // Ended pods of others are of no interest; ended pods of our own neither, but they stay ours.
+  // Inactive pods are neither counted, adopted nor released.
   const claimed = claim(target.owner, target.selector, candidates);
   const active = claimed.owned.filter(isPodActive);
   const adopt = claimed.adopt.filter((pod) => isPodActive(pod));
@@ -98,13 +98,13 @@ function countReplicas(
   };
 }
 
-/** What kept the last actions from succeeding. */
+/** Why pods could not be created or deleted. */
 export interface ReplicaFailure {
   readonly reason: 'FailedCreate' | 'FailedDelete';
   readonly message: string;
 }
 
-/** The status to write, or undefined when the stored one says the same. */
+/** The status to write; undefined if unchanged. */
 export function replicaStatus(
   target: ReplicaTarget,
   counts: ReplicaCounts,
@@ -129,7 +129,7 @@ function failureConditions(
 ): readonly ReplicaSetCondition[] {
   const others = conditions.filter((condition) => condition.type !== 'ReplicaFailure');
   if (failure === undefined) return others;
-  // The first failure stays, so that its time says since when it has been failing.
+  // Keep the first failure, so that lastTransitionTime shows when the failures began.
   const current = conditions.find((condition) => condition.type === 'ReplicaFailure');
   if (current !== undefined) return conditions;
   return [...others, { type: 'ReplicaFailure', status: 'True', lastTransitionTime: now, ...failure }];

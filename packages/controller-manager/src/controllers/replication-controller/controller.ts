@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/replication/replication_controller.go.
 import { type ReplicationController, resources } from '@wherry/api';
 import { ownerOf } from '../../pods/ownership.ts';
 import { BY_CONTROLLER } from '../../runtime/caches.ts';

@@ -1,6 +1,6 @@
 import { type ApiObject, type Pod, type Resource, type ResourceQuota, resources } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { countedResources, givesBack, planQuota } from './plan.ts';
+import { countedResources, planQuota, releasesUsage } from './plan.ts';
 
 const quota = (hard: Record<string, string>, more: Partial<ResourceQuota> = {}): ResourceQuota => ({
   metadata: { name: 'q', namespace: 'ns' },
@@ -47,7 +47,7 @@ describe('planQuota', () => {
     expect(planQuota(given, objects, 0, [unicorns])?.used).toEqual({ 'count/unicorns.example.com': '1' });
   });
 
-  it('counts what is there, leaving out what has ended', () => {
+  it('counts existing objects, except terminated pods', () => {
     const pods = [pod({ cpu: '250m', memory: '64Mi' }), pod({ cpu: '1' }), pod({ cpu: '5' }, {}, 'Succeeded')];
     const plan = planQuota(
       quota({ 'requests.cpu': '4', memory: '1Gi', pods: '5', 'count/pods': '9' }),
@@ -66,7 +66,7 @@ describe('planQuota', () => {
     expect(planQuota(quota({ pods: '6' }, { status }), among({ pods: [pod({})] }), 0)?.hard).toEqual({ pods: '6' });
   });
 
-  it('keeps what nobody can count and forgets what is no longer limited', () => {
+  it('keeps usage without an evaluator, and drops usage that is no longer limited', () => {
     const status = { hard: { 'count/x.y': '5', pods: '1' }, used: { 'count/x.y': '3', pods: '1' } };
     expect(planQuota(quota({ 'count/x.y': '5' }, { status }), among({}), 0)?.used).toEqual({ 'count/x.y': '3' });
   });
@@ -91,12 +91,12 @@ describe('planQuota', () => {
   });
 });
 
-it('replenishes when something goes or takes less, not when it comes', () => {
+it('replenishes when an object is deleted or shrinks, not when it is created', () => {
   const running = pod({ cpu: '1' });
   const now = (status: Pod['status']): Pod => ({ ...running, ...(status !== undefined && { status }) });
-  expect(givesBack(resources.pods, undefined, running, 0)).toBe(false);
-  expect(givesBack(resources.pods, running, undefined, 0)).toBe(true);
-  expect(givesBack(resources.pods, running, now({ phase: 'Failed' }), 0)).toBe(true);
-  expect(givesBack(resources.pods, running, now({ phase: 'Running', podIP: '1.2.3.4' }), 0)).toBe(false);
-  expect(givesBack(resources.configmaps, { metadata: {} }, { metadata: {} }, 0)).toBe(false);
+  expect(releasesUsage(resources.pods, undefined, running, 0)).toBe(false);
+  expect(releasesUsage(resources.pods, running, undefined, 0)).toBe(true);
+  expect(releasesUsage(resources.pods, running, now({ phase: 'Failed' }), 0)).toBe(true);
+  expect(releasesUsage(resources.pods, running, now({ phase: 'Running', podIP: '1.2.3.4' }), 0)).toBe(false);
+  expect(releasesUsage(resources.configmaps, { metadata: {} }, { metadata: {} }, 0)).toBe(false);
 });

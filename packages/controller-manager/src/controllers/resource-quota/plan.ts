@@ -16,7 +16,7 @@ import {
   scopeRequirements,
 } from '@wherry/api';
 
-/** Resources with rules of their own, and those that old names count. */
+/** Resources with their own evaluator or a legacy quota name. */
 const known: ReadonlySet<string> = new Set([
   '/pods',
   '/services',
@@ -29,8 +29,8 @@ const known: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * What has to be counted for quotas on these names. Names of nothing that is served count nothing.
- * @param custom served beside the API's own resources
+ * The resources to count for these quota names. Names of resources that are not served are ignored.
+ * @param custom custom and aggregated resources
  */
 export function countedResources(names: readonly string[], custom: readonly Resource[] = []): readonly Resource[] {
   return [...quotable, ...custom].filter(
@@ -48,8 +48,8 @@ const quotable: readonly Resource[] = resourceTable.filter(
 );
 
 /**
- * The status that a quota should have, undefined when it has it.
- * @param objectsOf everything of a resource in the quota's namespace
+ * The quota's new status; undefined if unchanged.
+ * @param objectsOf all objects of a resource in the quota's namespace
  */
 export function planQuota(
   quota: ResourceQuota,
@@ -59,17 +59,17 @@ export function planQuota(
 ): ResourceQuotaStatus | undefined {
   const hard = parseAmounts(quota.spec?.hard);
   const names = [...hard.keys()];
-  // What nobody can count stays as somebody else has written it.
+  // Usage that no evaluator covers keeps its stored value: another controller may maintain it.
   let used: QuotaAmounts = maskAmounts(parseAmounts(quota.status?.used), names);
   for (const resource of countedResources(names, custom)) {
     used = new Map([...used, ...usageOf(quota, names, resource, objectsOf(resource), nowMs)]);
   }
-  const isKnown =
+  const isUnchanged =
     quota.status?.hard !== undefined &&
     quota.status.used !== undefined &&
     equalAmounts(hard, parseAmounts(quota.status.hard)) &&
     equalAmounts(used, parseAmounts(quota.status.used));
-  return isKnown ? undefined : { hard: { ...quota.spec?.hard }, used: formatAmounts(used) };
+  return isUnchanged ? undefined : { hard: { ...quota.spec?.hard }, used: formatAmounts(used) };
 }
 
 function usageOf(
@@ -90,8 +90,8 @@ function usageOf(
   return sum;
 }
 
-/** Whether a change gives something back to quotas; what is taken was reserved before. */
-export function givesBack(
+/** Whether a change lowers an object's usage. Admission has already charged any increase. */
+export function releasesUsage(
   resource: Resource,
   previous: ApiObject | undefined,
   next: ApiObject | undefined,

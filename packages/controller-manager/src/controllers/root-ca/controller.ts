@@ -1,9 +1,10 @@
+// Upstream: pkg/controller/certificates/rootcacertpublisher/publisher.go.
 import { isAlreadyExists, isNamespaceTerminating, resources } from '@wherry/api';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { planRootCa, ROOT_CA_NAME } from './plan.ts';
 
-/** Keys are names of namespaces. Without --root-ca-file there is nothing to publish. */
+/** Publishes --root-ca-file as a ConfigMap in every namespace. Keys are namespace names. */
 export function startRootCaPublisher(context: ControllerContext): void {
   const { client, caches, options } = context;
   const { rootCa } = options;
@@ -13,12 +14,12 @@ export function startRootCaPublisher(context: ControllerContext): void {
   }
   const namespaces = caches.of(resources.namespaces);
   const configMaps = caches.of(resources.configmaps);
-  const keyed = new Keyed(context, 'root-ca-certificate-publisher');
-  keyed.followOwn(namespaces);
-  keyed.follow(configMaps, ({ kind, object }) =>
+  const controller = new Controller(context, 'root-ca-certificate-publisher');
+  controller.watchPrimary(namespaces);
+  controller.watch(configMaps, ({ kind, object }) =>
     kind !== 'added' && object.metadata?.name === ROOT_CA_NAME ? [object.metadata.namespace] : [],
   );
-  keyed.run(1, [anyCache(namespaces), anyCache(configMaps)], async (name, signal) => {
+  controller.run(1, [namespaces, configMaps], async (name, signal) => {
     const namespace = namespaces.get(name);
     if (namespace === undefined) return undefined;
     const existing = configMaps.get(`${name}/${ROOT_CA_NAME}`);
@@ -28,9 +29,9 @@ export function startRootCaPublisher(context: ControllerContext): void {
     try {
       const written = await client[verb](resources.configmaps, next, { signal });
       const { resourceVersion } = written.metadata ?? {};
-      keyed.own.wrote(name, configMaps, resourceVersion);
+      controller.ownWrites.wrote(name, configMaps, resourceVersion);
       const key = `configmaps/${name}/${ROOT_CA_NAME}`;
-      keyed.acted(name, [namespace], 'the published CA is missing or differs', [{ verb, key, resourceVersion }]);
+      controller.logPlan(name, [namespace], 'the published CA is missing or differs', [{ verb, key, resourceVersion }]);
     } catch (error) {
       if (!isAlreadyExists(error) && !isNamespaceTerminating(error)) throw error;
     }

@@ -5,7 +5,7 @@ export const ROOT_CA_NAME = 'kube-root-ca.crt';
 const DESCRIPTION =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
 
-/** The config map that pods verify the API server with, or undefined when it is there and right. */
+/** The ConfigMap with the CA bundle that pods use to verify the API server; undefined if it is up to date. */
 export function planRootCa(
   namespace: Namespace,
   existing: ConfigMap | undefined,

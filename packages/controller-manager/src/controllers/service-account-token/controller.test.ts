@@ -35,7 +35,7 @@ describe('the Secret of a service account', () => {
     expect(stored()?.metadata?.resourceVersion).toBe(before);
   });
 
-  it('goes with its account, also when another has taken its name', async () => {
+  it('is deleted with its ServiceAccount, even if the name is reused', async () => {
     world = new World('serviceaccount-token-controller');
     await world.client.create(resources.serviceaccounts, account);
     await world.client.create(resources.secrets, tokenSecret);

@@ -4,18 +4,18 @@ export const TOKEN_TYPE = 'kubernetes.io/service-account-token';
 const ACCOUNT_NAME = 'kubernetes.io/service-account.name';
 const ACCOUNT_UID = 'kubernetes.io/service-account.uid';
 
-/** The key of the account whose token a Secret holds. */
-export function accountOf({ metadata }: Secret): string {
+/** The key of the ServiceAccount that a token Secret names. */
+export function accountKey({ metadata }: Secret): string {
   return `${metadata?.namespace ?? ''}/${metadata?.annotations?.[ACCOUNT_NAME] ?? ''}`;
 }
 
-/** Whether the Secret was made for an account of that name that is no more. */
-export function isOfAnother({ metadata }: Secret, account: ServiceAccount): boolean {
+/** Whether the Secret belongs to an earlier ServiceAccount of the same name. */
+export function hasStaleAccountUid({ metadata }: Secret, account: ServiceAccount): boolean {
   const uid = metadata?.annotations?.[ACCOUNT_UID] ?? '';
   return uid !== '' && uid !== account.metadata?.uid;
 }
 
-/** What a token says: whose it is, and in which Secret it must be found. It never expires. */
+/** The JWT claims of a legacy token: its ServiceAccount and its Secret. It never expires. */
 export function claimsOf({ metadata }: Secret, account: ServiceAccount): Readonly<Record<string, string>> {
   const claim = (part: string) => `kubernetes.io/serviceaccount/${part}`;
   const { name = '', namespace = '', uid = '' } = account.metadata ?? {};
@@ -29,7 +29,7 @@ export function claimsOf({ metadata }: Secret, account: ServiceAccount): Readonl
   };
 }
 
-/** The Secret with all it lacks, or undefined when it lacks nothing. @param sign makes a token of claims */
+/** The Secret with its missing data filled in; undefined if it is complete. @param sign signs the claims as a JWT */
 export function planTokenSecret(
   secret: Secret,
   account: ServiceAccount,
@@ -44,8 +44,8 @@ export function planTokenSecret(
     ...(secret.data?.['namespace'] ? {} : { namespace: encode(namespace) }),
     ...(secret.data?.['token'] ? {} : { token: encode(sign(claimsOf(secret, account))) }),
   };
-  const isWhole = Object.entries(wanted).every(([key, value]) => secret.data?.[key] === value);
-  if (isWhole && annotations?.[ACCOUNT_UID] === uid) return undefined;
+  const isComplete = Object.entries(wanted).every(([key, value]) => secret.data?.[key] === value);
+  if (isComplete && annotations?.[ACCOUNT_UID] === uid) return undefined;
   return {
     ...secret,
     metadata: { ...secret.metadata, annotations: { ...annotations, [ACCOUNT_UID]: uid } },

@@ -1,19 +1,20 @@
+// Upstream: pkg/controller/serviceaccount/serviceaccounts_controller.go.
 import { isAlreadyExists, isNamespaceTerminating, resources } from '@wherry/api';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { DEFAULT_ACCOUNT, planServiceAccount } from './plan.ts';
 
-/** Keys are names of namespaces. */
+/** Ensures the default ServiceAccount in every namespace. Keys are namespace names. */
 export function startServiceAccounts(context: ControllerContext): void {
   const { client, caches } = context;
   const namespaces = caches.of(resources.namespaces);
   const accounts = caches.of(resources.serviceaccounts);
-  const keyed = new Keyed(context, 'serviceaccount-controller');
-  keyed.followOwn(namespaces);
-  keyed.follow(accounts, ({ kind, object }) =>
+  const controller = new Controller(context, 'serviceaccount-controller');
+  controller.watchPrimary(namespaces);
+  controller.watch(accounts, ({ kind, object }) =>
     kind === 'deleted' && object.metadata?.name === DEFAULT_ACCOUNT ? [object.metadata.namespace] : [],
   );
-  keyed.run(1, [anyCache(namespaces), anyCache(accounts)], async (name, signal) => {
+  controller.run(1, [namespaces, accounts], async (name, signal) => {
     const namespace = namespaces.get(name);
     if (namespace === undefined) return undefined;
     const account = planServiceAccount(namespace, accounts.get(`${name}/${DEFAULT_ACCOUNT}`));
@@ -21,9 +22,9 @@ export function startServiceAccounts(context: ControllerContext): void {
     try {
       const created = await client.create(resources.serviceaccounts, account, { signal });
       const { resourceVersion } = created.metadata ?? {};
-      keyed.own.wrote(name, accounts, resourceVersion);
+      controller.ownWrites.wrote(name, accounts, resourceVersion);
       const key = `serviceaccounts/${name}/${DEFAULT_ACCOUNT}`;
-      keyed.acted(name, [namespace], 'the namespace has no default account', [
+      controller.logPlan(name, [namespace], 'the namespace has no default account', [
         { verb: 'create', key, resourceVersion },
       ]);
     } catch (error) {

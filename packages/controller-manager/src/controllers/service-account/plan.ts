@@ -1,6 +1,6 @@
 import type { Namespace, ServiceAccount } from '@wherry/api';
 
-/** Every active namespace has an account of this name, for pods that ask for none. */
+/** Every active namespace has this ServiceAccount, for pods that name none. */
 export const DEFAULT_ACCOUNT = 'default';
 
 /** The account to create, if the namespace lacks it. */

@@ -1,7 +1,8 @@
+// Upstream: pkg/controller/servicecidrs/servicecidrs_controller.go.
 import { objectKey, resources } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { planServiceCidr, SERVICE_CIDR_FINALIZER } from './plan.ts';
 
 const WORKERS = 5;
@@ -10,11 +11,13 @@ export function startServiceCidrs(context: ControllerContext): void {
   const { caches, client, clock } = context;
   const ranges = caches.of(resources.servicecidrs);
   const addresses = caches.of(resources.ipaddresses);
-  const keyed = new Keyed(context, 'service-cidrs-controller');
-  keyed.follow(ranges, () => ranges.list().map(objectKey));
-  const isEnding = ({ metadata }: { metadata?: { deletionTimestamp?: string } }) => metadata?.deletionTimestamp;
-  keyed.follow(addresses, ({ kind }) => (kind === 'deleted' ? ranges.list().filter(isEnding).map(objectKey) : []));
-  keyed.run(WORKERS, [anyCache(ranges), anyCache(addresses)], async (name, signal) => {
+  const controller = new Controller(context, 'service-cidrs-controller');
+  controller.watch(ranges, () => ranges.list().map(objectKey));
+  const isTerminating = ({ metadata }: { metadata?: { deletionTimestamp?: string } }) => metadata?.deletionTimestamp;
+  controller.watch(addresses, ({ kind }) =>
+    kind === 'deleted' ? ranges.list().filter(isTerminating).map(objectKey) : [],
+  );
+  controller.run(WORKERS, [ranges, addresses], async (name, signal) => {
     const range = ranges.get(name);
     if (range === undefined) return undefined;
     const nowMs = clock.now();
@@ -39,9 +42,9 @@ export function startServiceCidrs(context: ControllerContext): void {
             { type: 'merge', signal },
           );
     const version = written.metadata?.resourceVersion;
-    keyed.own.wrote(name, ranges, version);
+    controller.ownWrites.wrote(name, ranges, version);
     const action = { verb: plan.kind, key: `servicecidrs/${name}`, resourceVersion: version };
-    keyed.acted(name, [range], 'whether addresses depend on it', [action]);
+    controller.logPlan(name, [range], 'finalizer and Ready condition follow the IPAddresses in use', [action]);
     return undefined;
   });
 }

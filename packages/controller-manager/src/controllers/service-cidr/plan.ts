@@ -1,11 +1,11 @@
 import type { Condition, IPAddress, ServiceCIDR } from '@wherry/api';
 import { isInCidr } from '@wherry/formats';
 
-/** Keeps a range while Services have addresses of it. */
+/** Keeps a ServiceCIDR while IPAddresses depend on it. */
 export const SERVICE_CIDR_FINALIZER = 'networking.k8s.io/service-cidr-finalizer';
 
-/** Addresses may still be on their way when a range is deleted. */
-const SETTLE_MS = 10_000;
+/** API servers may still allocate from a ServiceCIDR for a moment after its deletion. */
+const DELETION_GRACE_MS = 10_000;
 
 export type ServiceCidrPlan =
   | { readonly kind: 'none' }
@@ -21,7 +21,9 @@ const TERMINATING = {
   message: 'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR',
 } as const;
 
-/** One step towards a range that is protected and ready, or gone once nothing depends on it. */
+/**
+ * The next step: add the finalizer, set Ready, or remove the finalizer once no IPAddress depends on the ServiceCIDR.
+ */
 export function planServiceCidr(
   range: ServiceCIDR,
   all: readonly ServiceCIDR[],
@@ -40,21 +42,21 @@ export function planServiceCidr(
   if (deletionTimestamp === undefined) return isProtected ? report(READY) : { kind: 'protect' };
   if (!isProtected) return { kind: 'none' };
   if (isNeeded(range, all, addresses)) return report(TERMINATING);
-  const leftMs = Date.parse(deletionTimestamp) + SETTLE_MS - nowMs;
+  const leftMs = Date.parse(deletionTimestamp) + DELETION_GRACE_MS - nowMs;
   return leftMs > 0 ? { kind: 'wait', afterMs: leftMs } : { kind: 'release' };
 }
 
-/** Some address lies in no other range that stays. */
+/** Whether some IPAddress is in this ServiceCIDR and in no other that remains. */
 function isNeeded(range: ServiceCIDR, all: readonly ServiceCIDR[], addresses: readonly IPAddress[]): boolean {
   const staying = all.filter(
     ({ metadata }) => metadata?.name !== range.metadata?.name && metadata?.deletionTimestamp === undefined,
   );
   return addresses.some(
     ({ metadata }) =>
-      holds(range, metadata?.name ?? '') && !staying.some((other) => holds(other, metadata?.name ?? '')),
+      contains(range, metadata?.name ?? '') && !staying.some((other) => contains(other, metadata?.name ?? '')),
   );
 }
 
-function holds({ spec }: ServiceCIDR, text: string): boolean {
+function contains({ spec }: ServiceCIDR, text: string): boolean {
   return (spec?.cidrs ?? []).some((cidr) => isInCidr(text, cidr));
 }

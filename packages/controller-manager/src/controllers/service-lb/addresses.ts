@@ -1,6 +1,6 @@
 import { formatIpNumber, type IpBlock, parseIpBlock, parseIpNumber } from '@wherry/formats';
 
-/** @throws when one of them is no network */
+/** @throws if an entry is not a CIDR */
 export function parseRanges(cidrs: readonly string[]): readonly IpBlock[] {
   return cidrs.map((cidr) => {
     const block = parseIpBlock(cidr.trim());
@@ -10,7 +10,7 @@ export function parseRanges(cidrs: readonly string[]): readonly IpBlock[] {
 }
 
 export function isWithin(ranges: readonly IpBlock[], address: string): boolean {
-  // The address is assigned as it is written, and the kernel's tools read leading zeros as octal.
+  // Reject leading zeros: the address is used as written, and `ip` would parse them as octal.
   const number = /(^|\.)0\d+(\.|$)/.test(address) ? undefined : parseIpNumber(address);
   return (
     number !== undefined &&
@@ -21,16 +21,16 @@ export function isWithin(ranges: readonly IpBlock[], address: string): boolean {
 }
 
 /**
- * The next free address after `lastGiven`, going round, so that an address is given again as late as possible: clients
- * may still know it by its former Service. Undefined when all are taken.
- * @param ranges of one family
+ * The next free address after `lastAllocated`, wrapping around; undefined if all are taken. This reuses an address as late
+ * as possible, because clients may still associate it with its previous Service.
+ * @param ranges of one IP family
  */
 export function nextAddress(
   ranges: readonly IpBlock[],
   isTaken: (address: string) => boolean,
-  lastGiven: string | undefined,
+  lastAllocated: string | undefined,
 ): string | undefined {
-  const last = parseIpNumber(lastGiven ?? '')?.value ?? -1n;
+  const last = parseIpNumber(lastAllocated ?? '')?.value ?? -1n;
   const after = ranges.map((range) => ({ ...range, from: max(range.first, last + 1n), to: range.first + range.size }));
   const before = ranges.map((range) => ({ ...range, from: range.first, to: min(range.first + range.size, last + 1n) }));
   for (const { family, from, to } of [...after, ...before]) {

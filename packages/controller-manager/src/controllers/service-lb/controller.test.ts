@@ -5,7 +5,7 @@ import { World } from '../../testing/world.ts';
 let world: World;
 afterEach(() => world.close());
 
-it('a LoadBalancer gets an address and a route, and gives both back before it goes', async () => {
+it('a LoadBalancer gets an address and a route, and releases both before it is deleted', async () => {
   world = new World('service-lb-controller');
   const commands: string[] = [];
   let shown = '';

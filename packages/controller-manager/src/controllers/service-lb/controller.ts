@@ -2,52 +2,51 @@ import { type EndpointSlice, isConflict, isNotFound, type Node, objectKey, resou
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { familyOf, type IpBlock, type IpFamily } from '@wherry/formats';
 import { changeRoutes, presentRoutes } from '../../clients/kernel-routes.ts';
-import { textOf } from '../../clients/pod-control.ts';
 import { routeCommands } from '../../routes/host-routes.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
-import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { type ControllerContext, errorMessage, referenceTo } from '../../runtime/context.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { isWithin, parseRanges } from './addresses.ts';
 import { type BalancerPlan, balancerAddresses, CLEANUP_FINALIZER, planBalancer, wantsBalancer } from './plan.ts';
 import { type Balanced, balancingNodes, nodesWithEndpoints, planRoutes } from './routes.ts';
 
-/** All routes are planned together. */
+/** The only key: all routes are planned together. */
 const ALL_ROUTES = 'routes';
-/** How often they are compared with the kernel's: whoever restarts the network takes them away. */
+/** Resync period: restarting the host's network removes the routes. */
 const CHECK_MS = 30_000;
-/** An address may be free again by then. */
+/** Retry delay after an allocation fails; an address may have been freed by then. */
 const REFUSED_MS = 30_000;
 const BACKOFF = { baseMs: 1_000, maxMs: 60_000 };
 
-interface Given {
+interface Allocation {
   readonly key: string;
   readonly addresses: readonly string[];
   readonly resourceVersion: bigint;
 }
 
 /**
- * The place of a cloud's load balancers: gives Services of type LoadBalancer addresses out of this host's, and makes
- * this host route them to a node that serves them.
+ * Stands in for a cloud provider's service controller: allocates addresses from --load-balancer-cidrs to Services of
+ * type LoadBalancer, and routes each address from this host to a node.
  */
 export function startServiceLb(context: ControllerContext): void {
   const ranges = parseRanges(context.options.loadBalancerCidrs);
-  // Without addresses such Services wait, as they do upstream, for a provider from elsewhere.
-  if (ranges.length > 0) new ServiceLbController(context, ranges).start();
+  // Without CIDRs these Services stay pending until another provider handles them, as upstream.
+  if (ranges.length > 0) new ServiceLbReconciler(context, ranges).start();
 }
 
-class ServiceLbController {
+class ServiceLbReconciler {
   readonly #context: ControllerContext;
   readonly #ranges: readonly IpBlock[];
   readonly #families: ReadonlySet<IpFamily>;
   readonly #services: Informer<Service>;
   readonly #slices: Informer<EndpointSlice>;
   readonly #nodes: Informer<Node>;
-  readonly #balancers: Keyed;
-  readonly #routes: Keyed;
+  readonly #balancers: Controller;
+  readonly #routes: Controller;
   readonly #recorder: EventRecorder;
-  readonly #lastGiven = new Map<IpFamily, string>();
-  /** Given away, and not shown by the cache yet. */
-  #given: readonly Given[] = [];
+  readonly #lastAllocated = new Map<IpFamily, string>();
+  /** Allocations that the Service cache does not show yet. */
+  #allocations: readonly Allocation[] = [];
 
   constructor(context: ControllerContext, ranges: readonly IpBlock[]) {
     this.#context = context;
@@ -56,73 +55,75 @@ class ServiceLbController {
     this.#services = context.caches.of(resources.services);
     this.#slices = context.caches.of(resources.endpointslices);
     this.#nodes = context.caches.of(resources.nodes);
-    this.#balancers = new Keyed(context, 'service-lb-controller', BACKOFF);
-    this.#routes = new Keyed(context, 'service-lb-routes', BACKOFF);
+    this.#balancers = new Controller(context, 'service-lb-controller', BACKOFF);
+    this.#routes = new Controller(context, 'service-lb-routes', BACKOFF);
     this.#recorder = context.recorder('service-controller');
   }
 
   start(): void {
-    this.#balancers.follow(this.#services, ({ key, object, previous }) =>
-      [object, previous].some((one) => one !== undefined && concerns(one)) ? [key] : [],
+    this.#balancers.watch(this.#services, ({ key, object, previous }) =>
+      [object, previous].some((version) => version !== undefined && isManaged(version)) ? [key] : [],
     );
-    // One worker: two would give the same address away.
-    this.#balancers.run(1, [anyCache(this.#services)], (key, signal) => this.#reconcile(key, signal));
-    this.#routes.follow(this.#services, ({ object, previous }) =>
-      [object, previous].some((one) => one !== undefined && concerns(one)) ? [ALL_ROUTES] : [],
+    // One worker: two could allocate the same address.
+    this.#balancers.run(1, [this.#services], (key, signal) => this.#reconcile(key, signal));
+    this.#routes.watch(this.#services, ({ object, previous }) =>
+      [object, previous].some((version) => version !== undefined && isManaged(version)) ? [ALL_ROUTES] : [],
     );
-    this.#routes.follow(this.#slices, ({ object }) => {
+    this.#routes.watch(this.#slices, ({ object }) => {
       const name = object.metadata?.labels?.['kubernetes.io/service-name'];
       const service = this.#services.get(`${object.metadata?.namespace ?? ''}/${name ?? ''}`);
       return service !== undefined && isLocal(service) ? [ALL_ROUTES] : [];
     });
-    this.#routes.follow(this.#nodes, ({ object, previous }) =>
+    this.#routes.watch(this.#nodes, ({ object, previous }) =>
       previous !== undefined && sameForBalancers(object, previous) ? [] : [ALL_ROUTES],
     );
     this.#routes.queue.add(ALL_ROUTES);
-    const caches = [anyCache(this.#services), anyCache(this.#slices), anyCache(this.#nodes)];
+    const caches = [this.#services, this.#slices, this.#nodes];
     this.#routes.run(1, caches, () => this.#route());
   }
 
   async #reconcile(key: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const service = this.#services.get(key);
     if (service === undefined) return undefined;
-    const others = this.#services.list().filter((other) => other !== service && concerns(other));
-    this.#given = this.#given.filter(({ resourceVersion }) => resourceVersion > this.#services.resourceVersion);
+    const others = this.#services.list().filter((other) => other !== service && isManaged(other));
+    this.#allocations = this.#allocations.filter(
+      ({ resourceVersion }) => resourceVersion > this.#services.resourceVersion,
+    );
     const taken = new Set([
       ...others.flatMap((other) => balancerAddresses(other, this.#ranges)),
-      ...this.#given.filter((given) => given.key !== key).flatMap(({ addresses }) => addresses),
+      ...this.#allocations.filter((allocation) => allocation.key !== key).flatMap(({ addresses }) => addresses),
     ]);
     const plan = planBalancer({
       service,
       ranges: this.#ranges,
       isTaken: (address) => taken.has(address),
-      lastGiven: this.#lastGiven,
+      lastAllocated: this.#lastAllocated,
     });
     if (plan === undefined) return undefined;
-    const tell = (type: 'Normal' | 'Warning', reason: string, message: string) =>
+    const recordEvent = (type: 'Normal' | 'Warning', reason: string, message: string) =>
       this.#recorder.event(referenceTo('v1', 'Service', service), type, reason, message);
     if (plan.kind === 'refuse') {
-      tell('Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${plan.why}`);
+      recordEvent('Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${plan.why}`);
       return { requeueAfterMs: REFUSED_MS };
     }
     const ensures = plan.kind === 'ensure';
-    if (ensures) tell('Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
-    else tell('Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
+    if (ensures) recordEvent('Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
+    else recordEvent('Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
     try {
       await this.#write(key, service, plan, signal);
     } catch (error) {
       if (isNotFound(error)) return undefined;
-      // Its change is on the way to our cache and brings us back.
+      // The Service changed; the watch event requeues it.
       if (isConflict(error)) return undefined;
-      tell('Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${textOf(error)}`);
+      recordEvent('Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${errorMessage(error)}`);
       throw error;
     }
-    if (ensures) tell('Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
-    else tell('Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
+    if (ensures) recordEvent('Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
+    else recordEvent('Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
     return undefined;
   }
 
-  /** Finalizer and status in one write, by the resourceVersion that was judged. */
+  /** Writes the finalizer and the status in one patch, conditional on the planned resourceVersion. */
   async #write(
     key: string,
     service: Service,
@@ -140,16 +141,16 @@ class ServiceLbController {
     });
     if (plan.kind === 'ensure') {
       const { addresses } = plan;
-      for (const address of addresses) this.#lastGiven.set(familyOf(address), address);
+      for (const address of addresses) this.#lastAllocated.set(familyOf(address), address);
       const version = BigInt(written.metadata?.resourceVersion ?? 0);
-      this.#given = [...this.#given, { key, addresses, resourceVersion: version }];
+      this.#allocations = [...this.#allocations, { key, addresses, resourceVersion: version }];
     }
     const isGone = service.metadata?.deletionTimestamp !== undefined && plan.finalizers.length === 0;
-    if (isGone) this.#balancers.own.deleted(key, this.#services, key, uid);
-    else this.#balancers.own.wrote(key, this.#services, written.metadata?.resourceVersion);
-    const why = plan.kind === 'ensure' ? `it is to have ${plan.addresses.join(' and ')}` : plan.why;
+    if (isGone) this.#balancers.ownWrites.deleted(key, this.#services, key, uid);
+    else this.#balancers.ownWrites.wrote(key, this.#services, written.metadata?.resourceVersion);
+    const why = plan.kind === 'ensure' ? `allocated ${plan.addresses.join(' and ')}` : plan.why;
     const action = { verb: plan.kind, key: `services/${key}`, resourceVersion: written.metadata?.resourceVersion };
-    this.#balancers.acted(key, [service], why, [action]);
+    this.#balancers.logPlan(key, [service], why, [action]);
   }
 
   async #route(): Promise<Outcome> {
@@ -179,19 +180,19 @@ class ServiceLbController {
   }
 }
 
-/** Whether this provider has, or had, anything to do with the Service. */
-function concerns(service: Service): boolean {
+/** Whether this provider manages the Service or must still clean up after it. */
+function isManaged(service: Service): boolean {
   return wantsBalancer(service) || service.metadata?.finalizers?.includes(CLEANUP_FINALIZER) === true;
 }
 
 function isLocal(service: Service): boolean {
-  return concerns(service) && service.spec?.externalTrafficPolicy === 'Local';
+  return isManaged(service) && service.spec?.externalTrafficPolicy === 'Local';
 }
 
-/** A node's heartbeats change nothing here. */
+/** Whether a node update leaves the routes unaffected, as heartbeats do. */
 function sameForBalancers(node: Node, previous: Node): boolean {
-  const [now, before] = [node, previous].map((one) =>
-    JSON.stringify((['IPv4', 'IPv6'] as const).map((family) => [...balancingNodes([one], family)])),
+  const [now, before] = [node, previous].map((version) =>
+    JSON.stringify((['IPv4', 'IPv6'] as const).map((family) => [...balancingNodes([version], family)])),
   );
   return now === before;
 }

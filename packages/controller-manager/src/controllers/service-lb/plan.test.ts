@@ -5,7 +5,7 @@ import { CLEANUP_FINALIZER, planBalancer } from './plan.ts';
 
 const ranges = parseRanges(['192.0.2.8/30', '192.0.2.32/32']);
 
-const lastGiven = new Map([['IPv4', '192.0.2.8']] as const);
+const lastAllocated = new Map([['IPv4', '192.0.2.8']] as const);
 
 const balancer = (more: Partial<Service['spec']> = {}, ...addresses: readonly string[]): Service => ({
   metadata: { name: 'web', namespace: 'ns', ...(addresses.length > 0 && { finalizers: [CLEANUP_FINALIZER] }) },
@@ -35,16 +35,16 @@ describe('planBalancer', () => {
     [
       'takes the address back from what is no balancer any more',
       balancer({ type: 'ClusterIP' }, '192.0.2.8'),
-      { kind: 'release', finalizers: [], why: 'it is no LoadBalancer any more' },
+      { kind: 'release', finalizers: [], why: 'the type is no longer LoadBalancer' },
     ],
     ['has nothing to do with other types', balancer({ type: 'NodePort' }), undefined],
   ])('%s', (_, service, expected) => {
     const isTaken = (address: string) => address === '192.0.2.10';
-    expect(planBalancer({ service, ranges, isTaken, lastGiven })).toEqual(expected);
+    expect(planBalancer({ service, ranges, isTaken, lastAllocated })).toEqual(expected);
   });
 
-  it('says when there is none left', () => {
-    const plan = planBalancer({ service: balancer(), ranges, isTaken: () => true, lastGiven });
+  it('fails when no address is free', () => {
+    const plan = planBalancer({ service: balancer(), ranges, isTaken: () => true, lastAllocated });
     expect(plan).toEqual({ kind: 'refuse', why: 'all IPv4 addresses are in use' });
   });
 });
@@ -64,17 +64,17 @@ describe('planBalancer with ranges of both families', () => {
     ['only one back', balancer({ ipFamilies: ['IPv4'] }, '192.0.2.8', 'fd00:8::7'), ['192.0.2.8']],
     ['the one asked for', balancer({ ...dual, loadBalancerIP: 'fd00:8::5' }), ['fd00:8::5', '192.0.2.9']],
   ])('gives %s', (_, service, expected) => {
-    const plan = planBalancer({ service, ranges: both, isTaken: () => false, lastGiven });
+    const plan = planBalancer({ service, ranges: both, isTaken: () => false, lastAllocated });
     expect(plan?.kind === 'ensure' ? plan.addresses : plan).toEqual(expected);
   });
   it('refuses a family that it has not', () => {
     const service = balancer({ ipFamilies: ['IPv6'] });
-    const plan = planBalancer({ service, ranges, isTaken: () => false, lastGiven });
+    const plan = planBalancer({ service, ranges, isTaken: () => false, lastAllocated });
     expect(plan).toEqual({ kind: 'refuse', why: 'this provider has no IPv6 addresses' });
   });
 });
 
-it('nextAddress goes round all ranges', () => {
+it('nextAddress wraps around all ranges', () => {
   const free = (...taken: string[]) => nextAddress(ranges, (address) => taken.includes(address), '192.0.2.11');
   expect(free()).toBe('192.0.2.32');
   expect(free('192.0.2.32')).toBe('192.0.2.8');

@@ -51,7 +51,7 @@ it('balancingNodes leaves out nodes that are not ready, excluded, going or simul
   expect([...found]).toEqual([['a', '10.0.0.1']]);
 });
 
-it('nodesWithEndpoints falls back to endpoints that end', () => {
+it('nodesWithEndpoints falls back to terminating endpoints', () => {
   const endpoint = (nodeName: string, ready: boolean, serving: boolean) => ({
     addresses: ['10.1.0.1'],
     nodeName,

@@ -3,17 +3,17 @@ import type { IpFamily } from '@wherry/formats';
 import { fnv1a32 } from '@wherry/formats';
 import { type HostRoute, nodeAddress } from '../../routes/host-routes.ts';
 
-/** A Service with an address, and the nodes that may take its traffic. */
+/** A Service's load balancer address, and the nodes that may receive its traffic. */
 export interface Balanced {
   readonly key: string;
   readonly address: string;
-  /** Nodes that have endpoints, for externalTrafficPolicy Local; undefined: any node will do. */
+  /** The nodes with endpoints, for externalTrafficPolicy Local; undefined if any node will do. */
   readonly nodes: ReadonlySet<string> | undefined;
 }
 
 const EXCLUDE_LABEL = 'node.kubernetes.io/exclude-from-external-load-balancers';
 
-/** Nodes that can take traffic of a family, name → address. */
+/** The address of each node that can receive traffic of a family, by node name. */
 export function balancingNodes(nodes: readonly Node[], family: IpFamily): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const { metadata, status } of nodes) {
@@ -25,7 +25,7 @@ export function balancingNodes(nodes: readonly Node[], family: IpFamily): Readon
   return found;
 }
 
-/** Nodes with an endpoint that is ready or, where none is anywhere, still serves while it ends. */
+/** The nodes with a ready endpoint or, if there is none, with a terminating endpoint that is still serving. */
 export function nodesWithEndpoints(slices: readonly EndpointSlice[]): ReadonlySet<string> {
   const endpoints = slices.flatMap((slice) => slice.endpoints ?? []);
   const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false);
@@ -35,9 +35,9 @@ export function nodesWithEndpoints(slices: readonly EndpointSlice[]): ReadonlySe
 }
 
 /**
- * One node for each address. It spreads the connections further; a second one would only share a client's connections
- * between two memories of session affinity. An address stays where it is for as long as it can: moving it ends
- * connections. New ones are spread by name, so that a lost node moves nobody else's.
+ * Routes each address to one node, whose proxy balances the connections. A second node would split a client's
+ * connections between two session affinity tables. A route stays on its node as long as possible, because moving it
+ * breaks connections. New routes use rendezvous hashing, so that losing a node moves only that node's addresses.
  */
 export function planRoutes(
   balanced: readonly Balanced[],
@@ -52,14 +52,14 @@ export function planRoutes(
       return [{ destination: address, via: current }];
     const [first, ...others] = eligible;
     if (first === undefined) return [];
-    const weight = ([name]: readonly [string, string]) => scoreOf(`${key} ${name}`);
+    const weight = ([name]: readonly [string, string]) => rendezvousScore(`${key} ${name}`);
     const [, via] = others.reduce((best, next) => (weight(next) > weight(best) ? next : best), first);
     return [{ destination: address, via }];
   });
 }
 
-/** FNV-1a, mixed once more: names that differ in their last digit only must be far apart. */
-function scoreOf(text: string): number {
+/** FNV-1a with an extra mixing step, so that names that differ only in the last digit score far apart. */
+function rendezvousScore(text: string): number {
   let hash = fnv1a32(text);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   return (hash ^ (hash >>> 13)) >>> 0;

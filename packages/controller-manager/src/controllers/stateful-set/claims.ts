@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/statefulset/stateful_set_utils.go, updateClaimOwnerRefForSetAndPod.
 import type { OwnerReference, PersistentVolumeClaim, Pod, StatefulSet } from '@wherry/api';
 import { controllerReference, type Owner, ownerOf } from '../../pods/ownership.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
@@ -16,10 +17,11 @@ interface ClaimInput {
 }
 
 /**
- * A claim's controller says with whom it goes: with the set (whenDeleted: Delete) or with a pod that is scaled away
- * (whenScaled: Delete). Retained claims have no owner of ours. Only claims of existing pods are looked at.
- * @param condemned ordinals being scaled away
- * @returns `conflicts`: names of claims that the policy is not applied to, because they have another controller
+ * Implements persistentVolumeClaimRetentionPolicy with owner references: a claim is owned by the set (whenDeleted:
+ * Delete), by a pod that is being scaled down (whenScaled: Delete), or by neither (Retain). Only claims of existing
+ * pods are checked.
+ * @param condemned the ordinals being scaled down
+ * @returns `conflicts`: names of claims that have another controller, so the policy is not applied to them
  */
 export function planClaimOwners(
   input: ClaimInput,
@@ -45,7 +47,7 @@ export function planClaimOwners(
   return { changes, conflicts };
 }
 
-/** @returns `ownerReferences` undefined when they stay as they are */
+/** @returns `ownerReferences` is undefined if unchanged */
 function claimOwners(
   claim: PersistentVolumeClaim,
   ours: readonly Owner[],
@@ -53,7 +55,7 @@ function claimOwners(
 ): { readonly ownerReferences: readonly OwnerReference[] | undefined; readonly isForeign: boolean } {
   const present = claim.metadata?.ownerReferences ?? [];
   const others = present.filter((entry) => !ours.some(({ uid }) => uid === entry.uid));
-  // An earlier set or pod of the same name owns it: that is for the garbage collector.
+  // An earlier set or pod of the same name owns the claim; leave that to the garbage collector.
   if (others.some((entry) => ours.some((owner) => isNamed(entry, owner)))) {
     return { ownerReferences: undefined, isForeign: true };
   }
@@ -67,26 +69,26 @@ function isNamed(reference: OwnerReference, { apiVersion, kind, name }: Owner): 
   return reference.apiVersion === apiVersion && reference.kind === kind && reference.name === name;
 }
 
-/** What keeps a pod from being made: a claim that goes would take the new pod's data with it. */
-export interface ClaimInTheWay {
-  /** For an event; undefined when there is nothing to tell, since all goes its way. */
+/** A claim that blocks the creation of a pod, because its deletion would take the new pod's data. */
+export interface BlockingClaim {
+  /** The message for an event; undefined if the pod only has to wait for the garbage collector. */
   readonly error: string | undefined;
 }
 
-/** A claim that is being deleted, or will be because its pod was scaled away and the collector has not come yet. */
-export function claimInTheWay({ set, claimOf }: ClaimInput, pod: Pod, ordinal: number): ClaimInTheWay | undefined {
+/** Finds a claim that is being deleted, or that is still owned by a scaled-down pod and awaits garbage collection. */
+export function findBlockingClaim({ set, claimOf }: ClaimInput, pod: Pod, ordinal: number): BlockingClaim | undefined {
   const { name } = pod.metadata ?? {};
-  const goesWithPod = set.spec?.persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete';
+  const deletedWithPod = set.spec?.persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete';
   for (const template of claimTemplates(set)) {
     const metadata = claimOf(claimName(set, template, ordinal))?.metadata;
     if (metadata?.deletionTimestamp !== undefined) return { error: `pvc ${metadata.name} is being deleted` };
-    const isLeft = metadata?.ownerReferences?.some((owner) => owner.kind === 'Pod' && owner.name === name) ?? false;
-    if (goesWithPod && isLeft) return { error: undefined };
+    const isStale = metadata?.ownerReferences?.some((owner) => owner.kind === 'Pod' && owner.name === name) ?? false;
+    if (deletedWithPod && isStale) return { error: undefined };
   }
   return undefined;
 }
 
-/** Whether a claim of this name is one that the set's pods have. */
+/** Whether a claim name belongs to one of the set's pods. */
 export function isClaimOf(set: StatefulSet, name: string): boolean {
   const ordinal = Number(name.slice(name.lastIndexOf('-') + 1));
   return claimTemplates(set).some((template) => claimName(set, template, ordinal) === name);

@@ -10,7 +10,7 @@ export function podName(set: StatefulSet, ordinal: number): string {
   return `${set.metadata?.name}-${ordinal}`;
 }
 
-/** The pod's ordinal; undefined when its name is not one the set gives. */
+/** The pod's ordinal; undefined if its name does not match the set's. */
 export function ordinalOf(set: StatefulSet, pod: Pod): number | undefined {
   const prefix = `${set.metadata?.name}-`;
   const name = pod.metadata?.name ?? '';
@@ -29,7 +29,7 @@ export function identityLabels(set: StatefulSet, ordinal: number): Readonly<Reco
   return { [POD_NAME_LABEL]: podName(set, ordinal), [POD_INDEX_LABEL]: String(ordinal) };
 }
 
-/** The pod of an ordinal: name, host name and volumes are its own and outlive it. */
+/** The pod for an ordinal, with its stable name, hostname and claims. */
 export function buildPod(
   set: StatefulSet,
   owner: Owner,
@@ -63,7 +63,7 @@ export function buildPod(
   };
 }
 
-/** The claims a pod of this ordinal needs, as they are made when missing. */
+/** The claims to create for the pod of this ordinal. */
 export function buildClaims(set: StatefulSet, ordinal: number): readonly PersistentVolumeClaim[] {
   return claimTemplates(set).map((template) => ({
     apiVersion: 'v1',

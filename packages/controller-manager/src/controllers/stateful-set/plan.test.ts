@@ -197,7 +197,7 @@ describe('planStatefulSet, claims', () => {
   const claimOf = (ordinal: number): PersistentVolumeClaim => ({
     metadata: { name: `data-db-${ordinal}`, namespace: 'ns' },
   });
-  it('makes the claim before its pod, once', () => {
+  it('creates the claim before its pod, once', () => {
     const result = plan(setOf(claims));
     expect(result.createClaims[0]?.metadata).toMatchObject({ name: 'data-db-0', labels: { app: 'db' } });
     expect(result.create[0]?.spec?.volumes).toEqual([
@@ -205,7 +205,7 @@ describe('planStatefulSet, claims', () => {
     ]);
     expect(plan(setOf(claims), [], [v1], [claimOf(0)]).createClaims).toEqual([]);
   });
-  it('hands claims to whom they go with', () => {
+  it('sets claim owners by the retention policy', () => {
     const policy = { whenDeleted: 'Delete', whenScaled: 'Delete' };
     const set = setOf({ ...claims, replicas: 1, persistentVolumeClaimRetentionPolicy: policy });
     const owners = plan(set, [podOf(0), podOf(1)], [v1], [claimOf(0), claimOf(1)]).claimOwners;
@@ -246,7 +246,7 @@ describe('planStatefulSet, claims', () => {
     const input = { set, pods: [podOf(0)], revisions: [v1], claimOf: () => claimOf(0), nowMs: 0 };
     expect(planStatefulSet({ ...input, owner: { ...owner, deleting: true } }).claimOwners).toEqual([]);
   });
-  it('makes no pod whose claim is about to go: it would take the data with it', () => {
+  it('creates no pod whose claim is about to be deleted', () => {
     const going = { metadata: { ...claimOf(0).metadata, deletionTimestamp: 'x' } };
     const result = plan(setOf(claims), [], [v1], [going]);
     expect(told(result)).toEqual([]);

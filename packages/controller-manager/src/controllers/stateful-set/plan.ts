@@ -1,3 +1,4 @@
+// Upstream: pkg/controller/statefulset/stateful_set_control.go, updateStatefulSet.
 import {
   type ControllerRevision,
   isPodAvailable,
@@ -12,7 +13,7 @@ import type { Owner } from '../../pods/ownership.ts';
 import { nextAvailabilityMs } from '../../pods/readiness.ts';
 import { type CurrentRevision, findCurrentRevision, surplusRevisions, templateOf } from '../../revisions/revisions.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
-import { type ClaimOwnership, claimInTheWay, planClaimOwners } from './claims.ts';
+import { type ClaimOwnership, findBlockingClaim, planClaimOwners } from './claims.ts';
 import { buildClaims, buildPod, identityLabels, ordinalOf, REVISION_LABEL } from './identity.ts';
 
 const OPTIONAL_COUNTS = ['readyReplicas', 'currentReplicas', 'updatedReplicas'] as const;
@@ -22,7 +23,7 @@ export const REVISION_HASH_LABEL = 'controller.kubernetes.io/hash';
 export interface StatefulSetInput {
   readonly set: StatefulSet;
   readonly owner: Owner;
-  /** Those it owns. */
+  /** The pods that the StatefulSet owns. */
   readonly pods: readonly Pod[];
   readonly revisions: readonly ControllerRevision[];
   readonly claimOf: (name: string) => PersistentVolumeClaim | undefined;
@@ -32,16 +33,16 @@ export interface StatefulSetInput {
 export interface StatefulSetPlan {
   readonly revision: CurrentRevision['step'] & { readonly of: ControllerRevision };
   readonly deleteRevisions: readonly ControllerRevision[];
-  /** Made before the pods that use them. */
+  /** Created before the pods that use them. */
   readonly createClaims: readonly PersistentVolumeClaim[];
   readonly claimOwners: readonly ClaimOwnership[];
   /** Names of claims that have another controller. */
   readonly claimConflicts: readonly string[];
   readonly create: readonly Pod[];
-  /** Missing pods that cannot be made now, and why. */
+  /** Missing pods that cannot be created now, with the reason. */
   readonly failures: readonly { readonly pod: string; readonly error: string }[];
   readonly delete: readonly Pod[];
-  /** Pods whose identity labels were changed by somebody. */
+  /** Pods whose identity labels must be restored. */
   readonly relabel: readonly { readonly pod: Pod; readonly labels: Readonly<Record<string, string>> }[];
   readonly status: StatefulSetStatus | undefined;
   readonly requeueAfterMs: number | undefined;
@@ -52,7 +53,7 @@ interface View extends StatefulSetInput {
   readonly first: number;
   readonly replicas: number;
   readonly minReadySeconds: number;
-  /** One after the other. */
+  /** podManagementPolicy is OrderedReady. */
   readonly ordered: boolean;
   readonly current: ControllerRevision;
   readonly update: ControllerRevision;
@@ -92,16 +93,16 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
     update,
     byOrdinal,
   };
-  const steps = owner.deleting ? { create: [], delete: [], why: 'it is being deleted' } : decide(view);
+  const steps = owner.deleting ? { create: [], delete: [], why: 'the StatefulSet is being deleted' } : decide(view);
   const failures: { readonly pod: string; readonly error: string }[] = [];
   const create = steps.create.filter((pod) => {
-    const obstacle = claimInTheWay(view, pod, ordinalOf(set, pod) ?? 0);
-    if (obstacle?.error !== undefined) failures.push({ pod: pod.metadata?.name ?? '', error: obstacle.error });
-    return obstacle === undefined;
+    const blocking = findBlockingClaim(view, pod, ordinalOf(set, pod) ?? 0);
+    if (blocking?.error !== undefined) failures.push({ pod: pod.metadata?.name ?? '', error: blocking.error });
+    return blocking === undefined;
   });
   const needed = new Set(create.map((pod) => ordinalOf(set, pod) ?? 0));
   const status = computeStatus(view);
-  // A set that is being deleted must not take back claims that the garbage collector has orphaned.
+  // A set that is being deleted must not re-adopt claims that the garbage collector has orphaned.
   const owners = owner.deleting
     ? { changes: [], conflicts: [] }
     : planClaimOwners(view, new Set(condemned(view).map(([ordinal]) => ordinal)));
@@ -117,38 +118,38 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
     create,
     failures,
     delete: steps.delete,
-    relabel: misnamed(view),
+    relabel: podsToRelabel(view),
     status: sameStatus(status, set.status) ? undefined : omitZeros(status, OPTIONAL_COUNTS),
     requeueAfterMs: nextAvailabilityMs(input.pods, view.minReadySeconds, nowMs),
     why: steps.why,
   };
 }
 
-/** Creations, then removals, then the update, each only when what comes before is done; ordered sets one at a time. */
+/** Creates missing pods, then scales down, then updates. Under OrderedReady it changes one pod at a time. */
 function decide(view: View): Steps {
   const steps = { create: [] as Pod[], delete: [] as Pod[] };
   for (let ordinal = view.first; ordinal < view.first + view.replicas; ordinal++) {
-    const waits = bringUp(view, ordinal, steps);
+    const waits = ensurePod(view, ordinal, steps);
     if (waits !== undefined && view.ordered) return { ...steps, why: waits };
   }
   const unhealthy = firstUnhealthy(view);
   for (const [ordinal, pod] of condemned(view)) {
     if (pod.metadata?.deletionTimestamp !== undefined) {
-      if (view.ordered) return { ...steps, why: `pod ${ordinal} is ending` };
+      if (view.ordered) return { ...steps, why: `pod ${ordinal} is terminating` };
       continue;
     }
     if (view.ordered && !isAvailable(view, pod) && pod !== unhealthy) {
-      return { ...steps, why: `another pod must be well before pod ${ordinal} goes` };
+      return { ...steps, why: `another pod must be available before pod ${ordinal} is deleted` };
     }
     steps.delete.push(pod);
     if (view.ordered) return { ...steps, why: `pod ${ordinal} is beyond ${view.replicas} replicas` };
   }
-  if (steps.create.length + steps.delete.length > 0) return { ...steps, why: 'pods are missing or too many' };
+  if (steps.create.length + steps.delete.length > 0) return { ...steps, why: 'pods must be created or deleted' };
   return rollingUpdate(view);
 }
 
-/** @returns what to wait for before the next ordinal */
-function bringUp(view: View, ordinal: number, steps: { create: Pod[]; delete: Pod[] }): string | undefined {
+/** @returns why the next ordinal must wait; undefined if this pod is available */
+function ensurePod(view: View, ordinal: number, steps: { create: Pod[]; delete: Pod[] }): string | undefined {
   const pod = view.byOrdinal.get(ordinal);
   if (pod === undefined) {
     steps.create.push(newPod(view, ordinal));
@@ -158,13 +159,13 @@ function bringUp(view: View, ordinal: number, steps: { create: Pod[]; delete: Po
   const { phase } = pod.status ?? {};
   if (phase === 'Failed' || phase === 'Succeeded') {
     if (!terminating) steps.delete.push(pod);
-    return `pod ${ordinal} has ended`;
+    return `pod ${ordinal} has terminated`;
   }
-  if (terminating) return `pod ${ordinal} is ending`;
+  if (terminating) return `pod ${ordinal} is terminating`;
   return isAvailable(view, pod) ? undefined : `pod ${ordinal} is not available`;
 }
 
-/** Pods below the partition, and those not yet reached by the update, come back in the old revision. */
+/** Pods below the partition are recreated at the current revision, the others at the update revision. */
 function newPod(view: View, ordinal: number): Pod {
   const { set, owner, current, update, first } = view;
   const strategy = set.spec?.updateStrategy;
@@ -175,7 +176,7 @@ function newPod(view: View, ordinal: number): Pod {
   return buildPod(set, owner, templateOf(revision), revision.metadata?.name ?? '', ordinal);
 }
 
-/** From the highest ordinal down, as many at once as may be unavailable; those that serve nobody at once. */
+/** Deletes outdated pods from the highest ordinal down, within maxUnavailable. Unavailable ones are always deleted. */
 function rollingUpdate(view: View): Steps {
   const { set, update, first, replicas } = view;
   const strategy = set.spec?.updateStrategy;
@@ -183,8 +184,8 @@ function rollingUpdate(view: View): Steps {
   if ((strategy?.type ?? 'RollingUpdate') !== 'RollingUpdate')
     return { ...steps, why: 'pods are updated when deleted' };
   const { partition = 0, maxUnavailable = 1 } = strategy?.rollingUpdate ?? {};
-  // Upstream's rounding, whatever the field's description says.
-  const most = Math.max(1, scaledValue(maxUnavailable, replicas, 'down') ?? 1);
+  // Upstream rounds down, although the field's documentation says up.
+  const unavailableMax = Math.max(1, scaledValue(maxUnavailable, replicas, 'down') ?? 1);
   const members = [...view.byOrdinal]
     .filter(([ordinal]) => ordinal >= first && ordinal < first + replicas)
     .sort(([left], [right]) => right - left);
@@ -194,13 +195,13 @@ function rollingUpdate(view: View): Steps {
     .map(([, pod]) => pod)
     .filter((pod) => pod.metadata?.deletionTimestamp === undefined);
   const healthy = old.filter((pod) => isAvailable(view, pod));
-  const broken = old.filter((pod) => !healthy.includes(pod));
-  const replaced = [...broken, ...healthy.slice(0, Math.max(0, most - unavailable))];
-  const why = replaced.length > 0 ? `pods are not of revision ${update.metadata?.name}` : 'status changed';
+  const unhealthy = old.filter((pod) => !healthy.includes(pod));
+  const replaced = [...unhealthy, ...healthy.slice(0, Math.max(0, unavailableMax - unavailable))];
+  const why = replaced.length > 0 ? `pods are not at revision ${update.metadata?.name}` : 'status changed';
   return { ...steps, delete: replaced, why };
 }
 
-/** Pods beyond the replicas, highest ordinal first. */
+/** Pods outside the range of ordinals, highest first. */
 function condemned(view: View): readonly (readonly [number, Pod])[] {
   const { first, replicas } = view;
   return [...view.byOrdinal]
@@ -222,7 +223,7 @@ export function revisionOf(pod: Pod): string {
   return pod.metadata?.labels?.[REVISION_LABEL] ?? '';
 }
 
-/** Claims of the pods about to be made, and of pending pods that lost theirs. */
+/** The missing claims of the pods about to be created and of pending pods. */
 function missingClaims(view: View, needed: ReadonlySet<number>): readonly PersistentVolumeClaim[] {
   const ordinals = new Set(needed);
   for (const [ordinal, pod] of view.byOrdinal) if (pod.status?.phase === 'Pending') ordinals.add(ordinal);
@@ -231,7 +232,7 @@ function missingClaims(view: View, needed: ReadonlySet<number>): readonly Persis
     .filter((claim) => view.claimOf(claim.metadata?.name ?? '') === undefined);
 }
 
-function misnamed(view: View): StatefulSetPlan['relabel'] {
+function podsToRelabel(view: View): StatefulSetPlan['relabel'] {
   return [...view.byOrdinal].flatMap(([ordinal, pod]) => {
     const labels = identityLabels(view.set, ordinal);
     const same = Object.entries(labels).every(([key, value]) => pod.metadata?.labels?.[key] === value);

@@ -1,33 +1,34 @@
+// Upstream: pkg/controller/tainteviction/taint_eviction.go.
 import { isNotFound, objectKey, type Pod, resources } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
-import { type Actor, PodActions } from '../../clients/pod-control.ts';
+import { PodControl, type SyncContext } from '../../clients/pod-control.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
-import { anyCache, Keyed } from '../../runtime/controller.ts';
+import { Controller } from '../../runtime/controller.ts';
 import { noExecuteTaints, planEviction } from './plan.ts';
 
-/** Pods judged at once (upstream's number of workers). */
+/** As upstream. */
 const WORKERS = 8;
 
 export function startTaintEviction(context: ControllerContext): void {
   const { caches, client, clock } = context;
   const nodes = caches.of(resources.nodes);
   const { pods } = caches;
-  const keyed = new Keyed(context, 'taint-eviction-controller');
+  const controller = new Controller(context, 'taint-eviction-controller');
   const recorder = context.recorder('taint-eviction-controller');
-  const actions = new PodActions(context, keyed, recorder);
-  /** Pods that will have to go, and since when that is known. */
+  const actions = new PodControl(context, controller, recorder);
+  /** Pods scheduled for eviction, with the time at which their taint was first seen. */
   const marked = new Map<string, number>();
-  keyed.follow(nodes, ({ object, previous }) => {
+  controller.watch(nodes, ({ object, previous }) => {
     if (canonicalJson(noExecuteTaints(object)) === canonicalJson(noExecuteTaints(previous))) return [];
     return pods.byIndex(BY_NODE, object.metadata?.name ?? '').map(objectKey);
   });
-  keyed.follow(pods, ({ key, object, kind }) => {
+  controller.watch(pods, ({ key, object, kind }) => {
     if (kind === 'deleted') marked.delete(key);
     return kind !== 'deleted' && noExecuteTaints(nodes.get(object.spec?.nodeName ?? '')).length > 0 ? [key] : [];
   });
-  keyed.run(WORKERS, [anyCache(nodes), anyCache(pods)], async (key, signal) => {
+  controller.run(WORKERS, [nodes, pods], async (key, signal) => {
     const pod = pods.get(key);
     const node = nodes.get(pod?.spec?.nodeName ?? '');
     if (pod === undefined || node === undefined) return undefined;
@@ -47,10 +48,10 @@ export function startTaintEviction(context: ControllerContext): void {
       case 'evict': {
         marked.delete(key);
         recorder.event(regarding, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${key}`);
-        const actor: Actor = { key, regarding, signal, done: [] };
-        await actions.patch(actor, pod, 'mark-disrupted', disruptionPatch(pod, rfc3339(clock.now())), 'status');
+        const sync: SyncContext = { key, regarding, signal, done: [] };
+        await actions.patch(sync, pod, 'mark-disrupted', disruptionPatch(pod, rfc3339(clock.now())), 'status');
         await evict(pod, signal);
-        keyed.acted(key, [pod, node], plan.why, [...actor.done, { verb: 'delete', key: `pods/${key}` }]);
+        controller.logPlan(key, [pod, node], plan.why, [...sync.done, { verb: 'delete', key: `pods/${key}` }]);
         return undefined;
       }
     }
@@ -60,7 +61,7 @@ export function startTaintEviction(context: ControllerContext): void {
     const { name = '', namespace = '', uid = '' } = pod.metadata ?? {};
     try {
       await client.delete(resources.pods, name, { namespace, preconditions: { uid }, signal });
-      keyed.own.deleted(objectKey(pod), pods, objectKey(pod), uid);
+      controller.ownWrites.deleted(objectKey(pod), pods, objectKey(pod), uid);
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }

@@ -1,7 +1,7 @@
 import type { Job } from '@wherry/api';
 import { timeMs } from '../../pods/readiness.ts';
 
-/** Milliseconds until a finished Job is to be deleted, 0 when it is due; undefined when it is to stay. */
+/** Milliseconds until a finished Job is deleted, 0 if it is due; undefined if it has no TTL or has not finished. */
 export function timeToLiveMs(job: Job, nowMs: number): number | undefined {
   const seconds = job.spec?.ttlSecondsAfterFinished;
   if (seconds === undefined || job.metadata?.deletionTimestamp !== undefined) return undefined;
