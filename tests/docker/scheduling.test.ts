@@ -74,5 +74,5 @@ it('an important pod takes the place of a lesser one, and can tell why', async (
   }, 30_000);
   const why = await cluster.wherryOk(['why', 'pod/second', '-n', namespace, '--all']);
   expect(why).toContain(`Pod ${namespace}/second is on node-1`);
-  expect(why).toContain(`${namespace}/first must leave node-1 for it`);
+  expect(why).toContain(`it preempts ${namespace}/first on node-1`);
 });

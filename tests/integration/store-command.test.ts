@@ -113,7 +113,7 @@ test('two of three members are lost for good: the last one goes on under a runni
     }
     const said = await eventually('the last one knows that it is alone', () => store('recover', '--yes'));
     expect(said).toMatch(/store-1 +there .*\n *store-2 +gone/);
-    expect(said).toMatch(/store-1 goes on with \d+ keys at revision 1000\d{6};/);
+    expect(said).toMatch(/store-1 continues with \d+ keys at revision 1000\d{6};/);
     await eventually('writes go on', () => create('alone'));
 
     // As it says itself.
@@ -154,7 +154,7 @@ test('a backup brings a cluster back, at higher revisions', async () => {
   const running = await cluster.wherry(['store', 'snapshot', 'restore', file, ...named]);
   expect(running.stderr).toContain('Cannot restore the store of cluster "store-command" while it runs');
   await cluster.wherryOk(['down']);
-  expect(await store('snapshot', 'restore', file)).toMatch(/goes on at revision 200000\d{4}\n/);
+  expect(await store('snapshot', 'restore', file)).toMatch(/continues at revision 200000\d{4}\n/);
   await cluster.wherryOk(['up']);
   const names = await eventually('the cluster serves', () => cluster.wherryOk(['get', 'configmaps', '-o', 'name']));
   expect(names.split('\n')).toContain('configmap/before');

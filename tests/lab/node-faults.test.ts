@@ -52,6 +52,6 @@ test('a cluster that is taken down leaves no dead engine behind', async () => {
 test("up names the host's firewall when it keeps nodes from the API server", async () => {
   await machine.run('iptables', '-A', 'INPUT', '-i', 'br-+', '-p', 'tcp', '--syn', '-j', 'REJECT');
   await expect(machine.wherry('up')).rejects.toThrow(
-    /nodes cannot reach the API server.*Cure: .*iptables -I INPUT -s 172\.30/,
+    /nodes cannot reach the API server.*Fix: .*iptables -I INPUT -s 172\.30/,
   );
 });

@@ -2,7 +2,7 @@ import type { Random } from '@wherry/daemon';
 import type { Context as KubectlContext } from '@wherry/kubectl';
 import type { Command } from 'commander';
 
-/** What every command is given by the process it runs in. */
+/** The process environment and I/O that every command receives. */
 export interface Context extends KubectlContext {
   /** The checkout or the release that runs (bundles/release.ts). It may be read-only. */
   readonly root: string;
@@ -15,5 +15,5 @@ export interface Context extends KubectlContext {
   readonly node: string;
 }
 
-/** One command: adds itself to its parent. What is heavy is imported in its action, so that no other command waits for it. */
+/** Registers a command on its parent. Its action imports the implementation lazily, to keep start-up fast. */
 export type CommandDefinition = (parent: Command, context: Context) => void;

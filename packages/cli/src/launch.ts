@@ -1,4 +1,4 @@
-// What `./wherry` runs: finds the bundle of the command line, makes it when the sources changed, and becomes it.
+// The entry point of `./wherry` in a checkout: rebuilds the CLI's bundle if its sources changed, then runs it.
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Bundle, ensureBundle } from './bundles/bundles.ts';
@@ -7,7 +7,7 @@ const root = resolve(import.meta.dirname, '../../..');
 const bundle = await build();
 if (bundle !== undefined) await import(pathToFileURL(bundle.file).href);
 
-/** @returns undefined when the sources do not compile, which only somebody who changes them will see */
+/** @returns undefined if the sources do not compile */
 async function build(): Promise<Bundle | undefined> {
   try {
     return await ensureBundle(root, 'cli', 'packages/cli/src/main.ts');

@@ -8,7 +8,7 @@ import { checkFormat } from './cluster/format-version.ts';
 import type { Context } from './context.ts';
 import { createProgram } from './program.ts';
 
-/** The shell's convention for a program that Ctrl-C ended. */
+/** The conventional exit code after SIGINT. */
 const INTERRUPTED = 130;
 
 const interruption = new AbortController();
@@ -38,7 +38,7 @@ const context: Context = {
 
 try {
   const words = process.argv.slice(2);
-  // Not an option of the parser, which would also take it from the arguments of "exec" and "daemon exec".
+  // Not a commander option, which would also match in the arguments of "exec" and "daemon exec".
   if (words[0] === '--version') {
     const { describeCommit, releaseVersion } = await import('./bundles/release-version.ts');
     const release = releaseVersion(context.root);
@@ -53,16 +53,16 @@ try {
     terminal.err('wherry: interrupted');
     process.exitCode = INTERRUPTED;
   } else {
-    const isSpoken = isServerError(error) || error instanceof CommandError;
+    const isKubectlError = isServerError(error) || error instanceof CommandError;
     const engine = unixSocketOf(error);
-    const isDefect = !(error instanceof Failure) && !isSpoken && !isUnreachable(error) && engine === undefined;
-    if (isSpoken) terminal.err(errorText(error));
+    const isBug = !(error instanceof Failure) && !isKubectlError && !isUnreachable(error) && engine === undefined;
+    if (isKubectlError) terminal.err(errorText(error));
     else if (engine !== undefined)
       terminal.err(`wherry: Cannot reach the Docker engine at ${engine}: ${describeError(error)}. See "wherry doctor"`);
     else if (isUnreachable(error))
       terminal.err(`wherry: Cannot reach the API server: ${describeError(error)}. Does it run? See "wherry status"`);
     else terminal.err(`wherry: ${describeError(error)}`);
-    if (isDefect && error instanceof Error && error.stack !== undefined) terminal.err(error.stack);
+    if (isBug && error instanceof Error && error.stack !== undefined) terminal.err(error.stack);
     process.exitCode = 1;
   }
 }

@@ -6,7 +6,7 @@ import { commands } from './commands/registry.ts';
 import { runInsideIfNeeded } from './container/forward-hook.ts';
 import type { Context } from './context.ts';
 
-/** The whole command line. Importing it loads no command's inner parts. @param words as they were typed */
+/** Builds the command tree. No command's implementation is loaded until it runs. @param words the raw arguments */
 export function createProgram(context: Context, words: readonly string[] = []): Command {
   const program = new Command('wherry')
     .description('Kubernetes small enough to read and real enough to trust.')
@@ -14,19 +14,21 @@ export function createProgram(context: Context, words: readonly string[] = []): 
     .showHelpAfterError('(add --help for help)')
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, 'wherry: ')) });
   for (const define of commands) define(program, context);
-  program.hook('preAction', (_, action) => refuseUnknownFormat(context, action));
+  program.hook('preAction', (_, action) => rejectUnknownFormat(context, action));
   program.hook('preAction', (_, action) => warnAboutHollowNodes(context, action));
   program.hook('preAction', (_, action) => runInsideIfNeeded(context, action, words));
   return program;
 }
 
-/** For every command that takes `--name <cluster>`. Verbs are checked when they look for the cluster's kubeconfig. */
-function refuseUnknownFormat(context: Context, action: Command): void {
+/** Applies to every command with `--name <cluster>`. kubectl-style commands check when they resolve the kubeconfig. */
+function rejectUnknownFormat(context: Context, action: Command): void {
   if (!action.options.some(({ flags }) => flags === '--name <cluster>')) return;
   checkFormat(clusterLayout(context.home, action.opts<{ name: string }>().name).folder);
 }
 
-/** Nobody may mistake pretended containers for real ones: every command says it when they were not asked for. */
+/**
+ * If nodes fell back to the hollow runtime, every command warns, so that simulated containers are not taken for real.
+ */
 function warnAboutHollowNodes(context: Context, action: Command): void {
   const { name } = action.optsWithGlobals<{ name?: string }>();
   const isChange = ['up', 'down'].includes(action.name()) && action.parent?.parent === null;

@@ -5,23 +5,23 @@ import { dirname, join, relative } from 'node:path';
 import type { BuildResult } from 'esbuild';
 import { BUNDLER_VERSION, type Bundle, type BundleManifest } from './bundles.ts';
 import { bundleCache } from './cache-folders.ts';
-import { compilerOf } from './compiler.ts';
+import { loadEsbuild } from './compiler.ts';
 import { inAscii, leanPlugin, requiredBuiltins } from './lean.ts';
 
-/** Older ones are kept because a running daemon may still load a part of its bundle. */
+/** Older bundles are kept, because a running daemon may still load one of their chunks. */
 const BUNDLES_KEPT_MAX = 5;
 
 /**
- * Bundles one program. `import()` stays lazy (its target becomes a file of its own), so that a command loads only what
- * it uses. Names are kept: stack traces of bundles stay readable without source maps, which would slow every start.
- * @throws when the sources do not compile, with the compiler's messages
+ * Bundles one program. Each `import()` target becomes a separate chunk, so a command loads only what it uses. The code
+ * is not minified, so stack traces are readable without source maps, which would slow every start.
+ * @throws the compiler's errors when the sources do not compile
  */
 export async function buildBundle(root: string, name: string, entry: string): Promise<Bundle> {
   const result = await compile(root, entry);
   const hash = createHash('sha256');
-  const folderNow = join(root, 'out');
+  const outFolder = join(root, 'out');
   const files = result.outputFiles
-    .map((file) => ({ path: relative(folderNow, file.path), contents: inAscii(file.contents) }))
+    .map((file) => ({ path: relative(outFolder, file.path), contents: inAscii(file.contents) }))
     .sort((a, b) => (a.path < b.path ? -1 : 1));
   for (const file of files) hash.update(file.path).update(file.contents);
   const cache = bundleCache(root);
@@ -30,18 +30,18 @@ export async function buildBundle(root: string, name: string, entry: string): Pr
   const manifest: BundleManifest = {
     bundler: BUNDLER_VERSION,
     file: join(folder, 'main.mjs'),
-    libraries: librariesOf(result.metafile.inputs),
-    inputs: await inputsOf(root, result.metafile.inputs),
+    libraries: bundledLibraries(result.metafile.inputs),
+    inputs: await statInputs(root, result.metafile.inputs),
   };
   await writeAtomically(join(cache, `${name}.json`), JSON.stringify(manifest));
-  await forgetOld(cache, name, folder);
+  await pruneOldBundles(cache, name, folder);
   return { name, file: join(cache, manifest.file), libraries: manifest.libraries };
 }
 
 type Compiled = BuildResult<{ write: false; metafile: true }>;
 
 async function compile(root: string, entry: string): Promise<Compiled> {
-  return compilerOf(root).build({
+  return loadEsbuild(root).build({
     absWorkingDir: root,
     entryPoints: { main: entry },
     outdir: 'out',
@@ -62,7 +62,7 @@ async function compile(root: string, entry: string): Promise<Compiled> {
   });
 }
 
-/** Libraries in CommonJS use these, which a module does not have by itself. */
+/** CommonJS libraries need `require`, `__dirname` and `__filename`, which ES modules lack. */
 const moduleBanner = [
   "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);",
   'const wherryFolder = import.meta.dirname;',
@@ -74,24 +74,24 @@ async function writeBundle(
   folder: string,
   files: readonly { readonly path: string; readonly contents: Uint8Array }[],
 ): Promise<void> {
-  const draft = join(cache, `draft-${randomUUID()}`);
-  await mkdir(draft, { recursive: true });
-  await Promise.all(files.map((file) => writeFile(join(draft, file.path), file.contents)));
+  const temporary = join(cache, `draft-${randomUUID()}`);
+  await mkdir(temporary, { recursive: true });
+  await Promise.all(files.map((file) => writeFile(join(temporary, file.path), file.contents)));
   try {
-    await rename(draft, join(cache, folder));
+    await rename(temporary, join(cache, folder));
   } catch (error) {
-    // Another process made the same bundle at the same time.
+    // Another process built the same bundle concurrently.
     if (!existsSync(join(cache, folder))) throw error;
-    await rm(draft, { recursive: true });
+    await rm(temporary, { recursive: true });
   }
 }
 
-function librariesOf(inputs: Readonly<Record<string, unknown>>): readonly string[] {
+function bundledLibraries(inputs: Readonly<Record<string, unknown>>): readonly string[] {
   const folders = Object.keys(inputs).flatMap((path) => /^[^:]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
   return [...new Set(folders)];
 }
 
-async function inputsOf(root: string, inputs: Readonly<Record<string, unknown>>): Promise<BundleManifest['inputs']> {
+async function statInputs(root: string, inputs: Readonly<Record<string, unknown>>): Promise<BundleManifest['inputs']> {
   const paths = Object.keys(inputs).filter(
     (path) => !path.includes('node_modules/') && !/^(<|unused:|lean:|builtin:)/.test(path),
   );
@@ -104,15 +104,15 @@ async function inputsOf(root: string, inputs: Readonly<Record<string, unknown>>)
 }
 
 async function writeAtomically(path: string, text: string): Promise<void> {
-  const draft = join(dirname(path), `draft-${randomUUID()}`);
-  await writeFile(draft, text);
-  await rename(draft, path);
+  const temporary = join(dirname(path), `draft-${randomUUID()}`);
+  await writeFile(temporary, text);
+  await rename(temporary, path);
 }
 
-async function forgetOld(folder: string, name: string, current: string): Promise<void> {
-  const mine = (await readdir(folder)).filter((entry) => new RegExp(`^${name}-[0-9a-f]{16}$`).test(entry));
+async function pruneOldBundles(folder: string, name: string, current: string): Promise<void> {
+  const versions = (await readdir(folder)).filter((entry) => new RegExp(`^${name}-[0-9a-f]{16}$`).test(entry));
   const dated = await Promise.all(
-    mine.map(async (entry) => ({ entry, modifiedMs: (await stat(join(folder, entry))).mtimeMs })),
+    versions.map(async (entry) => ({ entry, modifiedMs: (await stat(join(folder, entry))).mtimeMs })),
   );
   const old = dated.filter(({ entry }) => entry !== current).sort((a, b) => b.modifiedMs - a.modifiedMs);
   await Promise.all(

@@ -3,31 +3,33 @@ import { join } from 'node:path';
 import { bundleCache } from './cache-folders.ts';
 
 /**
- * Programs always run as one bundled file each (measured by us: 450 ms to load the sources, 19 ms to load the bundle).
- * A bundle is kept under the hash of its contents; a manifest beside it remembers the sources it was made from.
+ * A bundled program. Programs always run bundled, because a bundle loads over twenty times faster than its sources. A
+ * bundle is stored under its content hash, beside a manifest that lists its sources.
  */
 export interface Bundle {
   readonly name: string;
-  /** Absolute path of the program to give to Node. */
+  /** Absolute path of the file to run with Node. */
   readonly file: string;
-  /** Folders of the npm packages in it, relative to the root of the repository. */
+  /** Folders of the npm packages that it includes, relative to the repository root. */
   readonly libraries: readonly string[];
 }
 
-/** To be raised when build.ts or lean.ts make something else of the same sources: bundles of before are made anew. */
+/**
+ * Increment when build.ts or lean.ts change their output for the same sources, so that existing bundles are rebuilt.
+ */
 export const BUNDLER_VERSION = 4;
 
-/** What is in `<name>.json`. Paths are relative to the root of the repository. */
+/** The contents of `<name>.json`. Paths are relative to the repository root. */
 export interface BundleManifest {
   readonly bundler: number;
   /** Relative to the folder of the manifest. */
   readonly file: string;
   readonly libraries: readonly string[];
-  /** `[path, modification time in ms, size in bytes]` of each source and of package-lock.json, which stands for all libraries. */
+  /** One entry per source file, plus package-lock.json, which stands in for all libraries. */
   readonly inputs: readonly (readonly [path: string, modifiedMs: number, sizeBytes: number])[];
 }
 
-/** The bundle when none of its sources changed since it was made. Costs one `stat` for each source. */
+/** The cached bundle, if none of its sources has changed. Costs one `stat` per source. */
 export function freshBundle(root: string, name: string): Bundle | undefined {
   const cache = bundleCache(root);
   const manifest = readManifest(join(cache, `${name}.json`));
@@ -42,7 +44,7 @@ export function freshBundle(root: string, name: string): Bundle | undefined {
     : { name, file, libraries: manifest.libraries };
 }
 
-/** The bundle, made anew when a source changed. The compiler is loaded only then. */
+/** Returns the bundle, rebuilding it if a source has changed. esbuild is loaded only for a rebuild. */
 export async function ensureBundle(root: string, name: string, entry: string): Promise<Bundle> {
   const fresh = freshBundle(root, name);
   if (fresh !== undefined) return fresh;
@@ -56,14 +58,14 @@ export async function ensureBundle(root: string, name: string, entry: string): P
   }
 }
 
-/** Three nodes ask for the same program at the same time. */
+/** Builds in progress, so that concurrent callers (one per node) share one build. */
 const building = new Map<string, Promise<Bundle>>();
 
 function readManifest(path: string): BundleManifest | undefined {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch (error) {
-    // Not made yet, or a build was interrupted while it wrote: both mean that it must be made.
+    // A missing or partly written manifest means that the bundle must be built.
     if (error instanceof SyntaxError || (error instanceof Error && 'code' in error && error.code === 'ENOENT'))
       return undefined;
     throw error;

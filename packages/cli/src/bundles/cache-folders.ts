@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 
 export const bundleFolder = join('.cache', 'bundles');
 
-/** Where the bundles of a checkout are kept: in it, or in the user's cache when the user cannot write to it. */
+/** Where a checkout's bundles are stored: in the checkout, or in the user's cache if the checkout is read-only. */
 export function bundleCache(root: string): string {
   const own = join(root, bundleFolder);
   if (isWritable(own)) return own;
@@ -13,7 +13,7 @@ export function bundleCache(root: string): string {
   return join(cache, 'wherry', createHash('sha256').update(root).digest('hex').slice(0, 16), 'bundles');
 }
 
-/** Whether the folder can be written to, or made. */
+/** Whether the folder is writable, or can be created. */
 function isWritable(folder: string): boolean {
   if (!existsSync(folder)) return isWritable(dirname(folder));
   try {

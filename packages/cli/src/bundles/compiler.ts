@@ -2,9 +2,9 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
 /**
- * The checkout's esbuild. It is never bundled, for it finds its native program beside its own files; and an `import`
- * would not find it from a bundle in the user's cache.
+ * Loads the checkout's esbuild. It cannot be bundled, because it looks for its native binary beside its own files, and
+ * a plain `import` would not resolve from a bundle in the user's cache.
  */
-export function compilerOf(root: string): typeof import('esbuild') {
+export function loadEsbuild(root: string): typeof import('esbuild') {
   return createRequire(join(root, 'package.json'))('esbuild');
 }

@@ -8,7 +8,7 @@ type Installation = Pick<Context, 'root' | 'environment'>;
 export function typedCommand({ root, environment }: Installation, cwd = process.cwd()): string {
   const launcher = join(root, 'wherry');
   if (cwd === root) return './wherry';
-  // npm adds such folders to PATH only for the command that it runs.
+  // npm puts `.bin` folders on PATH only for the command that it runs.
   const folders = (environment['PATH'] ?? '').split(delimiter).filter((folder) => !folder.endsWith('/.bin'));
   const onPath = folders.map((folder) => join(folder, 'wherry')).find((path) => existsSync(path));
   if (onPath !== undefined && realpathSync(onPath) === launcher) return 'wherry';
@@ -18,7 +18,7 @@ export function typedCommand({ root, environment }: Installation, cwd = process.
 }
 
 /**
- * How the user names a file that comes with Wherry, as one word for a shell.
+ * The path of a file that ships with Wherry, quoted for a shell.
  * @param path relative to the root, for example `examples/echo.yaml` or `docs/etcd.md`
  */
 export function shippedPath({ root }: Pick<Context, 'root'>, path: string, cwd = process.cwd()): string {

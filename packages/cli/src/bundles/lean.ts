@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 
 /**
- * Parts of libraries that wherry never comes to and that are loaded at their start; they would be half of a program.
- * dockerode: engines over ssh (with native code) and BuildKit sessions (over gRPC). prom-client: its set of metrics, and
- * pushing and adding them up. undici: HTTP/2 and the bodies of fetch().
+ * Modules that libraries load eagerly and Wherry never uses; they would be half of a bundle. dockerode: ssh (with
+ * native code) and BuildKit sessions (gRPC). prom-client: default metrics, Pushgateway and cluster aggregation. undici:
+ * HTTP/2 and fetch() bodies.
  */
 const unused: Readonly<Record<string, RegExp>> = {
   dockerode: /^(@grpc\/grpc-js|@grpc\/proto-loader|protobufjs)$/,
@@ -15,8 +15,8 @@ const unused: Readonly<Record<string, RegExp>> = {
 };
 
 /**
- * All that `@wherry/client` takes from undici, two thirds less than its index: measured 4 MB of memory a process. Tests
- * and `node packages/x/src/main.ts` run on the whole of it.
+ * The part of undici that `@wherry/client` uses: a third of its index, which saves 4 MB per process. Tests and `node
+ * packages/x/src/main.ts` load all of undici.
  */
 const leanUndici = `
 const Dispatcher = require('undici/lib/dispatcher/dispatcher.js');
@@ -24,7 +24,7 @@ Dispatcher.prototype.request = require('undici/lib/api/api-request.js');
 exports.Agent = require('undici/lib/dispatcher/agent.js');
 `;
 
-/** Keeps out of the bundles what no part of wherry uses. Every process has what it loads in its memory. */
+/** Keeps unused library code out of the bundles, because every process holds its bundle in memory. */
 export function leanPlugin(root: string): Plugin {
   return {
     name: 'lean',
@@ -46,15 +46,15 @@ export function leanPlugin(root: string): Plugin {
 }
 
 /**
- * Parts of Node.js by `require` instead of `import`. An import asks a part for each of its exports, and one of
- * `node:http` loads Node's whole fetch and WebSocket, which nobody here uses: measured 30 ms of CPU and 10 MB a process.
+ * Loads Node's built-in modules with `require` instead of `import`. An import evaluates every export, and for
+ * `node:http` that loads fetch and WebSocket, which are unused and cost 30 ms of CPU and 10 MB per process.
  */
 export const requiredBuiltins: Plugin = {
   name: 'required-builtins',
   setup(build) {
     build.onResolve({ filter: /^[a-z0-9_:/]+$/ }, ({ path, kind, namespace }) => {
       if (!isBuiltin(path)) return undefined;
-      // What is required already, below or by a library, or asked for later, by its names.
+      // A `require` (from a library, or from the shim below) or a dynamic import stays as it is.
       if (namespace === 'builtin' || kind !== 'import-statement') return { path, external: true };
       return { path: path.replace(/^(node:)?/, 'node:'), namespace: 'builtin' };
     });
@@ -65,19 +65,20 @@ export const requiredBuiltins: Plugin = {
 };
 
 /**
- * The same program in ASCII. V8 keeps the text of a program for its whole life, and one character beyond Latin-1 (a
- * quotation mark in somebody's comment) makes it two bytes for every character: measured 2 to 6 MB a process. The
- * compiler escapes strings but neither comments nor regular expressions; in all of them an escape means the same.
+ * Escapes all non-ASCII characters. V8 keeps a program's source in memory, and a single character beyond Latin-1
+ * doubles its size, by 2 to 6 MB per process. esbuild escapes strings, but not comments or regular expressions.
  */
 export function inAscii(program: Uint8Array): Uint8Array {
   if (program.every((byte) => byte < 0x80)) return program;
   const text = Buffer.from(program).toString('utf8');
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the range of ASCII begins with them
-  return Buffer.from(text.replace(/(\\*)([^\x00-\x7f])/g, escaped), 'latin1');
+  return Buffer.from(text.replace(/(\\*)([^\x00-\x7f])/g, escapeCodeUnit), 'latin1');
 }
 
-/** By UTF-16 unit, so that a character of two units becomes two escapes. A backslash that stood for nothing goes. */
-function escaped(_: string, backslashes: string, unit: string): string {
+/**
+ * Escapes one UTF-16 code unit, so a surrogate pair becomes two escapes. A redundant backslash before it is dropped.
+ */
+function escapeCodeUnit(_: string, backslashes: string, unit: string): string {
   const code = unit.charCodeAt(0).toString(16).padStart(4, '0');
   return `${backslashes.slice(backslashes.length % 2)}\\u${code}`;
 }

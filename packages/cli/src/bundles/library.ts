@@ -1,14 +1,17 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { compilerOf } from './compiler.ts';
+import { loadEsbuild } from './compiler.ts';
 
 const sources = 'packages/cli/src/library';
-/** As deep as the sources, so that both find the root the same way. package.json exports these files. */
+/**
+ * At the same depth as the sources, so that both resolve the root with the same relative path. Exported by
+ * package.json.
+ */
 const target = 'lib/library/node20/cjs';
 
-/** The library and its declarations, by path in a release. CommonJS, which both `import` and `require` can load. */
+/** Builds the library and its type declarations, as CommonJS so that both `import` and `require` can load it. */
 export async function libraryFiles(root: string): Promise<readonly (readonly [path: string, content: string])[]> {
-  const { outputFiles } = await compilerOf(root).build({
+  const { outputFiles } = await loadEsbuild(root).build({
     absWorkingDir: root,
     entryPoints: [`${sources}/index.ts`],
     bundle: true,

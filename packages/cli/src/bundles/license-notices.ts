@@ -6,11 +6,11 @@ import { join } from 'node:path';
  * @param libraries folders of npm packages, relative to `root`
  */
 export function licenseNotices(root: string, libraries: readonly string[]): string {
-  const notices = [...new Set(libraries)].sort().map((library) => noticeOf(join(root, library)));
+  const notices = [...new Set(libraries)].sort().map((library) => readNotice(join(root, library)));
   return ['The programs of Wherry contain these libraries.', ...notices].join(`\n\n${'-'.repeat(80)}\n`);
 }
 
-function noticeOf(folder: string): string {
+function readNotice(folder: string): string {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const texts = readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isFile() && /^(licen[cs]e|notice|copying|copyright)/i.test(entry.name))

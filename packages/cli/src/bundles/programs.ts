@@ -7,17 +7,17 @@ export type ProgramName = DaemonKind | 'cli';
 
 export const programNames: readonly ProgramName[] = ['cli', ...daemonKinds];
 
-/** Of a release, below its root. Each program has a folder there, with `main.mjs` in it. */
+/** Relative to the root of a release. It holds one folder with a `main.mjs` per program. */
 export const programsFolder = 'lib/programs';
 
 const launcher = 'packages/cli/src/launch.ts';
 
-/** A checkout has sources and makes its bundles when they are needed; a release has the bundles and no sources. */
+/** A checkout has sources and builds bundles on demand; a release has bundles and no sources. */
 export function isCheckout(root: string): boolean {
   return existsSync(join(root, launcher));
 }
 
-/** The file that Node runs as this program. In a checkout it is made anew when its sources changed. */
+/** The file that Node runs for this program. In a checkout it is rebuilt if its sources have changed. */
 export async function programFile(root: string, name: ProgramName): Promise<string> {
   return isCheckout(root) ? (await programBundle(root, name)).file : join(root, programsFolder, name, 'main.mjs');
 }
@@ -32,7 +32,7 @@ export function commandLineFile(root: string): string {
   return join(root, isCheckout(root) ? launcher : `${programsFolder}/cli/main.mjs`);
 }
 
-/** The daemon whose program is at this path, in any checkout or release. */
+/** The kind of daemon that this program path belongs to, in any checkout or release. */
 export function daemonKindAt(path: string): DaemonKind | undefined {
   const found = /\/(?:bundles\/([a-z-]+)-[0-9a-f]{16}|lib\/programs\/([a-z-]+))\/main\.mjs$/.exec(path);
   return daemonKinds.find((kind) => kind === (found?.[1] ?? found?.[2]));

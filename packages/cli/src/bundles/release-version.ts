@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import { isCheckout } from './programs.ts';
 
 export interface ReleaseVersion {
-  /** Of package.json, for example `0.1.0`. */
+  /** From package.json, for example `0.1.0`. */
   readonly version: string;
-  /** 40 hex digits. Absent when the sources came without it: not from git, or where git is not installed. */
+  /** 40 hex digits. Absent if the sources did not come from git, or git is not installed. */
   readonly commit?: string;
   /** Whether tracked files differed from the commit. */
   readonly isDirty: boolean;
 }
 
-/** What is in `releaseFile`. */
+/** The contents of `releaseFile`. */
 export interface ReleaseRecord extends ReleaseVersion {
   /** SHA-256 (hex) of the version and of all other files of the release. */
   readonly digest: string;
@@ -20,7 +20,7 @@ export interface ReleaseRecord extends ReleaseVersion {
 
 export const releaseFile = 'lib/release.json';
 
-/** `git archive` replaces this by the commit (.gitattributes); npm installs from such an archive for GitHub URLs. */
+/** `git archive` substitutes the commit here (see .gitattributes). npm installs GitHub URLs from such an archive. */
 const archivedCommit = '$Format:%H$';
 
 export function releaseVersion(root: string): ReleaseVersion {
@@ -41,10 +41,10 @@ export function describeCommit({ commit, isDirty }: ReleaseVersion): string {
 }
 
 /** @returns undefined when git is not installed, or the folder is not the root of a repository */
-function git(root: string, words: readonly string[]): string | undefined {
+function git(root: string, args: readonly string[]): string | undefined {
   if (!existsSync(join(root, '.git'))) return undefined;
-  // Git distrusts a checkout of another user. This process already runs that checkout's code.
+  // Git refuses a repository owned by another user. Trusting it is safe: this process already runs its code.
   const settings = ['-c', `safe.directory=${root}`, '--no-optional-locks', `--git-dir=${join(root, '.git')}`];
-  const { status, stdout } = spawnSync('git', [...settings, ...words], { cwd: root, encoding: 'utf8' });
+  const { status, stdout } = spawnSync('git', [...settings, ...args], { cwd: root, encoding: 'utf8' });
   return status === 0 ? stdout.trim() : undefined;
 }

@@ -7,7 +7,7 @@ import { licenseNotices } from './license-notices.ts';
 import { isCheckout, programBundle, programNames, programsFolder } from './programs.ts';
 import { type ReleaseRecord, readRelease, releaseFile, releaseVersion } from './release-version.ts';
 
-/** What a build makes. All other files of a release are those of the checkout, at the same paths. */
+/** The build output. All other files of a release are copied from the checkout, at the same paths. */
 export const builtFolder = 'lib';
 
 export interface ReleaseFile {
@@ -27,7 +27,9 @@ export async function writeRelease(root: string, out: string): Promise<void> {
   await writeFiles(out, await releaseFiles(root));
 }
 
-/** Changes when any file of the release does. A release has it on record; a checkout brings its bundles up to date. */
+/**
+ * Changes when any file of the release does. A release has it recorded; a checkout rebuilds its bundles to compute it.
+ */
 export async function releaseDigest(root: string): Promise<string> {
   return isCheckout(root) ? (await build(root)).record.digest : readRelease(root).digest;
 }
@@ -39,7 +41,10 @@ export async function releaseFiles(root: string): Promise<readonly ReleaseFile[]
   return [...files, releaseEntry(releaseFile, `${JSON.stringify(record, undefined, 2)}\n`)];
 }
 
-/** Readable by every user whatever the umask is: daemons of an image run as other users than its builder. */
+/**
+ * Makes the files world-readable regardless of the umask, because an image's daemons run as other users than its
+ * builder.
+ */
 export async function writeFiles(out: string, files: readonly ReleaseFile[]): Promise<void> {
   const folders = new Set(['.']);
   for (const { path } of files) for (let at = dirname(path); !folders.has(at); at = dirname(at)) folders.add(at);
@@ -69,22 +74,22 @@ async function build(root: string): Promise<{ files: readonly ReleaseFile[]; rec
   return { files, record: { ...version, digest: hash.digest('hex') } };
 }
 
-/** Entries of "files" are plain paths; one that begins with `!` is left out. */
+/** Entries of "files" are plain paths, not globs; a leading `!` excludes one. */
 function listedFiles(root: string): readonly ReleaseFile[] {
   const { files }: { files: readonly string[] } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const leftOut = files.filter((entry) => entry.startsWith('!')).map((entry) => entry.slice(1));
+  const excluded = files.filter((entry) => entry.startsWith('!')).map((entry) => entry.slice(1));
   const listed = files.filter((entry) => !entry.startsWith('!') && entry !== builtFolder);
-  return ['package.json', ...listed].flatMap((path) => readTree(root, path, leftOut));
+  return ['package.json', ...listed].flatMap((path) => readTree(root, path, excluded));
 }
 
-function readTree(root: string, path: string, leftOut: readonly string[] = []): readonly ReleaseFile[] {
-  if (leftOut.includes(path) || basename(path) === 'node_modules') return [];
+function readTree(root: string, path: string, excluded: readonly string[] = []): readonly ReleaseFile[] {
+  if (excluded.includes(path) || basename(path) === 'node_modules') return [];
   const at = join(root, path);
   if (!statSync(at).isDirectory()) return [releaseEntry(path, readFileSync(at))];
   return readdirSync(at)
     .filter((name) => !name.startsWith('.'))
     .sort()
-    .flatMap((name) => readTree(root, join(path, name), leftOut));
+    .flatMap((name) => readTree(root, join(path, name), excluded));
 }
 
 function releaseEntry(path: string, content: Buffer | string): ReleaseFile {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { listeningOn } from '../daemons/listening.ts';
-import { usualPorts } from './config.ts';
+import { defaultPorts } from './config.ts';
 import { clusterLayout } from './layout.ts';
 import { changePublished } from './published-ports.ts';
 import { daemonSpecs } from './specs.ts';
@@ -16,7 +16,7 @@ const config = {
   hollowNodes: 2,
   runtime: 'docker',
   profile: 'upstream',
-  ports: { ...usualPorts, hollowProcess: 20_000 },
+  ports: { ...defaultPorts, hollowProcess: 20_000 },
 };
 const host = { dockerHost: 'unix:///var/run/docker.sock', address: '192.0.2.2', hasLoopbackNetwork: true };
 const specsOf = (changed) => daemonSpecs({ ...config, ...changed }, clusterLayout('/home', 'lab'), host);

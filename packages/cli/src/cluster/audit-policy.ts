@@ -1,12 +1,12 @@
 /**
- * Who changed what: enough to tell what led to a change (`wherry why`), for a few microseconds a write. Made once; whoever wants
- * more changes the file in the cluster's folder and starts its API servers again.
+ * Records who changed what, which `wherry why` needs; it costs a few microseconds per write. The file is written only
+ * once, so a user can edit it in the cluster's folder and restart the API servers.
  */
 export const auditPolicy = `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
 rules:
-  # Renewed every few seconds, and changed by nobody else.
+  # Written every few seconds, and of no use for finding causes.
   - level: None
     resources:
       - { group: coordination.k8s.io, resources: [leases] }

@@ -1,4 +1,4 @@
-// After `sudo wherry up`, kubectl is run by the user who called sudo.
+// After `sudo wherry up`, the user who called sudo needs the kubeconfig.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { chmod, chown } from 'node:fs/promises';
@@ -13,15 +13,15 @@ interface CallingUser {
 }
 
 /**
- * Gives the kubeconfig to the user who called sudo. Where the cluster's folder is out of that user's reach, as below
- * /root, a copy goes into their own ~/.wherry, where their `wherry` finds it.
- * @returns the path to tell
+ * Hands the kubeconfig to the user who called sudo. If that user cannot reach the cluster's folder, as under /root, it
+ * is copied to their ~/.wherry, where their `wherry` finds it.
+ * @returns the path to show to the user
  */
 export async function shareKubeconfig(context: Context, layout: ClusterLayout): Promise<string> {
   const user = callingUser(context);
   if (user === undefined) return layout.kubeconfig;
   await chown(layout.kubeconfig, user.uid, user.gid);
-  // Passing through only: all else in them is root's and closed.
+  // Grant only traversal: everything else in these folders stays private to root.
   for (const folder of [context.home, layout.folder]) await chmod(folder, statSync(folder).mode | 0o011);
   if (asUser(user, 'test -r "$1"', layout.kubeconfig) === undefined) return layout.kubeconfig;
   const copy = copyPath(user, layout);
@@ -32,7 +32,7 @@ export async function shareKubeconfig(context: Context, layout: ClusterLayout): 
   return layout.kubeconfig;
 }
 
-/** Removes the copy that `shareKubeconfig` made. To be called while the cluster's own kubeconfig is still there. */
+/** Removes the copy that `shareKubeconfig` made. Call it before the cluster's own kubeconfig is deleted. */
 export function removeSharedKubeconfig(context: Context, layout: ClusterLayout): void {
   const user = callingUser(context);
   const copy = user && copyPath(user, layout);
@@ -47,7 +47,7 @@ function callingUser({ userId, environment }: Context): CallingUser | undefined 
   return userId === 0 && uid > 0 && gid >= 0 ? { uid, gid } : undefined;
 }
 
-/** The user's own cluster of that name keeps its kubeconfig. */
+/** Avoids overwriting the kubeconfig of the user's own cluster of the same name. */
 function copyPath({ uid }: CallingUser, { name, folder }: ClusterLayout): string | undefined {
   const home = spawnSync('getent', ['passwd', String(uid)], { encoding: 'utf8' }).stdout?.split(':')[5];
   if (!home) return undefined;
@@ -56,9 +56,11 @@ function copyPath({ uid }: CallingUser, { name, folder }: ClusterLayout): string
   return join(own, isTaken ? 'kubeconfig-root' : 'kubeconfig');
 }
 
-/** With the user's rights, so that no link in their folders leads root astray. @returns why it failed, if it did */
-function asUser(user: CallingUser, line: string, path: string, input?: Buffer): string | undefined {
-  const { status, stderr, error } = spawnSync('/bin/sh', ['-c', line, 'sh', path], {
+/**
+ * Runs a shell command as the user, so that a symlink in their folders cannot redirect root. @returns the error, if any
+ */
+function asUser(user: CallingUser, script: string, path: string, input?: Buffer): string | undefined {
+  const { status, stderr, error } = spawnSync('/bin/sh', ['-c', script, 'sh', path], {
     ...user,
     cwd: '/',
     input,

@@ -7,7 +7,7 @@ import {
   type IngressPorts,
   NODES_MAX,
   type Ports,
-  SEVERAL_MAX,
+  REPLICAS_MAX,
 } from './config.ts';
 import type { ExternalEtcd } from './external-etcd.ts';
 import type { ClusterLayout } from './layout.ts';
@@ -16,7 +16,7 @@ import type { Subnet } from './subnet.ts';
 
 const port = { type: 'integer', minimum: 1, maximum: 65_535 } as const;
 
-const several = { type: 'integer', minimum: 1, maximum: SEVERAL_MAX } as const;
+const replicas = { type: 'integer', minimum: 1, maximum: REPLICAS_MAX } as const;
 const portList = { type: 'array', items: port, minItems: 1 } as const;
 
 const ports: JSONSchemaType<
@@ -121,10 +121,10 @@ const schema: JSONSchemaType<
       },
       required: ['servers'],
     },
-    apiservers: several,
-    schedulers: several,
-    controllerManagers: several,
-    dns: { ...several, nullable: true },
+    apiservers: replicas,
+    schedulers: replicas,
+    controllerManagers: replicas,
+    dns: { ...replicas, nullable: true },
     nodes: { type: 'integer', minimum: 0, maximum: NODES_MAX },
     runtime: { type: 'string', enum: ['docker', 'hollow'] },
     hollowNodes: { type: 'integer', minimum: 1, maximum: HOLLOW_NODES_MAX, nullable: true },
@@ -163,16 +163,16 @@ const schema: JSONSchemaType<
 };
 
 /**
- * The stored config, known to be whole: a cluster is only started from what makes sense.
- * @throws Failure that names every mistake of the file
+ * Reads cluster.json and validates it, so that no cluster is started from a damaged file.
+ * @throws Failure that lists every error in the file
  */
 export function readCheckedConfig(layout: ClusterLayout): ClusterConfig | undefined {
   const config: unknown = readConfig(layout);
   if (config === undefined) return undefined;
   const ajv = new Ajv({ allErrors: true });
   if (ajv.validate(schema, config)) return config as ClusterConfig;
-  const mistakes = ajv.errorsText(ajv.errors, { dataVar: 'cluster', separator: '; ' });
+  const errors = ajv.errorsText(ajv.errors, { dataVar: 'cluster', separator: '; ' });
   throw new Failure(
-    `${layout.config} is damaged: ${mistakes}. Repair it, or remove the cluster with "wherry down --delete --name ${layout.name}"`,
+    `${layout.config} is damaged: ${errors}. Repair it, or remove the cluster with "wherry down --delete --name ${layout.name}"`,
   );
 }

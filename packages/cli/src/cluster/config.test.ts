@@ -1,6 +1,6 @@
 import { seededRandom } from '@wherry/daemon';
 import { expect, test } from 'vitest';
-import { type ClusterConfig, checkFlags, nodeNames, type UpFlags, usualPorts } from './config.ts';
+import { type ClusterConfig, checkFlags, defaultPorts, nodeNames, type UpFlags } from './config.ts';
 import { configure } from './configure.ts';
 import { clusterLayout } from './layout.ts';
 
@@ -11,7 +11,7 @@ const recorded: ClusterConfig = {
   nodes: 3,
   runtime: 'docker',
   profile: 'fast',
-  ports: usualPorts,
+  ports: defaultPorts,
 };
 const subnet = { cidr: '172.30.0.0/24', gateway: '172.30.0.1' };
 /** Nothing is asked of this machine. */
@@ -62,7 +62,7 @@ test('configure keeps what is recorded and changes what flags say', async () => 
     nodes: 4,
     runtime: 'hollow',
     profile: 'fast',
-    ports: { ...usualPorts, apiserver: 7443 },
+    ports: { ...defaultPorts, apiserver: 7443 },
     subnet,
   });
 });

@@ -7,58 +7,58 @@ export type Runtime = 'docker' | 'hollow';
 export type Profile = 'upstream' | 'fast';
 export type IpFamily = 'ipv4' | 'dual';
 
-/** What a cluster consists of. Decided by the first `up`, kept in cluster.json, changed only by flags given later. */
+/** The desired state of a cluster. The first `up` writes it to cluster.json, and flags of later ones change it. */
 export interface ClusterConfig {
   readonly name: string;
-  /** Members of the store; decided for good by the first `up`. */
+  /** Number of store members; fixed by the first `up`. */
   readonly stores: number;
-  /** Who of them is one now, since one was removed, added or lost; absent: all, as the cluster was made. */
+  /** The current members, once one has been added, removed or lost. Absent: all original members. */
   readonly storeMembers?: readonly string[];
-  /** Where the objects are kept instead; the store's members are not started then. */
+  /** An external etcd to use instead of the store, whose members are then not started. */
   readonly etcd?: ExternalEtcd;
-  /** With more than one, each has an address of its own and a balancer stands in front. */
+  /** With more than one, each has its own address and a balancer runs in front of them. */
   readonly apiservers: number;
   readonly schedulers: number;
   readonly controllerManagers: number;
-  /** Name servers; one when absent. */
+  /** Number of DNS servers; 1 if absent. */
   readonly dns?: number;
   readonly nodes: number;
   readonly runtime: Runtime;
-  /** Simulated nodes beside the others, all in one process; none when absent. */
+  /** Additional simulated nodes, all in one process; 0 if absent. */
   readonly hollowNodes?: number;
-  /** Network of all pods, where it is not the usual one; once wider, it stays so. */
+  /** The pod CIDR, if not the default. Once widened, it never shrinks. */
   readonly clusterCidr?: string;
-  /** Why nodes are hollow although nobody asked for it. */
+  /** Why the nodes fell back to the hollow runtime, if the user did not ask for it. */
   readonly hollowReason?: string;
-  /** How fast failures are noticed; see `timings`. */
+  /** How quickly failures are detected; see `timings`. */
   readonly profile: Profile;
-  /** Daemons can be told to fail: docs/lab. */
+  /** Whether daemons accept injected faults; see docs/lab. */
   readonly faultInjection?: boolean;
-  /** Whether pods get their requests by what they use; see docs/vertical-pod-autoscaling.md. */
+  /** Whether the vertical pod autoscaler runs; see docs/vertical-pod-autoscaling.md. */
   readonly verticalPodAutoscaler?: boolean;
-  /** They override those that `up` derives. */
+  /** Daemon flags that override those that `up` generates. */
   readonly extraFlags?: ExtraFlags;
-  /** The one address that the API listens on beside loopback and the nodes' bridge; absent: all of this host's. */
+  /** The address that the API listens on in addition to loopback and the nodes' bridge. Absent: all addresses. */
   readonly bindAddress?: string;
   readonly ports: Ports;
-  /** Addresses of the cluster's own, for its virtual nodes and several API servers; absent without either. */
+  /** The cluster's own subnet, for virtual nodes and multiple API servers; absent if it has neither. */
   readonly subnet?: Subnet;
-  /** What a dual-stack cluster has besides its IPv4 networks; decided for good by the first `up`. */
+  /** The IPv6 networks of a dual-stack cluster; fixed by the first `up`. */
   readonly ipv6?: Ipv6Networks;
 }
 
 export interface Ipv6Networks {
-  /** Network of all pods. */
+  /** The IPv6 pod CIDR. */
   readonly clusterCidr: string;
-  /** Of the virtual nodes; absent without any. */
+  /** The subnet of the virtual nodes; absent if there are none. */
   readonly subnet?: Subnet;
 }
 
-/** Ports of the daemons on this host; virtual nodes have addresses and so all ports of their own. */
+/** Ports of the daemons on this host. Virtual nodes have their own addresses, and so use the default ports. */
 export interface Ports {
-  /** Where everybody reaches the API: the API server, or the balancer in front of several. */
+  /** The port that clients use: that of the API server, or of the balancer in front of several. */
   readonly apiserver: number;
-  /** Of each API server behind a balancer, at its own address: endpoints of one Service share one port. */
+  /** The port of each API server behind a balancer. It is the same for all, as the endpoints of a Service require. */
   readonly balanced: number;
   readonly balancerHealth: number;
   readonly stores: readonly StorePorts[];
@@ -66,31 +66,31 @@ export interface Ports {
   readonly controllerManagers: readonly number[];
   readonly dns: number;
   readonly dnsHealth: number;
-  /** Of the second name server and those after it; absent as long as there was one. */
+  /** Ports of the DNS servers after the first; absent if there has never been more than one. */
   readonly moreDns?: readonly DnsPorts[];
-  /** Absent in clusters made before there was one. */
+  /** Absent in clusters created before this daemon existed. */
   readonly metricsServer?: number;
-  /** Absent in clusters that were made before there was one. */
+  /** Absent in clusters created before this daemon existed. */
   readonly localPath?: number;
-  /** Absent in clusters that were made before there was one. */
+  /** Absent in clusters created before this daemon existed. */
   readonly ingress?: IngressPorts;
-  /** Absent as long as there was none. */
+  /** Absent until the autoscaler is first enabled. */
   readonly verticalPodAutoscaler?: number;
-  /** First of two ports for each hollow node, which all share this host's address. */
+  /** Start of a range with two ports per node of the hollow runtime; these nodes share this host's address. */
   readonly hollowNodes: number;
-  /** First of two ports of the process that holds many hollow nodes; absent as long as there was none. */
+  /** First of the two ports of the `hollow-nodes` daemon; absent until it first runs. */
   readonly hollowProcess?: number;
-  /** Of `up --publish`, each with the port of its balancer's health check. */
+  /** The ports of `up --publish`, each with the health port of its balancer. */
   readonly published?: readonly (PublishedPort & { readonly health: number })[];
 }
 
-/** A port of 127.0.0.1 that leads to a NodePort, or to a port of the ingress controller. */
+/** A port on 127.0.0.1 that is forwarded to a NodePort or to the ingress controller. */
 export interface PublishedPort {
   readonly port: number;
   readonly target: number;
 }
 
-/** The first two are at the address of the cluster's own network. */
+/** `http` and `https` are bound on the gateway address of the cluster's subnet. */
 export interface IngressPorts {
   readonly http: number;
   readonly https: number;
@@ -108,8 +108,8 @@ export interface StorePorts {
   readonly metrics: number;
 }
 
-/** Upstream's ports, taken when they are free. */
-export const usualPorts: Ports = {
+/** Upstream's default ports, used when they are free. */
+export const defaultPorts: Ports = {
   apiserver: 6443,
   balanced: 6444,
   balancerHealth: 10261,
@@ -124,7 +124,7 @@ export const usualPorts: Ports = {
   hollowNodes: 11250,
 };
 
-/** `up`'s flags; what is not given stays as it was, or takes its default on the first `up`. */
+/** The flags of `up`. An omitted flag keeps its previous value, or takes its default on the first `up`. */
 export interface UpFlags extends EtcdFlags, ExtraFlagChanges {
   readonly stores?: number;
   readonly apiservers?: number;
@@ -140,7 +140,7 @@ export interface UpFlags extends EtcdFlags, ExtraFlagChanges {
   readonly verticalPodAutoscaler?: boolean;
   readonly port?: number;
   readonly bindAddress?: string;
-  /** `[PORT:]TARGET`, or `PORT-` to take one back. */
+  /** `[PORT:]TARGET`, or `PORT-` to stop publishing a port. */
   readonly publish?: readonly string[];
   /** Run inside a container even where the cluster could run on the host. */
   readonly inContainer?: boolean;
@@ -149,28 +149,28 @@ export interface UpFlags extends EtcdFlags, ExtraFlagChanges {
 }
 
 export const NODES_DEFAULT = 3;
-/** More would not fit the addresses that a cluster's network has below the API server's and above the anchors'. */
+/** Node addresses must fit between `.11` and the LoadBalancer range of the cluster's /24. */
 export const NODES_MAX = 100;
-/** What the wide cluster network has room for, with some to spare. */
+/** Fits into `wideClusterCidr` with room to spare. */
 export const HOLLOW_NODES_MAX = 10_000;
 
-/** Of API servers, schedulers, controller-managers and name servers each; more would only wait. */
-export const SEVERAL_MAX = 9;
+/** The most API servers, schedulers, controller-managers or DNS servers. */
+export const REPLICAS_MAX = 9;
 const storeCounts: readonly number[] = [1, 3, 5];
 
-/** @throws Failure for what cannot be */
+/** @throws Failure for a value that is out of range, or that an existing cluster cannot change to */
 export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined): void {
-  const several = [
+  const replicaFlags = [
     ['API server', 'apiservers', flags.apiservers],
     ['scheduler', 'schedulers', flags.schedulers],
     ['controller-manager', 'controller-managers', flags.controllerManagers],
     ['name server', 'dns', flags.dns],
   ] as const;
-  for (const [what, flag, count] of several) {
+  for (const [component, flag, count] of replicaFlags) {
     if (count === undefined) continue;
-    if (count < 1) throw new Failure(`Cannot start ${count} ${what}s: a cluster needs one (--${flag} 1)`);
-    if (count > SEVERAL_MAX)
-      throw new Failure(`Cannot start ${count} ${what}s: at most ${SEVERAL_MAX} (--${flag} ${SEVERAL_MAX})`);
+    if (count < 1) throw new Failure(`Cannot start ${count} ${component}s: a cluster needs one (--${flag} 1)`);
+    if (count > REPLICAS_MAX)
+      throw new Failure(`Cannot start ${count} ${component}s: at most ${REPLICAS_MAX} (--${flag} ${REPLICAS_MAX})`);
   }
   checkStores(flags.stores, recorded);
   const { nodes, hollowNodes } = flags;
@@ -197,7 +197,7 @@ export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined):
   }
 }
 
-/** An even number of members bears no more losses than the odd one below it; more than five only make writes slower. */
+/** An even number of members tolerates no more failures than one fewer; more than five only slow down writes. */
 function checkStores(stores: number | undefined, recorded: ClusterConfig | undefined): void {
   if (stores === undefined) return;
   if (!storeCounts.includes(stores))
@@ -210,18 +210,18 @@ function checkStores(stores: number | undefined, recorded: ClusterConfig | undef
   );
 }
 
-/** The Docker network in which the nodes live; undefined when they do not live in one. */
+/** The Docker network of the virtual nodes; undefined if the cluster has none. */
 export function nodeNetwork({ nodes, runtime, subnet }: ClusterConfig): Subnet | undefined {
   return nodes > 0 && runtime === 'docker' ? subnet : undefined;
 }
 
-/** All networks in which the nodes live, IPv4 first. */
+/** The subnets of the virtual nodes, IPv4 first. */
 export function nodeNetworks(config: ClusterConfig): readonly Subnet[] {
   const first = nodeNetwork(config);
   return first === undefined ? [] : [first, config.ipv6?.subnet].filter((subnet) => subnet !== undefined);
 }
 
-/** Addresses of a node in those networks. @param index from 0 */
+/** A node's addresses in those subnets. @param index 0-based */
 export const nodeAddresses = (config: ClusterConfig, index: number): readonly string[] =>
   nodeNetworks(config).map((subnet) => nodeAddress(subnet, index));
 
@@ -232,14 +232,14 @@ const serviceCidr = '10.96.0.0/12';
 const ipv6ServiceCidr = 'fd00:10:96::/112';
 export const serviceIp = '10.96.0.1';
 export const dnsIp = '10.96.0.10';
-/** Room for 256 nodes. */
+/** Room for 256 nodes with a /24 each. */
 export const clusterCidr = '10.244.0.0/16';
-/** Room for 16,384, the usual network included. */
+/** Room for 16,384 nodes; it contains `clusterCidr`. */
 export const wideClusterCidr = '10.192.0.0/10';
 
-/** As daemons' flags take them: one range, or one of each family. */
-export const clusterCidrsOf = (config: Pick<ClusterConfig, 'clusterCidr' | 'ipv6'>): string =>
+/** The value of `--cluster-cidr`: one range, or one per IP family. */
+export const clusterCidrFlag = (config: Pick<ClusterConfig, 'clusterCidr' | 'ipv6'>): string =>
   [config.clusterCidr ?? clusterCidr, config.ipv6?.clusterCidr].filter((cidr) => cidr !== undefined).join();
-export const serviceCidrsOf = ({ ipv6 }: Pick<ClusterConfig, 'ipv6'>): string =>
+export const serviceCidrFlag = ({ ipv6 }: Pick<ClusterConfig, 'ipv6'>): string =>
   [serviceCidr, ...(ipv6 === undefined ? [] : [ipv6ServiceCidr])].join();
 export const clusterDomain = 'cluster.local';

@@ -6,19 +6,19 @@ import { networksInUse } from '../nodes/network.ts';
 import {
   type ClusterConfig,
   checkFlags,
+  clusterCidr as defaultPodNetwork,
   type Ipv6Networks,
   NODES_DEFAULT,
+  REPLICAS_MAX,
   type Runtime,
-  SEVERAL_MAX,
   type UpFlags,
-  clusterCidr as usualPodNetwork,
   wideClusterCidr,
 } from './config.ts';
 import { chooseEtcd } from './external-etcd.ts';
 import { changeExtraFlags } from './extra-flags.ts';
 import { hasIpv6 } from './ipv6.ts';
 import { ALL_ADDRESSES, LOOPBACK } from './places.ts';
-import { choosePorts, type PortWishes } from './ports.ts';
+import { choosePorts, type PortRequest } from './ports.ts';
 import { changePublished } from './published-ports.ts';
 import {
   chooseIpv6Subnet,
@@ -31,11 +31,11 @@ import {
 } from './subnet.ts';
 
 /**
- * What the cluster shall be: as recorded, changed by flags, completed with defaults, ports and addresses that are free
- * on this machine.
- * @param known `held`: names of daemons that run already; `hasIpv6`: whether this machine does;
- *   `isRoot`: whether addresses may be added to it
- * @param engine asks for a Docker engine; called only when nodes need one
+ * Computes the cluster's configuration from the recorded one, the flags, defaults, and the ports and addresses that are
+ * free on this machine.
+ * @param known `held`: names of running daemons; `hasIpv6`: whether this machine has IPv6; `isRoot`: whether addresses
+ * can be added to it
+ * @param engine finds a Docker engine; called only when nodes need one
  */
 export async function configure(
   name: string,
@@ -44,15 +44,15 @@ export async function configure(
   known: {
     readonly held: ReadonlySet<string>;
     readonly random: Random;
-    readonly isFree?: PortWishes['isFree'];
+    readonly isFree?: PortRequest['isFree'];
     readonly hasIpv6?: boolean;
     readonly isRoot?: boolean;
   },
   engine: () => Promise<EngineOutcome>,
 ): Promise<ClusterConfig> {
   checkFlags(flags, recorded);
-  const count = (of: 'stores' | 'apiservers' | 'schedulers' | 'controllerManagers'): number =>
-    flags[of] ?? recorded?.[of] ?? 1;
+  const count = (component: 'stores' | 'apiservers' | 'schedulers' | 'controllerManagers'): number =>
+    flags[component] ?? recorded?.[component] ?? 1;
   const etcd = chooseEtcd(flags, recorded, known.held);
   const extraFlags = changeExtraFlags(recorded?.extraFlags, flags);
   const counts = {
@@ -96,7 +96,7 @@ export async function configure(
   const subnet = inDocker
     ? (recorded?.subnet ?? chooseSubnet(await networksOfEngine(engine)))
     : await serverSubnet(recorded?.subnet, ownsAddresses ? counts.apiservers : 1, known.held);
-  // A cluster that has pods keeps their network, unless many nodes need a wider one, in which it lies.
+  // An existing cluster keeps its pod CIDR, unless hollow nodes need the wide one, which contains it.
   const ownPods = inDocker && recorded === undefined && subnet !== undefined ? podNetwork(subnet) : undefined;
   const clusterCidr = hollowNodes > 0 ? wideClusterCidr : (recorded?.clusterCidr ?? ownPods);
   const isDual = flags.ipFamily === 'dual' || recorded?.ipv6 !== undefined;
@@ -131,7 +131,7 @@ const noIpv6 = (name: string): Failure =>
     `Cannot start the dual-stack cluster "${name}": this machine has no IPv6. Use --ip-family ipv4, or switch it on ("sysctl -w net.ipv6.conf.all.disable_ipv6=0")`,
   );
 
-/** @param nodes IPv4 network of the nodes; undefined when they live in none */
+/** @param nodes the IPv4 subnet of the virtual nodes; undefined if there are none */
 async function ipv6Networks(
   recorded: Ipv6Networks | undefined,
   ownPods: string | undefined,
@@ -139,11 +139,11 @@ async function ipv6Networks(
   nodes: Subnet | undefined,
   engine: () => Promise<EngineOutcome>,
 ): Promise<Ipv6Networks> {
-  const clusterCidr = recorded?.clusterCidr ?? ipv6PodNetwork(ownPods ?? usualPodNetwork);
+  const clusterCidr = recorded?.clusterCidr ?? ipv6PodNetwork(ownPods ?? defaultPodNetwork);
   const subnet =
     recorded?.subnet ?? (nodes === undefined ? undefined : chooseIpv6Subnet(await networksOfEngine(engine), nodes));
   return {
-    // Each node takes a /64. The wider network has room for 65,536 of them, and the other lies in it.
+    // Each node takes a /64. The /48 has room for 65,536 of them, and contains the /56.
     clusterCidr: hasManyNodes ? clusterCidr.replace(/\/56$/, '/48') : clusterCidr,
     ...(subnet === undefined ? {} : { subnet }),
   };
@@ -172,8 +172,8 @@ async function networksOfEngine(engine: () => Promise<EngineOutcome>): Promise<r
 }
 
 /**
- * Addresses for several API servers on a machine without a Docker network. Nothing reserves them while the cluster is
- * down, so somebody else may have them by now.
+ * The subnet for multiple API servers in a cluster without a Docker network. Nothing reserves it while the cluster is
+ * down, so the recorded one may be in use by now.
  */
 async function serverSubnet(
   recorded: Subnet | undefined,
@@ -183,7 +183,7 @@ async function serverSubnet(
   if (apiservers === 1 || (recorded !== undefined && held.has('apiserver-1'))) return recorded;
   const taken = await networksInUse(undefined);
   if (recorded === undefined) return chooseSubnet(taken);
-  const own = Array.from({ length: SEVERAL_MAX }, (_, index) => `${serverAddress(recorded, index)}/32`);
+  const own = Array.from({ length: REPLICAS_MAX }, (_, index) => `${serverAddress(recorded, index)}/32`);
   const others = taken.filter((cidr) => !own.includes(cidr));
   return isSubnetFree(recorded, others) ? recorded : chooseSubnet(others);
 }

@@ -1,25 +1,25 @@
-import { askProbe } from '../daemons/health.ts';
+import { requestProbe } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import type { ClusterLayout } from './layout.ts';
 
-/** What a proxy's /healthz tells of the mode that it chose. */
+/** The proxy mode and NetworkPolicy support, as reported by a proxy's /healthz. */
 export interface DataPlane {
   readonly proxyMode: string;
   readonly networkPolicy: { readonly enforced: boolean; readonly reason?: string };
 }
 
-/** Of the first proxy that answers: all nodes of a cluster share one kernel and its programs. */
+/** Asks the first proxy that responds. All nodes of a cluster share one kernel, so one is enough. */
 export async function readDataPlane(layout: ClusterLayout): Promise<DataPlane | undefined> {
   for (const { record, state } of observeDaemons(layout)) {
     if (record.spec.kind !== 'proxy' || state !== 'running') continue;
-    const answer = await askProbe(record.spec.probe, '/healthz');
-    // A proxy of an earlier release names no mode.
-    if (answer?.body.includes('"proxyMode"')) return JSON.parse(answer.body);
+    const response = await requestProbe(record.spec.probe, '/healthz');
+    // A proxy from an earlier release does not report its mode.
+    if (response?.body.includes('"proxyMode"')) return JSON.parse(response.body);
   }
   return undefined;
 }
 
-/** What the user should know when the proxies could not choose nftables. */
+/** Warnings for the user when the proxies cannot use nftables. */
 export async function dataPlaneNotes(layout: ClusterLayout): Promise<readonly string[]> {
   const plane = await readDataPlane(layout);
   if (plane === undefined) return [];

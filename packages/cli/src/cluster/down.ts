@@ -3,11 +3,11 @@ import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { endOrphans, stopDaemons } from '../daemons/stop.ts';
-import { reviveEngine } from '../engine/crash.ts';
+import { killOrphans, stopDaemons } from '../daemons/stop.ts';
+import { restartEngine } from '../engine/crash.ts';
 import { dockerAt, engineVersion } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
-import { forgetAllFaults, readFaults } from '../lab/fault-records.ts';
+import { readFaults, removeFaultRecords } from '../lab/fault-records.ts';
 import { removeContainersAndNetwork, stopContainers } from '../nodes/containers.ts';
 import { removeControlGroups } from '../nodes/control-groups.ts';
 import { ownsNetwork } from '../nodes/network.ts';
@@ -19,13 +19,13 @@ import { readConfig } from './stored-config.ts';
 
 export interface DownResult {
   readonly existed: boolean;
-  /** Daemons that did not end when asked to. */
+  /** Daemons that did not exit on SIGTERM. */
   readonly killed: readonly string[];
 }
 
 /**
- * Ends all processes and containers of a cluster. Its data stays, unless `remove`: then nothing of it is left.
- * @throws Failure when the engine that has its containers does not answer
+ * Stops all processes and containers of a cluster. With `remove` it also deletes all of the cluster's data.
+ * @throws Failure when containers must be removed and their engine does not respond
  */
 export async function down(
   context: Context,
@@ -39,25 +39,25 @@ export async function down(
     'stopping daemons',
     async () => {
       const names = await stopDaemons(context, layout, daemons);
-      await endOrphans(context, layout);
+      await killOrphans(context, layout);
       return names;
     },
     () => (daemons.length === 0 ? undefined : `${daemons.length} daemons stopped`),
   );
-  // The one fault that would outlast its cluster: the engine is the whole machine's.
-  const broken = readFaults(layout).flatMap(({ steps }) => steps);
-  if (broken.some(({ step }) => step.act === 'killEngine')) await reviveEngine(context);
-  await forgetAllFaults(layout);
+  // A killed engine is the only fault that would outlast the cluster, because the whole machine shares the engine.
+  const faultSteps = readFaults(layout).flatMap(({ steps }) => steps);
+  if (faultSteps.some(({ step }) => step.act === 'killEngine')) await restartEngine(context);
+  await removeFaultRecords(layout);
   const config = safeConfig(layout);
   if (config !== undefined) await removeServerAddresses(context, config);
-  await endContainers(context, layout, config, remove, progress);
+  await stopOrRemoveContainers(context, layout, config, remove, progress);
   if (remove) {
     await removeFolder(context, layout.folder);
   }
   return { existed, killed };
 }
 
-async function endContainers(
+async function stopOrRemoveContainers(
   context: Context,
   layout: ClusterLayout,
   config: ClusterConfig | undefined,
@@ -67,9 +67,9 @@ async function endContainers(
   const needsEngine = config !== undefined && config.nodes > 0 && config.runtime === 'docker';
   if (config !== undefined && !needsEngine) return;
   const host = dockerHost(context);
-  const answers = (await engineVersion(host)) !== undefined;
-  if (!answers) {
-    // Without an engine no container runs; but what it keeps of the cluster could not be removed.
+  const isEngineUp = (await engineVersion(host)) !== undefined;
+  if (!isEngineUp) {
+    // Without an engine there is nothing to stop, but the cluster's containers and network cannot be removed.
     if (needsEngine && remove)
       throw new Failure(
         `Cannot remove the containers of cluster "${layout.name}": no Docker engine answers at ${host}`,
@@ -92,7 +92,7 @@ async function endContainers(
   );
 }
 
-/** A damaged record must not keep anyone from removing a cluster. */
+/** A damaged cluster.json must not prevent removing the cluster. */
 function safeConfig(layout: ClusterLayout): ClusterConfig | undefined {
   try {
     return readConfig(layout);

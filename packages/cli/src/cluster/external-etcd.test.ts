@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type ClusterConfig, usualPorts } from './config.ts';
+import { type ClusterConfig, defaultPorts } from './config.ts';
 import { chooseEtcd, type EtcdFlags } from './external-etcd.ts';
 
 const ownStore: ClusterConfig = {
@@ -11,7 +11,7 @@ const ownStore: ClusterConfig = {
   nodes: 0,
   runtime: 'docker',
   profile: 'upstream',
-  ports: usualPorts,
+  ports: defaultPorts,
 };
 const etcd = { servers: ['https://a:2379'], prefix: '/lab' };
 const inEtcd: ClusterConfig = { ...ownStore, etcd };

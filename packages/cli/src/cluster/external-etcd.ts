@@ -3,10 +3,10 @@ import { resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { ClusterConfig } from './config.ts';
 
-/** An etcd that somebody else runs, in place of a store of the cluster's own. Files hold PEM texts. */
+/** An external etcd that replaces the cluster's own store. The files are PEM. */
 export interface ExternalEtcd {
   readonly servers: readonly string[];
-  /** What the cluster's keys begin with, where it is not upstream's `/registry`. */
+  /** The key prefix, if not upstream's `/registry`. */
   readonly prefix?: string;
   readonly cafile?: string;
   readonly certfile?: string;
@@ -22,9 +22,9 @@ export interface EtcdFlags {
 }
 
 /**
- * Where the cluster's objects are kept, as recorded and changed by flags; undefined: in a store of its own.
- * @param running names of daemons
- * @throws Failure for what cannot be
+ * The external etcd, from the recorded configuration and the flags; undefined if the cluster uses its own store.
+ * @param running names of running daemons
+ * @throws Failure for invalid or conflicting flags
  */
 export function chooseEtcd(
   flags: EtcdFlags & { readonly stores?: number },
@@ -32,9 +32,11 @@ export function chooseEtcd(
   running: ReadonlySet<string>,
 ): ExternalEtcd | undefined {
   const { etcdServers, etcdPrefix, etcdCafile, etcdCertfile, etcdKeyfile } = flags;
-  const isAsked = [etcdServers, etcdPrefix, etcdCafile, etcdCertfile, etcdKeyfile].some((flag) => flag !== undefined);
+  const hasEtcdFlag = [etcdServers, etcdPrefix, etcdCafile, etcdCertfile, etcdKeyfile].some(
+    (flag) => flag !== undefined,
+  );
   const before = recorded?.etcd;
-  if (!isAsked && before === undefined) return undefined;
+  if (!hasEtcdFlag && before === undefined) return undefined;
   if (flags.stores !== undefined) {
     throw new Failure('Cannot start stores for a cluster that keeps its objects in an etcd: leave out --stores');
   }
@@ -44,14 +46,15 @@ export function chooseEtcd(
     );
   }
   const servers = etcdServers?.split(',').map((url) => url.trim()) ?? before?.servers;
-  if (servers === undefined) throw new Failure('Cannot tell where the etcd is: add --etcd-servers https://host:2379');
-  const wrong = servers.find((url) => !/^https?:\/\/[^/]+\/?$/.test(url));
-  if (wrong !== undefined) throw new Failure(`Cannot use "${wrong}" of --etcd-servers: write https://host:port`);
+  if (servers === undefined)
+    throw new Failure('The address of the etcd is missing: add --etcd-servers https://host:2379');
+  const invalid = servers.find((url) => !/^https?:\/\/[^/]+\/?$/.test(url));
+  if (invalid !== undefined) throw new Failure(`Cannot use "${invalid}" of --etcd-servers: write https://host:port`);
   const prefix = etcdPrefix ?? before?.prefix;
   const files = {
-    cafile: fileOf('cafile', etcdCafile, before),
-    certfile: fileOf('certfile', etcdCertfile, before),
-    keyfile: fileOf('keyfile', etcdKeyfile, before),
+    cafile: resolveFile('cafile', etcdCafile, before),
+    certfile: resolveFile('certfile', etcdCertfile, before),
+    keyfile: resolveFile('keyfile', etcdKeyfile, before),
   };
   if ((files.certfile === undefined) !== (files.keyfile === undefined)) {
     throw new Failure('Cannot use one of --etcd-certfile and --etcd-keyfile without the other');
@@ -60,7 +63,7 @@ export function chooseEtcd(
   return { servers, ...Object.fromEntries(given) };
 }
 
-function fileOf(
+function resolveFile(
   name: 'cafile' | 'certfile' | 'keyfile',
   flag: string | undefined,
   before: ExternalEtcd | undefined,

@@ -15,7 +15,7 @@ test.each([
 test.each([
   ['pre-vote', 'write flag=value'],
   ['=1', 'write flag=value'],
-  ['data-dir=/tmp', 'where its data are'],
+  ['data-dir=/tmp', 'manages the identity and data location'],
 ])('changeExtraFlags refuses %s', (change, why) => {
   expect(() => changeExtraFlags(undefined, { etcdArg: [change] })).toThrow(why);
 });

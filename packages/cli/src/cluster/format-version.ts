@@ -28,13 +28,15 @@ export async function writeVersioned(file: string, fields: object): Promise<void
   await writeAtomically(file, `${JSON.stringify({ formatVersion: FORMAT_VERSION, ...fields }, undefined, 2)}\n`, 0o600);
 }
 
-/** @returns why this release must leave the folder alone; undefined also when its files are missing or damaged */
+/**
+ * @returns an error if a newer release wrote the folder; undefined otherwise, even if its files are missing or damaged
+ */
 export function unknownFormat(folder: string): UnknownFormat | undefined {
   for (const name of ['cluster.json', 'joined.json', 'container.json']) {
     try {
       readVersioned(join(folder, name));
     } catch (error) {
-      // Other errors are reported by the command that needs the file: `down --delete` does not.
+      // Other errors are reported by the command that needs the file; `down --delete` does not need it.
       if (error instanceof UnknownFormat) return error;
     }
   }
@@ -43,6 +45,6 @@ export function unknownFormat(folder: string): UnknownFormat | undefined {
 
 /** @throws UnknownFormat */
 export function checkFormat(folder: string): void {
-  const refusal = unknownFormat(folder);
-  if (refusal !== undefined) throw refusal;
+  const error = unknownFormat(folder);
+  if (error !== undefined) throw error;
 }

@@ -3,32 +3,32 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { CertificateSpec } from '@wherry/pki';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import type { ClusterConfig } from './config.ts';
-import type { HostPlace } from './host-place.ts';
+import type { HostInfo } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
 import { kubeconfigFile, LOOPBACK, localServer } from './places.ts';
 import { timings } from './timings.ts';
 
-/** User of the process: it may read nodes and pods, and act as each of its nodes (hollow-objects.ts). */
+/** The user of the `hollow-nodes` daemon. It may read nodes and pods, and impersonate each of its nodes. */
 export const hollowUser = 'wherry:hollow-nodes';
 
 const DAEMON = 'hollow-nodes';
 const PREFIX = 'hollow-node';
-/** Position in listings: behind all other nodes. */
+/** Position in listings: after all other nodes. */
 const ORDER = 1000;
 const clientName = 'hollow-nodes/client';
-/** Each caller reads all addresses of a certificate, and Node.js resumes no session whose certificate has more than 1,300. */
+/** Every client parses all SANs of a certificate, and Node.js cannot resume a TLS session with more than 1,300. */
 const NODES_PER_CERTIFICATE = 250;
 
 const servingNames = (nodes: number): readonly string[] =>
   Array.from({ length: Math.ceil(nodes / NODES_PER_CERTIFICATE) }, (_, index) => `hollow-nodes/serving-${index + 1}`);
 
-/** Addresses of the loopback network that nobody else uses. */
+/** A part of the loopback range that is otherwise unused. */
 const network = { cidr: '127.128.0.0/16', first: '127.128' };
 
 export const hollowNodeNames = ({ hollowNodes = 0 }: Pick<ClusterConfig, 'hollowNodes'>): readonly string[] =>
   Array.from({ length: hollowNodes }, (_, index) => `${PREFIX}-${index + 1}`);
 
-/** Of these nodes, those that are ours by name and too many. */
+/** The hollow nodes among `names` whose index is above the configured count. */
 export function surplusNodes(
   names: readonly string[],
   { hollowNodes = 0 }: Pick<ClusterConfig, 'hollowNodes'>,
@@ -40,13 +40,15 @@ export function surplusNodes(
 }
 
 /** The address that `--node-network` gives to the node at this index. */
-const addressOf = (index: number): string => `${network.first}.${(index + 1) >> 8}.${(index + 1) & 255}`;
+const hollowNodeAddress = (index: number): string => `${network.first}.${(index + 1) >> 8}.${(index + 1) & 255}`;
 
-/** Whoever dials a node by its address must find that address in the certificate that it is shown. */
-export function hollowWishes({ hollowNodes = 0 }: Pick<ClusterConfig, 'hollowNodes'>): readonly CertificateSpec[] {
+/** The daemon's client certificate, and serving certificates whose SANs cover the address of every node. */
+export function hollowCertificates({
+  hollowNodes = 0,
+}: Pick<ClusterConfig, 'hollowNodes'>): readonly CertificateSpec[] {
   if (hollowNodes === 0) return [];
   const common = { commonName: hollowUser, organizations: [], signedBy: 'ca', dnsNames: [] } as const;
-  const ipAddresses = Array.from({ length: hollowNodes }, (_, index) => addressOf(index));
+  const ipAddresses = Array.from({ length: hollowNodes }, (_, index) => hollowNodeAddress(index));
   return [
     { ...common, name: clientName, usages: ['client'], ipAddresses: [] },
     ...servingNames(hollowNodes).map((name, index): CertificateSpec => {
@@ -63,14 +65,14 @@ export function hollowKubeconfigs(config: ClusterConfig, layout: ClusterLayout) 
   ];
 }
 
-export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostPlace): readonly DaemonSpec[] {
+export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
   const { hollowNodes } = config;
   if (hollowNodes === undefined) return [];
   const port = config.ports.hollowProcess;
   if (port === undefined) throw new Failure(`${layout.config} names no port for its hollow nodes`);
   const kubeconfig = kubeconfigFile(layout, DAEMON);
   const file = (name: string): string => join(layout.pki, name);
-  const serving = (ending: string) => servingNames(hollowNodes).map((name) => file(name) + ending);
+  const serving = (extension: string) => servingNames(hollowNodes).map((name) => file(name) + extension);
   return [
     {
       name: DAEMON,
@@ -91,14 +93,14 @@ export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
         ...timings[config.profile].hollowNodes,
       ],
       files: [kubeconfig, ...serving('.crt'), file('ca.crt')],
-      addresses: [`${host.hasLoopbackNetwork ? addressOf(0) : LOOPBACK}:${port}`],
+      addresses: [`${host.hasLoopbackNetwork ? hollowNodeAddress(0) : LOOPBACK}:${port}`],
       probe: { scheme: 'http', host: LOOPBACK, port: port + 1 },
     },
   ];
 }
 
-/** One socket for all nodes is one on 0.0.0.0. */
-function listenFlags({ bindAddress }: ClusterConfig, { hasLoopbackNetwork }: HostPlace): readonly string[] {
+/** Binding 0.0.0.0 serves all nodes from one socket. */
+function listenFlags({ bindAddress }: ClusterConfig, { hasLoopbackNetwork }: HostInfo): readonly string[] {
   if (bindAddress === undefined) return ['--address=0.0.0.0'];
   return [`--address=${LOOPBACK}`, `--listen-on-node-addresses=${hasLoopbackNetwork}`];
 }

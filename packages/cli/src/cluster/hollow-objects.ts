@@ -3,9 +3,9 @@ import { type ClusterRole, type ClusterRoleBinding, isNotFound, resources } from
 import type { ApiClient } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { askProbe } from '../daemons/health.ts';
+import { requestProbe } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { lastWords } from '../daemons/start.ts';
+import { lastLogMessage } from '../daemons/start.ts';
 import { waitLimitMs } from '../wait-limit.ts';
 import type { ClusterConfig } from './config.ts';
 import { hollowNodeNames, hollowUser, surplusNodes } from './hollow-nodes.ts';
@@ -13,11 +13,11 @@ import type { ClusterLayout } from './layout.ts';
 import { adminClient } from './wait.ts';
 
 const POLL_MS = 200;
-/** Beside what each node is given. */
+/** The time limit is this plus `READY_MS_PER_NODE` for each node. */
 const READY_MS_MAX = 60_000;
 const READY_MS_PER_NODE = 50;
-/** Deletions at once. */
-const AT_ONCE = 16;
+/** The most concurrent deletions. */
+const CONCURRENCY = 16;
 
 /**
  * The process may see all nodes and pods, write events, and ask who its callers are. Everything else it does in the names of its nodes, and of
@@ -81,8 +81,9 @@ async function ignoreMissing(work: Promise<unknown>): Promise<boolean> {
 }
 
 /**
- * Takes away nodes that nobody simulates any more, so that their pods are replaced elsewhere; also those that an earlier,
- * interrupted `up` left. @returns how many
+ * Deletes the Node objects of hollow nodes that are no longer simulated, so that their pods are replaced. This includes
+ * those left by an interrupted `up`.
+ * @returns how many were deleted
  */
 export async function removeSurplusNodes(
   layout: ClusterLayout,
@@ -92,24 +93,24 @@ export async function removeSurplusNodes(
   const client = adminClient(layout);
   try {
     const { items } = await client.list(resources.nodes, { labelSelector: 'type=hollow', signal });
-    const left = surplusNodes(
+    const pending = surplusNodes(
       items.map(({ metadata }) => metadata?.name ?? ''),
       config,
     );
     let removed = 0;
     const work = async (): Promise<void> => {
-      for (let name = left.pop(); name !== undefined; name = left.pop()) {
+      for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
         if (await ignoreMissing(client.delete(resources.nodes, name, { signal }))) removed++;
       }
     };
-    await Promise.all(Array.from({ length: AT_ONCE }, work));
+    await Promise.all(Array.from({ length: CONCURRENCY }, work));
     return removed;
   } finally {
     await client.close();
   }
 }
 
-/** Asks the process, which knows; listing a thousand nodes again and again would only slow them down. */
+/** Polls the daemon's /readyz, because repeatedly listing a thousand nodes would slow their registration. */
 export async function waitForHollowNodes(
   context: Context,
   layout: ClusterLayout,
@@ -119,11 +120,11 @@ export async function waitForHollowNodes(
   for (;;) {
     const daemon = observeDaemons(layout).find(({ record }) => record.spec.kind === 'hollow-nodes');
     if (daemon === undefined || daemon.state === 'gone') {
-      throw new Failure(`hollow-nodes ended: ${await lastWords(layout, 'hollow-nodes')}`);
+      throw new Failure(`hollow-nodes ended: ${await lastLogMessage(layout, 'hollow-nodes')}`);
     }
-    const answer = await askProbe(daemon.record.spec.probe, '/readyz');
-    if (answer?.status === 200) return;
-    const detail = /hollow-nodes failed: (\d+ of (\d+) .*)/.exec(answer?.body ?? '');
+    const response = await requestProbe(daemon.record.spec.probe, '/readyz');
+    if (response?.status === 200) return;
+    const detail = /hollow-nodes failed: (\d+ of (\d+) .*)/.exec(response?.body ?? '');
     if (detail !== null) report(detail[1] ?? '');
     const msMax = waitLimitMs(context, READY_MS_MAX + READY_MS_PER_NODE * Number(detail?.[2] ?? 0));
     if (context.clock.monotonicMs() - startMs > msMax) {

@@ -2,19 +2,19 @@ import { networkInterfaces } from 'node:os';
 import type { Context } from '../context.ts';
 import { dockerHost } from '../engine/provider.ts';
 
-/** What command lines say about this machine. */
-export interface HostPlace {
-  /** Where its Docker engine is. */
+/** Facts about this machine that go into daemons' command lines. */
+export interface HostInfo {
+  /** The address of the Docker engine. */
   readonly dockerHost: string;
-  /** An address by which others reach it; undefined on a machine without a network. */
+  /** An address that other hosts can reach; undefined on a machine without a network. */
   readonly address: string | undefined;
-  /** Whether it answers at all of 127.0.0.0/8, as Linux does; macOS has 127.0.0.1 only. */
+  /** Whether all of 127.0.0.0/8 is local, as on Linux; macOS has only 127.0.0.1. */
   readonly hasLoopbackNetwork: boolean;
 }
 
-export function hostPlace(context: Context): HostPlace {
+export function readHostInfo(context: Context): HostInfo {
   return {
-    // Lazily: a cluster without real nodes does not depend on Docker's files.
+    // A getter, so that a cluster without real nodes never reads Docker's configuration.
     get dockerHost() {
       return dockerHost(context);
     },
@@ -23,7 +23,7 @@ export function hostPlace(context: Context): HostPlace {
   };
 }
 
-/** Addresses by which others reach this host. Docker's bridges and pods' links come and go, and are none of them. */
+/** This host's external IPv4 addresses, without those of Docker bridges and veth devices, which come and go. */
 export function hostAddresses(): readonly string[] {
   return Object.entries(networkInterfaces())
     .filter(([name]) => !/^(br-|docker|veth)/.test(name))

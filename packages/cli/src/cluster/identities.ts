@@ -15,30 +15,30 @@ import {
   writeAtomically,
 } from '@wherry/pki';
 import { type ClusterConfig, clusterDomain, nodeAddresses, nodeNames, nodeNetworks, serviceIp } from './config.ts';
-import { hollowKubeconfigs, hollowWishes } from './hollow-nodes.ts';
+import { hollowCertificates, hollowKubeconfigs } from './hollow-nodes.ts';
 import { hostAddresses } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
 import { ALL_ADDRESSES, kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './places.ts';
 
-/** Makes the certificates and kubeconfigs that the cluster lacks. @returns the certificates that were made, and why */
+/** Creates missing or outdated certificates and kubeconfigs. @returns the certificates that were issued, and why */
 export async function ensureIdentities(
   config: ClusterConfig,
   layout: ClusterLayout,
   nowMs: number,
 ): Promise<readonly IssuedCertificate[]> {
-  const made = await ensureTree(layout.pki, certificateWishes(config), nowMs);
+  const issued = await ensureTree(layout.pki, clusterCertificates(config), nowMs);
   await writeKubeconfigs(config, layout);
-  return made;
+  return issued;
 }
 
-export function certificateWishes(config: ClusterConfig): readonly CertificateSpec[] {
+export function clusterCertificates(config: ClusterConfig): readonly CertificateSpec[] {
   return [
     ...controlPlaneCertificates({
       ipAddresses: [
         ...nodeNetworks(config).map(({ gateway }) => gateway),
         ...serverAddresses(config),
         ...hostAddresses(),
-        // What "wherry status" shows can be dialled.
+        // So that the address shown by "wherry status" passes verification.
         config.bindAddress ?? ALL_ADDRESSES,
       ],
       dnsNames: [hostname().toLowerCase()],
@@ -49,11 +49,11 @@ export function certificateWishes(config: ClusterConfig): readonly CertificateSp
       const ipAddresses = nodeAddresses(config, index);
       return nodeCertificates({ name, ipAddresses: ipAddresses.length === 0 ? [LOOPBACK] : ipAddresses });
     }),
-    ...hollowWishes(config),
+    ...hollowCertificates(config),
   ];
 }
 
-/** Daemons that run beside the API server. */
+/** Daemons that run on the same host as the API server. */
 const localClients = [
   'scheduler',
   'controller-manager',
@@ -95,12 +95,12 @@ async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): P
       const pair = await readPair(layout.pki, identity);
       if (pair === undefined) throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
       const text = renderKubeconfig({ cluster: `wherry-${config.name}`, user, server, authority, identity: pair });
-      if ((await readIfThere(path)) !== text) await writeAtomically(path, text, 0o600);
+      if ((await readIfExists(path)) !== text) await writeAtomically(path, text, 0o600);
     }),
   );
 }
 
-async function readIfThere(path: string): Promise<string | undefined> {
+async function readIfExists(path: string): Promise<string | undefined> {
   try {
     return await readFile(path, 'utf8');
   } catch (error) {

@@ -1,6 +1,6 @@
 import { networkInterfaces } from 'node:os';
 
-/** Whether this machine can speak IPv6 at all: then its loopback interface has an address of it. */
+/** Whether IPv6 is enabled: if so, at least the loopback interface has an IPv6 address. */
 export function hasIpv6(): boolean {
   return Object.values(networkInterfaces()).some((addresses) => addresses?.some(({ family }) => family === 'IPv6'));
 }

@@ -2,7 +2,10 @@ import { basename, dirname, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { type ClusterLayout, clusterLayout } from './layout.ts';
 
-/** A kubeconfig that `wherry up` wrote lies in the folder of its cluster. @returns undefined where no cluster can be */
+/**
+ * The cluster whose folder contains this kubeconfig. @returns undefined if the folder's name is not a valid cluster
+ * name
+ */
 export function layoutOfKubeconfig(kubeconfig: string): ClusterLayout | undefined {
   const folder = dirname(resolve(kubeconfig));
   try {

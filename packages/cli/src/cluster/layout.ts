@@ -1,32 +1,32 @@
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 
-/** Where a cluster keeps what: everything below one folder. */
+/** The paths of a cluster's files, all below one folder. */
 export interface ClusterLayout {
   readonly name: string;
   readonly folder: string;
-  /** The administrator's. */
+  /** The admin kubeconfig. */
   readonly kubeconfig: string;
   readonly pki: string;
-  /** One kubeconfig for each daemon that is a client of the API. */
+  /** Holds one kubeconfig per daemon that is an API client. */
   readonly kubeconfigs: string;
   readonly data: string;
   readonly logs: string;
-  /** One record for each daemon that was started. */
+  /** Holds one record per started daemon. */
   readonly run: string;
-  /** What the cluster consists of, as `up` decided. */
+  /** cluster.json, the `ClusterConfig`. */
   readonly config: string;
-  /** Which requests the API servers write down. */
+  /** The API servers' audit policy. */
   readonly auditPolicy: string;
   readonly lock: string;
 }
 
-/** Beside the clusters lives the state of an engine that we started. */
+/** The folder in $WHERRY_HOME for the state of a Docker engine that wherry started. */
 export const engineFolderName = 'engine';
 
 const NAME_CHARACTERS_MAX = 30;
 
-/** @throws Failure when the name cannot be a cluster's: it becomes part of Docker's names and of a folder's. */
+/** @throws Failure for an invalid name; it becomes part of a folder name and of Docker object names */
 export function clusterLayout(home: string, name: string): ClusterLayout {
   if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) || name.length > NAME_CHARACTERS_MAX) {
     throw new Failure(

@@ -7,12 +7,12 @@ import type { ClusterLayout } from './layout.ts';
 
 type Lockable = Pick<ClusterLayout, 'name' | 'folder' | 'lock'>;
 
-/** Another command is in the way; later it will not be. */
+/** Another command holds the lock; a retry may succeed. */
 export class Locked extends Failure {}
 
 /**
- * Runs `work` while no other command changes the same cluster. A lock whose process is gone is taken over.
- * @throws Locked when another command holds it
+ * Runs `work` while holding the cluster's lock file. A lock whose process has exited is taken over.
+ * @throws Locked when another command holds the lock
  * @throws UnknownFormat before anything is written
  */
 export async function withLock<T>(layout: Lockable, pid: number, work: () => Promise<T>): Promise<T> {
@@ -34,7 +34,7 @@ export async function withLock<T>(layout: Lockable, pid: number, work: () => Pro
   }
 }
 
-/** A command that was refused leaves no folder of a cluster that never was. */
+/** So that a rejected command leaves no empty cluster folder behind. */
 async function removeIfEmpty(folder: string): Promise<void> {
   try {
     await rmdir(folder);
@@ -47,8 +47,8 @@ function acquire(layout: Lockable, pid: number): void {
   for (let attempt = 0; attempt < 3; attempt++) {
     if (create(layout.lock, pid)) return;
     const holder = readHolder(layout.lock);
-    // Nothing is to be removed then: what is there a moment later is somebody's.
-    if (holder === 'given back') continue;
+    // Do not remove the file: another process may have taken the lock since.
+    if (holder === 'released') continue;
     if (holder !== 'damaged' && stateOf(holder) !== 'gone') {
       throw new Locked(
         `Another command (process ${holder.pid}) is changing cluster "${layout.name}": wait until it has finished`,
@@ -59,26 +59,28 @@ function acquire(layout: Lockable, pid: number): void {
   throw new Locked(`Cannot lock cluster "${layout.name}": remove ${layout.lock} if no other wherry runs`);
 }
 
-/** With its holder in it from the first moment: an empty one would be taken over. @returns false when there is one */
+/**
+ * Creates the lock atomically with its holder inside; an empty file would count as stale. @returns false if it exists
+ */
 function create(path: string, pid: number): boolean {
-  const draft = `${path}.${pid}`;
-  writeFileSync(draft, JSON.stringify(identify(pid)), { mode: 0o600 });
+  const temporary = `${path}.${pid}`;
+  writeFileSync(temporary, JSON.stringify(identify(pid)), { mode: 0o600 });
   try {
-    linkSync(draft, path);
+    linkSync(temporary, path);
     return true;
   } catch (error) {
     if (hasCode(error, 'EEXIST')) return false;
     throw error;
   } finally {
-    rmSync(draft, { force: true });
+    rmSync(temporary, { force: true });
   }
 }
 
-function readHolder(path: string): ProcessIdentity | 'given back' | 'damaged' {
+function readHolder(path: string): ProcessIdentity | 'released' | 'damaged' {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch (error) {
-    if (hasCode(error, 'ENOENT')) return 'given back';
+    if (hasCode(error, 'ENOENT')) return 'released';
     if (error instanceof SyntaxError) return 'damaged';
     throw error;
   }

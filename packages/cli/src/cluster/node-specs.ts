@@ -2,19 +2,19 @@ import { join } from 'node:path';
 import { nodeServingName } from '@wherry/pki';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import { anchorName } from '../nodes/anchor-name.ts';
-import { type ClusterConfig, clusterCidrsOf, clusterDomain, dnsIp, nodeAddresses, nodeNames } from './config.ts';
-import type { HostPlace } from './host-place.ts';
+import { type ClusterConfig, clusterCidrFlag, clusterDomain, dnsIp, nodeAddresses, nodeNames } from './config.ts';
+import type { HostInfo } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
 import { kubeconfigFile, LOOPBACK } from './places.ts';
 import { timings } from './timings.ts';
 
-/** First position of nodes' daemons in listings. */
+/** Position of the first node daemon in listings. */
 const ORDER = 100;
 
-export function nodeSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostPlace): readonly DaemonSpec[] {
+export function nodeSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
   return nodeNames(config)
-    .map((name, index) => placeOf(config, name, index))
-    .flatMap((place) => [kubelet(config, layout, host, place), ...proxies(config, layout, place)]);
+    .map((name, index) => nodeEndpoint(config, name, index))
+    .flatMap((node) => [kubelet(config, layout, host, node), ...proxies(config, layout, node)]);
 }
 
 const KUBELET_PORT = 10250;
@@ -22,20 +22,20 @@ const KUBELET_HEALTH_PORT = 10248;
 export const PROXY_HEALTH_PORT = 10256;
 const PROXY_METRICS_PORT = 10249;
 
-/** A node and where it lives: an address of its own, or, when it is hollow, ports of its own on this host. */
-interface NodePlace {
+/** Where a node listens: on its own address or, with the hollow runtime, on its own ports of this host. */
+interface NodeEndpoint {
   readonly name: string;
   readonly order: number;
   readonly isVirtual: boolean;
   readonly address: string;
-  /** That one, and one of the other family if there are two. */
+  /** `address`, plus that of the other IP family in a dual-stack cluster. */
   readonly addresses: readonly string[];
   readonly bind: string;
   readonly port: number;
   readonly healthPort: number;
 }
 
-function placeOf(config: ClusterConfig, name: string, index: number): NodePlace {
+function nodeEndpoint(config: ClusterConfig, name: string, index: number): NodeEndpoint {
   const common = { name, order: ORDER + 2 * index };
   const addresses = nodeAddresses(config, index);
   const [address] = addresses;
@@ -62,27 +62,27 @@ function placeOf(config: ClusterConfig, name: string, index: number): NodePlace 
   };
 }
 
-function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostPlace, place: NodePlace): DaemonSpec {
-  const kubeconfig = kubeconfigFile(layout, place.name);
+function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, node: NodeEndpoint): DaemonSpec {
+  const kubeconfig = kubeconfigFile(layout, node.name);
   const file = (name: string): string => join(layout.pki, name);
-  const serving = file(nodeServingName(place.name));
+  const serving = file(nodeServingName(node.name));
   return {
-    name: `kubelet-${place.name}`,
+    name: `kubelet-${node.name}`,
     kind: 'kubelet',
-    order: place.order,
-    node: place.name,
-    ...(place.isVirtual ? { namespace: place.name } : {}),
+    order: node.order,
+    node: node.name,
+    ...(node.isVirtual ? { namespace: node.name } : {}),
     flags: [
       `--kubeconfig=${kubeconfig}`,
-      `--hostname-override=${place.name}`,
-      `--node-ip=${place.addresses.join()}`,
-      `--root-dir=${join(layout.data, place.name)}`,
+      `--hostname-override=${node.name}`,
+      `--node-ip=${node.addresses.join()}`,
+      `--root-dir=${join(layout.data, node.name)}`,
       `--runtime=${config.runtime}`,
-      ...(place.isVirtual
+      ...(node.isVirtual
         ? [
             `--container-runtime-endpoint=${host.dockerHost}`,
-            `--node-container=${anchorName(config.name, place.name)}`,
-            `--cluster-cidr=${clusterCidrsOf(config)}`,
+            `--node-container=${anchorName(config.name, node.name)}`,
+            `--cluster-cidr=${clusterCidrFlag(config)}`,
             '--network-policy-wait=30s',
           ]
         : []),
@@ -92,43 +92,43 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostPlace, 
       `--client-ca-file=${file('ca.crt')}`,
       `--tls-cert-file=${serving}.crt`,
       `--tls-private-key-file=${serving}.key`,
-      `--address=${place.bind}`,
-      `--port=${place.port}`,
-      `--healthz-bind-address=${place.bind}`,
-      `--healthz-port=${place.healthPort}`,
+      `--address=${node.bind}`,
+      `--port=${node.port}`,
+      `--healthz-bind-address=${node.bind}`,
+      `--healthz-port=${node.healthPort}`,
       `--capacity-divisor=${config.nodes}`,
-      `--pod-manifest-path=${join(layout.data, place.name, 'manifests')}`,
-      // This machine's disk is mostly filled by others: a development cluster ends pods only when it is really full.
+      `--pod-manifest-path=${join(layout.data, node.name, 'manifests')}`,
+      // A developer's disk is usually mostly full, so evict only when it is nearly out of space.
       '--eviction-hard=memory.available<100Mi,nodefs.available<1%,nodefs.inodesFree<1%',
       ...timings[config.profile].kubelet,
     ],
     files: [kubeconfig, `${serving}.crt`, file('ca.crt')],
-    addresses: [`${place.address}:${place.port}`],
-    probe: { scheme: 'http', host: place.address, port: place.healthPort },
+    addresses: [`${node.address}:${node.port}`],
+    probe: { scheme: 'http', host: node.address, port: node.healthPort },
   };
 }
 
-/** Hollow nodes have none: their pods have no addresses that traffic could go to. */
-function proxies(config: ClusterConfig, layout: ClusterLayout, place: NodePlace): readonly DaemonSpec[] {
-  if (!place.isVirtual) return [];
+/** Nodes of the hollow runtime have no proxy, because their pods receive no traffic. */
+function proxies(config: ClusterConfig, layout: ClusterLayout, node: NodeEndpoint): readonly DaemonSpec[] {
+  if (!node.isVirtual) return [];
   const kubeconfig = kubeconfigFile(layout, 'proxy');
   return [
     {
-      name: `proxy-${place.name}`,
+      name: `proxy-${node.name}`,
       kind: 'proxy',
-      order: place.order + 1,
-      node: place.name,
-      namespace: place.name,
+      order: node.order + 1,
+      node: node.name,
+      namespace: node.name,
       flags: [
         `--kubeconfig=${kubeconfig}`,
-        `--hostname-override=${place.name}`,
-        `--cluster-cidr=${clusterCidrsOf(config)}`,
-        `--healthz-bind-address=${place.bind}:${PROXY_HEALTH_PORT}`,
-        `--metrics-bind-address=${place.bind}:${PROXY_METRICS_PORT}`,
+        `--hostname-override=${node.name}`,
+        `--cluster-cidr=${clusterCidrFlag(config)}`,
+        `--healthz-bind-address=${node.bind}:${PROXY_HEALTH_PORT}`,
+        `--metrics-bind-address=${node.bind}:${PROXY_METRICS_PORT}`,
       ],
       files: [kubeconfig],
-      addresses: [`${place.address}:${PROXY_HEALTH_PORT}`],
-      probe: { scheme: 'http', host: place.address, port: PROXY_HEALTH_PORT },
+      addresses: [`${node.address}:${PROXY_HEALTH_PORT}`],
+      probe: { scheme: 'http', host: node.address, port: PROXY_HEALTH_PORT },
     },
   ];
 }

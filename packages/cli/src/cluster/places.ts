@@ -1,31 +1,31 @@
 import { join } from 'node:path';
 import { type ClusterConfig, nodeNetwork } from './config.ts';
-import type { HostPlace } from './host-place.ts';
+import type { HostInfo } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
 import { serverAddress } from './subnet.ts';
 
-/** Where daemons on this host reach each other. */
+/** The address at which daemons on this host reach each other. */
 export const LOOPBACK = '127.0.0.1';
 
 export const ALL_ADDRESSES = '0.0.0.0';
 
-/** Loopback, and the address that the cluster was bound to. */
+/** Loopback, plus the cluster's `--bind-address`. */
 export const localAddresses = ({ bindAddress = LOOPBACK }: Pick<ClusterConfig, 'bindAddress'>): readonly string[] => [
   ...new Set([LOOPBACK, bindAddress]),
 ];
 
-/** What the API listens on: the only API server, or the balancer in front of several. */
+/** The addresses that the API listens on: those of the single API server, or of the balancer. */
 export function apiAddresses(config: ClusterConfig): readonly string[] {
   if (config.bindAddress === undefined) return [ALL_ADDRESSES];
   const gateway = nodeNetwork(config)?.gateway;
   return [...new Set([...localAddresses(config), ...(gateway === undefined ? [] : [gateway])])];
 }
 
-/** Where other hosts reach the cluster; loopback when none can. */
-export const publicAddress = (config: ClusterConfig, host: HostPlace): string =>
+/** The address at which other hosts reach the cluster; loopback if there is none. */
+export const publicAddress = (config: ClusterConfig, host: HostInfo): string =>
   config.bindAddress ?? host.address ?? LOOPBACK;
 
-/** Where nodes reach the API: through their own network's gateway, which is this host. */
+/** The API server URL for nodes: their network's gateway, which is this host. */
 export function nodeServer(config: ClusterConfig): string {
   return `https://${nodeNetwork(config)?.gateway ?? LOOPBACK}:${config.ports.apiserver}`;
 }
@@ -34,10 +34,10 @@ export function localServer(config: ClusterConfig): string {
   return `https://${LOOPBACK}:${config.ports.apiserver}`;
 }
 
-/** For a cluster without a network of its own: Linux answers at all of these addresses, for any user. */
+/** For a cluster without its own subnet. On Linux any user can bind all of these addresses. */
 const loopbackSubnet = { cidr: '127.0.0.0/24', gateway: LOOPBACK };
 
-/** An address for each API server when there are several; none when the only one has all of this host's. */
+/** One address per API server if there are several; empty for a single one. */
 export function serverAddresses({ apiservers, subnet }: ClusterConfig): readonly string[] {
   if (apiservers === 1) return [];
   return Array.from({ length: apiservers }, (_, index) => serverAddress(subnet ?? loopbackSubnet, index));

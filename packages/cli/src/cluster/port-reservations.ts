@@ -1,20 +1,20 @@
 import { createSocket } from 'node:dgram';
 import { hasCode } from '@wherry/kubectl/failure';
 
-/** The ports that clusters choose at random: above the usual ones, below NodePorts and what kernels give to clients. */
+/** The range for randomly chosen ports: above the default ports, below NodePorts and ephemeral ports. */
 export const RANDOM_PORTS_FROM = 20_000;
 export const RANDOM_PORTS_COUNT = 10_000;
 
-/** To UDP ports that no server is configured with, and that a kernel skips for clients while they are bound. */
+/** Maps a TCP port to its UDP lock port. No server uses those, and the kernel skips bound ones when assigning ports. */
 const OFFSET = 30_000;
 
-/** Of this process; at most one for each port of the range. */
+/** This process's reservations, at most one per port of the range. */
 const reservations = new Map<number, Promise<boolean>>();
 
 /**
- * Keeps other wherry processes from choosing a port until this one exits: seconds pass between the choice and the
- * daemon that listens. The lock is a bound UDP socket, so it works across users and homes and no crash leaves it behind.
- * @returns false when another process has reserved the port; true also for ports outside of the random range
+ * Keeps other wherry processes from choosing a port until this one exits, because seconds pass between choosing a port
+ * and listening on it. The lock is a bound UDP socket, so it works across users and homes, and a crash releases it.
+ * @returns false if another process has reserved the port; true for any port outside the random range
  */
 export async function reservePort(port: number): Promise<boolean> {
   if (port < RANDOM_PORTS_FROM || port >= RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT) return true;
@@ -25,7 +25,7 @@ export async function reservePort(port: number): Promise<boolean> {
   return false;
 }
 
-/** Reserves every number in a cluster's `ports`, as far as others have not. */
+/** Reserves every number in a cluster's `ports`, skipping those that another process holds. */
 export async function reservePorts(ports: unknown): Promise<void> {
   if (typeof ports === 'number') await reservePort(ports);
   else await Promise.all(Object.values(ports ?? {}).map(reservePorts));

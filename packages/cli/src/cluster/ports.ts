@@ -4,206 +4,232 @@ import { Failure } from '@wherry/kubectl/failure';
 import {
   type ClusterConfig,
   type DnsPorts,
+  defaultPorts,
   type Ports,
   type PublishedPort,
   type StorePorts,
-  usualPorts,
 } from './config.ts';
 import { RANDOM_PORTS_COUNT, RANDOM_PORTS_FROM, reservePort } from './port-reservations.ts';
 import { publisherName } from './published-ports.ts';
 
-/** How often a port may turn out to be taken. */
+/** The most ports to try before giving up. */
 const TRIES_MAX = 1000;
 
-/** Further members of the default cluster's store have ports at this distance, other daemons at the next. */
+/** In the default cluster, store members' ports are `STORE_STEP` apart, and those of other replicas `STEP`. */
 const STORE_STEP = 100;
 const STEP = 10;
 
-export interface PortWishes extends Pick<ClusterConfig, 'stores' | 'schedulers' | 'controllerManagers'> {
-  /** The API server's port when the user asked for one. */
+export interface PortRequest extends Pick<ClusterConfig, 'stores' | 'schedulers' | 'controllerManagers'> {
+  /** The value of `--port`, if given. */
   readonly apiserver: number | undefined;
-  /** What the cluster had before. */
+  /** The cluster's previous ports. */
   readonly recorded: Ports | undefined;
-  /** Names of daemons that run already and hold their ports themselves. */
+  /** Names of running daemons, which keep their ports. */
   readonly held: ReadonlySet<string>;
-  /** Whether the API servers that run already are behind a balancer. */
+  /** Whether the running API servers are behind a balancer. */
   readonly wereBalanced: boolean;
-  /** Name servers. */
+  /** Number of DNS servers. */
   readonly dns: number;
   readonly hollowNodes: number;
-  /** Whether there is a process of many hollow nodes. */
+  /** Whether the `hollow-nodes` daemon runs. */
   readonly hollowProcess: boolean;
   readonly verticalPodAutoscaler: boolean;
   readonly published?: readonly (PublishedPort & { readonly health?: number })[];
-  /** The cluster that may have the usual ports. */
+  /** Whether this is the cluster "default", the only one that gets the default ports. */
   readonly isDefault: boolean;
   readonly random: Random;
-  /** Whether nobody on this host listens on a port. @default asks the system */
+  /** Whether a port is free on this host. @default tries to bind it */
   readonly isFree?: (port: number) => Promise<boolean>;
 }
 
 /**
- * Chooses ports for a cluster: the recorded ones where they are free; else for the cluster "default" the usual ones;
- * else any free ones, by chance, because several clusters may be started at the same moment. Only the API server's is
- * never moved once users have been told of it.
+ * Chooses a cluster's ports: the recorded ones if they are free, else the default ones for the cluster "default", else
+ * random free ones, because several clusters may start at once. The API server's port never changes by itself, because
+ * users' kubeconfigs name it.
  */
-export async function choosePorts(wishes: PortWishes): Promise<Ports> {
-  const { recorded, isDefault, held } = wishes;
-  const chooser = new Chooser(wishes);
-  for (const { port } of wishes.published ?? []) chooser.take(port);
+export async function choosePorts(request: PortRequest): Promise<Ports> {
+  const { recorded, isDefault, held } = request;
+  const allocator = new PortAllocator(request);
+  for (const { port } of request.published ?? []) allocator.take(port);
   const apiserver =
-    wishes.apiserver ?? recorded?.apiserver ?? (await chooseApiserverPort(isDefault, wishes.random, wishes.isFree));
-  chooser.take(apiserver);
-  const usual = (port: number, offset = 0): number | undefined => (isDefault ? port + offset : undefined);
+    request.apiserver ?? recorded?.apiserver ?? (await chooseApiserverPort(isDefault, request.random, request.isFree));
+  allocator.take(apiserver);
+  const defaultPort = (port: number, offset = 0): number | undefined => (isDefault ? port + offset : undefined);
   const stores: StorePorts[] = [];
-  for (let index = 0; index < wishes.stores; index++) {
-    stores.push(await chooser.store(`store-${index + 1}`, recorded?.stores[index], index));
+  for (let index = 0; index < request.stores; index++) {
+    stores.push(await allocator.store(`store-${index + 1}`, recorded?.stores[index], index));
   }
-  const several = async (name: string, count: number, was: readonly number[], first: number): Promise<number[]> => {
+  const replicaPorts = async (
+    name: string,
+    count: number,
+    previous: readonly number[],
+    first: number,
+  ): Promise<number[]> => {
     const ports: number[] = [];
     for (let index = 0; index < count; index++) {
-      ports.push(await chooser.port(`${name}-${index + 1}`, was[index], usual(first, index * STEP)));
+      ports.push(await allocator.port(`${name}-${index + 1}`, previous[index], defaultPort(first, index * STEP)));
     }
     return ports;
   };
-  const [scheduler = 0] = usualPorts.schedulers;
-  const [controllerManager = 0] = usualPorts.controllerManagers;
-  const balanced = wishes.wereBalanced ? [...held].find((name) => name.startsWith('apiserver-')) : undefined;
+  const [scheduler = 0] = defaultPorts.schedulers;
+  const [controllerManager = 0] = defaultPorts.controllerManagers;
+  const balanced = request.wereBalanced ? [...held].find((name) => name.startsWith('apiserver-')) : undefined;
   const kubelet = [...held].find((name) => name.startsWith('kubelet-')) ?? 'kubelet';
   return {
     apiserver,
-    balanced: await chooser.port(balanced ?? 'apiserver', recorded?.balanced, usual(usualPorts.balanced)),
-    balancerHealth: await chooser.port('balancer', recorded?.balancerHealth, usual(usualPorts.balancerHealth)),
+    balanced: await allocator.port(balanced ?? 'apiserver', recorded?.balanced, defaultPort(defaultPorts.balanced)),
+    balancerHealth: await allocator.port(
+      'balancer',
+      recorded?.balancerHealth,
+      defaultPort(defaultPorts.balancerHealth),
+    ),
     stores,
-    schedulers: await several('scheduler', wishes.schedulers, recorded?.schedulers ?? [], scheduler),
-    controllerManagers: await several(
+    schedulers: await replicaPorts('scheduler', request.schedulers, recorded?.schedulers ?? [], scheduler),
+    controllerManagers: await replicaPorts(
       'controller-manager',
-      wishes.controllerManagers,
+      request.controllerManagers,
       recorded?.controllerManagers ?? [],
       controllerManager,
     ),
-    dns: await chooser.port('dns', recorded?.dns, usual(usualPorts.dns)),
-    dnsHealth: await chooser.port('dns', recorded?.dnsHealth, usual(usualPorts.dnsHealth)),
-    ...(await moreDns(wishes, chooser)),
-    metricsServer: await chooser.port('metrics-server', recorded?.metricsServer, usual(usualPorts.metricsServer ?? 0)),
-    localPath: await chooser.port('local-path', recorded?.localPath, usual(usualPorts.localPath ?? 0)),
+    dns: await allocator.port('dns', recorded?.dns, defaultPort(defaultPorts.dns)),
+    dnsHealth: await allocator.port('dns', recorded?.dnsHealth, defaultPort(defaultPorts.dnsHealth)),
+    ...(await moreDns(request, allocator)),
+    metricsServer: await allocator.port(
+      'metrics-server',
+      recorded?.metricsServer,
+      defaultPort(defaultPorts.metricsServer ?? 0),
+    ),
+    localPath: await allocator.port('local-path', recorded?.localPath, defaultPort(defaultPorts.localPath ?? 0)),
     ingress: {
-      http: await chooser.ownAddressPort('ingress', recorded?.ingress?.http, 80),
-      https: await chooser.ownAddressPort('ingress', recorded?.ingress?.https, 443),
-      health: await chooser.port('ingress', recorded?.ingress?.health, usual(usualPorts.ingress?.health ?? 0)),
+      http: await allocator.ownAddressPort('ingress', recorded?.ingress?.http, 80),
+      https: await allocator.ownAddressPort('ingress', recorded?.ingress?.https, 443),
+      health: await allocator.port(
+        'ingress',
+        recorded?.ingress?.health,
+        defaultPort(defaultPorts.ingress?.health ?? 0),
+      ),
     },
-    hollowNodes: await chooser.port(
+    hollowNodes: await allocator.port(
       kubelet,
       recorded?.hollowNodes,
-      usual(usualPorts.hollowNodes),
-      2 * Math.max(1, wishes.hollowNodes),
+      defaultPort(defaultPorts.hollowNodes),
+      2 * Math.max(1, request.hollowNodes),
     ),
-    ...(await hollowProcess(wishes, chooser)),
-    ...(await verticalPodAutoscaler(wishes, chooser)),
-    ...(await published(wishes, chooser)),
+    ...(await hollowProcess(request, allocator)),
+    ...(await verticalPodAutoscaler(request, allocator)),
+    ...(await published(request, allocator)),
   };
 }
 
-/** People type it, so the cluster "default" has the usual one, or the next; others might be starting at the same moment. */
+/**
+ * The cluster "default" gets 6443 or the next free port, since users type it. Others get a random one, to avoid races.
+ */
 export async function chooseApiserverPort(
   isDefault: boolean,
   random: Random,
-  isPortFree?: PortWishes['isFree'],
+  isPortFree?: PortRequest['isFree'],
 ): Promise<number> {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
-    const port = isDefault ? usualPorts.apiserver + tries : RANDOM_PORTS_FROM + random.integer(RANDOM_PORTS_COUNT - 1);
+    const port = isDefault
+      ? defaultPorts.apiserver + tries
+      : RANDOM_PORTS_FROM + random.integer(RANDOM_PORTS_COUNT - 1);
     if (isPortFree === undefined ? (await reservePort(port)) && (await isFree(port)) : await isPortFree(port))
       return port;
   }
-  throw new Failure(`Cannot find a free port from ${isDefault ? usualPorts.apiserver : RANDOM_PORTS_FROM} on`);
+  throw new Failure(`Cannot find a free port from ${isDefault ? defaultPorts.apiserver : RANDOM_PORTS_FROM} on`);
 }
 
-async function published(wishes: PortWishes, chooser: Chooser): Promise<Pick<Ports, 'published'>> {
+async function published(request: PortRequest, allocator: PortAllocator): Promise<Pick<Ports, 'published'>> {
   const ports = [];
-  for (const { port, target, health } of wishes.published ?? [])
-    ports.push({ port, target, health: await chooser.port(publisherName(port), health, undefined) });
+  for (const { port, target, health } of request.published ?? [])
+    ports.push({ port, target, health: await allocator.port(publisherName(port), health, undefined) });
   return ports.length === 0 ? {} : { published: ports };
 }
 
-async function hollowProcess(wishes: PortWishes, chooser: Chooser): Promise<Pick<Ports, 'hollowProcess'>> {
-  const was = wishes.recorded?.hollowProcess;
-  if (!wishes.hollowProcess) return was === undefined ? {} : { hollowProcess: was };
-  return { hollowProcess: await chooser.port('hollow-nodes', was, undefined, 2) };
+async function hollowProcess(request: PortRequest, allocator: PortAllocator): Promise<Pick<Ports, 'hollowProcess'>> {
+  const previous = request.recorded?.hollowProcess;
+  if (!request.hollowProcess) return previous === undefined ? {} : { hollowProcess: previous };
+  return { hollowProcess: await allocator.port('hollow-nodes', previous, undefined, 2) };
 }
 
 async function verticalPodAutoscaler(
-  wishes: PortWishes,
-  chooser: Chooser,
+  request: PortRequest,
+  allocator: PortAllocator,
 ): Promise<Pick<Ports, 'verticalPodAutoscaler'>> {
-  const was = wishes.recorded?.verticalPodAutoscaler;
-  if (!wishes.verticalPodAutoscaler) return was === undefined ? {} : { verticalPodAutoscaler: was };
-  return { verticalPodAutoscaler: await chooser.port('vertical-pod-autoscaler', was, undefined) };
+  const previous = request.recorded?.verticalPodAutoscaler;
+  if (!request.verticalPodAutoscaler) return previous === undefined ? {} : { verticalPodAutoscaler: previous };
+  return { verticalPodAutoscaler: await allocator.port('vertical-pod-autoscaler', previous, undefined) };
 }
 
-async function moreDns(wishes: PortWishes, chooser: Chooser): Promise<Pick<Ports, 'moreDns'>> {
-  const was = wishes.recorded?.moreDns ?? [];
+async function moreDns(request: PortRequest, allocator: PortAllocator): Promise<Pick<Ports, 'moreDns'>> {
+  const previous = request.recorded?.moreDns ?? [];
   const servers: DnsPorts[] = [];
-  for (let index = 0; index < Math.max(wishes.dns - 1, was.length); index++) {
+  for (let index = 0; index < Math.max(request.dns - 1, previous.length); index++) {
     const name = `dns-${index + 2}`;
     servers.push({
-      port: await chooser.port(name, was[index]?.port, undefined),
-      health: await chooser.port(name, was[index]?.health, undefined),
+      port: await allocator.port(name, previous[index]?.port, undefined),
+      health: await allocator.port(name, previous[index]?.health, undefined),
     });
   }
   return servers.length === 0 ? {} : { moreDns: servers };
 }
 
-class Chooser {
-  readonly #wishes: PortWishes;
+class PortAllocator {
+  readonly #request: PortRequest;
   readonly #chosen = new Set<number>();
   readonly #isFree: (port: number) => Promise<boolean>;
 
-  constructor(wishes: PortWishes) {
-    this.#wishes = wishes;
-    this.#isFree = wishes.isFree ?? isFree;
+  constructor(request: PortRequest) {
+    this.#request = request;
+    this.#isFree = request.isFree ?? isFree;
   }
 
   take(port: number): void {
     this.#chosen.add(port);
   }
 
-  /** First of `count` free ports in a row. */
-  async port(daemon: string, recorded: number | undefined, usual: number | undefined, count = 1): Promise<number> {
-    if (recorded !== undefined && this.#wishes.held.has(daemon)) {
+  /** Chooses `count` consecutive free ports and returns the first. */
+  async port(
+    daemon: string,
+    recorded: number | undefined,
+    defaultPort: number | undefined,
+    count = 1,
+  ): Promise<number> {
+    if (recorded !== undefined && this.#request.held.has(daemon)) {
       this.#chosen.add(recorded);
       return recorded;
     }
-    const preferred = recorded ?? usual;
+    const preferred = recorded ?? defaultPort;
     for (let tries = 0; tries < TRIES_MAX; tries++) {
-      const random = RANDOM_PORTS_FROM + this.#wishes.random.integer(RANDOM_PORTS_COUNT - count);
+      const random = RANDOM_PORTS_FROM + this.#request.random.integer(RANDOM_PORTS_COUNT - count);
       const port = tries === 0 && preferred !== undefined ? preferred : random;
-      const run = Array.from({ length: count }, (_, index) => port + index);
-      if (run.some((one) => this.#chosen.has(one))) continue;
-      const needsReservation = port !== preferred && this.#wishes.isFree === undefined;
-      if (needsReservation && (await Promise.all(run.map(reservePort))).includes(false)) continue;
-      if (!(await Promise.all(run.map(this.#isFree))).every((free) => free)) continue;
-      for (const one of run) this.#chosen.add(one);
+      const range = Array.from({ length: count }, (_, index) => port + index);
+      if (range.some((candidate) => this.#chosen.has(candidate))) continue;
+      const needsReservation = port !== preferred && this.#request.isFree === undefined;
+      if (needsReservation && (await Promise.all(range.map(reservePort))).includes(false)) continue;
+      if (!(await Promise.all(range.map(this.#isFree))).every((free) => free)) continue;
+      for (const candidate of range) this.#chosen.add(candidate);
       return port;
     }
     throw new Failure(`Cannot find a free port from ${RANDOM_PORTS_FROM} to ${RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT}`);
   }
 
-  /** On the address of the cluster's own network, only who listens on all addresses can be in the way. */
-  async ownAddressPort(daemon: string, recorded: number | undefined, usual: number): Promise<number> {
-    if (recorded !== undefined && this.#wishes.held.has(daemon)) return recorded;
-    const preferred = recorded ?? usual;
-    const isFreeHere = this.#wishes.isFree ?? isFreeOnLoopback;
+  /** For a port on the cluster's own gateway address, where only a listener on all addresses can conflict. */
+  async ownAddressPort(daemon: string, recorded: number | undefined, defaultPort: number): Promise<number> {
+    if (recorded !== undefined && this.#request.held.has(daemon)) return recorded;
+    const preferred = recorded ?? defaultPort;
+    const isFreeHere = this.#request.isFree ?? isFreeOnLoopback;
     return (await isFreeHere(preferred)) ? preferred : this.port(daemon, undefined, undefined);
   }
 
   async store(daemon: string, recorded: StorePorts | undefined, index: number): Promise<StorePorts> {
-    const [first] = usualPorts.stores;
-    const usual = (port: number | undefined): number | undefined =>
-      this.#wishes.isDefault && port !== undefined ? port + index * STORE_STEP : undefined;
+    const [first] = defaultPorts.stores;
+    const defaultPort = (port: number | undefined): number | undefined =>
+      this.#request.isDefault && port !== undefined ? port + index * STORE_STEP : undefined;
     return {
-      client: await this.port(daemon, recorded?.client, usual(first?.client)),
-      peer: await this.port(daemon, recorded?.peer, usual(first?.peer)),
-      metrics: await this.port(daemon, recorded?.metrics, usual(first?.metrics)),
+      client: await this.port(daemon, recorded?.client, defaultPort(first?.client)),
+      peer: await this.port(daemon, recorded?.peer, defaultPort(first?.peer)),
+      metrics: await this.port(daemon, recorded?.metrics, defaultPort(first?.metrics)),
     };
   }
 }
@@ -212,7 +238,7 @@ export function portInUse(port: number, flag = '--port'): Failure {
   return new Failure(`Port ${port} is in use by another process: free it, or choose another with ${flag}`);
 }
 
-/** @returns false also where only root may open the port */
+/** @returns false also for a privileged port that this user cannot bind */
 function isFreeOnLoopback(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer();
@@ -221,9 +247,9 @@ function isFreeOnLoopback(port: number): Promise<boolean> {
   });
 }
 
-/** Whether nobody on this host listens on the port. */
+/** Whether the port is free on this host. */
 export async function isFree(port: number): Promise<boolean> {
-  // macOS lets a server listen on all addresses beside one that listens on loopback.
+  // macOS lets a process bind 0.0.0.0 while another listens on loopback, so both must be checked.
   return (await isFreeEverywhere(port)) && (await isFreeOnLoopback(port));
 }
 

@@ -4,7 +4,7 @@ import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork, type Publish
 import { PROXY_HEALTH_PORT } from './node-specs.ts';
 import { LOOPBACK, localAddresses } from './places.ts';
 
-/** Each is a process of its own. */
+/** Each published port needs its own balancer process. */
 const PUBLISHED_MAX = 16;
 /** The balancer's limit. */
 const BACKENDS_MAX = 64;
@@ -13,20 +13,20 @@ const nodePorts = { from: 30_000, to: 32_767 };
 export const publisherName = (port: number): string => `publish-${port}`;
 
 /**
- * The ports of `up --publish [PORT:]TARGET` together with those published before; `PORT-` takes one back.
- * @throws Failure for a value of another form
+ * Applies `up --publish` values to the recorded ports: `[PORT:]TARGET` adds one, `PORT-` removes one.
+ * @throws Failure for a malformed value
  */
 export function changePublished<T extends PublishedPort>(
   recorded: readonly T[],
   changes: readonly string[],
 ): readonly (T | PublishedPort)[] {
-  const ports = new Map<number, T | PublishedPort>(recorded.map((one) => [one.port, one]));
+  const ports = new Map<number, T | PublishedPort>(recorded.map((entry) => [entry.port, entry]));
   for (const change of changes) {
     const [, first, second = first, removed] = /^(\d{1,5})(?::(\d{1,5})|(-))?$/.exec(change) ?? [];
     const [port, target] = [Number(first), Number(second)];
-    if (![port, target].every((one) => one >= 1 && one <= 65_535)) {
+    if (![port, target].every((entry) => entry >= 1 && entry <= 65_535)) {
       throw new Failure(
-        `Cannot use --publish ${JSON.stringify(change)}: write a TCP port as 30080 or 8080:30080, or 8080- to take one back`,
+        `Cannot use --publish ${JSON.stringify(change)}: write a TCP port as 30080 or 8080:30080, or 8080- to remove one`,
       );
     }
     if (removed === undefined) ports.set(port, { ...ports.get(port), port, target });
@@ -36,7 +36,7 @@ export function changePublished<T extends PublishedPort>(
   return [...ports.values()];
 }
 
-/** A balancer for each: in front of all nodes for a NodePort, else in front of the ingress controller. */
+/** One balancer per published port: in front of all nodes for a NodePort, otherwise of the ingress controller. */
 export function publisherSpecs(config: ClusterConfig): readonly DaemonSpec[] {
   const gateway = nodeNetwork(config)?.gateway;
   if (gateway === undefined) return [];
@@ -52,7 +52,7 @@ export function publisherSpecs(config: ClusterConfig): readonly DaemonSpec[] {
       flags: [
         `--listen=${addresses.join()}`,
         ...backends.map((address) => `--backend=${address}:${target}`),
-        // As a cloud's load balancer asks kube-proxy: a check of the NodePort itself would reach the pods.
+        // Check the proxy's health port, as a cloud load balancer does; checking the NodePort would reach the pods.
         `--health-check-tcp-port=${isNodePort ? PROXY_HEALTH_PORT : target}`,
         '--healthy-threshold=1',
         '--end-streams-when-down=false',

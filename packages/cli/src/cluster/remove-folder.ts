@@ -3,7 +3,7 @@ import { readFile, realpath, rm } from 'node:fs/promises';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
 
-/** Removes a cluster's folder with everything in it, also what kubelets have mounted there for their pods' volumes. */
+/** Removes a cluster's folder, first unmounting the pod volumes that kubelets mounted in it. */
 export async function removeFolder(context: Context, folder: string): Promise<void> {
   if (!existsSync(folder)) return;
   // The kernel lists mounts by their real paths.
@@ -21,6 +21,6 @@ async function unmountBelow(context: Context, folder: string): Promise<void> {
       ),
     )
     .filter((path) => path.startsWith(`${folder}/`));
-  // The newest first: one inside another keeps that busy, and one on top of another hides it.
+  // Newest first, because a nested mount keeps its parent busy and a stacked mount hides the one below.
   for (const path of mounts.toReversed()) await runProgram('umount', ['-l', path], context);
 }

@@ -13,15 +13,13 @@ import { down } from './down.ts';
 import { type ClusterLayout, clusterLayout } from './layout.ts';
 import { withLock } from './lock.ts';
 
-/** `wherry down`: the work, and what is said about it. */
+/** `wherry down`, for a cluster on this host or inside a container. */
 export async function runDown(context: Context, name: string, remove: boolean): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, name);
   if (readJoined(layout) !== undefined)
-    throw new Failure(
-      `"${name}" is a node that joined a cluster elsewhere: "wherry reset --name ${name}" takes that back`,
-    );
-  // A removal also looks for what is left on the engine of a cluster whose folder was deleted by hand.
+    throw new Failure(`"${name}" is a node that joined a cluster elsewhere: "wherry reset --name ${name}" undoes that`);
+  // With --delete, continue: the engine may hold leftovers of a cluster whose folder was deleted by hand.
   if (!existsSync(layout.folder) && !remove) {
     terminal.err(`There is no cluster "${name}" in ${context.home}`);
     return;
@@ -29,18 +27,18 @@ export async function runDown(context: Context, name: string, remove: boolean): 
   const progress = new Progress(terminal, clock);
   await withLock(layout, context.pid, async () => {
     if (remove) removeSharedKubeconfig(context, layout);
-    const container = await containerOf(context, layout, remove);
+    const container = await findContainer(context, layout, remove);
     if (container !== undefined) {
       const done = () => `container ${container.record.container} ${remove ? 'removed with its volumes' : 'stopped'}`;
       return progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
     }
     const { killed } = await down(context, layout, remove, progress);
-    if (killed.length > 0) terminal.err(`  ! did not end when asked to, and were killed: ${killed.join(', ')}`);
+    if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
   });
   terminal.err(remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; "wherry up" resumes it`);
 }
 
-async function containerOf(
+async function findContainer(
   context: Context,
   layout: ClusterLayout,
   remove: boolean,
@@ -49,7 +47,7 @@ async function containerOf(
     const record = readContainerRecord(layout);
     if (record !== undefined) return new ClusterContainer(context, layout, record);
   } catch (error) {
-    // A damaged record must not keep anyone from removing a cluster.
+    // A damaged record must not prevent removing the cluster.
     if (!remove || !(error instanceof Failure && error.cause instanceof SyntaxError)) throw error;
   }
   if (!remove || existsSync(layout.config)) return undefined;

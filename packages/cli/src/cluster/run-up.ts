@@ -14,7 +14,7 @@ import { type ClusterLayout, clusterLayout } from './layout.ts';
 import { withLock } from './lock.ts';
 import { readConfig } from './stored-config.ts';
 import { up } from './up.ts';
-import { showSummary, summaryOf, type UpSummary } from './up-summary.ts';
+import { showSummary, summarizeUp, type UpSummary } from './up-summary.ts';
 
 /** `wherry up`: on this host, or inside a container where nodes cannot run on this host. */
 export async function runUp(context: Context, name: string, flags: UpFlags): Promise<void> {
@@ -46,7 +46,7 @@ export async function runUpInside(context: Context, name: string, flags: UpFlags
   context.terminal.out(JSON.stringify(summary));
 }
 
-/** The engine on which the cluster runs inside a container; undefined when it runs on this host. Decided by the first `up`. */
+/** The engine for a cluster inside a container; undefined for a cluster on this host. The first `up` decides which. */
 async function containerEngine(
   context: Context,
   layout: ClusterLayout,
@@ -81,7 +81,7 @@ async function upOnHost(
   if (result.config.runtime === 'docker' && result.config.nodes > 0) await ensureSampleImages(context, progress);
   for (const line of describeActions(result.actions)) context.terminal.err(`  ✓ ${line}`);
   for (const note of await dataPlaneNotes(layout)) progress.note(note);
-  return summaryOf(result);
+  return summarizeUp(result);
 }
 
 function describeActions(actions: readonly DaemonAction[]): readonly string[] {
@@ -91,7 +91,7 @@ function describeActions(actions: readonly DaemonAction[]): readonly string[] {
   return [...(started === 0 ? [] : [`${started} daemons started`]), ...others];
 }
 
-/** @returns nothing for plain starts, which are only counted */
+/** @returns undefined for plain starts, which are only counted */
 function describeChange(action: DaemonAction): string | undefined {
   switch (action.kind) {
     case 'start':

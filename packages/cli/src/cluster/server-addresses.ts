@@ -2,21 +2,21 @@ import { networkInterfaces } from 'node:os';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
-import { type ClusterConfig, SEVERAL_MAX } from './config.ts';
+import { type ClusterConfig, REPLICAS_MAX } from './config.ts';
 import { serverAddresses } from './places.ts';
 import { serverAddress } from './subnet.ts';
 
 /**
- * Gives this host the addresses of the cluster's API servers, on its loopback interface: there they do not depend on
- * the engine and its bridges, and Linux answers for every address of the host on every link, so nodes reach them too.
- * Addresses that it had for API servers that are no more are taken away.
- * @returns what was added
+ * Adds the API servers' addresses to this host's loopback interface, and removes those no longer needed. On loopback
+ * they do not depend on Docker's bridges, and nodes still reach them, because Linux accepts any local address on any
+ * link.
+ * @returns the addresses that were added
  */
 export async function ensureServerAddresses(context: Context, config: ClusterConfig): Promise<readonly string[]> {
   const wanted = serverAddresses(config);
   if (wanted.length > 0 && context.platform !== 'linux') {
     throw new Failure(
-      `Cannot run ${wanted.length} API servers on ${context.platform}: giving each an address of its own takes Linux. Use --apiservers 1`,
+      `Cannot run ${wanted.length} API servers on ${context.platform}: giving each an address of its own needs Linux. Use --apiservers 1`,
     );
   }
   const present = presentAddresses(config);
@@ -30,7 +30,7 @@ export async function ensureServerAddresses(context: Context, config: ClusterCon
       await runProgram('ip', ['address', 'add', `${address}/32`, 'dev', 'lo'], context);
     } catch (cause) {
       throw new Failure(
-        `Cannot give an API server the address ${address}: several API servers take root's rights and the program "ip"`,
+        `Cannot give an API server the address ${address}: several API servers need root and the program "ip"`,
         { cause },
       );
     }
@@ -38,7 +38,7 @@ export async function ensureServerAddresses(context: Context, config: ClusterCon
   return missing;
 }
 
-/** Takes away all addresses that API servers of this cluster had. */
+/** Removes all API server addresses of this cluster from the host. */
 export async function removeServerAddresses(context: Context, config: ClusterConfig): Promise<void> {
   await removeAddresses(context, presentAddresses(config));
 }
@@ -47,9 +47,11 @@ export async function removeAddresses(context: Context, addresses: readonly stri
   for (const address of addresses) await runProgram('ip', ['address', 'delete', `${address}/32`, 'dev', 'lo'], context);
 }
 
-/** Those of the cluster's possible server addresses that this host has. */
+/** The addresses from the cluster's API server range that are assigned to this host. */
 function presentAddresses({ subnet }: ClusterConfig): readonly string[] {
   if (subnet === undefined) return [];
   const own = new Set((networkInterfaces()['lo'] ?? []).map(({ address }) => address));
-  return Array.from({ length: SEVERAL_MAX }, (_, index) => serverAddress(subnet, index)).filter((one) => own.has(one));
+  return Array.from({ length: REPLICAS_MAX }, (_, index) => serverAddress(subnet, index)).filter((address) =>
+    own.has(address),
+  );
 }

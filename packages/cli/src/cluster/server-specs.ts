@@ -1,29 +1,29 @@
 import { join } from 'node:path';
 import type { DaemonSpec } from '../daemons/spec.ts';
-import { type ClusterConfig, clusterDomain, nodeNetwork, type StorePorts, serviceCidrsOf } from './config.ts';
+import { type ClusterConfig, clusterDomain, nodeNetwork, type StorePorts, serviceCidrFlag } from './config.ts';
 import type { ExternalEtcd } from './external-etcd.ts';
-import type { HostPlace } from './host-place.ts';
+import type { HostInfo } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
 import { apiAddresses, LOOPBACK, publicAddress, serverAddresses } from './places.ts';
 import { timings } from './timings.ts';
 
 const url = (port: number): string => `https://${LOOPBACK}:${port}`;
 
-/** What the others are clients of: members of the store, API servers, and the balancer in front of several. */
-export function serverSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostPlace): readonly DaemonSpec[] {
+/** The daemons that all others depend on: store members, API servers, and the balancer if there are several. */
+export function serverSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
   const addresses = serverAddresses(config);
   return [
     ...(config.etcd === undefined ? storeSpecs(config, layout) : []).filter(
       ({ name }) => config.storeMembers?.includes(name) ?? true,
     ),
     ...(addresses.length === 0
-      ? [apiserver(config, layout, onlyListener(config, host), 0)]
+      ? [apiserver(config, layout, singleListener(config, host), 0)]
       : addresses.map((address, index) => apiserver(config, layout, balancedListener(config, address), index))),
     ...(addresses.length === 0 ? [] : [balancer(config, layout, addresses)]),
   ];
 }
 
-/** The members of a store of the cluster's own, whether it is in use or not. */
+/** The members of the cluster's own store, even if an external etcd is used instead. */
 export function storeSpecs(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   return config.ports.stores.map((ports, index) => store(config, ports, layout, index));
 }
@@ -47,7 +47,7 @@ function store(config: ClusterConfig, ports: StorePorts, layout: ClusterLayout, 
       `--initial-advertise-peer-urls=${url(ports.peer)}`,
       `--initial-cluster=${all.map(({ peer }, member) => `${storeName(member)}=${url(peer)}`).join(',')}`,
       `--initial-cluster-token=wherry-${layout.name}`,
-      // One with an empty directory joins the others then, and does not found a store of its own.
+      // After a membership change, a member with an empty data directory must join instead of bootstrapping.
       ...(config.storeMembers === undefined ? [] : ['--initial-cluster-state=existing']),
       `--listen-metrics-urls=http://${LOOPBACK}:${ports.metrics}`,
       `--cert-file=${file('server.crt')}`,
@@ -63,7 +63,7 @@ function store(config: ClusterConfig, ports: StorePorts, layout: ClusterLayout, 
   };
 }
 
-/** Who asked an API server for what. */
+/** The path of an API server's audit log. */
 export const auditLog = (layout: ClusterLayout, apiserver: string): string =>
   join(layout.logs, `${apiserver}.audit.log`);
 
@@ -71,12 +71,12 @@ export const auditLog = (layout: ClusterLayout, apiserver: string): string =>
 interface Listener {
   readonly bind: string;
   readonly port: number;
-  /** Its place among the endpoints of default/kubernetes; loopback only where no pod has a network. */
+  /** The address in the endpoints of default/kubernetes. Loopback only if no pod has a network. */
   readonly advertised: string;
   readonly addresses: readonly string[];
 }
 
-function onlyListener(config: ClusterConfig, host: HostPlace): Listener {
+function singleListener(config: ClusterConfig, host: HostInfo): Listener {
   const gateway = nodeNetwork(config)?.gateway;
   return {
     bind: apiAddresses(config).join(),
@@ -123,13 +123,13 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, listener: Liste
       `--service-account-key-file=${file('sa.pub')}`,
       `--service-account-signing-key-file=${file('sa.key')}`,
       `--service-account-issuer=https://kubernetes.default.svc.${clusterDomain}`,
-      `--service-cluster-ip-range=${serviceCidrsOf(config)}`,
+      `--service-cluster-ip-range=${serviceCidrFlag(config)}`,
       '--authorization-mode=Node,RBAC',
       '--enable-bootstrap-token-auth=true',
       `--kubelet-certificate-authority=${file('ca.crt')}`,
       `--kubelet-client-certificate=${file('apiserver-kubelet-client.crt')}`,
       `--kubelet-client-key=${file('apiserver-kubelet-client.key')}`,
-      // Pods have addresses of the nodes' network; this process is beside it.
+      // The API server runs outside the pod network, so it reaches pods through their kubelets.
       '--pods-by-kubelet',
       `--proxy-client-cert-file=${file('front-proxy-client.crt')}`,
       `--proxy-client-key-file=${file('front-proxy-client.key')}`,

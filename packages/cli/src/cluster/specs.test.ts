@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { type ClusterConfig, usualPorts } from './config.ts';
+import { type ClusterConfig, defaultPorts } from './config.ts';
 import { surplusNodes } from './hollow-nodes.ts';
-import { certificateWishes } from './identities.ts';
+import { clusterCertificates } from './identities.ts';
 import { clusterLayout } from './layout.ts';
 import { daemonSpecs } from './specs.ts';
 
@@ -14,7 +14,7 @@ const config: ClusterConfig = {
   nodes: 2,
   runtime: 'docker',
   profile: 'upstream',
-  ports: { ...usualPorts, apiserver: 7443 },
+  ports: { ...defaultPorts, apiserver: 7443 },
   subnet: { cidr: '172.30.4.0/24', gateway: '172.30.4.1' },
 };
 const layout = clusterLayout('/home', 'lab');
@@ -43,7 +43,7 @@ test('daemonSpecs names every process once, in order', () => {
 test('only the API server is told where the store is, and given a key to it', () => {
   for (const spec of specsOf()) {
     const text = spec.flags.join(' ');
-    const opensStore = text.includes('etcd') || text.includes(`:${usualPorts.stores[0]?.client}`);
+    const opensStore = text.includes('etcd') || text.includes(`:${defaultPorts.stores[0]?.client}`);
     expect(opensStore, spec.name).toBe(spec.kind === 'apiserver' || spec.kind === 'store');
   }
 });
@@ -89,7 +89,7 @@ test('all hollow nodes are one process, whose certificates name the address of e
   const spec = daemonSpecs(hollow, layout, host).find(({ kind }) => kind === 'hollow-nodes');
   expect(spec).toMatchObject({ name: 'hollow-nodes', addresses: ['127.128.0.1:20500'], probe: { port: 20_501 } });
   expect(spec?.flags).toContain('--hollow-nodes=300');
-  const wishes = certificateWishes(hollow).filter(({ name }) => name.startsWith('hollow-nodes/'));
+  const wishes = clusterCertificates(hollow).filter(({ name }) => name.startsWith('hollow-nodes/'));
   expect(wishes.map(({ usages }) => usages)).toEqual([['client'], ['server'], ['server']]);
   expect(wishes[0]).toMatchObject({ commonName: 'wherry:hollow-nodes', organizations: [] });
   const addresses = wishes.flatMap(({ ipAddresses }) => ipAddresses);
@@ -139,7 +139,7 @@ test('a dual-stack cluster has a range of each family, and its nodes an address 
   expect(told('bind-address').filter(([, flag]) => flag?.includes('fd00'))).toEqual(
     ['dns', 'ingress'].map((kind) => [kind, '--bind-address=172.30.4.1,fd00:172:30:4::1']),
   );
-  const serving = certificateWishes({ ...config, ipv6 }).filter(({ usages }) => usages.includes('server'));
+  const serving = clusterCertificates({ ...config, ipv6 }).filter(({ usages }) => usages.includes('server'));
   const names = (name: string) => serving.find((wish) => wish.name.includes(name))?.ipAddresses;
   expect(names('apiserver')).toContain('fd00:172:30:4::1');
   expect(names('node-2')).toContain('fd00:172:30:4::12');
@@ -269,7 +269,7 @@ describe('several of everything', () => {
   });
 
   test('the serving certificate covers every address of an API server', () => {
-    const serving = certificateWishes({ ...config, ...several }).find(({ name }) => name === 'apiserver');
+    const serving = clusterCertificates({ ...config, ...several }).find(({ name }) => name === 'apiserver');
     expect(serving?.ipAddresses).toEqual(expect.arrayContaining(['172.30.4.1', '172.30.4.201', '172.30.4.202']));
   });
 });

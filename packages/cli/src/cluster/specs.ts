@@ -3,16 +3,16 @@ import { formatHostPort } from '@wherry/formats';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import {
   type ClusterConfig,
-  clusterCidrsOf,
+  clusterCidrFlag,
   clusterDomain,
   nodeNames,
   nodeNetwork,
   nodeNetworks,
-  serviceCidrsOf,
+  serviceCidrFlag,
 } from './config.ts';
 import { withExtraFlags } from './extra-flags.ts';
 import { hollowSpecs } from './hollow-nodes.ts';
-import type { HostPlace } from './host-place.ts';
+import type { HostInfo } from './host-place.ts';
 import type { ClusterLayout } from './layout.ts';
 import { nodeSpecs } from './node-specs.ts';
 import { kubeconfigFile, LOOPBACK, publicAddress } from './places.ts';
@@ -21,8 +21,8 @@ import { serverSpecs } from './server-specs.ts';
 import { loadBalancerCidrs } from './subnet.ts';
 import { timings } from './timings.ts';
 
-/** Every process that the cluster consists of, with its whole command line. Nothing here depends on what runs already. */
-export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostPlace): readonly DaemonSpec[] {
+/** Every daemon of the cluster with its full command line. The result does not depend on what is running. */
+export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
   const { schedulers, controllerManagers } = config.ports;
   const specs = [
     ...serverSpecs(config, layout, host),
@@ -44,10 +44,10 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
   });
 }
 
-/** Where a daemon is told to fail. */
+/** The Unix socket of a daemon's fault injection API. */
 export const faultSocket = (layout: ClusterLayout, daemon: string): string => join(layout.run, `${daemon}.sock`);
 
-/** Whether the others are clients of it. */
+/** Whether other daemons need this one to reach the API. */
 export function isServer(spec: DaemonSpec): boolean {
   return spec.kind === 'store' || spec.kind === 'apiserver' || spec.name === 'balancer';
 }
@@ -92,11 +92,11 @@ function controllerManager(config: ClusterConfig, layout: ClusterLayout, port: n
       '--leader-elect=true',
       '--controllers=*,bootstrapsigner,tokencleaner',
       '--allocate-node-cidrs=true',
-      `--cluster-cidr=${clusterCidrsOf(config)}`,
+      `--cluster-cidr=${clusterCidrFlag(config)}`,
       ...(config.ipv6 === undefined
         ? ['--node-cidr-mask-size=24']
         : ['--node-cidr-mask-size-ipv4=24', '--node-cidr-mask-size-ipv6=64']),
-      `--service-cluster-ip-range=${serviceCidrsOf(config)}`,
+      `--service-cluster-ip-range=${serviceCidrFlag(config)}`,
       ...(networks.length === 0
         ? []
         : ['--configure-cloud-routes=true', `--load-balancer-cidrs=${networks.flatMap(loadBalancerCidrs).join()}`]),
@@ -113,7 +113,7 @@ function controllerManager(config: ClusterConfig, layout: ClusterLayout, port: n
   };
 }
 
-/** For pods, so there is none where no pod has a network. Each enters itself into the endpoints of their one Service. */
+/** DNS runs only if pods have a network. Each server adds itself to the endpoints of the kube-dns Service. */
 function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const addresses = nodeNetworks(config).map(({ gateway }) => gateway);
   if (addresses.length === 0) return [];
@@ -137,11 +137,14 @@ function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[
   }));
 }
 
-/** Nodes that are asked every 15 s; more take upstream's default, for each costs a TLS handshake. */
-const oftenAskedMax = 100;
+/**
+ * Up to this many nodes are scraped every 15 s. Larger clusters use upstream's 60 s, since each scrape is a TLS
+ * handshake.
+ */
+const FAST_SCRAPE_NODES_MAX = 100;
 
-/** Where there are nodes. */
-function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostPlace): readonly DaemonSpec[] {
+/** Runs only if the cluster has nodes. */
+function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
   const address = nodeNetwork(config)?.gateway ?? publicAddress(config, host);
   const nodes = config.nodes + (config.hollowNodes ?? 0);
   const port = config.ports.metricsServer;
@@ -159,7 +162,7 @@ function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostP
         `--secure-port=${port}`,
         `--tls-cert-file=${file('metrics-server.crt')}`,
         `--tls-private-key-file=${file('metrics-server.key')}`,
-        ...(nodes > oftenAskedMax ? ['--metric-resolution=60s'] : timings[config.profile].metricsServer),
+        ...(nodes > FAST_SCRAPE_NODES_MAX ? ['--metric-resolution=60s'] : timings[config.profile].metricsServer),
       ],
       files: [kubeconfig, file('metrics-server.crt')],
       addresses: [`${address}:${port}`],
@@ -169,8 +172,8 @@ function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostP
 }
 
 /**
- * Volumes out of directories: the nodes of this cluster all see this host's files. Claims on hollow nodes get some too, or
- * their pods would wait for ever.
+ * Provisions volumes as directories, which all nodes can see because they share this host. It also serves hollow nodes,
+ * whose pods would otherwise stay Pending.
  */
 function localPath(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const port = config.ports.localPath;
@@ -194,7 +197,7 @@ function localPath(config: ClusterConfig, layout: ClusterLayout): readonly Daemo
   ];
 }
 
-/** At the addresses by which nodes know this host, where its usual ports are free for it in every cluster. */
+/** Listens on the gateway addresses of the nodes' networks, so that every cluster can use ports 80 and 443. */
 function ingress(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const addresses = nodeNetworks(config).map(({ gateway }) => gateway);
   const ports = config.ports.ingress;
@@ -219,7 +222,7 @@ function ingress(config: ClusterConfig, layout: ClusterLayout): readonly DaemonS
   ];
 }
 
-/** Only where it is asked for. API servers ask it about new pods, and all of them are on this host. */
+/** Optional. Its webhook listens on loopback, because all API servers run on this host. */
 function verticalPodAutoscaler(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const port = config.ports.verticalPodAutoscaler;
   if (config.verticalPodAutoscaler !== true || port === undefined) return [];

@@ -7,10 +7,12 @@ import { daemonProgram, desiredDaemon, startDaemon } from '../daemons/start.ts';
 import { inStoppingOrder, stopDaemon, stopDaemons } from '../daemons/stop.ts';
 import type { ClusterLayout } from './layout.ts';
 import type { AnchorPids } from './start-nodes.ts';
-import { together } from './together.ts';
+import { allSettledOrThrow } from './together.ts';
 import type { Undo } from './undo.ts';
 
-/** Makes these daemons run as they should, all at once. Their sources are compiled first where they changed. */
+/**
+ * Starts, restarts or resumes these daemons concurrently, as `planDaemons` decides. Outdated bundles are rebuilt first.
+ */
 export async function startDaemons(
   context: Context,
   layout: ClusterLayout,
@@ -18,7 +20,7 @@ export async function startDaemons(
   pids: AnchorPids,
   undo: Undo,
 ): Promise<readonly DaemonAction[]> {
-  const desired = await together(
+  const desired = await allSettledOrThrow(
     specs.map(async (spec) => {
       const namespace = spec.namespace === undefined ? undefined : pids.get(spec.namespace);
       return desiredDaemon(context, spec, await daemonProgram(context, spec.kind), namespace);
@@ -27,24 +29,24 @@ export async function startDaemons(
   const names = new Set(specs.map((spec) => spec.name));
   const observed = observeDaemons(layout).filter((daemon) => names.has(daemon.record.spec.name));
   const actions = planDaemons(desired, observed);
-  // What one leaves another may want: a balancer takes the port that the only API server had.
+  // Stop all before starting any, because a new daemon may need a freed port: the balancer takes over the API server's.
   const replaced = actions.filter((action) => action.kind === 'replace');
   for (const group of inStoppingOrder(replaced.map(({ running }) => running)))
-    await together(group.map((daemon) => stopDaemon(context, daemon)));
-  await together(actions.map((action) => perform(context, layout, action, undo)));
+    await allSettledOrThrow(group.map((daemon) => stopDaemon(context, daemon)));
+  await allSettledOrThrow(actions.map((action) => perform(context, layout, action, undo)));
   return actions;
 }
 
-/** Ends daemons that are recorded but no part of the cluster any more. */
-export async function stopStrays(
+/** Stops recorded daemons that are no longer part of the cluster. */
+export async function stopObsoleteDaemons(
   context: Context,
   layout: ClusterLayout,
   specs: readonly DaemonSpec[],
 ): Promise<readonly DaemonAction[]> {
   const names = new Set(specs.map((spec) => spec.name));
-  const strays = observeDaemons(layout).filter((daemon) => !names.has(daemon.record.spec.name));
-  await stopDaemons(context, layout, strays);
-  return planDaemons([], strays);
+  const obsolete = observeDaemons(layout).filter((daemon) => !names.has(daemon.record.spec.name));
+  await stopDaemons(context, layout, obsolete);
+  return planDaemons([], obsolete);
 }
 
 async function perform(context: Context, layout: ClusterLayout, action: DaemonAction, undo: Undo): Promise<void> {
@@ -57,7 +59,7 @@ async function perform(context: Context, layout: ClusterLayout, action: DaemonAc
     return;
   }
   const record = await startDaemon(context, layout, action.daemon);
-  // A daemon that ran before this command must run after it, whatever comes of the rest.
+  // A daemon that ran before this command must keep running even if the command fails, so register no undo.
   if (action.kind === 'replace') return;
   undo.add(record.spec.name, async () => {
     await stopDaemons(context, layout, [{ record, state: 'running' }]);

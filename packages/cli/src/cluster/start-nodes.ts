@@ -6,13 +6,13 @@ import { claimIpv6Gateway, ensureNetwork } from '../nodes/network.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetworks } from './config.ts';
 import type { ClusterLayout } from './layout.ts';
 import { LOOPBACK } from './places.ts';
-import { together } from './together.ts';
+import { allSettledOrThrow } from './together.ts';
 import type { Undo } from './undo.ts';
 
-/** Process id of each virtual node's anchor, by the node's name. */
+/** The PID of each virtual node's anchor container, by node name. */
 export type AnchorPids = ReadonlyMap<string, number>;
 
-/** Makes the cluster's network and the anchors of its nodes, as far as they are missing. */
+/** Creates the cluster's Docker network and the nodes' anchor containers, if missing. */
 export async function startNodes(
   docker: Docker,
   config: ClusterConfig,
@@ -21,15 +21,15 @@ export async function startNodes(
 ): Promise<AnchorPids> {
   const prepareNetwork = async (): Promise<void> => {
     const networks = nodeNetworks(config);
-    const made = await ensureNetwork(docker, layout, networks, config.bindAddress !== LOOPBACK);
-    if (made) undo.add('containers and network', () => removeContainersAndNetwork(docker, layout.name));
+    const created = await ensureNetwork(docker, layout, networks, config.bindAddress !== LOOPBACK);
+    if (created) undo.add('containers and network', () => removeContainersAndNetwork(docker, layout.name));
     if (networks.length > 1) await claimIpv6Gateway(docker, layout.name);
   };
   const prepareImage = async (): Promise<void> => {
     await ensureImages(docker, [sandboxImage(architectureOf((await docker.version()).Arch))]);
   };
-  await together([prepareNetwork(), prepareImage()]);
-  const anchors = await together(
+  await allSettledOrThrow([prepareNetwork(), prepareImage()]);
+  const anchors = await allSettledOrThrow(
     nodeNames(config).map((node, index) => ensureAnchor(docker, layout, node, nodeAddresses(config, index))),
   );
   return new Map(anchors.map((anchor) => [anchor.node, anchor.pid]));

@@ -1,7 +1,7 @@
 import { table } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import type { StatusFlags } from '../commands/status.ts';
-import { portsOf, readContainerRecord } from '../container/record.ts';
+import { hostPorts, readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
 import { daemonStatuses } from '../daemons/health.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -24,7 +24,7 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
     const container = new ClusterContainer(context, layout, record);
     if (await container.isRunning()) {
       const code = await container.wherry(['status', ...(output === undefined ? [] : ['-o', output])]);
-      const published = portsOf(record).map((port) => `${LOOPBACK}:${port}`);
+      const published = hostPorts(record).map((port) => `${LOOPBACK}:${port}`);
       if (output === undefined)
         out(
           `\nThese are processes and addresses inside container ${record.container}. Published: ${published.join(', ')}`,

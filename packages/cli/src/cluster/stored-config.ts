@@ -4,7 +4,7 @@ import type { ClusterConfig } from './config.ts';
 import { readVersioned, UnknownFormat, writeVersioned } from './format-version.ts';
 import type { ClusterLayout } from './layout.ts';
 
-/** What earlier `up`s decided, or undefined when there is no such cluster. */
+/** Reads cluster.json; undefined if there is no such cluster. */
 export function readConfig(layout: ClusterLayout): ClusterConfig | undefined {
   try {
     return readVersioned(layout.config);
@@ -22,7 +22,7 @@ export function unreadable({ name }: ClusterLayout, file: string, cause: unknown
   return new Failure(`Cannot read ${file}: ${advice}`, { cause });
 }
 
-/** Whether this user may read what the cluster consists of. After `sudo wherry up` they have the kubeconfig only. */
+/** Whether this user can read cluster.json. After `sudo wherry up` they can read only the kubeconfig. */
 export function isOwnCluster({ config }: ClusterLayout): boolean {
   try {
     accessSync(config, constants.R_OK);

@@ -1,20 +1,20 @@
 import { Failure } from '@wherry/kubectl/failure';
 import ipaddr from 'ipaddr.js';
 
-/** Addresses of a cluster's own: a /24, or a /64 of IPv6. Its gateway is this host once it is a Docker network. */
+/** A cluster's own subnet: a /24, or an IPv6 /64. As a Docker network, its gateway is this host. */
 export interface Subnet {
   readonly cidr: string;
   readonly gateway: string;
 }
 
-/** Addresses below are left to the gateway and to whatever else an operator may attach. */
+/** Lower addresses are left for the gateway and for containers that an operator attaches. */
 const FIRST_NODE = 11;
-/** Behind all nodes, and far from the lowest, which Docker gives to containers that ask for none in particular. */
+/** Above all nodes, and far from the low addresses that Docker assigns automatically. */
 const FIRST_SERVER = 201;
 
-/** First network that nothing on this machine uses: neither an interface, a route, nor a Docker network. */
+/** The first candidate subnet that overlaps no interface, route or Docker network of this machine. */
 export function chooseSubnet(taken: readonly string[]): Subnet {
-  const networks = networksOf([...taken, ...reserved]);
+  const networks = parseNetworks([...taken, ...reserved]);
   for (const prefix of candidates()) {
     const subnet = { cidr: `${prefix}.0/24`, gateway: `${prefix}.1` };
     if (!overlapsAny(subnet, networks)) return subnet;
@@ -24,9 +24,9 @@ export function chooseSubnet(taken: readonly string[]): Subnet {
   );
 }
 
-/** The same for IPv6, with the numbers of the cluster's IPv4 network if they are free: addresses that look alike. */
+/** Like `chooseSubnet` for IPv6. It prefers the digits of the IPv4 subnet, so that the addresses look alike. */
 export function chooseIpv6Subnet(taken: readonly string[], ipv4: Subnet): Subnet {
-  const networks = networksOf(taken);
+  const networks = parseNetworks(taken);
   for (const prefix of [ipv4.gateway.replace(/\.\d+$/, ''), ...candidates()]) {
     const network = ipaddr.parse(`fd00:${prefix.replaceAll('.', ':')}::`).toString();
     const subnet = { cidr: `${network}/64`, gateway: `${network}1` };
@@ -37,47 +37,47 @@ export function chooseIpv6Subnet(taken: readonly string[], ipv4: Subnet): Subnet
   );
 }
 
-/** @param index from 0 */
+/** @param index 0-based */
 export function nodeAddress(subnet: Subnet, index: number): string {
   return subnet.gateway.replace(/\d+$/, String(FIRST_NODE + index));
 }
 
-/** Address of an API server of several. @param index from 0 */
+/** The address of one of several API servers. @param index 0-based */
 export function serverAddress(subnet: Subnet, index: number): string {
   return subnet.gateway.replace(/\d+$/, String(FIRST_SERVER + index));
 }
 
 /**
- * A pod network that no other cluster on this machine has, so that the host can reach the pods of each. Undefined: the
- * usual one will do, as for the first cluster, or all are taken.
+ * A pod CIDR that no other cluster on this machine uses, so that the host can route to the pods of each. Undefined
+ * means the default: for the first cluster, or when all are taken.
  */
 export function podNetwork(subnet: Subnet): string | undefined {
   const third = Number(/^172\.30\.(\d+)\./.exec(subnet.gateway)?.[1] ?? 0);
   if (third === 0 || third >= 64) return undefined;
-  // From the usual 10.244 on; then below it, still within the wide network.
+  // Count up from 10.244, then continue from 10.192, staying inside `wideClusterCidr`.
   return `10.${third < 12 ? 244 + third : 192 + third - 12}.0.0/16`;
 }
 
-/** What is left of the network between nodes and API servers, and behind them: for Services of type LoadBalancer. */
+/** The ranges for LoadBalancer Services: the parts of the subnet between nodes and API servers, and above those. */
 export function loadBalancerCidrs(subnet: Subnet): readonly string[] {
-  // Of IPv6 there is so much that one range behind all others will do.
+  // In IPv6 one range above all other addresses is enough.
   if (subnet.gateway.includes(':')) return [`${subnet.gateway}:0/112`];
   const [prefix = ''] = /^.*\./.exec(subnet.gateway) ?? [];
   return ['112/28', '128/26', '224/28', '240/29'].map((range) => `${prefix}${range}`);
 }
 
-/** IPv6 network of all pods, with the numbers of their IPv4 network: `10.245.0.0/16`. Room for 256 nodes, too. */
+/** The IPv6 pod CIDR with the digits of the IPv4 one (such as `10.245.0.0/16`). It also has room for 256 nodes. */
 export function ipv6PodNetwork(ipv4Pods: string): string {
   const [first, second] = ipv4Pods.split('.');
   return `fd00:${first}:${second}::/56`;
 }
 
-/** Whether nothing on this machine uses any of these addresses. */
+/** Whether the subnet overlaps none of the `taken` CIDRs. */
 export function isSubnetFree(subnet: Subnet, taken: readonly string[]): boolean {
-  return !overlapsAny(subnet, networksOf(taken));
+  return !overlapsAny(subnet, parseNetworks(taken));
 }
 
-/** Pods and Services live here, in every cluster. */
+/** The Service and pod CIDRs, which every cluster uses. */
 const reserved = ['10.96.0.0/12', '10.244.0.0/16'];
 
 function* candidates(): Generator<string> {
@@ -88,8 +88,8 @@ function* candidates(): Generator<string> {
 
 type Network = ReturnType<typeof ipaddr.parseCIDR>;
 
-/** Without default routes, which overlap with everything and mean nothing here. */
-const networksOf = (cidrs: readonly string[]): readonly Network[] =>
+/** Skips default routes, which overlap everything. */
+const parseNetworks = (cidrs: readonly string[]): readonly Network[] =>
   cidrs
     .filter((cidr) => ipaddr.isValidCIDR(cidr))
     .map((cidr) => ipaddr.parseCIDR(cidr))

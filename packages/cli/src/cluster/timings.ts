@@ -1,9 +1,9 @@
 import type { Profile } from './config.ts';
 
-/** Flags that set how fast a dead node or leader is noticed and replaced. */
+/** Flags that set how quickly a dead node or leader is detected and replaced. */
 export interface Timings {
   readonly apiserver: readonly string[];
-  /** Of scheduler and controller-manager. */
+  /** For the scheduler and the controller-manager. */
   readonly leaderElection: readonly string[];
   readonly controllerManager: readonly string[];
   readonly kubelet: readonly string[];
@@ -13,10 +13,10 @@ export interface Timings {
 }
 
 /**
- * `upstream` leaves every default alone: a silent node is NotReady after 50 s and its pods are evicted 300 s later;
- * a dead scheduler or controller-manager is replaced after 15 s.
- * `fast` shortens the waits, for tests and for people who watch: NotReady after 4 s, evicted 2 s later; replaced after
- * 6 s, which leaves a leader more time to renew than the store takes to elect one of its own.
+ * `upstream` keeps all defaults: an unreachable node is NotReady after 50 s and its pods are evicted 300 s later; a
+ * dead scheduler or controller-manager is replaced after 15 s.
+ * `fast` is for tests and demonstrations: NotReady after 4 s, evicted 2 s later, replaced after 6 s. That still gives a
+ * leader more time to renew its Lease than a store election takes.
  */
 export const timings: Readonly<Record<Profile, Timings>> = {
   upstream: {

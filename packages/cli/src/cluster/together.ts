@@ -1,7 +1,5 @@
-/**
- * Like Promise.all, but waits for all even when one fails: what is being made must be there before it can be taken back.
- */
-export async function together<const T extends readonly Promise<unknown>[]>(
+/** Like Promise.all, but rejects only after all have settled, so that a rollback never races with work in progress. */
+export async function allSettledOrThrow<const T extends readonly Promise<unknown>[]>(
   work: T,
 ): Promise<{ readonly [K in keyof T]: Awaited<T[K]> }> {
   const results = await Promise.allSettled(work);

@@ -1,6 +1,6 @@
 import { describeError } from '@wherry/kubectl/failure';
 
-/** What a command made so far, to be taken back in reverse order when it fails. */
+/** The rollback steps of a command, run in reverse order when it fails. */
 export class Undo {
   readonly #steps: { readonly what: string; readonly work: () => Promise<void> }[] = [];
 
@@ -8,13 +8,13 @@ export class Undo {
     this.#steps.push({ what, work });
   }
 
-  /** Takes everything back; what cannot be is reported, and does not keep the rest. */
+  /** Runs all steps. A step that fails is reported and does not stop the others. */
   async run(report: (problem: string) => void): Promise<void> {
     for (const { what, work } of this.#steps.reverse()) {
       try {
         await work();
       } catch (error) {
-        report(`Cannot take back ${what}: ${describeError(error)}`);
+        report(`Cannot roll back ${what}: ${describeError(error)}`);
       }
     }
   }

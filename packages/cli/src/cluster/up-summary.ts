@@ -6,14 +6,14 @@ import { LOOPBACK } from './places.ts';
 import type { UpResult } from './up.ts';
 import { isReady } from './wait.ts';
 
-/** What `up` tells at its end. For a cluster inside a container it comes from there, as JSON. */
+/** What `up` prints at the end. A cluster inside a container sends it to the host as JSON. */
 export interface UpSummary {
   readonly config: ClusterConfig;
-  /** Rows of the table of nodes. */
+  /** Rows of the node table. */
   readonly nodes: readonly (readonly string[])[];
 }
 
-export function summaryOf({ config, nodes }: UpResult): UpSummary {
+export function summarizeUp({ config, nodes }: UpResult): UpSummary {
   const rows = nodes.map((node) => [
     node.metadata?.name ?? '',
     isReady(node) ? 'Ready' : 'NotReady',
@@ -24,7 +24,7 @@ export function summaryOf({ config, nodes }: UpResult): UpSummary {
   return { config, nodes: rows };
 }
 
-/** @param container the one that the cluster runs in, if any */
+/** @param container the container that the cluster runs in, if any */
 export function showSummary(
   context: Context,
   { config, nodes }: UpSummary,

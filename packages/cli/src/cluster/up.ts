@@ -12,10 +12,10 @@ import type { DaemonAction } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import type { DaemonSpec } from '../daemons/spec.ts';
 import { daemonProgram } from '../daemons/start.ts';
-import { endOrphans } from '../daemons/stop.ts';
+import { killOrphans } from '../daemons/stop.ts';
 import { tryFlags } from '../daemons/try-flags.ts';
 import { describeCheck } from '../doctor/check.ts';
-import { checkWayToApi, preflight } from '../doctor/preflight.ts';
+import { checkApiReachable, preflight } from '../doctor/preflight.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import type { ClusterInfo } from '../joining/cluster-info.ts';
@@ -27,7 +27,7 @@ import { configure } from './configure.ts';
 import { changedKinds } from './extra-flags.ts';
 import { hollowNodeNames } from './hollow-nodes.ts';
 import { ensureHollowRights, removeSurplusNodes, waitForHollowNodes } from './hollow-objects.ts';
-import { hostPlace } from './host-place.ts';
+import { readHostInfo } from './host-place.ts';
 import { ensureIdentities } from './identities.ts';
 import type { ClusterLayout } from './layout.ts';
 import { ensureMetricsApi } from './metrics-objects.ts';
@@ -36,13 +36,13 @@ import { isFree, portInUse } from './ports.ts';
 import { removeFolder } from './remove-folder.ts';
 import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
 import { daemonSpecs, isServer } from './specs.ts';
-import { startDaemons, stopStrays } from './start-daemons.ts';
+import { startDaemons, stopObsoleteDaemons } from './start-daemons.ts';
 import { type AnchorPids, startNodes } from './start-nodes.ts';
 import { writeConfig } from './stored-config.ts';
-import { together } from './together.ts';
+import { allSettledOrThrow } from './together.ts';
 import { Undo } from './undo.ts';
 import { ensureVerticalPodAutoscaler, removeAutoscalerWebhook } from './vertical-pod-autoscaler-objects.ts';
-import { adminClient, Unhealthy, untilDone, waitForApi, waitForHealth, waitForNodes } from './wait.ts';
+import { adminClient, retryUntilDone, Unhealthy, waitForApi, waitForHealth, waitForNodes } from './wait.ts';
 
 export interface UpResult {
   readonly config: ClusterConfig;
@@ -51,8 +51,9 @@ export interface UpResult {
 }
 
 /**
- * Makes a cluster be as its flags and its record say: whatever is missing is made and started, whatever runs as it
- * should is left alone. When it fails, what this call made is taken back; a cluster with an unhealthy daemon stays, to be looked into.
+ * Reconciles a cluster with its recorded configuration and the flags: it creates and starts what is missing, and leaves
+ * the rest alone. On failure it rolls back what this call created, except that a cluster with an unhealthy daemon is
+ * kept for debugging.
  */
 export async function up(
   context: Context,
@@ -63,14 +64,14 @@ export async function up(
 ): Promise<UpResult> {
   const undo = new Undo();
   try {
-    return await new Start(context, layout, progress, undo, findEngine).run(flags);
+    return await new Startup(context, layout, progress, undo, findEngine).run(flags);
   } catch (error) {
     if (!(error instanceof Unhealthy)) await undo.run((problem) => context.terminal.err(problem));
     throw error;
   }
 }
 
-class Start {
+class Startup {
   readonly #context: Context;
   readonly #layout: ClusterLayout;
   readonly #progress: Progress;
@@ -86,16 +87,16 @@ class Start {
   }
 
   async run(flags: UpFlags): Promise<UpResult> {
-    await endOrphans(this.#context, this.#layout);
+    await killOrphans(this.#context, this.#layout);
     const recorded = readCheckedConfig(this.#layout);
-    const living = observeDaemons(this.#layout).filter(({ state }) => state !== 'gone');
-    const held = new Set(living.map(({ record }) => record.spec.name));
+    const running = observeDaemons(this.#layout).filter(({ state }) => state !== 'gone');
+    const held = new Set(running.map(({ record }) => record.spec.name));
     const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0 };
     const config = await configure(this.#layout.name, flags, recorded, known, this.#findEngine);
     preflight(this.#context, config, this.#progress);
     await checkPorts(this.#layout, config);
     const changed = await this.#tryExtraFlags(config, flags);
-    // Taken back last, when the configuration is the old one again.
+    // Registered first so that it runs last, after the old configuration is restored.
     if (changed.length > 0 && recorded !== undefined && held.size > 0)
       this.#undo.add("the daemons' flags", () => this.#startAsRecorded());
     await this.#record(config, recorded);
@@ -110,10 +111,10 @@ class Start {
     return { config, nodes, actions };
   }
 
-  /** Finds mistyped flags before anything is stopped. @returns the daemons whose flags the user changes */
+  /** Rejects mistyped flags before any daemon is stopped. @returns the daemons whose flags change */
   async #tryExtraFlags(config: ClusterConfig, flags: UpFlags): Promise<readonly DaemonSpec[]> {
     const kinds = changedKinds(flags);
-    const specs = daemonSpecs(config, this.#layout, hostPlace(this.#context));
+    const specs = daemonSpecs(config, this.#layout, readHostInfo(this.#context));
     for (const kind of kinds) {
       const first = specs.find((spec) => spec.kind === kind);
       if (first !== undefined) await tryFlags(this.#context, first);
@@ -123,11 +124,11 @@ class Start {
     return specs.filter(({ kind }) => kinds.includes(kind));
   }
 
-  /** Also after Ctrl-C; and what it starts stays, whatever comes of the rest. */
+  /** Restarts the daemons with the recorded flags. It ignores Ctrl-C, and is not itself rolled back. */
   async #startAsRecorded(): Promise<void> {
-    this.#progress.note('going back to the flags that the daemons had before');
+    this.#progress.note('restoring the previous flags of the daemons');
     const context = { ...this.#context, signal: new AbortController().signal };
-    await new Start(context, this.#layout, this.#progress, new Undo(), this.#findEngine).run({});
+    await new Startup(context, this.#layout, this.#progress, new Undo(), this.#findEngine).run({});
   }
 
   async #record(config: ClusterConfig, recorded: ClusterConfig | undefined): Promise<void> {
@@ -141,14 +142,14 @@ class Start {
   }
 
   /**
-   * The store and the API server start while the nodes' network is being made. Everything else starts once the API
-   * answers: a client that came earlier would be refused, and only wait a while before it tried again.
+   * The store and the API server start while the nodes' network is being created. All other daemons start once the API
+   * is ready, because an earlier start would only send them into back-off.
    */
   async #start(config: ClusterConfig): Promise<readonly DaemonAction[]> {
     const [context, layout, undo] = [this.#context, this.#layout, this.#undo];
     const host = await this.#engineHost(config);
-    const specs = daemonSpecs(config, layout, hostPlace(context));
-    const stopped = await stopStrays(context, layout, specs);
+    const specs = daemonSpecs(config, layout, readHostInfo(context));
+    const stopped = await stopObsoleteDaemons(context, layout, specs);
     await this.#addresses(config);
     const anchors = this.#startNodes(config, host);
     const identities = this.#progress.step(
@@ -156,13 +157,13 @@ class Start {
       () => ensureIdentities(config, layout, context.clock.now()),
       (made) => (made.length === 0 ? undefined : `${made.length} certificates and keys in ${layout.pki}`),
     );
-    // An API that does not listen on all addresses needs that of the nodes' bridge.
-    const prepared = together([identities, config.bindAddress === undefined ? Promise.resolve() : anchors]);
+    // With --bind-address the API binds the bridge's address explicitly, so the bridge must exist first.
+    const prepared = allSettledOrThrow([identities, config.bindAddress === undefined ? Promise.resolve() : anchors]);
     const servers = prepared.then(() => startDaemons(context, layout, specs.filter(isServer), new Map(), undo));
     const api = servers.then(() => this.#waitForApi(config));
-    // Compiling what is needed next uses the time in which the servers start.
-    const programs = servers.then(() => together(specs.map((spec) => daemonProgram(context, spec.kind))));
-    const clients = together([anchors, api, programs]).then(([pids]) =>
+    // Build the remaining bundles while the servers start.
+    const programs = servers.then(() => allSettledOrThrow(specs.map((spec) => daemonProgram(context, spec.kind))));
+    const clients = allSettledOrThrow([anchors, api, programs]).then(([pids]) =>
       startDaemons(
         context,
         layout,
@@ -171,18 +172,18 @@ class Start {
         undo,
       ),
     );
-    const way = together([anchors, api]).then(([pids]) => this.#checkFirewall(config, pids));
-    const [first, second] = await together([servers, clients, way]);
+    const firewall = allSettledOrThrow([anchors, api]).then(([pids]) => this.#checkFirewall(config, pids));
+    const [first, second] = await allSettledOrThrow([servers, clients, firewall]);
     return [...stopped, ...first, ...second];
   }
 
-  /** Nodes that cannot reach the API would only never register. */
+  /** Fails early: a node that cannot reach the API would just never register. */
   async #checkFirewall(config: ClusterConfig, [first]: AnchorPids): Promise<void> {
-    const check = first && (await checkWayToApi(this.#context, config, first[1]));
+    const check = first && (await checkApiReachable(this.#context, config, first[1]));
     if (check?.verdict === 'fail') throw new Failure(describeCheck(check));
   }
 
-  /** First of all: API servers listen at them. */
+  /** Must come first, because the API servers bind these addresses. */
   async #addresses(config: ClusterConfig): Promise<void> {
     const added = await ensureServerAddresses(this.#context, config);
     if (added.length > 0) this.#undo.add('addresses', () => removeAddresses(this.#context, added));
@@ -212,7 +213,7 @@ class Start {
     );
   }
 
-  /** @returns undefined when no node of the cluster needs an engine */
+  /** @returns undefined if no node needs a Docker engine */
   async #engineHost(config: ClusterConfig): Promise<string | undefined> {
     if (config.nodes === 0 || config.runtime === 'hollow') return undefined;
     const outcome = await this.#findEngine();
@@ -231,7 +232,7 @@ class Start {
             .map((address) => `${address}:${config.ports.apiserver}`)
             .join(', ')}`,
       );
-      await untilDone(this.#context, this.#layout, 'the add-ons', () => this.#addons(client, config));
+      await retryUntilDone(this.#context, this.#layout, 'the add-ons', () => this.#addons(client, config));
     } finally {
       await client.close();
     }
@@ -240,7 +241,7 @@ class Start {
   async #addons(client: ApiClient, config: ClusterConfig): Promise<void> {
     const info = await this.#clusterInfo(config);
     await ensureAddons(client, info, this.#context.signal);
-    const metrics = daemonSpecs(config, this.#layout, hostPlace(this.#context)).find(
+    const metrics = daemonSpecs(config, this.#layout, readHostInfo(this.#context)).find(
       ({ kind }) => kind === 'metrics-server',
     );
     const local = metrics?.probe.host === LOOPBACK ? { loopbackPort: metrics.probe.port } : {};
@@ -250,9 +251,9 @@ class Start {
     await ensureHollowRights(client, config, this.#context.signal);
   }
 
-  /** What hosts that join are told; a machine without a network can only be joined by itself. */
+  /** The contents of the cluster-info ConfigMap. On a machine without a network the address is loopback. */
   async #clusterInfo(config: ClusterConfig): Promise<ClusterInfo> {
-    const address = publicAddress(config, hostPlace(this.#context));
+    const address = publicAddress(config, readHostInfo(this.#context));
     const authority = await readFile(join(this.#layout.pki, 'ca.crt'), 'utf8');
     return { server: `https://${address}:${config.ports.apiserver}`, authority };
   }
@@ -272,7 +273,7 @@ class Start {
   }
 }
 
-/** Ports and an address that the user chose: a conflict is better said here than found in a log. */
+/** Checks the ports and address that the user chose, so that a conflict is reported here and not in a daemon's log. */
 async function checkPorts(layout: ClusterLayout, { ports, bindAddress }: ClusterConfig): Promise<void> {
   const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
   if (bindAddress !== undefined && !own.some(({ address }) => address === bindAddress))

@@ -3,11 +3,11 @@ import { type Lease, type Node, resources } from '@wherry/api';
 import { type ApiClient, createClient, loadKubeconfig } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { askProbe } from '../daemons/health.ts';
+import { requestProbe } from '../daemons/health.ts';
 import { stateOf } from '../daemons/process-identity.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import type { DaemonSpec } from '../daemons/spec.ts';
-import { lastWords } from '../daemons/start.ts';
+import { lastLogMessage } from '../daemons/start.ts';
 import { waitLimitMs } from '../wait-limit.ts';
 import type { ClusterLayout } from './layout.ts';
 import { isServer } from './specs.ts';
@@ -17,13 +17,13 @@ const API_MS_MAX = 30_000;
 const NODES_MS_MAX = 60_000;
 const HEALTH_MS_MAX = 30_000;
 
-/** The administrator's client; close it when done. */
+/** An admin client. The caller must close it. */
 export function adminClient(layout: ClusterLayout): ApiClient {
   const text = readFileSync(layout.kubeconfig, 'utf8');
   return createClient(loadKubeconfig(text, (path) => readFileSync(path, 'utf8')).connection);
 }
 
-/** Waits until the API server says that it is ready. @throws Failure when a daemon ends meanwhile, or after a time limit */
+/** Waits until /readyz succeeds. @throws Failure on timeout, or when a store or API server exits */
 export async function waitForApi(context: Context, layout: ClusterLayout, client: ApiClient): Promise<void> {
   const wait: Wait = { context, layout, needed: isServer, msMax: API_MS_MAX, what: 'the API server' };
   await waitUntil(wait, async () => {
@@ -32,8 +32,10 @@ export async function waitForApi(context: Context, layout: ClusterLayout, client
   });
 }
 
-/** Does what may be done twice until it has worked: a balancer may still cut connections to servers that have just started. */
-export function untilDone(
+/**
+ * Retries idempotent work until it succeeds: a balancer may still close connections to servers that have just started.
+ */
+export function retryUntilDone(
   context: Context,
   layout: ClusterLayout,
   what: string,
@@ -86,39 +88,41 @@ export class Unhealthy extends Failure {
   }
 }
 
-/** Waits until every daemon has said that it is healthy, or has ended. @returns those that did not within the limit */
+/** Waits until every daemon is healthy or has exited, or the time limit passes. @returns the unhealthy daemons */
 export async function waitForHealth(context: Context, layout: ClusterLayout): Promise<readonly DaemonProblem[]> {
   const deadlineMs = context.clock.monotonicMs() + waitLimitMs(context, HEALTH_MS_MAX);
   const healthy = new Set<string>();
   for (;;) {
-    const open = observeDaemons(layout).filter(
+    const pending = observeDaemons(layout).filter(
       ({ record, state }) => state === 'gone' || !healthy.has(record.spec.name),
     );
-    const asked = await Promise.all(open.map((daemon) => problemOf(layout, daemon)));
-    for (const [index, { record }] of open.entries()) if (asked[index] === undefined) healthy.add(record.spec.name);
-    const isSettled = open.every(({ record, state }) => state === 'gone' || healthy.has(record.spec.name));
-    if (isSettled || context.clock.monotonicMs() > deadlineMs) return asked.filter((one) => one !== undefined);
+    const problems = await Promise.all(pending.map((daemon) => diagnoseDaemon(layout, daemon)));
+    for (const [index, { record }] of pending.entries())
+      if (problems[index] === undefined) healthy.add(record.spec.name);
+    const isSettled = pending.every(({ record, state }) => state === 'gone' || healthy.has(record.spec.name));
+    if (isSettled || context.clock.monotonicMs() > deadlineMs)
+      return problems.filter((problem) => problem !== undefined);
     await context.clock.sleep(POLL_MS, context.signal);
   }
 }
 
-/** Why a daemon is not healthy, in its own words where it has any. */
-export async function problemOf(
+/** Why a daemon is unhealthy, from its /healthz or its log; undefined if it is healthy. */
+export async function diagnoseDaemon(
   layout: ClusterLayout,
   { record, state }: ObservedDaemon,
 ): Promise<DaemonProblem | undefined> {
   const { name, probe } = record.spec;
-  if (state === 'gone') return { name, problem: `ended: ${await lastWords(layout, name)}` };
+  if (state === 'gone') return { name, problem: `ended: ${await lastLogMessage(layout, name)}` };
   if (state === 'paused') return { name, problem: 'paused' };
-  const answer = await askProbe(probe, '/healthz');
-  if (answer?.status === 200) return undefined;
-  if (answer === undefined) return { name, problem: `does not answer: ${await lastWords(layout, name)}` };
-  const lines = answer.body.trim().split('\n');
+  const response = await requestProbe(probe, '/healthz');
+  if (response?.status === 200) return undefined;
+  if (response === undefined) return { name, problem: `does not answer: ${await lastLogMessage(layout, name)}` };
+  const lines = response.body.trim().split('\n');
   const failed = lines.filter((line) => line.startsWith('[-]'));
   return { name, problem: (failed.length > 0 ? failed : lines).join('; ') };
 }
 
-/** Whether the node's kubelet that runs now has renewed it: a node that went down keeps saying Ready for a while. */
+/** Whether the current kubelet process has renewed the Lease. A stopped node stays Ready for a while. */
 function isFresh(layout: ClusterLayout, lease: Lease): boolean {
   const node = lease.metadata?.name;
   const kubelet = observeDaemons(layout).find(
@@ -137,14 +141,14 @@ export const notReadyReason = (node: Node): string | undefined =>
 interface Wait {
   readonly context: Context;
   readonly layout: ClusterLayout;
-  /** Daemons without which waiting is in vain. */
+  /** Selects the daemons whose exit ends the wait. */
   readonly needed: (spec: DaemonSpec) => boolean;
   readonly msMax: number;
   readonly what: string;
   readonly everyMs?: number;
 }
 
-/** @throws Failure with the last detail, when time is over or a needed daemon has ended */
+/** Polls `check`. @throws Failure with the last detail on timeout, or when a needed daemon exits */
 export async function waitUntil(
   { context, layout, needed, msMax, what, everyMs = POLL_MS }: Wait,
   check: () => Promise<{ readonly done: boolean; readonly detail: string }>,
@@ -159,12 +163,12 @@ export async function waitUntil(
       if (detail !== '') reason = detail;
     } catch (error) {
       context.signal.throwIfAborted();
-      // Refused connections and 503s are what a server that is starting gives.
+      // A server that is starting refuses connections or responds with 503.
       reason = error instanceof Error ? error.message : String(error);
     }
     for (const { record } of observeDaemons(layout)) {
       if (needed(record.spec) && stateOf(record.process) === 'gone') {
-        throw new Failure(`${record.spec.name} ended: ${await lastWords(layout, record.spec.name)}`);
+        throw new Failure(`${record.spec.name} ended: ${await lastLogMessage(layout, record.spec.name)}`);
       }
     }
     if (context.clock.monotonicMs() > deadlineMs)

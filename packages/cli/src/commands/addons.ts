@@ -8,16 +8,16 @@ interface AddonsFlags extends ConnectionFlags {
   readonly timeout: string;
 }
 
-/** `wherry addons …`: what `wherry up` does by itself, for clusters that are put together by hand. */
+/** `wherry addons`: the add-on step of `wherry up`, for clusters that are assembled by hand. */
 export const addonsCommands: CommandDefinition = (parent, context) => {
-  const group = parent.command('addons').description('what every cluster has beyond its API server’s own objects');
+  const group = parent.command('addons').description('manage the add-on objects of a cluster');
   withConnectionFlags(group.command('apply'))
     .description(
-      'create the Service of the cluster DNS, the rights of the pod network, the default StorageClass and what lets hosts join, as far as missing',
+      'create missing add-ons: the DNS Service, RBAC for the pod network and for joining hosts, the default StorageClass',
     )
-    .option('--advertise-server <url>', 'URL at which hosts that join reach the API server (default: as this command)')
-    .option('--metrics', 'also make metrics.k8s.io an API of the cluster, which a metrics-server of wherry answers')
-    .option('--timeout <duration>', 'how long to wait for the API server; 0s is as long as it takes', '2m0s')
+    .option('--advertise-server <url>', 'API server URL for joining hosts (default: the one this command uses)')
+    .option('--metrics', 'also register the metrics.k8s.io APIService, served by the metrics-server daemon')
+    .option('--timeout <duration>', 'how long to wait for the API server; 0s waits forever', '2m0s')
     .action(async (flags: AddonsFlags) => {
       const [{ whenReady, withSession }, { ensureAddons }, { ensureMetricsApi }] = await Promise.all([
         import('@wherry/kubectl/lazy'),

@@ -7,12 +7,12 @@ export interface DoctorFlags extends ClusterFlag {
 }
 
 export const doctorCommand: CommandDefinition = (parent, context) => {
-  clusterCommand(parent, 'doctor', 'check this machine and a running cluster, and tell the cure for what is wrong')
+  clusterCommand(parent, 'doctor', 'check this machine and a running cluster, and suggest fixes')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', outcome)
     .action(async (flags: DoctorFlags) => (await import('../doctor/doctor.ts')).doctor(context, flags));
 };
 
 const outcome = `
-Marks: ✓ good, ! works with less, ✗ does not work, - nothing to look at. Exit code: 2 with any ✗, else 0.
+Marks: ✓ passed, ! works with limitations, ✗ failed, - skipped. Exit code: 2 if any check failed, otherwise 0.
 In a cluster with real nodes it runs one pod in kube-system, and deletes it.`;

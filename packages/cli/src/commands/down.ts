@@ -6,8 +6,8 @@ interface DownFlags extends ClusterFlag {
 }
 
 export const downCommand: CommandDefinition = (parent, context) => {
-  clusterCommand(parent, 'down', 'stop a cluster; its data stays')
-    .option('--delete', 'remove everything of it: data, certificates, containers, network')
+  clusterCommand(parent, 'down', 'stop a cluster and keep its data')
+    .option('--delete', 'also delete its data, certificates, containers and network')
     .action(async (flags: DownFlags) => {
       const { runDown } = await import('../cluster/run-down.ts');
       await runDown(context, flags.name, flags.delete === true);

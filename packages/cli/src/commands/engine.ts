@@ -1,8 +1,8 @@
 import type { CommandDefinition } from '../context.ts';
 
-/** `wherry engine …`: the Docker engine of this machine, which all clusters share. */
+/** `wherry engine`: this machine's Docker engine, which all clusters share. */
 export const engineCommands: CommandDefinition = (parent, context) => {
-  const group = parent.command('engine').description('provide a Docker engine on this machine');
+  const group = parent.command('engine').description('start and stop the Docker engine of this machine');
   group
     .command('start')
     .description('find a Docker engine, or install and start one')
@@ -13,16 +13,14 @@ export const engineCommands: CommandDefinition = (parent, context) => {
     });
   group
     .command('stop')
-    .description('stop the engine that wherry started; containers go on')
+    .description('stop the engine that wherry started; containers keep running')
     .action(async () => {
-      const { endEngine } = await import('../engine/actions.ts');
-      await endEngine(context);
+      const { stopOwnEngine } = await import('../engine/actions.ts');
+      await stopOwnEngine(context);
     });
   group
     .command('runtime')
-    .description(
-      "print dockerd's flags for a runtime that asks for no more than this machine grants; none if it grants all",
-    )
+    .description('print the dockerd flags for a runtime that drops the capabilities this machine lacks, if any')
     .action(async () => {
       const { printRuntimeFlags } = await import('../engine/actions.ts');
       await printRuntimeFlags(context);

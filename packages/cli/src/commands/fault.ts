@@ -3,13 +3,13 @@ import { type Command, type CommandOptions, Option } from 'commander';
 import type { CommandDefinition } from '../context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
-/** Where: in the cluster of `--name`, unless one of these is given. */
+/** Selects where a fault is made. The default is the cluster of `--name`. */
 export interface SiteFlags extends ClusterFlag {
   readonly compose?: string | true;
   readonly host?: true;
 }
 
-/** As they were typed. */
+/** The flags of `fault add`, not yet parsed. */
 export interface AddFlags extends SiteFlags {
   readonly for: string;
   readonly delay?: string;
@@ -21,19 +21,23 @@ export interface AddFlags extends SiteFlags {
   readonly field?: string;
 }
 
-/** `wherry fault …`: breaks a running cluster by hand; `wherry lab` does it by the book. */
+/** `wherry fault`: injects single faults by hand. `wherry lab` runs scripted experiments. */
 export const faultCommands: CommandDefinition = (parent, context) => {
-  const group = parent.command('fault').description('break parts of a running cluster, and mend them');
+  const group = parent.command('fault').description('inject faults into a running cluster, and clear them');
   const actions = () => import('../lab/fault-actions.ts');
-  siteCommand(group, 'add <kind> <targets...>', 'make something fail for a while; "wherry fault kinds" tells what')
-    .option('--for <duration>', 'how long; then it ends by itself', '60s')
-    .option('--delay <duration>', 'how much longer things take')
-    .option('--jitter <duration>', 'up to so much more, at random')
-    .option('--percent <number>', 'how many packets are lost')
-    .option('--field <change>', 'which field is wrong, and how: deployments/default/web:spec.replicas=9')
-    .option('--skew <duration>', 'how wrong a clock is, for example 1h or -30s')
-    .option('--rate <factor>', 'how fast a clock runs')
-    .option('--one-way', 'only what the first target says to the second')
+  siteCommand(
+    group,
+    'add <kind> <targets...>',
+    'inject a fault for a limited time; "wherry fault kinds" lists the kinds',
+  )
+    .option('--for <duration>', 'how long the fault lasts', '60s')
+    .option('--delay <duration>', 'added delay')
+    .option('--jitter <duration>', 'maximum random delay on top of --delay')
+    .option('--percent <number>', 'percentage of packets to drop')
+    .option('--field <change>', 'field to override, for example deployments/default/web:spec.replicas=9')
+    .option('--skew <duration>', 'clock offset, for example 1h or -30s')
+    .option('--rate <factor>', 'clock speed; 1 is normal')
+    .option('--one-way', 'affect only traffic from the first target to the second')
     .addHelpText('after', targets)
     .action(async (kind: string, targets: string[], flags: AddFlags) => {
       const { addFault, parseRequest } = await actions();
@@ -41,39 +45,39 @@ export const faultCommands: CommandDefinition = (parent, context) => {
     });
   group
     .command('kinds')
-    .description('list what can fail')
+    .description('list the kinds of faults')
     .action(async () => (await actions()).listKinds(context));
-  siteCommand(group, 'list', 'list the faults in force').action(async (flags: SiteFlags) =>
+  siteCommand(group, 'list', 'list the active faults').action(async (flags: SiteFlags) =>
     (await actions()).listFaults(context, flags),
   );
   siteCommand(group, 'clear [id]', 'end a fault, or all of them with --all')
-    .option('--all', 'every fault, whoever made it')
+    .option('--all', 'end all faults, including those of experiments')
     .action(async (id: string | undefined, { all, ...flags }: SiteFlags & { readonly all?: true }) => {
       if (id === undefined && all === undefined) throw new Failure('Name a fault, or end all with --all');
       await (await actions()).clearFaults(context, flags, id ?? { all: true });
     });
-  siteCommand(group, 'keep', 'end faults when their time is over', { hidden: true }).action(async (flags: SiteFlags) =>
+  siteCommand(group, 'keep', 'end faults when they expire', { hidden: true }).action(async (flags: SiteFlags) =>
     (await actions()).keep(context, flags),
   );
 };
 
 function siteCommand(group: Command, usage: string, description: string, options: CommandOptions = {}): Command {
   return clusterCommand(group, usage, description, options)
-    .option('--compose [project]', "in the cluster of docker-compose instead (default: this repository's project)")
+    .option('--compose [project]', "target the docker-compose cluster (default: this repository's project)")
     .addOption(
-      new Option('--host', 'on this host instead, whose daemons were started one by one').conflicts('compose'),
+      new Option('--host', 'target the daemons on this host that were started with "daemon exec"').conflicts('compose'),
     );
 }
 
 const targets = `
 Targets:
   store-2, kubelet-node-1           one daemon, as "wherry status" names it
-  store, apiserver                  all of a kind
+  store, apiserver                  all daemons of a kind
   node-1                            a node: its kubelet and proxy
-  store-leader, store-followers     by what they are at that moment, store-follower being one of them; also of
+  store-leader, store-followers     by current role; store-follower picks one follower; also for
                                     schedulers and controller-managers
-  a,b                               several of these
-  docker                            as the second target of cut, delay and drop: a kubelet's engine; of kill: the
+  a,b                               several targets
+  docker                            as the second target of cut, delay and drop: a kubelet's engine; for kill: the
                                     engine itself, if wherry started it
   worker-1, balancer                with --compose: a service
   host, 192.0.2.12                  with --host: the two ends of cut and drop

@@ -1,6 +1,6 @@
 import { type Command, type CommandOptions, InvalidArgumentError, Option } from 'commander';
 
-/** The cluster that a lifecycle command is about. */
+/** The `--name` option, which selects a cluster. */
 export function clusterOption(): Option {
   return new Option('--name <cluster>', 'name of the cluster').default('default').env('WHERRY_CLUSTER');
 }
@@ -19,7 +19,7 @@ export function clusterCommand(
   return parent.command(usage, options).description(description).addOption(clusterOption());
 }
 
-/** @throws what commander shows as a usage error */
+/** @throws InvalidArgumentError, which commander shows as a usage error */
 export function parseCount(text: string): number {
   if (!/^\d{1,5}$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');
   return Number(text);

@@ -58,13 +58,13 @@ import { upCommand } from './up.ts';
 import { versionCommand } from './version.ts';
 import { whyCommand } from './why.ts';
 
-/** Commands that follow stand below this heading in `wherry --help`. */
+/** Puts the commands that follow under this heading in `wherry --help`. */
 const heading =
   (text: string): CommandDefinition =>
   (parent) =>
     void parent.commandsGroup(text);
 
-/** Every command, in the order of `wherry --help`. One file each; a new one is added here and nowhere else. */
+/** All commands, in the order of `wherry --help`. A new command is registered only here. */
 export const commands: readonly CommandDefinition[] = [
   heading('Objects:'),
   getCommand,
@@ -122,11 +122,11 @@ export const commands: readonly CommandDefinition[] = [
   heading('Failure lab:'),
   labCommands,
   faultCommands,
-  heading('Hosts that join:'),
+  heading('Joining hosts:'),
   tokenCommands,
   joinCommand,
   resetCommand,
-  heading('Others:'),
+  heading('Other:'),
   completionCommand,
   versionCommand,
   superviseCommand,

@@ -5,10 +5,10 @@ interface ResetFlags extends ClusterFlag {
   readonly force?: true;
 }
 
-/** `wherry reset`: takes back what `wherry join` did. */
+/** `wherry reset`: like `kubeadm reset`. */
 export const resetCommand: CommandDefinition = (parent, context) => {
-  clusterCommand(parent, 'reset', 'take back what "wherry join" did to this host')
-    .option('-f, --force', 'do it: its pods end, its files are removed')
+  clusterCommand(parent, 'reset', 'undo "wherry join" on this host')
+    .option('-f, --force', 'confirm that the pods of the node are stopped and its files deleted')
     .action(async (flags: ResetFlags) => {
       const { reset } = await import('../joining/reset.ts');
       await reset(context, flags.name, flags.force === true);

@@ -15,4 +15,4 @@ export const statusCommand: CommandDefinition = (parent, context) => {
 
 const exitCodes = `
 Exit code: 0 when every daemon is healthy, 2 when one is not or the cluster is down, 1 when there is no such cluster.
-With -o json the field "healthy" tells, and the exit code is 0.`;
+With -o json the exit code is 0, and the field "healthy" holds the result.`;

@@ -15,34 +15,48 @@ function parseAddress(text: string): string {
 
 export const upCommand: CommandDefinition = (parent, context) => {
   const command = clusterCommand(parent, 'up', 'start a cluster on this machine, or resume it')
-    .option('--nodes <count>', 'virtual nodes; 0 starts a control plane alone, without Docker (default: 3)', parseCount)
-    .option('--hollow-nodes <count>', 'simulated nodes beside them, in one process (default: 0)', parseCount)
-    .option('--stores <count>', 'members of the store: 1, 3 or 5, for good (default: 1)', parseCount)
-    .option('--etcd-servers <urls>', 'keep the objects in this etcd instead of a store of our own')
-    .option('--etcd-cafile <file>', 'CA of the etcd (PEM)')
+    .option(
+      '--nodes <count>',
+      'number of nodes; 0 starts only a control plane, without Docker (default: 3)',
+      parseCount,
+    )
+    .option(
+      '--hollow-nodes <count>',
+      'number of additional simulated nodes, all in one process (default: 0)',
+      parseCount,
+    )
+    .option('--stores <count>', 'number of store members: 1, 3 or 5; cannot be changed later (default: 1)', parseCount)
+    .option('--etcd-servers <urls>', 'use this etcd instead of the built-in store')
+    .option('--etcd-cafile <file>', 'CA certificate of the etcd (PEM)')
     .option('--etcd-certfile <file>', 'client certificate for the etcd (PEM)')
     .option('--etcd-keyfile <file>', 'key of that certificate (PEM)')
-    .option('--etcd-prefix <prefix>', "what the cluster's keys begin with (default: /registry)")
-    .option('--apiservers <count>', 'API servers; several stand behind a balancer (default: 1)', parseCount)
-    .option('--schedulers <count>', 'schedulers (default: 1)', parseCount)
-    .option('--controller-managers <count>', 'controller-managers (default: 1)', parseCount)
-    .option('--dns <count>', 'name servers; pods ask any of them (default: 1)', parseCount)
+    .option('--etcd-prefix <prefix>', "prefix of the cluster's keys in etcd (default: /registry)")
+    .option(
+      '--apiservers <count>',
+      'number of API servers; more than one run behind a balancer (default: 1)',
+      parseCount,
+    )
+    .option('--schedulers <count>', 'number of schedulers (default: 1)', parseCount)
+    .option('--controller-managers <count>', 'number of controller-managers (default: 1)', parseCount)
+    .option('--dns <count>', 'number of DNS servers (default: 1)', parseCount)
     .addOption(
-      new Option('--runtime <kind>', 'real containers, or pretended ones (default: docker)').choices([
+      new Option('--runtime <kind>', 'run real containers, or simulate them (default: docker)').choices([
         'docker',
         'hollow',
       ]),
     )
-    .addOption(new Option('--profile <name>', 'timings, see below (default: upstream)').choices(['upstream', 'fast']))
     .addOption(
-      new Option('--ip-family <family>', 'addresses of nodes, pods and Services, for good (default: ipv4)').choices([
-        'ipv4',
-        'dual',
-      ]),
+      new Option('--profile <name>', 'timing profile, see below (default: upstream)').choices(['upstream', 'fast']),
     )
-    .option('--enable-fault-injection', 'let "wherry fault" and the failure lab break its daemons from inside')
-    .option('--vertical-pod-autoscaler', 'size pods by what they use')
-    .option('--no-vertical-pod-autoscaler', 'do not, or no longer (default)')
+    .addOption(
+      new Option(
+        '--ip-family <family>',
+        'IP families of nodes, pods and Services; cannot be changed later (default: ipv4)',
+      ).choices(['ipv4', 'dual']),
+    )
+    .option('--enable-fault-injection', 'let "wherry fault" and the failure lab inject faults into the daemons')
+    .option('--vertical-pod-autoscaler', 'run the vertical pod autoscaler')
+    .option('--no-vertical-pod-autoscaler', 'do not run it, or stop it (default)')
     .option('--port <port>', 'port of the API server, or of the balancer (default: 6443, or a free one)', parsePort)
     .option(
       '--bind-address <address>',
@@ -51,10 +65,10 @@ export const upCommand: CommandDefinition = (parent, context) => {
     )
     .option(
       '--publish <[port:]target>',
-      'reach a NodePort, or ingress port 80 or 443, at 127.0.0.1:port; port- takes it back',
+      'forward 127.0.0.1:port to a NodePort, or to ingress port 80 or 443; "port-" removes it',
       collect,
     )
-    .option('--in-container', 'run the cluster inside a container (default: where it cannot run on the host)')
+    .option('--in-container', 'run the cluster inside a container (default: only if it cannot run on the host)')
     .option('-y, --yes', 'install missing packages without asking')
     .option('--timeout <duration>', 'how long to wait for each step (default: 30s to 60s, env: WHERRY_TIMEOUT)')
     .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
@@ -64,20 +78,20 @@ export const upCommand: CommandDefinition = (parent, context) => {
       await runUp({ ...context, environment }, name, flags);
     });
   for (const { option, kind } of extraFlagOptions)
-    command.option(`--${option} <flag=value>`, `a flag for each ${kind}, see below`, collect);
+    command.option(`--${option} <flag=value>`, `extra flag for each ${kind}, see below`, collect);
 };
 
 const profiles = `
 Profiles:
-  upstream  Kubernetes' own timings: a silent node is NotReady after 50 s, its pods are evicted after 300 s more;
+  upstream  Kubernetes' defaults: an unreachable node is NotReady after 50 s, its pods are evicted after 300 s more;
             a dead scheduler or controller-manager is replaced by a standby after 15 s.
-  fast      For tests and for watching: NotReady after 4 s (checked every 0.5 s), evicted after 2 s more,
+  fast      For tests and demos: NotReady after 4 s (checked every 0.5 s), evicted after 2 s more,
             node leases renewed every second, node status every second; standbys take over after 6 s;
             a deleted namespace is emptied after 1 s instead of 5 s.
 
 Flags for daemons:
-  --etcd-arg pre-vote=false  gives one, in place of a generated one of that name; it is kept. May be repeated.
-  --etcd-arg pre-vote-       takes it back. Name files by absolute paths.
+  --etcd-arg pre-vote=false  sets a flag, replacing a generated one; later runs keep it. May be repeated.
+  --etcd-arg pre-vote-       removes it. Use absolute paths for files.
 
-A second "wherry up" is harmless: it starts what does not run, restarts what changed, and leaves the rest alone.
-Flags that are not given stay as they were.`;
+"wherry up" is idempotent: it starts what is not running, restarts what changed, and leaves the rest alone.
+Omitted flags keep their previous values.`;

@@ -9,7 +9,7 @@ export interface VersionFlags extends ConnectionFlags {
 export const versionCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('version'))
     .description('Show the versions of wherry and of the server')
-    .option('--client', 'only that of wherry')
-    .option('-o, --output <format>', 'yaml or json')
+    .option('--client', 'show only the version of wherry')
+    .option('-o, --output <format>', 'output format: yaml or json')
     .action(async (flags: VersionFlags) => (await import('../version/version.ts')).version(context, flags));
 };

@@ -9,10 +9,10 @@ export interface WhyFlags extends ConnectionFlags {
 
 export const whyCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('why'))
-    .description('Show who changed an object and what led to it; of a pod also why it is on its node, or on none')
+    .description('Show who changed an object and why; for a pod, also explain the scheduling decision')
     .argument('<object...>', 'kind/name, kind name, or the name of a pod')
-    .option('--all', 'every node and all attempts that the scheduler remembers')
-    .option('-o, --output <format>', 'json: all that the scheduler has noted')
+    .option('--all', 'show all nodes, scheduling attempts and changes')
+    .option('-o, --output <format>', 'output format: json')
     .option('--scheduler <url>', "scheduler to ask (default: this machine's); may be repeated", collectArray)
     .action(async (words: readonly string[], flags: WhyFlags) =>
       (await import('../why/why.ts')).why(context, words, flags),

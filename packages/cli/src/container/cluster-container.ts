@@ -15,14 +15,14 @@ import { connectEngine, hasStatus, isLocalSocket, unlessMissing } from '../engin
 import { homeLabel, roleLabel } from '../nodes/network.ts';
 import { ENTRYPOINT, type ExecOptions, execIn } from './exec.ts';
 import { copyRelease, ensureClusterImage } from './image.ts';
-import { type ContainerRecord, portsOf } from './record.ts';
+import { type ContainerRecord, hostPorts } from './record.ts';
 
-/** Covers what cannot be changed in a container that exists: its release of Wherry and its published ports. */
+/** A hash of what cannot be changed in an existing container: its Wherry release and its published ports. */
 const digestLabel = 'io.wherry.digest';
 /** Time to stop the daemons, the pods and the engine inside. */
 const STOP_SECONDS = 60;
-/** Wherry's own, and the proxies that the engine inside pulls images through. */
-const passedOn = /^(WHERRY_TIMEOUT|(HTTPS?|NO)_PROXY|(https?|no)_proxy)$/;
+/** Variables passed into the container: Wherry's timeout, and the proxies that the inner engine pulls through. */
+const forwardedVariables = /^(WHERRY_TIMEOUT|(HTTPS?|NO)_PROXY|(https?|no)_proxy)$/;
 const MTU_OPTION = 'com.docker.network.driver.mtu';
 const NOT_MODIFIED = 304;
 const volumes = ['home', 'docker'] as const;
@@ -43,12 +43,12 @@ export class ClusterContainer {
     this.handle = this.docker.getContainer(record.container);
   }
 
-  /** The cluster's folder inside. */
+  /** The cluster's folder inside the container. */
   get folder(): string {
     return join(this.record.home, this.layout.name);
   }
 
-  /** @returns undefined when there is none; one of that name that another cluster has made since is none */
+  /** @returns undefined if the container is missing, or belongs to another cluster of the same name */
   async inspect(): Promise<Docker.ContainerInspectInfo | undefined> {
     const found = await unlessMissing(this.handle.inspect());
     return found?.Config.Labels[homeLabel] === this.folder ? found : undefined;
@@ -58,14 +58,14 @@ export class ClusterContainer {
     return (await this.inspect())?.State.Running === true;
   }
 
-  /** Makes, replaces or starts the container as needed. @returns its address on its network */
+  /** Creates, replaces or starts the container as needed. @returns its IP address */
   async ensure(progress: Progress): Promise<string> {
     const release = await releaseDigest(this.#context.root);
     const digest = createHash('sha256')
-      .update(`${release} ${portsOf(this.record)}`)
+      .update(`${release} ${hostPorts(this.record)}`)
       .digest('hex');
     const found = await this.inspect();
-    // One that was never started may lack the release.
+    // A container that was never started may not have received the release.
     if (found?.Config.Labels[digestLabel] !== digest || found.State.Status === 'created') {
       const image = await ensureClusterImage(this.#context, this.docker, progress);
       if (found !== undefined) {
@@ -95,7 +95,7 @@ export class ClusterContainer {
     });
   }
 
-  /** With all of the cluster's data. */
+  /** Removes the container, its network and its volumes, and so all of the cluster's data. */
   async remove(): Promise<void> {
     const { prefix } = this.record;
     if ((await this.inspect()) !== undefined) await unlessMissing(this.handle.remove({ force: true }));
@@ -103,12 +103,12 @@ export class ClusterContainer {
     for (const name of volumes) await unlessMissing(this.docker.getVolume(`${prefix}-${name}`).remove());
   }
 
-  /** Runs `wherry` inside, in a folder named as the user's, with this terminal. Ctrl-C reaches it. @returns its exit code */
-  wherry(words: readonly string[], onOutput?: ExecOptions['onOutput']): Promise<number> {
+  /** Runs `wherry` in the container, with this terminal, working directory and Ctrl-C. @returns its exit code */
+  wherry(args: readonly string[], onOutput?: ExecOptions['onOutput']): Promise<number> {
     const { environment, terminal, signal } = this.#context;
-    return execIn(this.#context, this.handle, [ENTRYPOINT, 'run', process.cwd(), ...words], {
+    return execIn(this.#context, this.handle, [ENTRYPOINT, 'run', process.cwd(), ...args], {
       environment: Object.entries(environment).flatMap(([name, value]) =>
-        passedOn.test(name) ? `${name}=${value}` : [],
+        forwardedVariables.test(name) ? `${name}=${value}` : [],
       ),
       signal,
       onOutput: onOutput ?? terminal.write,
@@ -116,18 +116,18 @@ export class ClusterContainer {
     });
   }
 
-  /** Runs a line of shell inside, with these as `$1` and on. @throws Failure with its complaint when it fails */
-  async shell(line: string, args: readonly string[], options: Partial<ExecOptions> = {}): Promise<string> {
+  /** Runs a shell script in the container with `args` as `$1`… @throws Failure with its last error line */
+  async shell(script: string, args: readonly string[], options: Partial<ExecOptions> = {}): Promise<string> {
     const output: Buffer[] = [];
-    let complaint = '';
-    const code = await execIn(this.#context, this.handle, ['sh', '-ec', line, 'sh', ...args], {
+    let errorLine = '';
+    const code = await execIn(this.#context, this.handle, ['sh', '-ec', script, 'sh', ...args], {
       onOutput: (bytes) => void output.push(bytes),
       onError: (text) => {
-        complaint = text;
+        errorLine = text;
       },
       ...options,
     });
-    if (code !== 0) throw new Failure(`In container ${this.record.container}: ${complaint || `exit code ${code}`}`);
+    if (code !== 0) throw new Failure(`In container ${this.record.container}: ${errorLine || `exit code ${code}`}`);
     return Buffer.concat(output).toString();
   }
 
@@ -135,16 +135,16 @@ export class ClusterContainer {
     await this.shell('mkdir -p "$(dirname "$1")"; cat >"$1"', [path], { input: createReadStream(path) });
   }
 
-  /** The file appears whole or not at all, readable by its owner only. */
+  /** Copies a file out of the container atomically, with mode 0600. */
   async copyOut(inside: string, outside: string): Promise<void> {
-    const draft = `${outside}.${this.#context.pid}.part`;
-    const file = createWriteStream(draft, { mode: 0o600, flush: true });
+    const temporary = `${outside}.${this.#context.pid}.part`;
+    const file = createWriteStream(temporary, { mode: 0o600, flush: true });
     const onOutput = (bytes: Buffer): Promise<void> => new Promise((resolve) => file.write(bytes, () => resolve()));
     try {
       await Promise.all([this.shell('cat "$1"', [inside], { onOutput }).finally(() => file.end()), finished(file)]);
-      await rename(draft, outside);
+      await rename(temporary, outside);
     } catch (cause) {
-      await rm(draft, { force: true });
+      await rm(temporary, { force: true });
       throw new Failure(`Cannot write ${outside}`, { cause });
     }
   }
@@ -160,9 +160,9 @@ export class ClusterContainer {
         Options: await networkOptions(docker),
         CheckDuplicate: true,
       });
-    // On another machine published ports would be of no use here, and might be taken.
-    const ports = isLocalSocket(record.engine.host) ? portsOf(record) : [];
-    const each = <T>(value: (port: number) => T) =>
+    // On a remote engine, published ports would be unreachable from here, and might be in use.
+    const ports = isLocalSocket(record.engine.host) ? hostPorts(record) : [];
+    const byPort = <T>(value: (port: number) => T) =>
       Object.fromEntries(ports.map((port) => [`${port}/tcp`, value(port)]));
     const targets = { home, docker: '/var/lib/docker' };
     await docker.createContainer(
@@ -173,15 +173,15 @@ export class ClusterContainer {
         Hostname: `wherry-${layout.name}`,
         Env: [`WHERRY_HOME=${home}`, `WHERRY_CLUSTER=${layout.name}`],
         Labels: { ...labels, [digestLabel]: digest },
-        ExposedPorts: each(() => ({})),
+        ExposedPorts: byPort(() => ({})),
         StopTimeout: STOP_SECONDS,
         HostConfig: {
-          // An engine inside makes namespaces, mounts and cgroups.
+          // The inner engine creates namespaces, mounts and cgroups.
           Privileged: true,
           UsernsMode: 'host',
           ...{ CgroupnsMode: 'private' },
           NetworkMode: prefix,
-          PortBindings: each((port) => [{ HostIp: LOOPBACK, HostPort: String(port) }]),
+          PortBindings: byPort((port) => [{ HostIp: LOOPBACK, HostPort: String(port) }]),
           Tmpfs: { '/run': 'exec', '/tmp': 'exec' },
           Mounts: volumes.map((name) => ({
             Type: 'volume',
@@ -196,7 +196,7 @@ export class ClusterContainer {
   }
 }
 
-/** An engine that was given an MTU, as behind a VPN, applies it to its default bridge only. */
+/** An engine with a configured MTU, as behind a VPN, applies it only to its default bridge, so copy it from there. */
 async function networkOptions(docker: Docker): Promise<Record<string, string>> {
   const mtu = (await unlessMissing(docker.getNetwork('bridge').inspect()))?.Options?.[MTU_OPTION];
   return mtu === undefined ? {} : { [MTU_OPTION]: mtu };

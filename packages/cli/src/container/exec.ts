@@ -2,13 +2,13 @@ import type { Duplex } from 'node:stream';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import type { Context } from '../context.ts';
-import { duplexOf } from '../engine/docker.ts';
+import { joinStreams } from '../engine/docker.ts';
 
 export const ENTRYPOINT = '/opt/wherry/entrypoint.sh';
 
 export interface ExecOptions {
   readonly environment?: readonly string[];
-  /** Standard input. Without it that stays open until `signal` aborts. */
+  /** Standard input. If absent, it stays open until `signal` aborts. */
   readonly input?: AsyncIterable<Uint8Array>;
   readonly signal?: AbortSignal;
   readonly onOutput: (bytes: Buffer) => Promise<void> | void;
@@ -18,10 +18,10 @@ export interface ExecOptions {
 
 const EXIT_POLL_MS = 20;
 const EXIT_MS_MAX = 10_000;
-/** A longer line of standard error is passed on in pieces. */
+/** A longer line of standard error is split. */
 const LINE_CHARACTERS_MAX = 1 << 16;
 
-/** Runs a program in a container to its end. @returns its exit code */
+/** Runs a command in a container and waits for it. @returns its exit code */
 export async function execIn(
   { clock }: Pick<Context, 'clock'>,
   container: Docker.Container,
@@ -29,14 +29,14 @@ export async function execIn(
   { environment = [], input, signal, onOutput, onError }: ExecOptions,
 ): Promise<number> {
   signal?.throwIfAborted();
-  const { exec, socket } = await begin(container, command, environment);
+  const { exec, socket } = await startExec(container, command, environment);
   const endInput = (): void => void socket.end();
   if (signal?.aborted) endInput();
   signal?.addEventListener('abort', endInput, { once: true });
   const receive = async (): Promise<void> => {
     const decoder = new TextDecoder();
     let rest = '';
-    for await (const { isError, bytes } of framesOf(socket)) {
+    for await (const { isError, bytes } of demultiplex(socket)) {
       if (!isError) await onOutput(bytes);
       else {
         const lines = (rest + decoder.decode(bytes, { stream: true })).split('\n');
@@ -47,7 +47,7 @@ export async function execIn(
     if (rest !== '') onError(rest);
   };
   const send = async (chunks: AsyncIterable<Uint8Array>): Promise<void> => {
-    // A program that stops reading tells why by its exit code.
+    // Write errors are ignored: if the command stops reading, its exit code says why.
     for await (const bytes of chunks) await new Promise((resolve) => socket.write(bytes, resolve));
     endInput();
   };
@@ -57,7 +57,7 @@ export async function execIn(
     signal?.removeEventListener('abort', endInput);
     socket.destroy();
   }
-  // The engine ends the stream a moment before it records the exit code.
+  // The engine closes the stream shortly before it records the exit code.
   for (const deadlineMs = clock.monotonicMs() + EXIT_MS_MAX; clock.monotonicMs() < deadlineMs; ) {
     const { Running: isRunning, ExitCode: code } = await exec.inspect();
     if (!isRunning && code !== null) return code;
@@ -66,19 +66,19 @@ export async function execIn(
   throw new Failure(`Lost the connection to "${command.join(' ')}" in the cluster's container`);
 }
 
-/** A connection to a TCP port of the container's loopback address, or to a Unix socket in it. */
+/** Connects to a loopback TCP port or a Unix socket inside the container. */
 export async function dialIn(container: Docker.Container, target: number | string): Promise<Duplex> {
-  const { socket } = await begin(container, [ENTRYPOINT, 'dial', String(target)], []);
+  const { socket } = await startExec(container, [ENTRYPOINT, 'dial', String(target)], []);
   async function* output(): AsyncGenerator<Buffer> {
-    for await (const { isError, bytes } of framesOf(socket)) {
+    for await (const { isError, bytes } of demultiplex(socket)) {
       if (isError) throw new Failure(`Cannot reach ${target} in the cluster's container: ${bytes.toString().trim()}`);
       yield bytes;
     }
   }
-  return duplexOf(output(), socket, () => socket.destroy());
+  return joinStreams(output(), socket, () => socket.destroy());
 }
 
-async function begin(
+async function startExec(
   container: Docker.Container,
   command: readonly string[],
   environment: readonly string[],
@@ -91,8 +91,8 @@ async function begin(
 const HEADER_BYTES = 8;
 const STANDARD_OUTPUT = 1;
 
-/** Docker's multiplexed stream. dockerode's own reader has no back pressure. */
-export async function* framesOf(
+/** Demultiplexes Docker's stdout/stderr stream. dockerode's own demuxer has no back pressure. */
+export async function* demultiplex(
   stream: AsyncIterable<Buffer>,
 ): AsyncGenerator<{ readonly isError: boolean; readonly bytes: Buffer }> {
   let pending: Buffer = Buffer.alloc(0);

@@ -1,4 +1,4 @@
-// Commands that work on a cluster's processes and files run inside its container, with the words that the user typed.
+// Commands that work on a cluster's processes and files run inside its container, with the user's arguments unchanged.
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
@@ -53,7 +53,7 @@ async function run(context: Context, container: ClusterContainer, command: Forwa
   }
 }
 
-/** Reports of the lab are kept outside, where a browser finds them and they outlast the cluster. */
+/** Moves lab reports to the host, where a browser can open them and they outlive the cluster. */
 async function copyRuns(context: Context, container: ClusterContainer): Promise<void> {
   const inside = join(container.record.home, '.lab');
   const runs = await container.shell('if [ -d "$1" ]; then ls "$1"; fi', [inside]);
@@ -66,14 +66,14 @@ async function copyRuns(context: Context, container: ClusterContainer): Promise<
   }
 }
 
-/** `wherry container tunnel`: until it is ended. */
+/** `wherry container tunnel`: forwards the ports until the process is stopped. */
 export async function runTunnel(
   context: Context,
   container: ClusterContainer,
   ports: readonly number[],
 ): Promise<void> {
   let last = '';
-  // The same problem again and again would fill the log.
+  // Repeated errors are logged once.
   const close = await openTunnel(container, ports, (problem) => {
     if (problem !== last) context.terminal.err(problem);
     last = problem;

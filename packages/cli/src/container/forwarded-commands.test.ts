@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { framesOf } from './exec.ts';
+import { demultiplex } from './exec.ts';
 import { forwarded } from './forwarded-commands.ts';
 
 const words = ['as', 'typed'];
@@ -25,7 +25,7 @@ test('framesOf reads frames however they are cut', async () => {
     const chunks = Array.from({ length: Math.ceil(stream.length / size) }, (_, at) =>
       stream.subarray(at * size, (at + 1) * size),
     );
-    const frames = await Array.fromAsync(framesOf(chunks), ({ isError, bytes }) => [isError, String(bytes)]);
+    const frames = await Array.fromAsync(demultiplex(chunks), ({ isError, bytes }) => [isError, String(bytes)]);
     expect(frames).toEqual([
       [false, 'ab'],
       [true, 'c'],

@@ -1,37 +1,37 @@
 import { Failure } from '@wherry/kubectl/failure';
 
-/** A command as it was typed and parsed. */
+/** A parsed command line. */
 export interface ParsedCommand {
-  /** Its names, as "store snapshot save". */
+  /** The subcommand, such as "store snapshot save". */
   readonly path: string;
   readonly words: readonly string[];
   readonly args: readonly string[];
   readonly flags: Readonly<Record<string, unknown>>;
 }
 
-/** What running a command inside a cluster's container takes. */
+/** How to run a command inside a cluster's container. */
 export interface Forwarded {
   readonly words: readonly string[];
-  /** A file of the user's, which is copied in before or out afterwards. */
+  /** `reads` is a host file to copy in first; `writes` is one to copy out afterwards. */
   readonly reads?: string;
   readonly writes?: string;
-  /** What else is copied out afterwards. */
+  /** Other state to copy out afterwards. */
   readonly changes?: 'kubeconfig' | 'runs';
-  /** It serves a page on this port; 0: on a free one. */
+  /** The port on which the command serves a page; 0 for any free port. */
   readonly pagePort?: number;
-  /** A container that is down is started for it, without its daemons. */
+  /** If the container is stopped, start it for this command, without its daemons. */
   readonly worksWhenDown?: true;
 }
 
-/** Flags that say that the command is not about the cluster of --name. */
-const elsewhere = ['compose', 'host', 'dataDir', 'out', 'endpoints'];
+/** Flags that point a command at something other than the cluster of --name. */
+const otherTargetFlags = ['compose', 'host', 'dataDir', 'out', 'endpoints'];
 
 /**
- * @returns undefined for a command that runs outside: those that need only the API, and those that know of containers
- * @throws Failure for one that cannot work
+ * @returns undefined for a command that runs on the host: one that needs only the API, or handles containers itself
+ * @throws Failure for a command that cannot work with such a cluster
  */
 export function forwarded({ path, words, args, flags }: ParsedCommand): Forwarded | undefined {
-  if (elsewhere.some((flag) => flags[flag] !== undefined)) return undefined;
+  if (otherTargetFlags.some((flag) => flags[flag] !== undefined)) return undefined;
   const [file = ''] = args;
   switch (path) {
     case 'store env':

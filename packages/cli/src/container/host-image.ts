@@ -1,4 +1,4 @@
-// A base image made of this machine's own programs: it needs no registry, no package mirror and no root.
+// A base image built from this machine's programs. It needs no registry, package mirror or root.
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -6,11 +6,11 @@ import { basename, dirname, join } from 'node:path';
 import type { ImageSource, LayerEntry } from '@wherry/images';
 import type { Context } from '../context.ts';
 import { findProgram } from '../engine/host-facts.ts';
-import { librariesOf } from '../images/linked-libraries.ts';
+import { linkedLibraries } from '../images/linked-libraries.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** What the engine, the kubelet and the scripts of deploy/ run. */
+/** Programs that the engine, the kubelet and the scripts in deploy/ run. */
 const required = words(`
   dockerd containerd containerd-shim-runc-v2 runc iptables ip nsenter mount umount
   sh bash ldd cat chmod chown cp cut dirname du find grep id ls mkdir mkfifo mv readlink rm sed sleep stat wc`);
@@ -23,15 +23,15 @@ const optional = [
   ),
 ];
 
-/** Before the user's PATH, which may hold wrappers that need more than their libraries. */
+/** Searched before the user's PATH, which may hold wrapper scripts that would not work in the image. */
 const SYSTEM_PATH = '/usr/sbin:/usr/bin:/sbin:/bin:/usr/libexec/docker:/usr/local/libexec/docker';
 const dataFiles = words('/etc/ld.so.cache /etc/protocols /etc/services');
 const trustedCertificates = words('/etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt');
 
 export interface HostImage {
-  /** Programs without which no such image can be made. */
+  /** Required programs that this machine does not have. */
   readonly lacking: readonly string[];
-  /** Whether it has all that an image from a registry would have. */
+  /** Whether the recommended programs are present too. */
   readonly isComplete: boolean;
   source(): Promise<ImageSource>;
 }
@@ -46,11 +46,11 @@ export function hostImage(context: Pick<Context, 'environment' | 'node' | 'signa
   return {
     lacking: required.filter((name) => !programs.has(name)),
     isComplete: [...required, ...recommended].every((name) => programs.has(name)),
-    source: () => sourceOf(context, programs),
+    source: () => buildSource(context, programs),
   };
 }
 
-async function sourceOf(
+async function buildSource(
   context: Pick<Context, 'environment' | 'signal'>,
   programs: ReadonlyMap<string, string>,
 ): Promise<ImageSource> {
@@ -63,9 +63,9 @@ async function sourceOf(
     files.set(stored, file);
     if (stored !== `usr/bin/${name}`) links.push({ kind: 'link', path: `usr/bin/${name}`, target: basename(stored) });
   }
-  const linked = await librariesOf(context, [...new Set(programs.values())]);
+  const linked = await linkedLibraries(context, [...new Set(programs.values())]);
   const extensions = linked.filter((library) => library.includes('/libxtables.')).flatMap(iptablesExtensions);
-  const others = [...linked, ...extensions, ...(await librariesOf(context, extensions)), ...dataFiles];
+  const others = [...linked, ...extensions, ...(await linkedLibraries(context, extensions)), ...dataFiles];
   for (const file of others.filter(existsSync)) files.set(file.slice(1), file);
   const certificates = trustedCertificates.find(existsSync);
   if (certificates !== undefined) files.set('etc/ssl/certs/ca-certificates.crt', certificates);
@@ -74,7 +74,7 @@ async function sourceOf(
     .update(JSON.stringify([stamps, links, skeleton]))
     .digest('hex')
     .slice(0, 16);
-  const entryOf = async ([path, from]: readonly [string, string]): Promise<LayerEntry> => ({
+  const fileEntry = async ([path, from]: readonly [string, string]): Promise<LayerEntry> => ({
     kind: 'file',
     path,
     mode: 0o755,
@@ -84,7 +84,7 @@ async function sourceOf(
     reference: `wherry/host:${contentKey}`,
     contentKey,
     config: { Env: ['PATH=/usr/bin'] },
-    layers: async () => [[...skeleton, ...(await Promise.all([...files].map(entryOf))), ...links]],
+    layers: async () => [[...skeleton, ...(await Promise.all([...files].map(fileEntry))), ...links]],
   };
 }
 

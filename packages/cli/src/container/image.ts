@@ -15,10 +15,10 @@ import { type HostImage, hostImage } from './host-image.ts';
 const REGISTRY_BASE = 'node:24-trixie-slim';
 
 /**
- * The image of a cluster's container: stage `base` of deploy/Dockerfile, which has an engine and the programs that nodes
- * need. It is built on $WHERRY_BASE_IMAGE; else on this machine's own programs if it has them all; else on an image from
- * the registry; and when that fails, on as much as this machine has.
- * @returns its reference
+ * Builds the image of a cluster's container: stage `base` of deploy/Dockerfile, which has an engine and the programs
+ * that nodes need. The base is $WHERRY_BASE_IMAGE if set; else this machine's programs if it has them all; else an
+ * image from the registry; and if that fails, whichever programs this machine has.
+ * @returns the image's reference
  */
 export async function ensureClusterImage(context: Context, docker: Docker, progress: Progress): Promise<string> {
   const build = (base: string): Promise<string> => buildOn(context, docker, base, progress);
@@ -27,13 +27,13 @@ export async function ensureClusterImage(context: Context, docker: Docker, progr
     await progress.step(
       "making an image of this machine's programs",
       () => ensureImages(docker, [source]),
-      (made) => (made.length === 0 ? undefined : `image ${source.reference} made from programs on this machine`),
+      (built) => (built.length === 0 ? undefined : `image ${source.reference} made from programs on this machine`),
     );
     return build(source.reference);
   };
   const chosen = context.environment['WHERRY_BASE_IMAGE'];
   if (chosen) return build(chosen);
-  const host = (await runsOwnPrograms(context, docker)) ? hostImage(context) : undefined;
+  const host = (await canRunHostPrograms(context, docker)) ? hostImage(context) : undefined;
   if (host?.isComplete) return buildOnHost(host);
   try {
     return await build(REGISTRY_BASE);
@@ -50,21 +50,21 @@ export async function ensureClusterImage(context: Context, docker: Docker, progr
   }
 }
 
-/** Copies this release of Wherry into a container that has not started yet. Images hold none, so they outlast upgrades. */
+/** Copies this release into a container before its first start. Images contain no release, so they survive upgrades. */
 export async function copyRelease(context: Context, docker: Docker, container: Docker.Container): Promise<void> {
   const entries: LayerEntry[] = (await releaseFiles(context.root)).map((file) => ({ kind: 'file', ...file }));
   entries.push({ kind: 'link', path: 'bin/wherry', target: '../wherry' });
-  // A base of the user's need not have a Node.js.
-  if (context.environment['WHERRY_BASE_IMAGE'] && (await runsOwnPrograms(context, docker)))
+  // A user-supplied base image may have no Node.js.
+  if (context.environment['WHERRY_BASE_IMAGE'] && (await canRunHostPrograms(context, docker)))
     entries.push({ kind: 'file', path: 'bin/node', mode: 0o755, content: await readFile(context.node) });
-  await container.putArchive(archiveOf(entries), { path: '/opt/wherry' });
+  await container.putArchive(tarStream(entries), { path: '/opt/wherry' });
 }
 
-async function runsOwnPrograms({ platform }: Context, docker: Docker): Promise<boolean> {
+async function canRunHostPrograms({ platform }: Context, docker: Docker): Promise<boolean> {
   return platform === 'linux' && architectureOf((await docker.version()).Arch) === architectureOf(process.arch);
 }
 
-const archiveOf = (entries: readonly LayerEntry[]): Readable =>
+const tarStream = (entries: readonly LayerEntry[]): Readable =>
   Readable.from(tarPieces(entries), { objectMode: false });
 
 async function buildOn(context: Context, docker: Docker, base: string, progress: Progress): Promise<string> {
@@ -80,7 +80,7 @@ async function buildOn(context: Context, docker: Docker, base: string, progress:
   const options = { t: reference, dockerfile: 'deploy/Dockerfile', target: 'base', forcerm: true };
   const build = async (): Promise<void> => {
     const buildargs = { BASE_IMAGE: base };
-    const output = await docker.buildImage(archiveOf(files), { ...options, buildargs, abortSignal: context.signal });
+    const output = await docker.buildImage(tarStream(files), { ...options, buildargs, abortSignal: context.signal });
     await readProgress(output, ({ stream, status }) => {
       const line = (stream ?? status ?? '').replace(/\p{Cc}+/gu, ' ').trim();
       if (line !== '') progress.detail(line.slice(0, 70));

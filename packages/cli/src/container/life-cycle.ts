@@ -1,4 +1,5 @@
-// `up` and `down` of a cluster inside a container. The same commands run in there, as root beside an engine of their own.
+// `up` and `down` for a cluster inside a container. The same commands run in the container, as root with its own
+// engine.
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Progress } from '@wherry/kubectl';
@@ -18,15 +19,15 @@ import { homeLabel } from '../nodes/network.ts';
 import { ClusterContainer } from './cluster-container.ts';
 import {
   type ContainerRecord,
-  portsOf,
-  prefixOf,
+  hostPorts,
   readContainerRecord,
   removeContainerRecord,
+  resourcePrefix,
   writeContainerRecord,
 } from './record.ts';
 import { accepts, startTunnel } from './tunnel.ts';
 
-/** Makes or resumes the container and runs `up` in it. When a first `up` fails and leaves no cluster, nothing stays. */
+/** Creates or starts the container and runs `up` in it. If a first `up` fails and leaves no cluster, all is removed. */
 export async function upInContainer(
   context: Context,
   layout: ClusterLayout,
@@ -34,7 +35,7 @@ export async function upInContainer(
   engine: Endpoint,
   progress: Progress,
 ): Promise<UpSummary> {
-  refuseHostFlags(flags);
+  rejectHostOnlyFlags(flags);
   checkFlags(flags, undefined);
   const recorded = readContainerRecord(layout);
   const before = recorded ?? (await newRecord(context, layout, engine, flags.port));
@@ -45,7 +46,7 @@ export async function upInContainer(
   };
   const container = new ClusterContainer(context, layout, wanted);
   await checkPorts(container, recorded);
-  // Before anything is made, so that `down` finds it.
+  // Written before anything is created, so that `down` can clean up.
   if (recorded === undefined) await writeContainerRecord(layout, wanted);
   try {
     const address = await progress.step(
@@ -55,7 +56,7 @@ export async function upInContainer(
     );
     const hasNodes = (flags.nodes ?? (recorded === undefined ? NODES_DEFAULT : 0)) > 0;
     const inner: UpFlags = {
-      // Where the engine inside does not start, that is an error, and no reason to simulate nodes.
+      // Force the docker runtime: if the inner engine does not start, fail instead of falling back to hollow nodes.
       ...(hasNodes && recorded === undefined ? { runtime: 'docker' } : {}),
       ...flags,
       port: wanted.port,
@@ -69,7 +70,7 @@ export async function upInContainer(
     return JSON.parse(Buffer.concat(output).toString());
   } catch (error) {
     if (recorded === undefined) {
-      await takeBack(context, container).catch((problem: unknown) =>
+      await rollBack(context, container).catch((problem: unknown) =>
         context.terminal.err(`  ! cannot clean up after the failed start: ${describeError(problem)}`),
       );
     }
@@ -92,11 +93,11 @@ export async function findLostContainer(
   layout: ClusterLayout,
   engine: Endpoint,
 ): Promise<ClusterContainer | undefined> {
-  const network = await unlessMissing(connectEngine(engine).getNetwork(prefixOf(layout)).inspect());
+  const network = await unlessMissing(connectEngine(engine).getNetwork(resourcePrefix(layout)).inspect());
   return network && new ClusterContainer(context, layout, await newRecord(context, layout, engine, 0));
 }
 
-function refuseHostFlags({ bindAddress = LOOPBACK, etcdServers }: UpFlags): void {
+function rejectHostOnlyFlags({ bindAddress = LOOPBACK, etcdServers }: UpFlags): void {
   if (bindAddress !== LOOPBACK)
     throw new Failure(`Cannot listen on ${bindAddress}: a cluster inside a container is published on ${LOOPBACK} only`);
   if (etcdServers !== undefined)
@@ -111,11 +112,11 @@ async function newRecord(
 ): Promise<ContainerRecord> {
   const engine = { host, ...(context === undefined ? {} : { context }), ...(tls === undefined ? {} : { tls }) };
   const docker = connectEngine(engine);
-  const [plain, prefix] = [`wherry-${layout.name}`, prefixOf(layout)];
-  const [namesake, own] = await Promise.all(
+  const [plain, prefix] = [`wherry-${layout.name}`, resourcePrefix(layout)];
+  const [sameName, own] = await Promise.all(
     [plain, prefix].map((name) => unlessMissing(docker.getContainer(name).inspect())),
   );
-  const isTaken = own !== undefined || (namesake !== undefined && namesake.Config.Labels[homeLabel] !== layout.folder);
+  const isTaken = own !== undefined || (sameName !== undefined && sameName.Config.Labels[homeLabel] !== layout.folder);
   return {
     engine,
     container: isTaken ? prefix : plain,
@@ -128,9 +129,9 @@ async function newRecord(
 
 async function checkPorts(container: ClusterContainer, recorded: ContainerRecord | undefined): Promise<void> {
   const bound = (await container.inspect())?.NetworkSettings.Ports ?? {};
-  const tunnelled = recorded !== undefined && hasTunnel(recorded) ? portsOf(recorded) : [];
-  for (const port of portsOf(container.record)) {
-    // The engine may open a privileged port, which this user cannot even try.
+  const tunnelled = recorded !== undefined && hasTunnel(recorded) ? hostPorts(recorded) : [];
+  for (const port of hostPorts(container.record)) {
+    // The engine can bind a privileged port, which this user cannot even test.
     if (port < 1024 || bound[`${port}/tcp`] || tunnelled.includes(port) || (await isFree(port))) continue;
     throw portInUse(port, port === container.record.port ? '--port' : '--publish');
   }
@@ -138,11 +139,11 @@ async function checkPorts(container: ClusterContainer, recorded: ContainerRecord
 
 const hasTunnel = ({ tunnel }: ContainerRecord): boolean => tunnel !== undefined && stateOf(tunnel) !== 'gone';
 
-/** Gives this machine the kubeconfig, and a tunnel where the engine's published ports do not arrive here. */
+/** Copies the kubeconfig to the host, and starts a tunnel if the engine's published ports are not reachable here. */
 async function connectHost(context: Context, container: ClusterContainer, before: ContainerRecord): Promise<void> {
   const { layout, record } = container;
   await copyKubeconfig(container);
-  if (before.tunnel !== undefined && `${portsOf(before)}` !== `${portsOf(record)}`)
+  if (before.tunnel !== undefined && `${hostPorts(before)}` !== `${hostPorts(record)}`)
     await killProcess(context, before.tunnel);
   await writeContainerRecord(layout, record);
   if (!(await accepts(record.port)))
@@ -152,11 +153,12 @@ async function connectHost(context: Context, container: ClusterContainer, before
 export const copyKubeconfig = (container: ClusterContainer): Promise<void> =>
   container.copyOut(join(container.folder, 'kubeconfig'), container.layout.kubeconfig);
 
-/** A cluster that `up` left inside, to be looked into, stays. */
-async function takeBack(context: Context, container: ClusterContainer): Promise<void> {
-  const look = (): Promise<string> =>
+/** Removes the container after a failed first `up`, unless that left a cluster in it for debugging. */
+async function rollBack(context: Context, container: ClusterContainer): Promise<void> {
+  const findConfig = (): Promise<string> =>
     container.shell('if [ -e "$1" ]; then echo yes; fi', [join(container.folder, 'cluster.json')]);
-  if ((await container.isRunning()) && (await look()) !== '') return connectHost(context, container, container.record);
+  if ((await container.isRunning()) && (await findConfig()) !== '')
+    return connectHost(context, container, container.record);
   await container.remove();
   await removeContainerRecord(container.layout);
 }

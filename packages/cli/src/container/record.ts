@@ -9,45 +9,45 @@ import { unreadable } from '../cluster/stored-config.ts';
 import type { ProcessIdentity } from '../daemons/process-identity.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
 
-/** What this machine knows of a cluster that runs inside a container. Everything else is in the container's volumes. */
+/** container.json: the host's record of a cluster inside a container. All other state is in the container's volumes. */
 export interface ContainerRecord {
-  /** The cluster stays on this engine, whatever Docker context is chosen later. */
+  /** The cluster stays on this engine even if the Docker context changes. */
   readonly engine: Endpoint;
   readonly container: string;
-  /** Beginning of the names of its network and volumes. */
+  /** Name prefix of the network and volumes. */
   readonly prefix: string;
-  /** $WHERRY_HOME inside. It is the path that it was outside, so that paths in messages hold on both sides. */
+  /** $WHERRY_HOME in the container. It equals the host's, so that paths in messages are valid on both sides. */
   readonly home: string;
-  /** Of the API, the same inside and outside. */
+  /** The API port, the same on the host and in the container. */
   readonly port: number;
   readonly published: readonly PublishedPort[];
-  /** The process that forwards these ports, where the engine's own publishing does not reach this machine. */
+  /** The process that forwards the ports when the engine's published ports are not reachable from this machine. */
   readonly tunnel?: ProcessIdentity;
 }
 
-const fileOf = ({ folder }: ClusterLayout): string => join(folder, 'container.json');
+const recordFile = ({ folder }: ClusterLayout): string => join(folder, 'container.json');
 
-/** Clusters of one name in different folders share an engine. */
-export const prefixOf = ({ name, folder }: ClusterLayout): string =>
+/** Includes a hash of the folder, because clusters of the same name in different homes may share an engine. */
+export const resourcePrefix = ({ name, folder }: ClusterLayout): string =>
   `wherry-${name}-${createHash('sha256').update(folder).digest('hex').slice(0, 8)}`;
 
-export const portsOf = ({ port, published }: ContainerRecord): readonly number[] => [
+export const hostPorts = ({ port, published }: ContainerRecord): readonly number[] => [
   port,
-  ...published.map((one) => one.port),
+  ...published.map((entry) => entry.port),
 ];
 
 /** @returns undefined for a cluster that does not run inside a container, or does not exist */
 export function readContainerRecord(layout: ClusterLayout): ContainerRecord | undefined {
   try {
-    return readVersioned(fileOf(layout));
+    return readVersioned(recordFile(layout));
   } catch (cause) {
     if (hasCode(cause, 'ENOENT')) return undefined;
     if (cause instanceof UnknownFormat) throw cause;
-    throw unreadable(layout, fileOf(layout), cause);
+    throw unreadable(layout, recordFile(layout), cause);
   }
 }
 
 export const writeContainerRecord = (layout: ClusterLayout, record: ContainerRecord): Promise<void> =>
-  writeVersioned(fileOf(layout), record);
+  writeVersioned(recordFile(layout), record);
 
-export const removeContainerRecord = (layout: ClusterLayout): Promise<void> => rm(fileOf(layout), { force: true });
+export const removeContainerRecord = (layout: ClusterLayout): Promise<void> => rm(recordFile(layout), { force: true });

@@ -1,4 +1,4 @@
-// Ports of 127.0.0.1 that lead into a cluster's container through the engine's API, for engines on other machines.
+// Forwards ports of 127.0.0.1 into a cluster's container through the Docker API, for remote engines.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { open } from 'node:fs/promises';
@@ -14,12 +14,12 @@ import { waitLimitMs } from '../wait-limit.ts';
 import type { ClusterContainer } from './cluster-container.ts';
 import { dialIn } from './exec.ts';
 
-/** For each port. Every connection is a process in the container. */
+/** Per port. Each connection costs one process in the container. */
 const CONNECTIONS_MAX = 100;
 const START_MS_MAX = 30_000;
 const POLL_MS = 50;
 
-/** Forwards these ports to the same ones inside. @returns stops it */
+/** Forwards these ports to the same ports in the container. @returns a function that closes the tunnel */
 export async function openTunnel(
   container: ClusterContainer,
   ports: readonly number[],
@@ -27,14 +27,14 @@ export async function openTunnel(
 ): Promise<() => void> {
   const clients = new Set<Socket>();
   const relay = async (client: Socket, port: number): Promise<void> => {
-    // Reported by the pipeline, or the client has left before it began.
+    // The pipeline reports errors; one before it starts only means that the client has left.
     client.on('error', () => undefined);
     clients.add(client);
     try {
       const inside = await dialIn(container.handle, port);
       await Promise.all([pipeline(client, inside), pipeline(inside, client)]).finally(() => inside.destroy());
     } catch (error) {
-      // A connection that either side breaks off is no problem of the tunnel.
+      // A connection that either side closes is not a tunnel error.
       if (!client.destroyed || error instanceof Failure) onProblem(`port ${port}: ${describeError(error)}`);
     } finally {
       clients.delete(client);

@@ -1,6 +1,6 @@
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { hostPlace } from '../cluster/host-place.ts';
+import { readHostInfo } from '../cluster/host-place.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
 import type { Context } from '../context.ts';
@@ -26,36 +26,37 @@ export async function list(context: Context, cluster: string): Promise<void> {
 }
 
 export async function kill(context: Context, cluster: string, name: string, loseData = false): Promise<void> {
-  const daemon = living(context, cluster, name);
+  const daemon = requireRunning(context, cluster, name);
   const { spec } = daemon.record;
-  if (loseData && spec.kind !== 'store') throw new Failure(`${spec.name} has no data to lose: only stores have`);
+  if (loseData && spec.kind !== 'store')
+    throw new Failure(`${spec.name} has no data to lose: only store members have data`);
   await killDaemon(context, daemon);
   const aside = loseData ? await setAsideData(context, cluster, spec.name) : undefined;
-  context.terminal.out(`${spec.name} killed${aside === undefined ? '' : `; what it had is in ${aside}`}`);
+  context.terminal.out(`${spec.name} killed${aside === undefined ? '' : `; its data is now in ${aside}`}`);
 }
 
 export async function pause(context: Context, cluster: string, name: string): Promise<void> {
-  const daemon = living(context, cluster, name);
+  const daemon = requireRunning(context, cluster, name);
   signalProcess(daemon.record.process, 'SIGSTOP');
   context.terminal.out(`${daemon.record.spec.name} paused`);
 }
 
 export async function resume(context: Context, cluster: string, name: string): Promise<void> {
-  const daemon = living(context, cluster, name);
+  const daemon = requireRunning(context, cluster, name);
   signalProcess(daemon.record.process, 'SIGCONT');
   context.terminal.out(`${daemon.record.spec.name} resumed`);
 }
 
-/** Starts one daemon that does not run; one that runs is left alone. */
+/** Starts a stopped daemon. Does nothing if it is running. */
 export async function start(context: Context, cluster: string, name: string): Promise<void> {
   const layout = clusterLayout(context.home, cluster);
-  const spec = select(knownSpecs(layout, hostPlace(context)), name, layout);
+  const spec = select(knownSpecs(layout, readHostInfo(context)), name, layout);
   const started = await withLock(layout, context.pid, () => restartDaemon(context, layout, spec));
   context.terminal.out(`${spec.name} ${started ? 'started' : 'runs already'}`);
 }
 
-/** @throws Failure when it does not run */
-function living(context: Context, cluster: string, name: string): ObservedDaemon {
+/** @throws Failure if the daemon is not running */
+function requireRunning(context: Context, cluster: string, name: string): ObservedDaemon {
   const layout = clusterLayout(context.home, cluster);
   const daemons = observeDaemons(layout);
   const spec = select(
@@ -70,7 +71,7 @@ function living(context: Context, cluster: string, name: string): ObservedDaemon
   return daemon;
 }
 
-/** @throws Failure when no daemon, or more than one, goes by that name */
+/** Finds a daemon by name or kind. @throws Failure if none or several match */
 export function select(specs: readonly DaemonSpec[], name: string, layout: Pick<ClusterLayout, 'name'>): DaemonSpec {
   const exact = specs.find((spec) => spec.name === name);
   if (exact !== undefined) return exact;

@@ -8,58 +8,58 @@ import type { DaemonSpec, Probe } from './spec.ts';
 export interface DaemonStatus {
   readonly name: string;
   readonly kind: DaemonSpec['kind'];
-  /** 0 when it does not run. */
+  /** 0 if it is not running. */
   readonly pid: number;
-  /** What it listens on. */
+  /** The addresses that it listens on. */
   readonly addresses: readonly string[];
   readonly healthy: boolean;
   readonly leader: boolean;
 }
 
-const ANSWER_MS_MAX = 1000;
+const PROBE_TIMEOUT_MS = 1000;
 const BODY_BYTES_MAX = 8 << 20;
 
-/** Asks all daemons at once how they are. One that does not answer within a second is unhealthy. */
+/** Probes all daemons concurrently. One that does not respond within a second is unhealthy. */
 export function daemonStatuses(daemons: readonly ObservedDaemon[]): Promise<readonly DaemonStatus[]> {
   return Promise.all(
     daemons.map(async ({ record, state }) => {
       const { name, kind, probe } = record.spec;
       const addresses = listeningOn(record.spec);
-      const asked = state === 'running' ? await Promise.all([isHealthy(probe), isLeader(probe)]) : [false, false];
-      const [healthy = false, leader = false] = asked;
+      const results = state === 'running' ? await Promise.all([isHealthy(probe), isLeader(probe)]) : [false, false];
+      const [healthy = false, leader = false] = results;
       return { name, kind, pid: state === 'gone' ? 0 : record.process.pid, addresses, healthy, leader };
     }),
   );
 }
 
 async function isHealthy(probe: Probe): Promise<boolean> {
-  return (await askProbe(probe, '/healthz'))?.status === 200;
+  return (await requestProbe(probe, '/healthz'))?.status === 200;
 }
 
 export async function isLeader(probe: Probe): Promise<boolean> {
   if (probe.leaderMetric === undefined) return false;
-  const answer = await askProbe(probe, '/metrics');
-  return answer !== undefined && saysLeader(probe, answer.body);
+  const response = await requestProbe(probe, '/metrics');
+  return response !== undefined && reportsLeader(probe, response.body);
 }
 
-export const saysLeader = ({ leaderMetric }: Probe, metrics: string): boolean =>
+export const reportsLeader = ({ leaderMetric }: Probe, metrics: string): boolean =>
   new RegExp(`^${leaderMetric}(\\{[^}]*\\})? 1$`, 'm').test(metrics);
 
-interface Answer {
+interface ProbeResponse {
   readonly status: number;
   readonly body: string;
 }
 
-/** @returns undefined when there is no answer, which is an answer too */
-export function askProbe(probe: Probe, path: string): Promise<Answer | undefined> {
-  // Only asked whether it is well: nothing secret is sent, and any certificate will do.
+/** Sends a GET to a daemon's health port. @returns undefined on a connection error or timeout */
+export function requestProbe(probe: Probe, path: string): Promise<ProbeResponse | undefined> {
+  // The certificate is not verified, because a health check sends nothing secret.
   const options = {
     host: probe.host,
     port: probe.port,
     path,
     agent: false as const,
     rejectUnauthorized: false,
-    signal: AbortSignal.timeout(ANSWER_MS_MAX),
+    signal: AbortSignal.timeout(PROBE_TIMEOUT_MS),
   };
   return new Promise((resolve) => {
     const send = probe.scheme === 'https' ? httpsRequest : httpRequest;

@@ -1,11 +1,11 @@
 import type { DaemonKind } from './spec.ts';
 
 /**
- * Megabytes of each half of the young generation. By default it grows with the work and stays large: after 20,000
- * requests an API client held 140 MB of heap for 25 MB of objects; with 4 here, 30 MB, at a tenth more CPU per request.
- * The two that answer everybody keep more: there, collections would cost throughput.
+ * V8's semi-space size in MB. By default it grows under load and never shrinks: after 20,000 requests an API client
+ * held 140 MB of heap for 25 MB of objects. With 4 MB it held 30 MB, for a tenth more CPU per request. The store and
+ * the API server get more, because frequent collections would cost them throughput.
  */
-const youngMegabytes: Readonly<Record<DaemonKind, number>> = {
+const semiSpaceMegabytes: Readonly<Record<DaemonKind, number>> = {
   store: 16,
   apiserver: 16,
   scheduler: 8,
@@ -22,18 +22,18 @@ const youngMegabytes: Readonly<Record<DaemonKind, number>> = {
 };
 
 /**
- * A store's heap is small, for its state lies outside, and whoever waits for it waits for its event loop. Garbage is
- * collected on that one thread, in steps: shared with others a collection takes as long as the slowest of them waits for a
- * core, 4 ms or twice that. And old garbage may gather a little first, or a snapshot of a GiB has it looked for 30 times.
+ * The store's heap is small (its data is off-heap), and every write waits for its event loop. Single-threaded GC avoids
+ * pauses of 4 to 8 ms while helper threads wait for a core. The larger initial old space avoids about 30 full
+ * collections during a 1 GiB snapshot.
  */
 const storeFlags: readonly string[] = ['--single-threaded-gc', '--initial-old-space-size=64'];
 
-/** Arguments of Node.js for a daemon of this kind, before its program. */
+/** The Node.js options for a daemon of this kind. */
 export function nodeFlags(kind: DaemonKind): readonly string[] {
   return [
-    `--max-semi-space-size=${youngMegabytes[kind]}`,
-    // undici reads answers with a small WebAssembly module. Its second compilation takes 25 MB, once, which malloc then
-    // keeps, and made requests no cheaper (52 µs and 55 µs of CPU).
+    `--max-semi-space-size=${semiSpaceMegabytes[kind]}`,
+    // undici parses HTTP with WebAssembly. Optimizing that module takes 25 MB, which malloc then keeps, and gains
+    // nothing (52 µs against 55 µs of CPU per request).
     '--liftoff-only',
     // For collections while a daemon is idle (`collectWhenIdle` of @wherry/daemon).
     '--expose-gc',
@@ -42,8 +42,8 @@ export function nodeFlags(kind: DaemonKind): readonly string[] {
 }
 
 /**
- * Environment of daemons: glibc gives each of Node.js' threads a heap of its own and keeps what was freed at their ends
- * (measured 3 to 17 MB a daemon). Other C libraries ignore these.
+ * glibc gives each thread its own malloc arena and keeps freed memory in it, 3 to 17 MB per daemon. These variables
+ * limit that; other C libraries ignore them.
  */
 export const daemonSettings: Readonly<Record<string, string>> = {
   MALLOC_ARENA_MAX: '2',

@@ -5,9 +5,9 @@ import { listProcesses } from './process-list.ts';
 import { observeDaemons } from './records.ts';
 
 /**
- * Daemons of this cluster that nobody remembers: the command that started them was killed before it could write down
- * which process they are. They hold ports and data, so they must be ended before others take their place. Found by
- * their command lines, which name the cluster's folder; call it only while holding the cluster's lock.
+ * Finds daemons of this cluster that have no record, because the command that started them was killed before writing
+ * it. They hold ports and data, so they must be killed before replacements start. They are recognized by the cluster's
+ * folder in their command line. The caller must hold the cluster's lock.
  */
 export function findOrphans(layout: ClusterLayout): readonly ProcessIdentity[] {
   const known = new Set(observeDaemons(layout).map(({ record }) => record.process.pid));
@@ -18,6 +18,6 @@ export function findOrphans(layout: ClusterLayout): readonly ProcessIdentity[] {
 }
 
 export function isDaemonOf(layout: Pick<ClusterLayout, 'folder'>, command: readonly string[]): boolean {
-  const runsBundle = command.some((word) => daemonKindAt(word) !== undefined);
-  return runsBundle && command.some((word) => word.startsWith('--') && word.includes(`=${layout.folder}/`));
+  const runsBundle = command.some((argument) => daemonKindAt(argument) !== undefined);
+  return runsBundle && command.some((argument) => argument.startsWith('--') && argument.includes(`=${layout.folder}/`));
 }

@@ -57,7 +57,7 @@ test.each([
     name: 'not wanted',
     wanted: [],
     found: [observed('x', 'running')],
-    plan: [['stop', 'x', 'it is no part of the cluster any more']],
+    plan: [['stop', 'x', 'it is no longer part of the cluster']],
   },
   { name: 'not wanted and dead', wanted: [], found: [observed('x', 'gone')], plan: [] },
 ])('planDaemons: $name', ({ wanted, found, plan }) => {

@@ -1,7 +1,7 @@
 import type { ObservedDaemon } from './records.ts';
 import type { DaemonSpec } from './spec.ts';
 
-/** A daemon as it should run. */
+/** The desired state of a daemon. */
 export interface DesiredDaemon {
   readonly spec: DaemonSpec;
   readonly command: readonly string[];
@@ -10,12 +10,12 @@ export interface DesiredDaemon {
 
 export type DaemonAction =
   | { readonly kind: 'start'; readonly daemon: DesiredDaemon; readonly why: string }
-  /** Ends the process that runs, then starts the daemon as it should be. */
+  /** Stops the running process, then starts the desired one. */
   | { readonly kind: 'replace'; readonly daemon: DesiredDaemon; readonly running: ObservedDaemon; readonly why: string }
   | { readonly kind: 'resume'; readonly running: ObservedDaemon; readonly why: string }
   | { readonly kind: 'stop'; readonly running: ObservedDaemon; readonly why: string };
 
-/** What turns the daemons that were found into those that should be. A daemon that runs as it should is left alone. */
+/** The actions that turn the observed daemons into the desired ones. An up-to-date running daemon needs none. */
 export function planDaemons(
   desired: readonly DesiredDaemon[],
   observed: readonly ObservedDaemon[],
@@ -33,7 +33,7 @@ export function planDaemons(
   }
   for (const found of byName.values()) {
     if (found.state !== 'gone')
-      actions.push({ kind: 'stop', running: found, why: 'it is no part of the cluster any more' });
+      actions.push({ kind: 'stop', running: found, why: 'it is no longer part of the cluster' });
   }
   return actions;
 }

@@ -3,21 +3,18 @@ import { readFileSync } from 'node:fs';
 import { hasCode } from '@wherry/kubectl/failure';
 import { psEnvironment } from './process-list.ts';
 
-/**
- * A process for good: a pid alone is given to another process sooner or later, and after a reboot even the same start
- * time may come again.
- */
+/** Identifies a process uniquely: PIDs are reused, and after a reboot even the start time can repeat. */
 export interface ProcessIdentity {
   readonly pid: number;
-  /** Start time in the system's own unit; only ever compared. */
+  /** In an OS-specific unit; only compared for equality. */
   readonly startTime: string;
-  /** Differs after each start of the machine. */
+  /** Changes on every boot. */
   readonly bootId: string;
 }
 
 export type ProcessState = 'running' | 'paused' | 'gone';
 
-/** @returns undefined when no such process lives */
+/** @returns undefined if there is no such process */
 export function identify(pid: number): ProcessIdentity | undefined {
   const found = readProcess(pid);
   return found === undefined ? undefined : { pid, startTime: found.startTime, bootId: bootId() };
@@ -30,8 +27,8 @@ export function stateOf(identity: ProcessIdentity): ProcessState {
 }
 
 /**
- * Sends a signal to exactly this process.
- * @returns false when it is gone
+ * Signals this process, and never another that reuses its PID.
+ * @returns false if the process has exited
  */
 export function signalProcess(identity: ProcessIdentity, signal: NodeJS.Signals): boolean {
   if (stateOf(identity) === 'gone') return false;
@@ -44,16 +41,16 @@ export function signalProcess(identity: ProcessIdentity, signal: NodeJS.Signals)
   }
 }
 
-interface Found {
+interface ProcessInfo {
   readonly startTime: string;
   readonly paused: boolean;
 }
 
-function readProcess(pid: number): Found | undefined {
+function readProcess(pid: number): ProcessInfo | undefined {
   return process.platform === 'linux' ? readProc(pid) : readPs(pid);
 }
 
-function readProc(pid: number): Found | undefined {
+function readProc(pid: number): ProcessInfo | undefined {
   let text: string;
   try {
     text = readFileSync(`/proc/${pid}/stat`, 'utf8');
@@ -61,15 +58,15 @@ function readProc(pid: number): Found | undefined {
     if (hasCode(error, 'ENOENT') || hasCode(error, 'ESRCH')) return undefined;
     throw error;
   }
-  // The second field is the program's name in brackets and may hold anything; the rest follows the last bracket.
+  // The second field is the command name in parentheses and may contain anything, so parse after the last `)`.
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   const state = fields[0] ?? '';
   const startTime = fields[19] ?? '';
-  // A zombie has ended already: its parent only has not asked yet.
+  // A zombie has exited; it is only waiting to be reaped.
   return state === 'Z' || state === 'X' ? undefined : { startTime, paused: state === 'T' || state === 't' };
 }
 
-function readPs(pid: number): Found | undefined {
+function readPs(pid: number): ProcessInfo | undefined {
   try {
     const text = execFileSync('ps', ['-o', 'stat=', '-o', 'lstart=', '-p', String(pid)], {
       encoding: 'utf8',
@@ -85,7 +82,7 @@ function readPs(pid: number): Found | undefined {
 
 let knownBootId: string | undefined;
 
-/** On macOS not `kern.boottime`: it moves when the clock is set, and running daemons would count as gone. */
+/** On macOS `kern.boottime` is unsuitable: it changes when the clock is set, and daemons would then count as gone. */
 function bootId(): string {
   knownBootId ??=
     process.platform === 'linux'

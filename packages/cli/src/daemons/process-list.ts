@@ -9,12 +9,12 @@ export interface ListedProcess {
 
 const PS_BYTES_MAX = 64 << 20;
 
-/** Of `ps`, whose times are otherwise in the user's language and time zone, which may change. */
+/** A fixed locale and time zone for `ps`, so that start times stay comparable. */
 export const psEnvironment = { PATH: '/bin:/usr/bin', LC_ALL: 'C', TZ: 'UTC0' };
 
 /**
- * The processes of this machine. Without /proc, `ps` gives each command line as one text, which is split before each
- * ` --`: paths with spaces stay whole, and words that are no flags stay with the word before them.
+ * Lists this machine's processes. Without /proc, `ps` returns each command line as one string, which is split before
+ * each ` --`: paths with spaces stay intact, and positional arguments stay attached to the preceding one.
  */
 export function listProcesses(platform = process.platform): readonly ListedProcess[] {
   if (platform === 'linux') {

@@ -7,18 +7,18 @@ import type { ClusterLayout } from '../cluster/layout.ts';
 import { type ProcessIdentity, type ProcessState, stateOf } from './process-identity.ts';
 import type { DaemonSpec } from './spec.ts';
 
-/** What is remembered about a daemon that was started: enough to find it, and to start it again just the same. */
+/** The record of a started daemon in `run/`: enough to find its process and to start it again. */
 export interface DaemonRecord {
   readonly spec: DaemonSpec;
   /** The program and all arguments, as started. */
   readonly command: readonly string[];
-  /** Changes when the command or a file that it was given changes, for example a renewed certificate. */
+  /** Changes when the command or one of its files changes, such as a renewed certificate. */
   readonly digest: string;
   readonly process: ProcessIdentity;
   readonly startedAt: string;
 }
 
-/** A daemon and whether it lives right now. */
+/** A daemon's record and the current state of its process. */
 export interface ObservedDaemon {
   readonly record: DaemonRecord;
   readonly state: ProcessState;
@@ -34,7 +34,7 @@ export async function removeRecord(layout: ClusterLayout, daemon: string): Promi
   await rm(recordPath(layout, daemon), { force: true });
 }
 
-/** All daemons that were started and not taken down again, in the order in which people think of them. */
+/** All recorded daemons, in listing order. */
 export function observeDaemons(layout: ClusterLayout): readonly ObservedDaemon[] {
   let names: readonly string[];
   try {

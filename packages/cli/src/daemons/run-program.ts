@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process';
 import { Failure } from '@wherry/kubectl/failure';
 
-/** Of a failing program's output, this much is shown. */
+/** How much of a failed program's output appears in the error. */
 const OUTPUT_CHARACTERS_MAX = 4000;
 
 /**
- * Runs a program to its end.
- * @returns what it wrote to standard output
- * @throws Failure with the end of its output when it fails; the signal's reason when aborted
+ * Runs a program and waits for it.
+ * @returns its standard output
+ * @throws Failure with the end of its output if it fails; the signal's reason if aborted
  */
 export async function runProgram(
   command: string,
@@ -20,20 +20,20 @@ export async function runProgram(
     ...(options.signal === undefined ? {} : { signal: options.signal }),
   });
   let out = '';
-  let all = '';
-  const keep = (text: string): void => {
-    all = (all + text).slice(-OUTPUT_CHARACTERS_MAX);
+  let combined = '';
+  const append = (text: string): void => {
+    combined = (combined + text).slice(-OUTPUT_CHARACTERS_MAX);
   };
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     out += text;
-    keep(text);
+    append(text);
   });
-  child.stderr.setEncoding('utf8').on('data', keep);
+  child.stderr.setEncoding('utf8').on('data', append);
   const code = await new Promise<number | null>((resolve, reject) => {
     child.once('error', reject);
     child.once('close', resolve);
   });
   if (code !== 0)
-    throw new Failure(`"${[command, ...args].join(' ')}" failed with ${code ?? 'a signal'}: ${all.trim()}`);
+    throw new Failure(`"${[command, ...args].join(' ')}" failed with ${code ?? 'a signal'}: ${combined.trim()}`);
   return out;
 }

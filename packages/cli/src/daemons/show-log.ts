@@ -11,10 +11,10 @@ import { logPath } from './start.ts';
 const CHUNK_BYTES = 1 << 16;
 /** How far back `--tail` looks. */
 const TAIL_BYTES_MAX = 8 << 20;
-/** In case the file system tells of no change. */
-const LOOK_AGAIN_MS = 1000;
+/** A fallback for file systems without change notifications. */
+const POLL_MS = 1000;
 
-/** Prints a daemon's log, and what is added to it until interrupted. */
+/** Prints a daemon's log and, with `follow`, new lines until interrupted. */
 export async function showLog(
   context: Context,
   cluster: string,
@@ -24,14 +24,14 @@ export async function showLog(
   const layout = clusterLayout(context.home, cluster);
   requireConfig(layout);
   const specs = observeDaemons(layout).map(({ record }) => record.spec);
-  // A cluster that is down has no daemons, but their logs are there.
+  // A stopped cluster has no daemon records, but its logs remain.
   const name = specs.length === 0 ? daemon : select(specs, daemon, layout).name;
   const file = await openLog(logPath(layout, name), name);
   try {
     let position = options.tail === undefined ? 0 : await tailStart(file, options.tail);
     position = await copy(context, file, position);
     while (options.follow && !context.signal.aborted) {
-      await change(context, logPath(layout, name));
+      await waitForChange(context, logPath(layout, name));
       position = await copy(context, file, position);
     }
   } finally {
@@ -58,17 +58,18 @@ async function copy(context: Context, file: FileHandle, from: number): Promise<n
   }
 }
 
-/** Where the last `lines` lines begin. */
+/** The byte offset of the last `lines` lines. */
 async function tailStart(file: FileHandle, lines: number): Promise<number> {
   const { size } = await file.stat();
   const length = Math.min(size, TAIL_BYTES_MAX);
   const { buffer } = await file.read(Buffer.alloc(length), 0, length, size - length);
-  let at = length - 1;
-  for (let left = lines; left > 0 && at >= 0; left--) at = at === 0 ? -1 : buffer.lastIndexOf(10, at - 1);
-  return size - length + Math.max(0, at + 1);
+  let offset = length - 1;
+  for (let left = lines; left > 0 && offset >= 0; left--)
+    offset = offset === 0 ? -1 : buffer.lastIndexOf(10, offset - 1);
+  return size - length + Math.max(0, offset + 1);
 }
 
-function change(context: Context, path: string): Promise<void> {
+function waitForChange(context: Context, path: string): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {
       watcher.close();
@@ -77,7 +78,7 @@ function change(context: Context, path: string): Promise<void> {
       resolve();
     };
     const watcher = watch(path, done);
-    const timer = context.clock.setTimer(LOOK_AGAIN_MS, done);
+    const timer = context.clock.setTimer(POLL_MS, done);
     context.signal.addEventListener('abort', done, { once: true });
   });
 }

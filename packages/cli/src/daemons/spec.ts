@@ -19,37 +19,37 @@ export const daemonKinds = [
 /** As `wherry status -o json` names them. */
 export type DaemonKind = (typeof daemonKinds)[number];
 
-/** One process of a cluster: everything needed to start it, and to ask how it is. */
+/** Everything needed to start one daemon and to check its health. */
 export interface DaemonSpec {
   /** Unique in the cluster, for example `kubelet-node-2`. */
   readonly name: string;
   readonly kind: DaemonKind;
-  /** Position in listings and at start. */
+  /** Position in listings and in the start order. */
   readonly order: number;
   /** Flags for its `main.ts`. */
   readonly flags: readonly string[];
-  /** Files named in `flags` whose contents it reads once, at start. */
+  /** Files named in `flags` that the daemon reads only at start; a change to one restarts it. */
   readonly files: readonly string[];
-  /** The node that it serves. */
+  /** The node that it belongs to. */
   readonly node?: string;
-  /** The virtual node whose network namespace it runs in; this host's without. */
+  /** The virtual node whose network namespace it runs in. Absent: the host's. */
   readonly namespace?: string;
-  /** `host:port` by which clients reach it. */
+  /** The `host:port` addresses that clients dial. */
   readonly addresses: readonly string[];
   readonly probe: Probe;
 }
 
-/** How to ask a daemon for its health and metrics. */
+/** Where a daemon serves health checks and metrics. */
 export interface Probe {
   readonly scheme: 'http' | 'https';
   readonly host: string;
   readonly port: number;
-  /** A metric that is 1 on the leader; absent for kinds that have none. */
+  /** A metric that is 1 on the leader; absent for kinds without a leader. */
   readonly leaderMetric?: string;
 }
 
-/** Value of a flag on a daemon's command line. @throws Failure when it has none */
-export function flagOf(spec: DaemonSpec, name: string): string {
+/** The value of a flag on a daemon's command line. @throws Failure if it is absent */
+export function flagValue(spec: DaemonSpec, name: string): string {
   const prefix = `--${name}=`;
   const flag = spec.flags.find((each) => each.startsWith(prefix));
   if (flag === undefined) throw new Failure(`${spec.name} has no flag --${name}`);

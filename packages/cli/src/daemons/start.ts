@@ -14,17 +14,17 @@ import { identify } from './process-identity.ts';
 import { type DaemonRecord, writeRecord } from './records.ts';
 import type { DaemonKind, DaemonSpec } from './spec.ts';
 
-/** A larger log is set aside when its daemon starts again; one older log is kept. */
+/** A larger log is rotated when its daemon starts; one older log is kept. */
 const LOG_BYTES_MAX = 64 << 20;
 
-/** The program of a kind of daemon, made anew when its sources changed. */
+/** The bundle for a kind of daemon, rebuilt if its sources have changed. */
 export function daemonProgram(context: Context, kind: DaemonKind): Promise<string> {
   return programFile(context.root, kind);
 }
 
 /**
- * The whole command line of a daemon.
- * @param namespace process id of the anchor whose network namespace the daemon enters; `nsenter` becomes the daemon
+ * Builds a daemon's full command line and its digest.
+ * @param namespace PID of the anchor whose network namespace to enter; `nsenter` execs the daemon
  */
 export async function desiredDaemon(
   context: Context,
@@ -35,13 +35,13 @@ export async function desiredDaemon(
   const enter = namespace === undefined ? [] : ['nsenter', `--net=/proc/${namespace}/ns/net`, '--'];
   const command = [...enter, context.node, ...nodeFlags(spec.kind), program, ...spec.flags];
   const hash = createHash('sha256').update(JSON.stringify(command));
-  // The path of a checkout's bundle changes with its contents. An upgrade of a release keeps the paths.
+  // In a checkout the bundle's path changes with its contents. In a release it does not, so add the release digest.
   if (!isCheckout(context.root)) hash.update(readRelease(context.root).digest);
   for (const file of spec.files) hash.update(await readFile(file));
   return { spec, command, digest: hash.digest('hex') };
 }
 
-/** Starts a daemon in a session of its own, so that it outlives this process and its terminal, and records it. */
+/** Starts a daemon in its own session, so that it outlives this process and its terminal, and writes its record. */
 export async function startDaemon(
   context: Context,
   layout: ClusterLayout,
@@ -50,7 +50,7 @@ export async function startDaemon(
   const { spec, command, digest } = daemon;
   await mkdir(layout.logs, { recursive: true, mode: 0o700 });
   const path = logPath(layout, spec.name);
-  await setAsideLargeLog(path);
+  await rotateLargeLog(path);
   const log = await open(path, 'a', 0o600);
   try {
     const [program = '', ...args] = command;
@@ -66,7 +66,8 @@ export async function startDaemon(
     });
     child.unref();
     const identity = child.pid === undefined ? undefined : identify(child.pid);
-    if (identity === undefined) throw new Failure(`${spec.name} ended at once: ${await lastWords(layout, spec.name)}`);
+    if (identity === undefined)
+      throw new Failure(`${spec.name} ended at once: ${await lastLogMessage(layout, spec.name)}`);
     const record: DaemonRecord = { spec, command, digest, process: identity, startedAt: rfc3339(context.clock.now()) };
     await writeRecord(layout, record);
     return record;
@@ -81,8 +82,8 @@ export function logPath(layout: ClusterLayout, daemon: string): string {
 
 const TAIL_BYTES = 8192;
 
-/** The last message in a daemon's log, for people. */
-export async function lastWords(layout: ClusterLayout, daemon: string): Promise<string> {
+/** The last message in a daemon's log, with the log's path. */
+export async function lastLogMessage(layout: ClusterLayout, daemon: string): Promise<string> {
   const path = logPath(layout, daemon);
   const file = await open(path, 'r');
   try {
@@ -90,14 +91,14 @@ export async function lastWords(layout: ClusterLayout, daemon: string): Promise<
     const length = Math.min(size, TAIL_BYTES);
     const { buffer } = await file.read(Buffer.alloc(length), 0, length, size - length);
     const line = buffer.toString('utf8').trim().split('\n').at(-1) ?? '';
-    return line === '' ? `it wrote nothing to ${path}` : `${messageOf(line)} (see ${path})`;
+    return line === '' ? `it wrote nothing to ${path}` : `${logMessage(line)} (see ${path})`;
   } finally {
     await file.close();
   }
 }
 
-/** @returns the line itself when it is no log record, for example the end of a stack trace */
-function messageOf(line: string): string {
+/** @returns the line unchanged if it is not a log record, such as the end of a stack trace */
+function logMessage(line: string): string {
   try {
     const record: { msg?: string; err?: { message?: string } } = JSON.parse(line);
     return [record.msg, record.err?.message].filter((text) => text !== undefined).join(': ') || line;
@@ -107,13 +108,13 @@ function messageOf(line: string): string {
   }
 }
 
-/** Ours without WHERRY_…: those are flags to a daemon, and meant for one that is started by hand. */
+/** This process's environment without WHERRY_*, which a daemon would read as flags. */
 export function daemonEnvironment(context: Context): NodeJS.ProcessEnv {
-  const given = Object.entries(context.environment).filter(([name]) => !name.startsWith('WHERRY_'));
-  return { ...daemonSettings, ...Object.fromEntries(given) };
+  const inherited = Object.entries(context.environment).filter(([name]) => !name.startsWith('WHERRY_'));
+  return { ...daemonSettings, ...Object.fromEntries(inherited) };
 }
 
-async function setAsideLargeLog(path: string): Promise<void> {
+async function rotateLargeLog(path: string): Promise<void> {
   try {
     if ((await stat(path)).size > LOG_BYTES_MAX) await rename(path, `${path}.1`);
   } catch (error) {

@@ -5,11 +5,11 @@ import type { Context } from '../context.ts';
 import type { DaemonSpec } from './spec.ts';
 import { daemonEnvironment, daemonProgram } from './start.ts';
 
-/** Has a daemon's program read its command line without starting. @throws Failure with its complaints */
+/** Runs a daemon with `--check-flags`, which validates its flags and exits. @throws Failure with its errors */
 export async function tryFlags(context: Context, { kind, flags }: DaemonSpec): Promise<void> {
-  const words = [await daemonProgram(context, kind), ...flags, '--check-flags'];
+  const args = [await daemonProgram(context, kind), ...flags, '--check-flags'];
   try {
-    await promisify(execFile)(context.node, words, { env: daemonEnvironment(context), signal: context.signal });
+    await promisify(execFile)(context.node, args, { env: daemonEnvironment(context), signal: context.signal });
   } catch (error) {
     context.signal.throwIfAborted();
     const { stderr = '' } = error as { readonly stderr?: string };

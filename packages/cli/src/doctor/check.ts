@@ -1,10 +1,10 @@
 /** One line of `wherry doctor`; the field names are those of `-o json`. */
 export interface Check {
   readonly name: string;
-  /** `warn`: a cluster works with less. `fail`: it does not work. `skip`: there was nothing to look at. */
+  /** `warn`: a cluster works with limitations. `fail`: it does not work. `skip`: the check does not apply. */
   readonly verdict: 'ok' | 'warn' | 'fail' | 'skip';
   readonly finding: string;
-  /** What to do; given with every `warn` and `fail`. */
+  /** How to fix it; present for every `warn` and `fail`. */
   readonly cure?: string;
 }
 
@@ -13,6 +13,6 @@ export const skip = (name: string, finding: string): Check => ({ name, verdict: 
 export const warn = (name: string, finding: string, cure: string): Check => ({ name, verdict: 'warn', finding, cure });
 export const fail = (name: string, finding: string, cure: string): Check => ({ name, verdict: 'fail', finding, cure });
 
-/** On one line, whatever a daemon or a pod has put into it. */
+/** Formats a check as one line, without control characters from a daemon's or pod's output. */
 export const describeCheck = ({ finding, cure }: Check): string =>
-  `${finding}${cure === undefined ? '' : `. Cure: ${cure}`}`.replace(/[\p{Cc}\s]+/gu, ' ');
+  `${finding}${cure === undefined ? '' : `. Fix: ${cure}`}`.replace(/[\p{Cc}\s]+/gu, ' ');

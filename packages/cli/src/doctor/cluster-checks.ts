@@ -3,7 +3,7 @@ import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
 import { clusterDomain } from '../cluster/config.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
-import { adminClient, notReadyReason, problemOf } from '../cluster/wait.ts';
+import { adminClient, diagnoseDaemon, notReadyReason } from '../cluster/wait.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { waitLimitMs } from '../wait-limit.ts';
@@ -15,11 +15,11 @@ const REQUEST_MS_MAX = 10_000;
 const POD_MS_MAX = 45_000;
 const POLL_MS = 200;
 
-const some = (problems: readonly string[]): string =>
+const summarize = (problems: readonly string[]): string =>
   problems.slice(0, NAMED_MAX).join('; ') +
   (problems.length > NAMED_MAX ? `; ${problems.length - NAMED_MAX} more` : '');
 
-/** Daemons, nodes and a Service, of a cluster whose daemons were started. */
+/** Checks the daemons, the nodes and Service connectivity of a running cluster. */
 export async function checkCluster(
   context: Context,
   layout: ClusterLayout,
@@ -27,16 +27,20 @@ export async function checkCluster(
 ): Promise<readonly Check[]> {
   const daemons = await checkDaemons(layout);
   const client = adminClient(layout);
-  const asking = (name: string, msMax: number, check: (signal: AbortSignal) => Promise<Check>): Promise<Check> =>
+  const withTimeout = (name: string, msMax: number, check: (signal: AbortSignal) => Promise<Check>): Promise<Check> =>
     check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
       context.signal.throwIfAborted();
-      return fail(name, `the API server does not tell: ${describeError(error)}`, 'see "wherry daemon logs apiserver"');
+      return fail(name, `the API request failed: ${describeError(error)}`, 'see "wherry daemon logs apiserver"');
     });
   try {
-    const nodes = await asking('nodes', waitLimitMs(context, REQUEST_MS_MAX), (signal) => checkNodes(client, signal));
+    const nodes = await withTimeout('nodes', waitLimitMs(context, REQUEST_MS_MAX), (signal) =>
+      checkNodes(client, signal),
+    );
     const podMsMax = waitLimitMs(context, POD_MS_MAX);
     const service = hasRealNodes
-      ? await asking('service', podMsMax + REQUEST_MS_MAX, (signal) => checkService(context, client, podMsMax, signal))
+      ? await withTimeout('service', podMsMax + REQUEST_MS_MAX, (signal) =>
+          checkService(context, client, podMsMax, signal),
+        )
       : skip('service', 'no node runs containers');
     return [daemons, nodes, service];
   } finally {
@@ -46,10 +50,14 @@ export async function checkCluster(
 
 export async function checkDaemons(layout: ClusterLayout): Promise<Check> {
   const daemons = observeDaemons(layout);
-  const found = await Promise.all(daemons.map((daemon) => problemOf(layout, daemon)));
-  const problems = found.filter((one) => one !== undefined).map(({ name, problem }) => `${name}: ${problem}`);
+  const found = await Promise.all(daemons.map((daemon) => diagnoseDaemon(layout, daemon)));
+  const problems = found.filter((problem) => problem !== undefined).map(({ name, problem }) => `${name}: ${problem}`);
   if (problems.length === 0) return ok('daemons', `all ${daemons.length} are healthy`);
-  return fail('daemons', some(problems), '"wherry up" starts and resumes daemons; see "wherry daemon logs <name>"');
+  return fail(
+    'daemons',
+    summarize(problems),
+    '"wherry up" starts and resumes daemons; see "wherry daemon logs <name>"',
+  );
 }
 
 async function checkNodes(client: ApiClient, signal: AbortSignal): Promise<Check> {
@@ -59,7 +67,7 @@ async function checkNodes(client: ApiClient, signal: AbortSignal): Promise<Check
     return reason === undefined ? [] : [`${node.metadata?.name} is not Ready: ${reason}`];
   });
   if (problems.length > 0)
-    return fail('nodes', some(problems), 'see "wherry daemon logs kubelet-<node>", or "wherry node start <node>"');
+    return fail('nodes', summarize(problems), 'see "wherry daemon logs kubelet-<node>", or "wherry node start <node>"');
   return items.length === 0 ? skip('nodes', 'the cluster has none') : ok('nodes', `all ${items.length} are Ready`);
 }
 
@@ -88,7 +96,7 @@ const probePod = (root: string): Pod => ({
         name: 'probe',
         image: 'wherry/echo:1',
         imagePullPolicy: 'Never',
-        // The final dot keeps the name from being tried with the host's search domains.
+        // The trailing dot prevents lookups with the host's search domains.
         command: ['/bin/node', ...connectArguments(root, `${SERVICE}.`, 443, CONNECT_MS_MAX)],
         terminationMessagePolicy: 'FallbackToLogsOnError',
       },
@@ -110,13 +118,13 @@ async function checkService(
       await clock.sleep(POLL_MS, signal);
       pod = await client.get(resources.pods, name, { namespace: NAMESPACE, signal });
     }
-    return judgeProbe(pod);
+    return checkProbeResult(pod);
   } finally {
     await client.delete(resources.pods, name, { namespace: NAMESPACE, signal: AbortSignal.timeout(REQUEST_MS_MAX) });
   }
 }
 
-function judgeProbe({ spec, status }: Pod): Check {
+function checkProbeResult({ spec, status }: Pod): Check {
   if (status?.phase === 'Succeeded') return ok('service', `a pod on ${spec?.nodeName} reaches ${SERVICE}`);
   const { terminated, waiting } = status?.containerStatuses?.[0]?.state ?? {};
   if (terminated !== undefined) {
@@ -130,5 +138,5 @@ function judgeProbe({ spec, status }: Pod): Check {
     'no reason given';
   const cure =
     waiting?.reason === 'ErrImageNeverPull' ? 'run "wherry image samples"' : `see "wherry events -n ${NAMESPACE}"`;
-  return fail('service', `the pod that would ask did not run: ${why}`, cure);
+  return fail('service', `the probe pod did not run: ${why}`, cure);
 }

@@ -1,12 +1,12 @@
 import { Exit } from '@wherry/kubectl/failure';
-import { type ClusterConfig, nodeNames, nodeNetwork, usualPorts } from '../cluster/config.ts';
+import { type ClusterConfig, defaultPorts, nodeNames, nodeNetwork } from '../cluster/config.ts';
 import { readDataPlane } from '../cluster/data-plane.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { isFree } from '../cluster/ports.ts';
 import { readConfig } from '../cluster/stored-config.ts';
 import type { DoctorFlags } from '../commands/doctor.ts';
 import { ClusterContainer } from '../container/cluster-container.ts';
-import { type ContainerRecord, portsOf, readContainerRecord } from '../container/record.ts';
+import { type ContainerRecord, hostPorts, readContainerRecord } from '../container/record.ts';
 import { accepts } from '../container/tunnel.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -20,7 +20,7 @@ import { type Check, describeCheck, fail, ok, skip, warn } from './check.ts';
 import { checkCluster, checkDaemons } from './cluster-checks.ts';
 import * as checks from './machine-checks.ts';
 import * as facts from './machine-facts.ts';
-import { checkWayToApi } from './preflight.ts';
+import { checkApiReachable } from './preflight.ts';
 
 const FAILED = 2;
 const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
@@ -28,13 +28,13 @@ const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
 /** `wherry doctor`. @throws Exit when a check has failed */
 export async function doctor(context: Context, { name, output }: DoctorFlags): Promise<void> {
   const { out } = context.terminal;
-  const found = await examine(context, clusterLayout(context.home, name));
+  const found = await runChecks(context, clusterLayout(context.home, name));
   if (output === 'json') out(JSON.stringify({ checks: found }, undefined, 2));
   else for (const check of found) out(`${marks[check.verdict]} ${check.name.padEnd(9)} ${describeCheck(check)}`);
   if (found.some(({ verdict }) => verdict === 'fail')) throw new Exit(FAILED);
 }
 
-async function examine(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
+async function runChecks(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
   const [record, config] = [readContainerRecord(layout), readConfig(layout)];
   const hasRealNodes = config !== undefined && nodeNetwork(config) !== undefined;
   const endpoint = record?.engine ?? findEndpoint(context);
@@ -46,12 +46,12 @@ async function examine(context: Context, layout: ClusterLayout): Promise<readonl
   const engine = checks.checkEngine(decision, where, hasRealNodes || record !== undefined);
   if (record !== undefined && info !== undefined) {
     const container = new ClusterContainer(context, layout, record);
-    if (await container.isRunning()) return examineContainer(container, where);
+    if (await container.isRunning()) return runChecksInContainer(container, where);
   }
   const isRunning = config !== undefined && observeDaemons(layout).length > 0;
   const isOnHost = host.platform === 'linux' && decision.kind !== 'container' && record === undefined;
   const running = isRunning && hasRealNodes && info !== undefined ? { config, host: endpoint.host } : undefined;
-  const ofNodes = isOnHost
+  const nodeChecks = isOnHost
     ? [
         checks.checkKernel(host.kernel),
         checks.checkPacketFilters(await facts.readPacketFilters(context), await readDataPlane(layout)),
@@ -59,49 +59,49 @@ async function examine(context: Context, layout: ClusterLayout): Promise<readonl
         await checkFirewall(context, running),
         checks.checkResolver(facts.readResolver()),
       ]
-    : checksOfEngine(info);
+    : checksFromEngineInfo(info);
   const ports = await checkPorts(chosenPorts(config, record), isRunning);
-  const machine = [engine, ...ofNodes, ports, checks.checkDisk(facts.readDisk(context.home))];
+  const machine = [engine, ...nodeChecks, ports, checks.checkDisk(facts.readDisk(context.home))];
   if (isRunning) return [...machine, ...(await checkCluster(context, layout, hasRealNodes))];
-  // A host that has joined has no administrator's kubeconfig to ask more with.
+  // A joined host has no admin kubeconfig, so only its daemons can be checked.
   if (readJoined(layout) !== undefined) return [...machine, await checkDaemons(layout)];
   if (config === undefined && record === undefined)
     return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
   return [...machine, warn('cluster', `"${layout.name}" is down`, '"wherry up" resumes it')];
 }
 
-/** The checks inside, but for those that only this side can make. */
-async function examineContainer(container: ClusterContainer, engine: string): Promise<readonly Check[]> {
+/** Runs the checks inside the container, and substitutes the host's results for the engine and the ports. */
+async function runChecksInContainer(container: ClusterContainer, engine: string): Promise<readonly Check[]> {
   const output: Buffer[] = [];
   const code = await container.wherry(['doctor', '-o', 'json'], (bytes) => void output.push(bytes));
   if (code !== 0 && code !== FAILED) throw new Exit(code);
   const inside: readonly Check[] = JSON.parse(Buffer.concat(output).toString()).checks;
-  const ports = await checkPorts(portsOf(container.record), true);
+  const ports = await checkPorts(hostPorts(container.record), true);
   const runs = ok('engine', `Docker ${engine}; the cluster runs inside container ${container.record.container}`);
   return inside.map(
     (check) => (check.verdict === 'ok' && [runs, ports].find(({ name }) => name === check.name)) || check,
   );
 }
 
-/** Where nodes would not run on this host, little can be known before the cluster's container runs. */
-function checksOfEngine(info: EngineInfo | undefined): readonly Check[] {
-  const later = (name: string): Check =>
+/** When nodes would run in a container, only the engine's own info is available before it starts. */
+function checksFromEngineInfo(info: EngineInfo | undefined): readonly Check[] {
+  const skipped = (name: string): Check =>
     skip(
       name,
       info === undefined ? 'matters for real nodes only' : "checked inside the cluster's container once it runs",
     );
   return [
-    info === undefined ? later('kernel') : checks.checkKernel(info.KernelVersion),
-    later('nft'),
+    info === undefined ? skipped('kernel') : checks.checkKernel(info.KernelVersion),
+    skipped('nft'),
     info?.CgroupVersion === undefined
-      ? later('cgroups')
+      ? skipped('cgroups')
       : ok('cgroups', `v${info.CgroupVersion}, driver ${info.CgroupDriver}`),
-    later('firewall'),
-    later('resolver'),
+    skipped('firewall'),
+    skipped('resolver'),
   ];
 }
 
-/** By trying the way of a node where one runs and the API listens, else by the rules. */
+/** Tests the connection from a node to the API if both are running; otherwise inspects the firewall rules. */
 async function checkFirewall(
   context: Context,
   running: { config: ClusterConfig; host: string } | undefined,
@@ -109,22 +109,22 @@ async function checkFirewall(
   if (running !== undefined && (await accepts(running.config.ports.apiserver))) {
     for (const node of nodeNames(running.config)) {
       const anchor = await anchorPid(dockerAt(running.host), running.config.name, node);
-      if (anchor !== undefined) return checkWayToApi(context, running.config, anchor);
+      if (anchor !== undefined) return checkApiReachable(context, running.config, anchor);
     }
   }
   return checks.checkFirewall(await facts.readFirewall(context));
 }
 
-/** Those that `up` does not move: the API's and the published ones. */
+/** The ports that `up` never changes by itself: the API port and the published ones. */
 function chosenPorts(config: ClusterConfig | undefined, record: ContainerRecord | undefined): readonly number[] {
-  if (record !== undefined) return portsOf(record);
+  if (record !== undefined) return hostPorts(record);
   return config === undefined
     ? []
     : [config.ports.apiserver, ...(config.ports.published ?? []).map(({ port }) => port)];
 }
 
 async function checkPorts(ports: readonly number[], isRunning: boolean): Promise<Check> {
-  const usual = usualPorts.apiserver;
+  const usual = defaultPorts.apiserver;
   if (ports.length === 0)
     return ok('ports', (await isFree(usual)) ? `${usual} is free` : `${usual} is in use; "wherry up" takes another`);
   const areGood = await Promise.all(ports.map((port) => (isRunning ? accepts(port) : port < 1024 || isFree(port))));
@@ -132,5 +132,5 @@ async function checkPorts(ports: readonly number[], isRunning: boolean): Promise
   if (bad === '') return ok('ports', `${isRunning ? 'listening on' : 'free'}: ${ports.join(', ')}`);
   return isRunning
     ? fail('ports', `nothing listens on ${bad} of 127.0.0.1`, 'run "wherry up"')
-    : fail('ports', `another process listens on ${bad}`, 'end it, or give "wherry up" another --port or --publish');
+    : fail('ports', `another process listens on ${bad}`, 'stop it, or give "wherry up" another --port or --publish');
 }

@@ -18,7 +18,7 @@ const unenforced = { proxyMode: 'iptables', networkPolicy: { enforced: false, re
 
 test.each([
   [checkEngine({ kind: 'use', install: [] }, '29.0', false), 'ok', /Docker 29.0/],
-  [checkEngine(denied, '', false), 'warn', /may not\. Cure: Run "usermod"/],
+  [checkEngine(denied, '', false), 'warn', /may not\. Fix: Run "usermod"/],
   [checkEngine(denied, '', true), 'fail', /may not/],
   [checkEngine({ kind: 'start', install: ['docker.io'] }, '', false), 'warn', /after installing docker.io/],
   [checkKernel('5.4.0-1'), 'ok', /5.4.0/],
@@ -45,5 +45,5 @@ test.each([
 });
 
 test("a pod's text stays on one line and cannot steer the terminal", () => {
-  expect(describeCheck(fail('service', 'a\n\x1b[2Jb', 'c'))).toBe('a [2Jb. Cure: c');
+  expect(describeCheck(fail('service', 'a\n\x1b[2Jb', 'c'))).toBe('a [2Jb. Fix: c');
 });

@@ -1,10 +1,10 @@
-// What the facts of a machine mean for a cluster. Pure: machine-facts.ts reads them.
+// Pure checks on the facts that machine-facts.ts reads.
 import { wideClusterCidr } from '../cluster/config.ts';
 import type { DataPlane } from '../cluster/data-plane.ts';
 import { type EngineDecision, oldKernel } from '../engine/decide.ts';
 import { type Check, fail, ok, warn } from './check.ts';
 
-/** @param engine its version and address, if one answers */
+/** @param engine its version and address, if it responds */
 export function checkEngine(decision: EngineDecision, engine: string, isNeeded: boolean): Check {
   switch (decision.kind) {
     case 'use':
@@ -34,13 +34,13 @@ export function checkKernel(kernel: string): Check {
 }
 
 export interface PacketFilters {
-  /** What `--version` prints; undefined when the program is missing. */
+  /** The output of `--version`; undefined if the program is missing. */
   readonly nft: string | undefined;
   readonly iptables: string | undefined;
   readonly hasConntrack: boolean;
 }
 
-/** @param plane what a running proxy has chosen */
+/** @param plane the mode reported by a running proxy */
 export function checkPacketFilters(
   { nft, iptables, hasConntrack }: PacketFilters,
   plane: DataPlane | undefined,
@@ -83,24 +83,21 @@ export interface Firewall {
   readonly dropsInput: boolean | undefined;
 }
 
-/** Nodes reach the API server and the cluster DNS at their bridge's gateway, which is input to the host. */
-export function firewallCure(
-  hasUfw: boolean,
-  networks: readonly string[] = ['172.30.0.0/16', wideClusterCidr],
-): string {
+/** Nodes reach the API server and DNS at their bridge's gateway, so their traffic passes the host's input chain. */
+export function firewallFix(hasUfw: boolean, networks: readonly string[] = ['172.30.0.0/16', wideClusterCidr]): string {
   const rules = networks.map((cidr) => (hasUfw ? `ufw allow from ${cidr}` : `iptables -I INPUT -s ${cidr} -j ACCEPT`));
   return `accept input from nodes and pods ("${rules.join('; ')}"), or make the cluster with "wherry up --in-container"`;
 }
 
 export function checkFirewall({ hasUfw, dropsInput }: Firewall): Check {
   if (!hasUfw && dropsInput !== true) return ok('firewall', 'none found that drops what nodes send to this host');
-  const what = hasUfw ? 'ufw is enabled' : 'input is dropped by default';
-  return warn('firewall', `${what}, which may keep nodes from the API server`, firewallCure(hasUfw));
+  const finding = hasUfw ? 'ufw is enabled' : 'input is dropped by default';
+  return warn('firewall', `${finding}, which may keep nodes from the API server`, firewallFix(hasUfw));
 }
 
 export interface Resolver {
   readonly servers: readonly string[];
-  /** Those that systemd-resolved forwards to. */
+  /** The servers that systemd-resolved forwards to. */
   readonly uplinks: readonly string[];
 }
 
@@ -119,11 +116,11 @@ export interface Disk {
   readonly isWritable: boolean;
 }
 
-/** Room for the store's log and a snapshot. */
+/** Enough for the store's log and one snapshot. */
 const DISK_BYTES_MIN = 100 << 20;
-/** And for images. */
+/** Enough for images too. */
 const DISK_BYTES_GOOD = 2 * 2 ** 30;
-/** The kubelet's --eviction-hard in clusters of `up`. */
+/** The kubelet's --eviction-hard threshold in clusters created by `up`. */
 const EVICTION_SHARE = 0.01;
 
 export function checkDisk({ folder, freeBytes, sizeBytes, isWritable }: Disk): Check {

@@ -10,42 +10,44 @@ const CGROUP = '/sys/fs/cgroup';
 
 export function readCgroups(): Cgroups {
   const unified = `${CGROUP}/cgroup.controllers`;
-  if (existsSync(unified)) return { version: 2, controllers: textOf(unified).trim().split(' ') };
+  if (existsSync(unified)) return { version: 2, controllers: readOrEmpty(unified).trim().split(' ') };
   return { version: 1, controllers: existsSync(CGROUP) ? readdirSync(CGROUP).flatMap((name) => name.split(',')) : [] };
 }
 
 export function readResolver(): Resolver {
   const serversIn = (path: string): readonly string[] =>
-    [...textOf(path).matchAll(/^nameserver\s+(\S+)/gm)].map(([, server = '']) => server);
+    [...readOrEmpty(path).matchAll(/^nameserver\s+(\S+)/gm)].map(([, server = '']) => server);
   return { servers: serversIn('/etc/resolv.conf'), uplinks: serversIn('/run/systemd/resolve/resolv.conf') };
 }
 
-/** Of the folder, or of the nearest one above it that exists. */
+/** Disk usage of the folder, or of its nearest existing ancestor. */
 export function readDisk(folder: string): Disk {
   if (!existsSync(folder)) return readDisk(dirname(folder));
   const { bavail, blocks, bsize } = statfsSync(folder);
   return { folder, freeBytes: bavail * bsize, sizeBytes: blocks * bsize, isWritable: isWritable(folder) };
 }
 
-export const hasUfw = (): boolean => /^ENABLED=yes/m.test(textOf('/etc/ufw/ufw.conf'));
+export const hasUfw = (): boolean => /^ENABLED=yes/m.test(readOrEmpty('/etc/ufw/ufw.conf'));
 
-/** The rules can be read by root only. */
+/** Only root can read the rules. */
 export async function readFirewall(context: Context): Promise<Firewall> {
   if (context.userId !== 0) return { hasUfw: hasUfw(), dropsInput: undefined };
   const [nft = '', iptables = ''] = await Promise.all([
-    outputOf(context, 'nft', ['list', 'chains']),
-    outputOf(context, 'iptables', ['-w', '5', '-S', 'INPUT']),
+    tryProgram(context, 'nft', ['list', 'chains']),
+    tryProgram(context, 'iptables', ['-w', '5', '-S', 'INPUT']),
   ]);
   return { hasUfw: hasUfw(), dropsInput: /hook input .*policy drop/.test(nft) || /^-P INPUT DROP/m.test(iptables) };
 }
 
 export async function readPacketFilters(context: Context): Promise<PacketFilters> {
-  const [nft, iptables] = await Promise.all(['nft', 'iptables'].map((name) => outputOf(context, name, ['--version'])));
+  const [nft, iptables] = await Promise.all(
+    ['nft', 'iptables'].map((name) => tryProgram(context, name, ['--version'])),
+  );
   return { nft, iptables, hasConntrack: findProgram('conntrack', context.environment['PATH']) !== undefined };
 }
 
-/** @returns undefined when the program is missing; its complaint when it fails, which is a finding too */
-async function outputOf(context: Context, name: string, args: readonly string[]): Promise<string | undefined> {
+/** @returns undefined if the program is missing; its error message if it fails */
+async function tryProgram(context: Context, name: string, args: readonly string[]): Promise<string | undefined> {
   const program = findProgram(name, context.environment['PATH']);
   if (program === undefined) return undefined;
   try {
@@ -56,7 +58,7 @@ async function outputOf(context: Context, name: string, args: readonly string[])
   }
 }
 
-function textOf(path: string): string {
+function readOrEmpty(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch (error) {

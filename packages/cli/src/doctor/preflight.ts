@@ -2,27 +2,28 @@
 import { commandRunner } from '@wherry/daemon';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { type ClusterConfig, clusterCidrsOf, nodeNetwork } from '../cluster/config.ts';
+import { type ClusterConfig, clusterCidrFlag, nodeNetwork } from '../cluster/config.ts';
 import type { Context } from '../context.ts';
 import { type Check, describeCheck, fail, ok } from './check.ts';
 import { connectArguments } from './connect-script.ts';
-import { checkCgroups, checkDisk, checkResolver, firewallCure } from './machine-checks.ts';
+import { checkCgroups, checkDisk, checkResolver, firewallFix } from './machine-checks.ts';
 import { hasUfw, readCgroups, readDisk, readResolver } from './machine-facts.ts';
 
-/** Checks that only read files. Engine, kernel and ports are checked where `up` chooses them. @throws Failure */
+/** The checks that only read files. `up` checks engine, kernel and ports where it chooses them. @throws Failure */
 export function preflight(context: Context, config: ClusterConfig, progress: Progress): void {
-  const ofNodes = nodeNetwork(config) === undefined ? [] : [checkCgroups(readCgroups()), checkResolver(readResolver())];
-  for (const check of [checkDisk(readDisk(context.home)), ...ofNodes]) {
+  const nodeChecks =
+    nodeNetwork(config) === undefined ? [] : [checkCgroups(readCgroups()), checkResolver(readResolver())];
+  for (const check of [checkDisk(readDisk(context.home)), ...nodeChecks]) {
     if (check.verdict === 'fail') throw new Failure(`${check.name}: ${describeCheck(check)}`);
     if (check.verdict === 'warn') progress.note(`${check.name}: ${describeCheck(check)}`);
   }
 }
 
-/** The kernel completes a connection without the server, so a busy server does not decide this. */
+/** The kernel completes the TCP handshake, so a busy API server does not cause a timeout. */
 const CONNECT_MS_MAX = 5000;
 
-/** Connects from inside a node to the running API server. @param anchor process id of the node's anchor */
-export async function checkWayToApi(context: Context, config: ClusterConfig, anchor: number): Promise<Check> {
+/** Connects from inside a node to the API server. @param anchor PID of the node's anchor */
+export async function checkApiReachable(context: Context, config: ClusterConfig, anchor: number): Promise<Check> {
   const { gateway = '', cidr = '' } = nodeNetwork(config) ?? {};
   const connect = connectArguments(context.root, gateway, config.ports.apiserver, CONNECT_MS_MAX);
   const { code, stdout, stderr } = await commandRunner(['nsenter', `--net=/proc/${anchor}/ns/net`, '--'])([
@@ -32,6 +33,6 @@ export async function checkWayToApi(context: Context, config: ClusterConfig, anc
   if (code !== 0 && stdout === '') throw new Failure(`Cannot enter a node's network namespace: ${stderr.trim()}`);
   const api = `the API server at ${gateway}:${config.ports.apiserver}`;
   if (code === 0) return ok('firewall', `nodes reach ${api}`);
-  const cure = firewallCure(hasUfw(), [cidr, ...clusterCidrsOf(config).split(',', 1)]);
-  return fail('firewall', `nodes cannot reach ${api} (${stdout}): this host's firewall is in the way`, cure);
+  const cure = firewallFix(hasUfw(), [cidr, ...clusterCidrFlag(config).split(',', 1)]);
+  return fail('firewall', `nodes cannot reach ${api} (${stdout}): this host's firewall blocks it`, cure);
 }

@@ -5,7 +5,7 @@ import { readHostFacts } from './host-facts.ts';
 import { ensureEngine } from './provider.ts';
 import { runtimeFlags, stopEngine } from './start-engine.ts';
 
-/** @throws Failure when this machine cannot have an engine */
+/** `wherry engine start`. @throws Failure if this machine cannot run an engine */
 export async function provideEngine(context: Context, yes: boolean | undefined): Promise<void> {
   const progress = new Progress(context.terminal, context.clock);
   const outcome = await progress.step(
@@ -18,13 +18,13 @@ export async function provideEngine(context: Context, yes: boolean | undefined):
   context.terminal.out(`Docker engine ${version} at ${host}${startedByUs ? ' (started)' : ''}`);
 }
 
-export async function endEngine(context: Context): Promise<void> {
+export async function stopOwnEngine(context: Context): Promise<void> {
   context.terminal.out(
     (await stopEngine(context)) ? 'Docker engine stopped' : 'No Docker engine was started by wherry',
   );
 }
 
-/** For those who start `dockerd` themselves. */
+/** `wherry engine runtime`, for users who start `dockerd` themselves. */
 export async function printRuntimeFlags(context: Context): Promise<void> {
   for (const flag of await runtimeFlags(readHostFacts(context))) context.terminal.out(flag);
 }

@@ -46,8 +46,8 @@ export const capabilityNames = [
 export type Capability = (typeof capabilityNames)[number];
 
 /**
- * Which capabilities a process does not have.
- * @param status text of /proc/<pid>/status
+ * The capabilities missing from a process's effective set.
+ * @param status the contents of /proc/<pid>/status
  */
 export function missingCapabilities(status: string): readonly Capability[] {
   const effective = BigInt(`0x${/^CapEff:\s*([0-9a-f]+)$/m.exec(status)?.[1] ?? '0'}`);

@@ -1,22 +1,24 @@
 import type { EngineInfo, EngineState } from './docker.ts';
-import { describeEndpoint, type Endpoint, usualDockerHost } from './endpoint.ts';
+import { defaultDockerHost, describeEndpoint, type Endpoint } from './endpoint.ts';
 import { type HostFacts, nodePrograms } from './host-facts.ts';
 
 /** How nodes get their containers on this machine. */
 export type EngineDecision =
-  /** The cluster runs on this host, beside an engine that answers or that we start, after installing these packages. */
+  /**
+   * Run on this host, with a running engine (`use`) or one to be started (`start`), after installing these packages.
+   */
   | { readonly kind: 'use' | 'start'; readonly install: readonly string[] }
-  /** An engine answers, but nodes cannot be entered from here: the cluster runs inside a container on it. */
+  /** An engine is running, but its namespaces cannot be entered from here: run the cluster inside a container on it. */
   | { readonly kind: 'container'; readonly reason: string }
-  /** There is no engine, and none can be had: nodes can only be simulated. */
+  /** No engine is available: nodes can only be simulated. */
   | { readonly kind: 'unavailable'; readonly reason: string }
-  /** The user named an engine that cannot be used. No other takes its place. */
+  /** The engine that the user selected is unusable, and there is no fallback. */
   | { readonly kind: 'refused'; readonly reason: string };
 
-/** The oldest kernel whose netfilter and overlay file system do what nodes need. */
+/** The oldest kernel with the netfilter and overlayfs features that nodes need. */
 const KERNEL_MIN = [5, 4] as const;
 
-/** Without these nobody can enter a network namespace or wire pods. */
+/** Needed to enter a network namespace and to set up pod networking. */
 const neededCapabilities = ['SYS_ADMIN', 'NET_ADMIN'] as const;
 
 export function decideEngine(facts: HostFacts, endpoint: Endpoint, engine: EngineState): EngineDecision {
@@ -27,7 +29,7 @@ export function decideEngine(facts: HostFacts, endpoint: Endpoint, engine: Engin
     return unavailable(
       `this user may not use the Docker engine at ${where}. Run "sudo usermod -aG docker $USER" and log in again`,
     );
-  if (endpoint.host !== usualDockerHost) {
+  if (endpoint.host !== defaultDockerHost) {
     const reason = `no Docker engine answers at ${where} (${engine.why}). Start it, or choose another`;
     return facts.isRoot || endpoint.context !== undefined ? { kind: 'refused', reason } : unavailable(reason);
   }
@@ -53,7 +55,7 @@ export function oldKernel(kernel: string): string | undefined {
   return `Linux ${kernel} is too old: nodes need ${KERNEL_MIN.join('.')} or newer`;
 }
 
-/** Why the engine's containers are not processes of this host that root can enter. */
+/** Why root on this host cannot enter the engine's containers; undefined if it can. */
 function engineProblem(facts: HostFacts, { host }: Endpoint, info: EngineInfo): string | undefined {
   const isHere = facts.platform === 'linux' && info.KernelVersion === facts.kernel && info.Name === facts.hostname;
   if (!isHere || !host.startsWith('unix://')) return 'the Docker engine is not on this host';
@@ -61,17 +63,20 @@ function engineProblem(facts: HostFacts, { host }: Endpoint, info: EngineInfo): 
   return info.SecurityOptions?.includes('name=rootless') ? 'the Docker engine is rootless' : undefined;
 }
 
-/** Why root cannot run nodes on this host. */
+/** Why root cannot run nodes on this host; undefined if it can. */
 function hostProblem(facts: HostFacts, alsoNeeded: readonly string[]): string | undefined {
   const lacking = neededCapabilities.find((name) => facts.missingCapabilities.includes(name));
-  if (lacking !== undefined) return `this process lacks CAP_${lacking}, which wiring pods needs`;
-  const missing = facts.hasApt ? [] : indispensable(facts, alsoNeeded);
+  if (lacking !== undefined) return `this process lacks CAP_${lacking}, which pod networking needs`;
+  const missing = facts.hasApt ? [] : missingRequiredPrograms(facts, alsoNeeded);
   if (missing.length === 0) return undefined;
   return `${missing.join(', ')} not found, and wherry installs packages on Debian and Ubuntu only`;
 }
 
-/** The missing programs that nodes cannot do without. One of nft and iptables is enough; dockerd needs iptables. */
-export function indispensable({ missingPrograms }: HostFacts, alsoNeeded: readonly string[]): readonly string[] {
+/** The missing programs that nodes require. Either nft or iptables is enough, except that dockerd needs iptables. */
+export function missingRequiredPrograms(
+  { missingPrograms }: HostFacts,
+  alsoNeeded: readonly string[],
+): readonly string[] {
   const needsIptables = alsoNeeded.includes('dockerd') || missingPrograms.includes('nft');
   const needed = ['ip', 'nsenter', ...(needsIptables ? ['iptables'] : []), ...alsoNeeded];
   return missingPrograms.filter((name) => needed.includes(name));

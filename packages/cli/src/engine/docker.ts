@@ -13,12 +13,12 @@ const SOCKET = 'unix://';
 
 export const isLocalSocket = (host: string): boolean => host.startsWith(SOCKET);
 
-/** dockerode takes what it is not given from $DOCKER_HOST. */
+/** Explicit defaults, because dockerode fills in missing options from $DOCKER_HOST. */
 const unset = { host: undefined, protocol: 'http', ca: undefined, cert: undefined, key: undefined } as const;
 
 /**
- * A client of the engine that has the nodes; the API version is the engine's own choice.
- * @throws Failure for engines on other machines: nodes live in this one's network namespaces
+ * A client for a local engine. No API version is pinned.
+ * @throws Failure for a remote engine, because nodes need this machine's network namespaces
  */
 export function dockerAt(host: string): Docker {
   if (!isLocalSocket(host))
@@ -26,7 +26,7 @@ export function dockerAt(host: string): Docker {
   return new Docker({ ...unset, socketPath: host.slice(SOCKET.length) });
 }
 
-/** A client of any engine. @throws Failure for a kind of address that is not supported */
+/** A client for a local or remote engine. @throws Failure for an unsupported URL scheme */
 export function connectEngine({ host, tls }: Endpoint): Docker {
   if (isLocalSocket(host)) return dockerAt(host);
   const url = URL.parse(host);
@@ -42,7 +42,7 @@ export function connectEngine({ host, tls }: Endpoint): Docker {
   return dockerThrough(async () => connect(options));
 }
 
-/** A client that speaks HTTP over connections that `open` makes. */
+/** A client that sends its requests over the connections that `open` returns. */
 export function dockerThrough(open: () => Promise<Duplex>): Docker {
   const agent = new Agent();
   agent.createConnection = (_, done) => {
@@ -52,38 +52,38 @@ export function dockerThrough(open: () => Promise<Duplex>): Docker {
     );
     return undefined;
   };
-  // Never opened. Given a host instead, dockerode would call url.parse(), of which Node warns.
+  // The socket path is a dummy. With a host instead, dockerode would call url.parse(), which prints a warning.
   const options = { ...unset, socketPath: 'agent', agent };
   return new Docker(options);
 }
 
-/** Of what ssh complains about, this much is shown. */
-const COMPLAINT_CHARACTERS_MAX = 1000;
+/** How much of ssh's standard error appears in the error. */
+const STDERR_CHARACTERS_MAX = 1000;
 
-/** As the `docker` command does it: through the user's own ssh, with its keys and configuration. */
+/** Connects as the `docker` command does: through the user's ssh, with their keys and configuration. */
 function sshConnection({ username, port, pathname }: URL, hostname: string): Duplex {
   const socket = pathname.length > 1 ? ['--host', `${SOCKET}${pathname}`] : [];
   const login = [...(username ? ['-l', decodeURIComponent(username)] : []), ...(port ? ['-p', port] : [])];
   const command = ['docker', ...socket, 'system', 'dial-stdio'].map((word) => `'${word.replaceAll("'", "'\\''")}'`);
   const ssh = spawn('ssh', [...login, '-o', 'ConnectTimeout=30', '-T', '--', hostname, command.join(' ')]);
-  let complaint = '';
+  let stderr = '';
   ssh.stderr.setEncoding('utf8').on('data', (text: string) => {
-    complaint = (complaint + text).slice(-COMPLAINT_CHARACTERS_MAX);
+    stderr = (stderr + text).slice(-STDERR_CHARACTERS_MAX);
   });
   const ended = new Promise<number | Error | null>((resolve) => ssh.once('error', resolve).once('close', resolve));
   async function* output(): AsyncGenerator<Buffer> {
     yield* ssh.stdout;
     const end = await ended;
     if (end instanceof Error) throw new Failure('Cannot start ssh', { cause: end });
-    if (end !== 0 && end !== null) throw new Failure(`ssh ended with ${end}: ${complaint.trim()}`);
+    if (end !== 0 && end !== null) throw new Failure(`ssh ended with ${end}: ${stderr.trim()}`);
   }
-  // When ssh has ended, its exit code tells why.
+  // A write fails only when ssh has exited, and its exit code reports that.
   ssh.stdin.on('error', () => undefined);
-  return duplexOf(output(), ssh.stdin, () => ssh.kill());
+  return joinStreams(output(), ssh.stdin, () => ssh.kill());
 }
 
-/** A connection made of two streams. Its writing side may end first, as a TCP connection's may. */
-export function duplexOf(input: AsyncIterator<Buffer>, output: NodeJS.WritableStream, close: () => void): Duplex {
+/** Joins two streams into a connection that supports half-close, like TCP. */
+export function joinStreams(input: AsyncIterator<Buffer>, output: NodeJS.WritableStream, close: () => void): Duplex {
   return new Duplex({
     read() {
       input.next().then(
@@ -103,7 +103,7 @@ export function duplexOf(input: AsyncIterator<Buffer>, output: NodeJS.WritableSt
   });
 }
 
-/** What `docker info` tells, as far as it matters here. */
+/** The fields of `docker info` that wherry uses. */
 export interface EngineInfo {
   readonly ServerVersion: string;
   readonly Name: string;
@@ -119,18 +119,18 @@ export interface EngineInfo {
 
 export type EngineState =
   | { readonly kind: 'answers'; readonly info: EngineInfo }
-  /** Its socket is there, and this user may not open it. */
+  /** The socket exists, but this user may not open it. */
   | { readonly kind: 'denied' }
   | { readonly kind: 'absent'; readonly why: string };
 
-/** `info` runs several programs, and a remote engine needs a login first. */
+/** `info` runs several programs, and a remote engine needs an ssh login first. */
 const INFO_MS_MAX = 35_000;
 
 export async function probeEngine(endpoint: Endpoint, signal: AbortSignal): Promise<EngineState> {
   const abortSignal = AbortSignal.any([signal, AbortSignal.timeout(INFO_MS_MAX)]);
   const docker = connectEngine(endpoint);
   try {
-    return { kind: 'answers', info: await ask(docker, '/info', abortSignal) };
+    return { kind: 'answers', info: await getJson(docker, '/info', abortSignal) };
   } catch (error) {
     signal.throwIfAborted();
     return hasCode(error, 'EACCES') ? { kind: 'denied' } : { kind: 'absent', why: describeError(error) };
@@ -139,11 +139,11 @@ export async function probeEngine(endpoint: Endpoint, signal: AbortSignal): Prom
 
 const VERSION_MS_MAX = 3000;
 
-/** The version of the engine on this machine, or undefined when none answers; one on another machine is not asked. */
+/** The version of a local engine; undefined if it does not respond, or is remote. */
 export async function engineVersion(host: string): Promise<string | undefined> {
   if (!isLocalSocket(host)) return undefined;
   try {
-    const { Version: version } = await ask<Docker.DockerVersion>(
+    const { Version: version } = await getJson<Docker.DockerVersion>(
       dockerAt(host),
       '/version',
       AbortSignal.timeout(VERSION_MS_MAX),
@@ -156,10 +156,10 @@ export async function engineVersion(host: string): Promise<string | undefined> {
   }
 }
 
-function ask<T>({ modem }: Docker, path: string, abortSignal: AbortSignal): Promise<T> {
+function getJson<T>({ modem }: Docker, path: string, abortSignal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const request = { path, method: 'GET', abortSignal, statusCodes: { 200: true } };
-    modem.dial(request, (error, answer) => (error ? reject(error) : resolve(answer as T)));
+    modem.dial(request, (error, body) => (error ? reject(error) : resolve(body as T)));
   });
 }
 

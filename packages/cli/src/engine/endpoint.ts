@@ -4,22 +4,22 @@ import { join } from 'node:path';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 
-export const usualDockerHost = 'unix:///var/run/docker.sock';
+export const defaultDockerHost = 'unix:///var/run/docker.sock';
 
-/** Where a Docker engine is, and what said so. */
+/** The address of a Docker engine, and where the address came from. */
 export interface Endpoint {
   /** `unix://…`, `tcp://…` or `ssh://…`. */
   readonly host: string;
-  /** The Docker context that names it; absent for $DOCKER_HOST and the usual socket. */
+  /** The Docker context that names it; absent for $DOCKER_HOST and the default socket. */
   readonly context?: string;
-  /** The folder holds ca.pem, cert.pem and key.pem, as far as they are needed. */
+  /** `folder` holds ca.pem, cert.pem and key.pem, where needed. */
   readonly tls?: { readonly folder: string; readonly verify: boolean };
 }
 
 /**
- * The engine that the `docker` command would use: $DOCKER_HOST, $DOCKER_CONTEXT, the current context of config.json,
- * or the usual socket, in this order.
- * @throws Failure when Docker's files name a context that does not exist, or cannot be read
+ * The engine that the `docker` command would use: $DOCKER_HOST, $DOCKER_CONTEXT, the current context in config.json, or
+ * the default socket, in that order.
+ * @throws Failure if Docker's configuration is unreadable or names an unknown context
  */
 export function findEndpoint({ environment }: Pick<Context, 'environment'>): Endpoint {
   const folder = environment['DOCKER_CONFIG'] || join(environment['HOME'] ?? '/', '.docker');
@@ -31,7 +31,7 @@ export function findEndpoint({ environment }: Pick<Context, 'environment'>): End
   }
   const context =
     environment['DOCKER_CONTEXT'] || readJson<{ currentContext?: string }>(join(folder, 'config.json'))?.currentContext;
-  return !context || context === 'default' ? { host: usualDockerHost } : contextEndpoint(folder, context);
+  return !context || context === 'default' ? { host: defaultDockerHost } : contextEndpoint(folder, context);
 }
 
 export const describeEndpoint = ({ host, context }: Endpoint): string =>
@@ -49,14 +49,14 @@ function contextEndpoint(configFolder: string, context: string): Endpoint {
   return { host: withDefaults(found.Host), context, ...(existsSync(tls.folder) || !tls.verify ? { tls } : {}) };
 }
 
-/** As the `docker` command completes an address. */
+/** Adds the default scheme and port, as the `docker` command does. */
 function withDefaults(text: string): string {
-  if (text === 'unix://') return usualDockerHost;
+  if (text === 'unix://') return defaultDockerHost;
   const host = text.includes('://') ? text : `tcp://${text}`;
   return /^tcp:\/\/(\[[^\]]*\]|[^:/]*)$/.test(host) ? `${host}:2375` : host;
 }
 
-/** @returns undefined when there is no such file, or it is another user's, as after `su` */
+/** @returns undefined if the file is missing or belongs to another user, as after `su` */
 function readJson<T>(path: string): T | undefined {
   try {
     return JSON.parse(readFileSync(path, 'utf8').trim() || '{}');

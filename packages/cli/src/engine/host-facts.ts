@@ -5,7 +5,7 @@ import { hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { type Capability, capabilityNames, missingCapabilities } from './capabilities.ts';
 
-/** What this machine is and has, as far as a Docker engine is concerned. */
+/** The facts about this machine that decide how it can run a Docker engine. */
 export interface HostFacts {
   readonly platform: NodeJS.Platform;
   readonly isRoot: boolean;
@@ -20,7 +20,7 @@ export interface HostFacts {
   readonly missingPrograms: readonly string[];
 }
 
-/** What virtual nodes use on the host, and the Debian package that brings it. */
+/** The host programs that virtual nodes use, and the Debian package of each. */
 export const nodePrograms: Readonly<Record<string, string>> = {
   dockerd: 'docker.io',
   nsenter: 'util-linux',
@@ -46,7 +46,7 @@ export function readHostFacts(context: Context): HostFacts {
   };
 }
 
-/** Folders of administrators' programs, which a user's PATH often lacks. */
+/** System folders that a user's PATH often lacks. */
 const systemFolders = ['/usr/local/sbin', '/usr/sbin', '/sbin'];
 
 export function findProgram(name: string, path = ''): string | undefined {

@@ -4,27 +4,27 @@ import { runProgram } from '../daemons/run-program.ts';
 import { findProgram } from './host-facts.ts';
 
 export interface InstallOptions {
-  /** Told what is going to happen. */
+  /** Reports each action before it starts. */
   readonly say: (what: string) => void;
-  /** Do not ask. Without a terminal nothing is asked either. */
+  /** Skip the confirmation. Without a terminal it is skipped anyway. */
   readonly yes?: boolean | undefined;
 }
 
 /**
- * Installs Debian packages. None is removed or replaced: where that would be needed, apt-get refuses.
- * @throws Failure when the user declines or apt-get fails
+ * Installs Debian packages. apt-get fails instead of removing or replacing an installed package.
+ * @throws Failure if the user declines or apt-get fails
  */
 export async function installPackages(
   context: Context,
   wanted: readonly string[],
   { say, yes }: InstallOptions,
 ): Promise<void> {
-  // RUNLEVEL=1 keeps a Debian without systemd from starting the engine itself, without the runtime that it needs.
+  // Without systemd, RUNLEVEL=1 stops the package from starting dockerd, which would then lack our runtime wrapper.
   const environment = { ...context.environment, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1', LC_ALL: 'C' };
   const run = (program: string, ...args: string[]): Promise<string> =>
     runProgram(program, args, { environment, signal: context.signal });
   const lacks = (program: string): boolean => findProgram(program, context.environment['PATH']) === undefined;
-  // Nodes do without busybox, but the sample images would have no shell.
+  // Nodes do not need busybox, but the sample images get their shell from it.
   const packages = [...wanted, ...(lacks('busybox') ? ['busybox-static'] : [])];
   const wantsCommand = wanted.includes('docker.io') && lacks('docker');
   const list = `${packages.join(', ')}${wantsCommand ? ' (with docker-cli where that is a package of its own)' : ''}`;

@@ -1,7 +1,7 @@
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
-import { decideEngine, indispensable } from './decide.ts';
+import { decideEngine, missingRequiredPrograms } from './decide.ts';
 import { engineVersion, probeEngine } from './docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from './endpoint.ts';
 import { readHostFacts } from './host-facts.ts';
@@ -16,19 +16,19 @@ export interface Engine extends Endpoint {
 export type EngineOutcome =
   /** Nodes can run on this host. */
   | { readonly kind: 'ready'; readonly engine: Engine }
-  /** They can run only in a cluster inside a container, and why. */
+  /** Nodes can run only in a cluster inside a container. */
   | { readonly kind: 'container'; readonly engine: Engine; readonly reason: string }
-  /** They can only be simulated, and why. */
+  /** Nodes can only be simulated. */
   | { readonly kind: 'unavailable'; readonly reason: string };
 
-/** Where this user's Docker engine is. */
+/** The address of this user's Docker engine. */
 export function dockerHost(context: Context): string {
   return findEndpoint(context).host;
 }
 
 export type FindEngine = () => Promise<EngineOutcome>;
 
-/** `ensureEngine` as a step of `up`: done when it is first needed, and once. @param yes install without asking */
+/** Wraps `ensureEngine` as a lazy step of `up` that runs at most once. @param yes install without asking */
 export function engineFinder(context: Context, progress: Progress, yes?: boolean): FindEngine {
   let outcome: Promise<EngineOutcome> | undefined;
   const find = (): Promise<EngineOutcome> => ensureEngine(context, { say: (what) => progress.note(what), yes });
@@ -45,8 +45,8 @@ function describeOutcome(outcome: EngineOutcome): string | undefined {
 }
 
 /**
- * Finds the Docker engine, or provides one: as root on Debian and Ubuntu, what is missing is installed and started.
- * @throws Failure when the engine that the user named cannot be used, or installing or starting failed
+ * Finds the Docker engine. As root on Debian or Ubuntu, it installs and starts one if needed.
+ * @throws Failure if the engine that the user selected is unusable, or installing or starting fails
  */
 export async function ensureEngine(context: Context, options: InstallOptions): Promise<EngineOutcome> {
   const endpoint = findEndpoint(context);
@@ -56,10 +56,10 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
   if (decision.kind === 'refused') throw new Failure(`Cannot run nodes on Docker: ${decision.reason}`);
   if (decision.kind === 'unavailable') return { kind: 'unavailable', reason: decision.reason };
   if (decision.kind !== 'container' && decision.install.length > 0) {
-    const canDoWithout = indispensable(facts, decision.kind === 'start' ? ['dockerd'] : []).length === 0;
+    const canDoWithout = missingRequiredPrograms(facts, decision.kind === 'start' ? ['dockerd'] : []).length === 0;
     await installPackages(context, decision.install, options).catch((error: unknown) => {
       if (!canDoWithout || !(error instanceof Failure) || context.signal.aborted) throw error;
-      options.say(`${error.message}. Going on without: "wherry doctor" tells what is lost`);
+      options.say(`${error.message}. Continuing without them: "wherry doctor" shows what will not work`);
     });
   }
   if (state.kind === 'answers') {
@@ -67,7 +67,7 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
     if (decision.kind === 'container') return { kind: 'container', engine, reason: decision.reason };
     if (facts.missingCapabilities.includes('SYS_RESOURCE') && state.info.DefaultRuntime !== runtimeName)
       options.say(
-        'this machine lacks CAP_SYS_RESOURCE, and its Docker engine does not know: privileged containers will fail',
+        'this machine lacks CAP_SYS_RESOURCE, and its Docker engine is not set up for that: privileged containers will fail',
       );
     return { kind: 'ready', engine };
   }

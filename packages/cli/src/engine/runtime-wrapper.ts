@@ -1,10 +1,10 @@
 import type { Capability } from './capabilities.ts';
 
 /**
- * A shell program for `dockerd --add-runtime` that takes out of a container's description what this machine cannot
- * grant, and then becomes runc. Many sandboxes lack CAP_SYS_RESOURCE; runc then refuses privileged containers, which
- * ask for every capability, and negative OOM scores. It edits the JSON as text because it runs once for every start
- * and every exec, where loading an interpreter would show; a name inside another string is escaped there and stays.
+ * A shell script for `dockerd --add-runtime` that removes what this machine cannot grant from a container's OCI spec,
+ * then execs runc. Many sandboxes lack CAP_SYS_RESOURCE; runc then refuses privileged containers, which request every
+ * capability, and negative OOM scores. The JSON is edited with sed because the script runs on every start and exec,
+ * where an interpreter would be slow. A capability name inside another string has escaped quotes, so it does not match.
  */
 export function runtimeWrapper(missing: readonly Capability[]): string {
   const edits = missing.flatMap((name) => {

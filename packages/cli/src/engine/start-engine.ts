@@ -10,11 +10,14 @@ import { identify, type ProcessIdentity, signalProcess, stateOf } from '../daemo
 import { runProgram } from '../daemons/run-program.ts';
 import { waitLimitMs } from '../wait-limit.ts';
 import { engineVersion } from './docker.ts';
-import { usualDockerHost } from './endpoint.ts';
+import { defaultDockerHost } from './endpoint.ts';
 import { findProgram, type HostFacts } from './host-facts.ts';
 import { runtimeWrapper } from './runtime-wrapper.ts';
 
-/** Outside every $WHERRY_HOME: the engine is the whole machine's, and needs this for as long as a container lives. */
+/**
+ * Outside $WHERRY_HOME, because the whole machine shares the engine, which needs the wrapper while any container
+ * exists.
+ */
 const WRAPPER = '/var/lib/wherry/runtime';
 export const runtimeName = 'wherry';
 
@@ -22,14 +25,14 @@ const START_MS_MAX = 60_000;
 const STOP_MS_MAX = 20_000;
 const POLL_MS = 50;
 
-const folderOf = (context: Context): string => join(context.home, engineFolderName);
-const recordPath = (context: Context): string => join(folderOf(context), 'dockerd.json');
-const logPath = (context: Context): string => join(folderOf(context), 'dockerd.log');
+const engineFolder = (context: Context): string => join(context.home, engineFolderName);
+const recordPath = (context: Context): string => join(engineFolder(context), 'dockerd.json');
+const logPath = (context: Context): string => join(engineFolder(context), 'dockerd.log');
 
 /**
- * Starts `dockerd` for the whole machine, in a session of its own, and waits until it answers. Where systemd runs, it
- * is systemd's to start. Containers outlive it (live-restore).
- * @throws Failure with the end of its log
+ * Starts `dockerd` and waits until it responds: through systemd if there is one, otherwise in its own session with
+ * live-restore, so that containers outlive it.
+ * @throws Failure with the last line of its log
  */
 export async function startEngine(context: Context, facts: HostFacts): Promise<void> {
   await writeFile('/proc/sys/net/ipv4/ip_forward', '1');
@@ -39,13 +42,13 @@ export async function startEngine(context: Context, facts: HostFacts): Promise<v
     return;
   }
   await mountCgroups(context);
-  await mkdir(folderOf(context), { recursive: true, mode: 0o700 });
+  await mkdir(engineFolder(context), { recursive: true, mode: 0o700 });
   const identity = await spawnDockerd(context, facts);
   await writeAtomically(recordPath(context), `${JSON.stringify(identity)}\n`, 0o600);
   await waitForEngine(context, identity);
 }
 
-/** @returns false when the engine that runs, if any, was not started by us */
+/** @returns false if no engine started by wherry is running */
 export async function stopEngine(context: Context): Promise<boolean> {
   const identity = readStarted(context);
   if (identity === undefined) return false;
@@ -62,7 +65,7 @@ export async function stopEngine(context: Context): Promise<boolean> {
   return true;
 }
 
-/** The engine that we started, while it lives. */
+/** The engine process that wherry started, if it is still running. */
 export function readStarted(context: Context): ProcessIdentity | undefined {
   try {
     const identity: ProcessIdentity = JSON.parse(readFileSync(recordPath(context), 'utf8'));
@@ -76,7 +79,7 @@ export function readStarted(context: Context): ProcessIdentity | undefined {
 async function spawnDockerd(context: Context, facts: HostFacts): Promise<ProcessIdentity> {
   const dockerd = findProgram('dockerd', context.environment['PATH']);
   if (dockerd === undefined) throw new Failure('Cannot start the Docker engine: dockerd is not installed');
-  const args = [`--host=${usualDockerHost}`, '--live-restore', ...(await runtimeFlags(facts))];
+  const args = [`--host=${defaultDockerHost}`, '--live-restore', ...(await runtimeFlags(facts))];
   const log = await open(logPath(context), 'w', 0o600);
   try {
     const child = spawn(dockerd, args, {
@@ -98,7 +101,7 @@ async function spawnDockerd(context: Context, facts: HostFacts): Promise<Process
   }
 }
 
-/** What `dockerd` must be told where this machine cannot grant everything, once the runtime is in its place. */
+/** Installs the runtime wrapper if this machine lacks capabilities. @returns the `dockerd` flags that select it */
 export async function runtimeFlags({ missingCapabilities }: HostFacts): Promise<readonly string[]> {
   if (missingCapabilities.length === 0) return [];
   await writeAtomically(WRAPPER, runtimeWrapper(missingCapabilities), 0o755);
@@ -108,7 +111,7 @@ export async function runtimeFlags({ missingCapabilities }: HostFacts): Promise<
 async function waitForEngine(context: Context, identity: ProcessIdentity | undefined): Promise<void> {
   const limitMs = waitLimitMs(context, START_MS_MAX);
   const deadlineMs = context.clock.monotonicMs() + limitMs;
-  while ((await engineVersion(usualDockerHost)) === undefined) {
+  while ((await engineVersion(defaultDockerHost)) === undefined) {
     if (identity !== undefined && stateOf(identity) === 'gone') {
       throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)} (see ${logPath(context)})`);
     }
@@ -120,7 +123,7 @@ async function waitForEngine(context: Context, identity: ProcessIdentity | undef
 
 async function lastLogLine(context: Context): Promise<string> {
   const lines = (await readFile(logPath(context), 'utf8')).trim().split('\n');
-  return lines.at(-1) ?? 'it ended without a word';
+  return lines.at(-1) ?? 'it exited without output';
 }
 
 const CGROUP = '/sys/fs/cgroup';
@@ -142,7 +145,7 @@ async function mountCgroups(context: Context): Promise<void> {
   }
 }
 
-/** Whether the kernel offers the memory controller through cgroup v1 and has it in use there. */
+/** Whether the memory controller is bound to a cgroup v1 hierarchy. */
 async function hasLegacyControllers(): Promise<boolean> {
   const memory = /^memory\t(\d+)\t/m.exec(await readFile('/proc/cgroups', 'utf8'));
   return memory !== null && memory[1] !== '0';

@@ -14,21 +14,21 @@ import { connectEngine, dockerThrough, engineVersion, isLocalSocket, unlessMissi
 import { findEndpoint } from '../engine/endpoint.ts';
 import { echoImages } from './echo-image.ts';
 
-/** Makes the sample images, or says that they are there. */
+/** `wherry image samples`. */
 export async function makeSamples(context: Context, cluster: string): Promise<void> {
-  const engine = await engineOf(context, cluster);
+  const engine = await clusterEngine(context, cluster);
   const sources = await echoImages(context);
-  const made = new Set(await ensureImages(engine, sources));
+  const built = new Set(await ensureImages(engine, sources));
   for (const { reference } of sources)
-    context.terminal.out(`${reference} ${made.has(reference) ? 'made' : 'is there already'}`);
+    context.terminal.out(`${reference} ${built.has(reference) ? 'made' : 'is there already'}`);
 }
 
 /**
- * Gives the nodes the images of an archive as `docker save` writes it, or an image of the user's engine.
- * @param source a file, or else the name of an image
+ * Loads a `docker save` archive, or an image from the user's engine, into the nodes' engine.
+ * @param source a file path or, if there is no such file, an image name
  */
 export async function loadImage(context: Context, cluster: string, source: string): Promise<void> {
-  const engine = await engineOf(context, cluster);
+  const engine = await clusterEngine(context, cluster);
   const archive = existsSync(source) ? createReadStream(source) : await savedImage(context, cluster, source);
   if (archive === undefined)
     return context.terminal.out(
@@ -43,7 +43,7 @@ export async function loadImage(context: Context, cluster: string, source: strin
   }
 }
 
-/** @returns undefined when the nodes have it already, for they share the user's engine */
+/** Exports an image from the user's engine. @returns undefined if the nodes share that engine */
 async function savedImage(context: Context, cluster: string, name: string): Promise<NodeJS.ReadableStream | undefined> {
   const record = readContainerRecord(clusterLayout(context.home, cluster));
   const image = connectEngine(record?.engine ?? findEndpoint(context)).getImage(name);
@@ -59,7 +59,7 @@ export interface ImportOptions {
   readonly env: readonly string[];
 }
 
-/** Makes an image of a folder's contents. */
+/** Builds an image from a folder's contents. */
 export async function importFolder(
   context: Context,
   cluster: string,
@@ -67,12 +67,12 @@ export async function importFolder(
   reference: string,
   options: ImportOptions,
 ): Promise<void> {
-  const engine = await engineOf(context, cluster);
+  const engine = await clusterEngine(context, cluster);
   const root = resolve(folder);
   await ensureImages(engine, [
     {
       reference,
-      // A folder's contents have no cheap fingerprint: an import is always carried out.
+      // A folder has no cheap fingerprint, so always rebuild.
       contentKey: randomUUID(),
       config: {
         Env: ['PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin', ...options.env],
@@ -99,8 +99,8 @@ async function entriesBelow(root: string, folder: string): Promise<readonly Laye
   return entries;
 }
 
-/** The engine that has the cluster's pods: the one inside its container, or else the user's. */
-async function engineOf(context: Context, cluster: string): Promise<Docker> {
+/** The engine that runs the cluster's pods: the one inside its container, or the user's. */
+async function clusterEngine(context: Context, cluster: string): Promise<Docker> {
   const layout = clusterLayout(context.home, cluster);
   const record = readContainerRecord(layout);
   if (record !== undefined) {

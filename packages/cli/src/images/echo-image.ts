@@ -5,12 +5,12 @@ import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { findProgram } from '../engine/host-facts.ts';
-import { librariesOf } from './linked-libraries.ts';
+import { linkedLibraries } from './linked-libraries.ts';
 
-/** The versions that the tour rolls between. They differ only in what they answer. */
+/** Two versions to demonstrate a rollout. They differ only in their response. */
 const versions = ['1', '2'] as const;
 
-/** Of busybox, when this machine has it: enough to look around in a pod. */
+/** The busybox applets to link, if this machine has busybox: enough to debug a pod. */
 const applets = [
   'sh',
   'ls',
@@ -30,13 +30,13 @@ const applets = [
 ];
 
 /**
- * The sample images, made of files on this machine: this Node, the libraries it is linked with, busybox where there is
- * one, and examples/echo/server.mjs. 130 MB once on the engine; in return the server is a page of JavaScript that can be
- * read and changed, keeps connections alive and leaves gracefully, which no small ready-made server does.
+ * The sample images, built from this machine's Node.js and its libraries, busybox if present, and
+ * examples/echo/server.mjs. They take 130 MB once per engine. In return the server is one readable page of JavaScript
+ * with keep-alive and graceful shutdown, which no small ready-made server offers.
  */
 export async function echoImages(context: Context): Promise<readonly ImageSource[]> {
   const server = await readFile(join(context.root, 'examples/echo/server.mjs'));
-  const files = await filesOf(context);
+  const files = await filesToPack(context);
   const stamps = await Promise.all(
     files.map(async ({ from }) => `${from} ${(await stat(from)).size} ${(await stat(from)).mtimeMs}`),
   );
@@ -67,11 +67,11 @@ interface FileToPack {
   readonly to: string;
 }
 
-async function filesOf(context: Context): Promise<readonly FileToPack[]> {
+async function filesToPack(context: Context): Promise<readonly FileToPack[]> {
   if (context.platform !== 'linux')
     throw new Failure(`this is ${context.platform}, and the image needs a Node for Linux`);
   const busybox = findProgram('busybox', context.environment['PATH']);
-  const libraries = await librariesOf(context, [context.node, ...(busybox === undefined ? [] : [busybox])]);
+  const libraries = await linkedLibraries(context, [context.node, ...(busybox === undefined ? [] : [busybox])]);
   return [
     { from: context.node, to: 'bin/node' },
     ...(busybox === undefined ? [] : [{ from: busybox, to: 'bin/busybox' }]),

@@ -4,11 +4,11 @@ import { dirname, join } from 'node:path';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
 
-/** Name services that the C library loads by itself, where they are not part of it. */
+/** NSS modules that the C library loads at run time, which `ldd` does not list. */
 const loadedLibraries = ['libnss_files.so.2', 'libnss_dns.so.2', 'libresolv.so.2'];
 
-/** The shared libraries that these programs and libraries need, as the dynamic linker finds them here. */
-export async function librariesOf(
+/** The shared libraries that these files need, as resolved by `ldd`. */
+export async function linkedLibraries(
   context: Pick<Context, 'environment' | 'signal'>,
   files: readonly string[],
 ): Promise<readonly string[]> {
@@ -24,7 +24,7 @@ export async function librariesOf(
 
 const HEAD_BYTES = 4096;
 
-/** A program that needs shared libraries names its dynamic linker near its beginning. */
+/** A dynamically linked executable names its interpreter near the start of the file. */
 async function isDynamic(path: string): Promise<boolean> {
   const file = await open(path, 'r');
   try {

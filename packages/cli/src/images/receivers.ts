@@ -6,10 +6,10 @@ import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context.ts';
 
 /**
- * The clusters that get an image when none is named: each one that runs inside a container, and one of those on this
- * host, since these share an engine. Without any it is the cluster "default", which need not exist yet.
+ * The clusters that receive an image when --name is omitted: every cluster running in a container, and one cluster on
+ * this host, since those share an engine. If there are none, "default", which need not exist yet.
  */
-export async function imageReceivers(context: Context): Promise<readonly string[]> {
+export async function targetClusters(context: Context): Promise<readonly string[]> {
   const layouts = (existsSync(context.home) ? readdirSync(context.home, { withFileTypes: true }) : [])
     .filter((entry) => entry.isDirectory())
     .flatMap(({ name }) => layoutOfKubeconfig(join(context.home, name, 'kubeconfig')) ?? []);

@@ -6,13 +6,13 @@ import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { echoImages } from './echo-image.ts';
 
-/** Makes the images of the tour. A cluster is of use without them, so a failure is told and no more. */
+/** Builds the sample images. The cluster works without them, so a failure is only a warning. */
 export async function ensureSampleImages(context: Context, progress: Progress): Promise<void> {
   try {
     await progress.step(
       'making sample images',
       async () => ensureImages(dockerAt(dockerHost(context)), await echoImages(context)),
-      (made) => (made.length === 0 ? undefined : `images ${made.join(', ')} made from files on this machine`),
+      (built) => (built.length === 0 ? undefined : `images ${built.join(', ')} made from files on this machine`),
     );
   } catch (error) {
     context.terminal.err(`  ! no sample images (wherry/echo:1, :2): ${describeError(error)}`);

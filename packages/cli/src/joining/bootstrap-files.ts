@@ -11,7 +11,7 @@ export interface BootstrapFiles {
   readonly bootstrap: string;
 }
 
-/** What a kubelet needs to ask for its own certificate: whom to trust, and the token. */
+/** Writes the CA and the bootstrap kubeconfig that a kubelet needs to request its own certificate. */
 export async function writeBootstrapFiles(files: BootstrapFiles, info: ClusterInfo, token: TokenText): Promise<void> {
   await writeAtomically(files.authority, info.authority, 0o644);
   await writeAtomically(files.bootstrap, bootstrapKubeconfig(info, token), 0o600);
@@ -40,7 +40,7 @@ function bootstrapKubeconfig({ server, authority }: ClusterInfo, token: TokenTex
   ].join('\n');
 }
 
-/** Whether the node has a certificate of its own that has not ended. */
+/** Whether the node has an unexpired client certificate. */
 export async function hasCertificate(context: Context, path: string): Promise<boolean> {
   try {
     return new X509Certificate(await readFile(path)).validToDate.getTime() > context.clock.now();

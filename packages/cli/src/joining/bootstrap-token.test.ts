@@ -6,10 +6,10 @@ import {
   NODE_GROUP,
   newToken,
   parseToken,
-  secretOf,
+  tokenFromSecret,
   tokenId,
-  tokenOf,
   tokenText,
+  tokenToSecret,
 } from './bootstrap-token.ts';
 import { tokenTable } from './token-table.ts';
 
@@ -50,7 +50,7 @@ describe('a bootstrap token', () => {
   });
 
   it('is a Secret as kubeadm makes it, and read back from it', () => {
-    const secret = secretOf(token);
+    const secret = tokenToSecret(token);
     expect(secret).toMatchObject({
       metadata: { name: 'bootstrap-token-abcdef', namespace: 'kube-system' },
       type: 'bootstrap.kubernetes.io/token',
@@ -67,8 +67,8 @@ describe('a bootstrap token', () => {
       'usage-bootstrap-authentication': 'true',
       'auth-extra-groups': NODE_GROUP,
     });
-    expect(tokenOf(secret)).toEqual({ ...token, usages: ['authentication', 'signing'] });
-    expect(() => tokenOf({ ...secret, metadata: { name: 'other' } })).toThrow(
+    expect(tokenFromSecret(secret)).toEqual({ ...token, usages: ['authentication', 'signing'] });
+    expect(() => tokenFromSecret({ ...secret, metadata: { name: 'other' } })).toThrow(
       'bootstrap token name is not of the form',
     );
   });

@@ -1,3 +1,4 @@
+// Upstream: cmd/kubeadm/app/apis/bootstraptoken/v1/utils.go.
 import type { Secret } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
@@ -5,7 +6,7 @@ import { CommandError } from '@wherry/kubectl';
 
 export const TOKEN_NAMESPACE = 'kube-system';
 export const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';
-/** kubeadm's: what its bindings let ask for certificates. */
+/** The group that kubeadm's RBAC bindings allow to request node certificates. */
 export const NODE_GROUP = 'system:bootstrappers:kubeadm:default-node-token';
 
 const PREFIX = 'bootstrap-token-';
@@ -19,21 +20,21 @@ const usages: readonly string[] = ['signing', 'authentication'];
 const usagePrefix = 'usage-bootstrap-';
 
 export interface TokenText {
-  /** Public. */
+  /** The public part. */
   readonly id: string;
   readonly secret: string;
 }
 
-/** A bootstrap token with everything that the cluster knows of it. */
+/** A bootstrap token with the fields of its Secret. */
 export interface BootstrapToken extends TokenText {
-  /** Milliseconds since the epoch; undefined: it never ends. */
+  /** Milliseconds since the epoch; undefined if the token never expires. */
   readonly expiresAtMs: number | undefined;
   readonly usages: readonly string[];
   readonly groups: readonly string[];
   readonly description: string;
 }
 
-/** @throws CommandError in kubeadm's words */
+/** @throws CommandError with kubeadm's message */
 export function parseToken(text: string): TokenText {
   const [, id, secret] = form.exec(text) ?? [];
   if (id === undefined || secret === undefined)
@@ -43,7 +44,7 @@ export function parseToken(text: string): TokenText {
   return { id, secret };
 }
 
-/** The id of a token that is given whole, or by its id. */
+/** Accepts a token ID or a whole token, and returns the ID. */
 export function tokenId(text: string): string {
   if (idForm.test(text)) return text;
   const id = form.exec(text)?.[1];
@@ -59,7 +60,7 @@ export function newToken(random: Random): TokenText {
   return { id: characters(ID_CHARACTERS), secret: characters(SECRET_CHARACTERS) };
 }
 
-/** From unpredictable bytes; those that would favour some characters are thrown away. */
+/** A uniform random index into the alphabet, by rejection sampling. */
 function uniform(random: Random): number {
   const limit = 256 - (256 % ALPHABET.length);
   for (;;) {
@@ -71,19 +72,19 @@ function uniform(random: Random): number {
 export const tokenText = ({ id, secret }: TokenText): string => `${id}.${secret}`;
 export const secretName = (id: string): string => `${PREFIX}${id}`;
 
-/** @throws CommandError for a usage or group that a token cannot have */
+/** @throws CommandError for an invalid usage or group */
 export function checkToken(token: BootstrapToken): void {
   const unknown = token.usages.find((usage) => !usages.includes(usage));
   if (unknown !== undefined || token.usages.length === 0)
     throw new CommandError(
       `invalid bootstrap token usage string: ${unknown ?? ''}, valid usage options: ${usages.join(', ')}`,
     );
-  const wrong = token.groups.find((group) => !groupForm.test(group));
-  if (wrong !== undefined)
-    throw new CommandError(`bootstrap group "${wrong}" is invalid (must match ${groupForm.source})`);
+  const invalid = token.groups.find((group) => !groupForm.test(group));
+  if (invalid !== undefined)
+    throw new CommandError(`bootstrap group "${invalid}" is invalid (must match ${groupForm.source})`);
 }
 
-export function secretOf(token: BootstrapToken): Secret {
+export function tokenToSecret(token: BootstrapToken): Secret {
   const { id, secret, expiresAtMs, description, groups } = token;
   const data: Record<string, string> = { 'token-id': id, 'token-secret': secret };
   if (description !== '') data['description'] = description;
@@ -99,8 +100,8 @@ export function secretOf(token: BootstrapToken): Secret {
   };
 }
 
-/** @throws CommandError for a Secret that is no token */
-export function tokenOf(secret: Secret): BootstrapToken {
+/** @throws CommandError if the Secret is not a valid bootstrap token */
+export function tokenFromSecret(secret: Secret): BootstrapToken {
   const field = (key: string): string => Buffer.from(secret.data?.[key] ?? '', 'base64').toString('utf8');
   const { name = '' } = secret.metadata ?? {};
   const id = field('token-id');
@@ -110,7 +111,7 @@ export function tokenOf(secret: Secret): BootstrapToken {
   return {
     ...parseToken(`${id}.${field('token-secret')}`),
     expiresAtMs: expiration === '' ? undefined : Date.parse(expiration),
-    // As kubeadm lists them: in alphabetical order.
+    // Sorted, as kubeadm lists them.
     usages: usages.filter((usage) => field(`${usagePrefix}${usage}`) === 'true').toSorted(),
     groups: field('auth-extra-groups')
       .split(',')

@@ -1,12 +1,12 @@
 import { createHash, X509Certificate } from 'node:crypto';
 import { readYaml, YamlError } from '@wherry/client';
 
-/** Where hosts that join find what they must know; kubeadm's place and names. */
+/** The ConfigMap that joining hosts read, as in kubeadm. */
 export const CLUSTER_INFO = { namespace: 'kube-public', name: 'cluster-info' } as const;
 export const CONTENT_KEY = 'kubeconfig';
 export const signatureKey = (tokenId: string): string => `jws-kubeconfig-${tokenId}`;
 
-/** What is published of a cluster: where its API is, and whom to trust there. */
+/** The contents of cluster-info: the API server's URL and the cluster CA. */
 export interface ClusterInfo {
   readonly server: string;
   /** PEM. */
@@ -34,7 +34,7 @@ interface InfoFile {
   readonly clusters?: readonly { readonly cluster?: Readonly<Record<string, unknown>> }[] | null;
 }
 
-/** @returns undefined when the text describes no cluster */
+/** @returns undefined if the text is not a kubeconfig with a cluster */
 export function parseClusterInfo(text: string): ClusterInfo | undefined {
   let file: InfoFile | null;
   try {
@@ -49,7 +49,7 @@ export function parseClusterInfo(text: string): ClusterInfo | undefined {
   return { server, authority: Buffer.from(data, 'base64').toString('utf8') };
 }
 
-/** `sha256:…` of an authority's public key (its SubjectPublicKeyInfo, RFC 7469), as kubeadm pins it. */
+/** `sha256:…` of a CA's SubjectPublicKeyInfo (RFC 7469), as kubeadm pins it. */
 export function authorityHash(pem: string): string {
   const key = new X509Certificate(pem).publicKey.export({ type: 'spki', format: 'der' });
   return `sha256:${createHash('sha256').update(key).digest('hex')}`;
@@ -57,7 +57,7 @@ export function authorityHash(pem: string): string {
 
 const block = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g;
 
-/** Hashes of all authorities in a bundle. */
+/** The hashes of all CAs in a PEM bundle. */
 export function authorityHashes(bundle: string): readonly string[] {
   return (bundle.match(block) ?? []).map(authorityHash);
 }

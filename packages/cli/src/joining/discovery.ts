@@ -1,3 +1,4 @@
+// Upstream: cmd/kubeadm/app/discovery/token/token.go.
 import type { ConfigMap } from '@wherry/api';
 import { resources } from '@wherry/api';
 import { objectPath, readBody, type ServerConnection, undiciTransport } from '@wherry/client';
@@ -18,22 +19,21 @@ export interface DiscoveryOptions {
   /** `host:port` of an API server. */
   readonly endpoint: string;
   readonly token: TokenText;
-  /** `sha256:…` of authorities that may be trusted; empty: whatever the token's holder signed. */
+  /** `sha256:…` pins of trusted CAs. If empty, any CA signed with the token is trusted. */
   readonly pins: readonly string[];
   readonly timeoutMs: number;
-  /** Told once why it is not done yet. */
+  /** Called once, with the reason, before the first retry. */
   readonly waiting: (why: string) => void;
 }
 
 const RETRY_MS = 1_000;
-/** Certificates begin this much before they are made; a clock that is further behind does not accept them. */
+/** Certificates are backdated by this much; a clock that is further behind rejects them. */
 const CLOCK_SKEW_MS_MAX = 5 * 60_000;
 
 /**
- * Finds out whom to trust, as kubeadm does: reads what the cluster publishes from whoever answers, checks that the
- * holder of the token has signed it and that its authority is one of those pinned, and reads it once more from a
- * server that this authority vouches for. The token itself is not sent.
- * @throws Failure in kubeadm's words
+ * Token-based discovery: reads cluster-info without verifying TLS, checks its JWS signature with the token and its CA
+ * against the pins, then reads it again with TLS verified by that CA. The token itself is never sent.
+ * @throws Failure with kubeadm's messages
  */
 export async function discover(context: Context, options: DiscoveryOptions): Promise<ClusterInfo> {
   const { endpoint, token, pins } = options;
@@ -44,8 +44,8 @@ export async function discover(context: Context, options: DiscoveryOptions): Pro
   if (info === undefined) throw new Failure(`malformed kubeconfig in the ${CLUSTER_INFO.name} ConfigMap`);
   if (pins.length === 0) return info;
   checkPins(info.authority, pins);
-  const again = await readSigned(context, { server, ca: info.authority }, options);
-  if (again.data?.[CONTENT_KEY] !== content) {
+  const verified = await readSigned(context, { server, ca: info.authority }, options);
+  if (verified.data?.[CONTENT_KEY] !== content) {
     throw new Failure(
       `the second kubeconfig from the ${CLUSTER_INFO.name} ConfigMap (using validated TLS) was different from the first`,
     );
@@ -53,7 +53,7 @@ export async function discover(context: Context, options: DiscoveryOptions): Pro
   return info;
 }
 
-/** @returns the text that the token's holder has signed */
+/** @returns the signed kubeconfig */
 function checkSignature({ data = {} }: ConfigMap, { id, secret }: TokenText): string {
   const content = data[CONTENT_KEY] ?? '';
   if (!isDetachedSignature(data[signatureKey(id)] ?? '', content, id, secret)) {
@@ -72,7 +72,7 @@ function checkPins(authority: string, pins: readonly string[]): void {
   );
 }
 
-/** Tries until the object is there and the token has signed it: the signer may take a moment for a new token. */
+/** Retries until cluster-info has a signature for the token; the signer may take a moment for a new token. */
 async function readSigned(
   context: Context,
   connection: ServerConnection,
@@ -81,23 +81,23 @@ async function readSigned(
   const { clock, signal } = context;
   const { id } = options.token;
   const deadlineMs = clock.monotonicMs() + options.timeoutMs;
-  let said = false;
+  let reported = false;
   for (;;) {
     const outcome = await tryToRead(context, connection, id);
     if (outcome.kind === 'read') return outcome.map;
     signal.throwIfAborted();
-    if (outcome.kind === 'hopeless' || clock.monotonicMs() + RETRY_MS > deadlineMs) throw new Failure(outcome.why);
-    if (!said) options.waiting(outcome.why);
-    said = true;
+    if (outcome.kind === 'fatal' || clock.monotonicMs() + RETRY_MS > deadlineMs) throw new Failure(outcome.why);
+    if (!reported) options.waiting(outcome.why);
+    reported = true;
     await clock.sleep(RETRY_MS, signal);
   }
 }
 
 type Outcome =
   | { readonly kind: 'read'; readonly map: ConfigMap }
-  | { readonly kind: 'again'; readonly why: string }
-  /** Waiting does not help. */
-  | { readonly kind: 'hopeless'; readonly why: string };
+  | { readonly kind: 'retry'; readonly why: string }
+  /** A retry would not help. */
+  | { readonly kind: 'fatal'; readonly why: string };
 
 async function tryToRead(context: Context, connection: ServerConnection, tokenId: string): Promise<Outcome> {
   const { namespace, name } = CLUSTER_INFO;
@@ -107,29 +107,29 @@ async function tryToRead(context: Context, connection: ServerConnection, tokenId
     const response = await transport.request({ method: 'GET', path, signal: context.signal });
     const skew = clockProblem(context, response.headers['date']);
     const body = (await readBody(response)).toString('utf8');
-    if (skew !== undefined) return { kind: 'hopeless', why: skew };
-    if (response.status !== 200) return { kind: 'again', why: refusalText(connection.server, response.status) };
-    return judge(JSON.parse(body), tokenId);
+    if (skew !== undefined) return { kind: 'fatal', why: skew };
+    if (response.status !== 200) return { kind: 'retry', why: statusErrorText(connection.server, response.status) };
+    return checkConfigMap(JSON.parse(body), tokenId);
   } catch (error) {
-    if (error instanceof SyntaxError) return { kind: 'hopeless', why: `${connection.server} is no API server` };
+    if (error instanceof SyntaxError) return { kind: 'fatal', why: `${connection.server} is not an API server` };
     return connectionProblem(connection, error);
   } finally {
     await transport.close();
   }
 }
 
-function judge(map: ConfigMap, tokenId: string): Outcome {
+function checkConfigMap(map: ConfigMap, tokenId: string): Outcome {
   const { name } = CLUSTER_INFO;
   if (!map.data?.[CONTENT_KEY]) {
     const why = `there is no ${CONTENT_KEY} key in the ${name} ConfigMap. This API Server isn't set up for token bootstrapping, can't connect`;
-    return { kind: 'hopeless', why };
+    return { kind: 'fatal', why };
   }
   if (map.data[signatureKey(tokenId)]) return { kind: 'read', map };
   const why = `could not find a JWS signature in the ${name} ConfigMap for token ID "${tokenId}": token id "${tokenId}" is invalid for this cluster or it has expired. Use "wherry token create" on the control-plane node to create a new valid token`;
-  return { kind: 'again', why };
+  return { kind: 'retry', why };
 }
 
-function refusalText(server: string, status: number): string {
+function statusErrorText(server: string, status: number): string {
   const { name } = CLUSTER_INFO;
   const what = `failed to request the ${name} ConfigMap from ${server}`;
   if (status === 401) return `${what}: it does not know bootstrap tokens (start it with --enable-bootstrap-token-auth)`;
@@ -150,26 +150,26 @@ const trustCodes = [
 function connectionProblem({ server }: ServerConnection, error: unknown): Outcome {
   const has = (codes: readonly string[]): boolean =>
     codes.some((code) => hasCode(error, code) || (error instanceof Error && hasCode(error.cause, code)));
-  const said = describeError(error);
+  const message = describeError(error);
   if (has(clockCodes)) {
     return {
-      kind: 'hopeless',
-      why: `the certificate of ${server} is not valid now (${said}): is this host's clock right?`,
+      kind: 'fatal',
+      why: `the certificate of ${server} is not valid now (${message}): is this host's clock right?`,
     };
   }
-  if (has(trustCodes)) return { kind: 'hopeless', why: `the certificate of ${server} is not to be trusted: ${said}` };
+  if (has(trustCodes)) return { kind: 'fatal', why: `the certificate of ${server} is not to be trusted: ${message}` };
   return {
-    kind: 'again',
-    why: `failed to request the ${CLUSTER_INFO.name} ConfigMap: cannot reach ${server}: ${said}`,
+    kind: 'retry',
+    why: `failed to request the ${CLUSTER_INFO.name} ConfigMap: cannot reach ${server}: ${message}`,
   };
 }
 
-/** Told by the server's own clock, before a certificate is refused for reasons that nobody would guess. */
+/** Detects clock skew from the Date header, before it shows up as a confusing certificate error. */
 function clockProblem({ clock }: Context, date: unknown): string | undefined {
   const serverMs = typeof date === 'string' ? Date.parse(date) : Number.NaN;
   const aheadMs = clock.now() - serverMs;
   if (Number.isNaN(serverMs) || Math.abs(aheadMs) <= CLOCK_SKEW_MS_MAX) return undefined;
   const minutes = Math.round(Math.abs(aheadMs) / 60_000);
-  const way = aheadMs > 0 ? 'ahead of' : 'behind';
-  return `this host's clock is ${minutes} minutes ${way} the API server's: set it right first, certificates allow for five`;
+  const direction = aheadMs > 0 ? 'ahead of' : 'behind';
+  return `this host's clock is ${minutes} minutes ${direction} the API server's: set it right first, certificates allow for five`;
 }

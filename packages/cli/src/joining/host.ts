@@ -6,7 +6,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
 
-/** A host and port, as `wherry join` is given them. */
+/** The API server address given to `wherry join`. */
 export interface Endpoint {
   readonly host: string;
   readonly port: number;
@@ -21,7 +21,7 @@ export function parseEndpoint(text: string): Endpoint {
   return { host, port };
 }
 
-/** The address from which this host speaks to the endpoint: the one by which others reach it. Nothing is sent. */
+/** The source address that this host uses to reach the endpoint. A UDP connect finds it without sending a packet. */
 export async function addressTowards({ host, port }: Endpoint): Promise<string> {
   const socket = createSocket(isIP(host) === 6 ? 'udp6' : 'udp4');
   try {
@@ -29,13 +29,13 @@ export async function addressTowards({ host, port }: Endpoint): Promise<string> 
     await once(socket, 'connect');
     return socket.address().address;
   } catch (cause) {
-    throw new Failure(`Cannot find a way to ${host}`, { cause });
+    throw new Failure(`Cannot find a route to ${host}`, { cause });
   } finally {
     socket.close();
   }
 }
 
-/** @throws Failure when the text cannot be a node's name */
+/** @throws Failure for an invalid node name */
 export function checkNodeName(name: string): string {
   if (!/^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name) || name.length > 253) {
     throw new Failure(
@@ -45,12 +45,12 @@ export function checkNodeName(name: string): string {
   return name;
 }
 
-/** The kubelet's marks in the kernel (packages/kubelet/src/network/plan, node-ruleset.ts, node-chains.ts and node-routes.ts). */
+/** The names and the routing protocol number that the kubelet uses for its rules and routes. */
 const NODE_TABLE = 'wherry-node';
 const NODE_CHAIN_PREFIX = 'WHERRY-NODE-';
 const ROUTE_PROTOCOL = '87';
 
-/** Removes what kubelet and proxy leave in the kernel of a host that is a node itself; nothing without their marks. */
+/** Removes the rules and routes that the kubelet and the proxy created on this host, and no others. */
 export async function removeNetworkTraces(context: Context, proxyProgram: string): Promise<void> {
   await runProgram(context.node, [proxyProgram, '--cleanup'], context);
   const run = commandRunner();

@@ -1,3 +1,4 @@
+// Upstream: cmd/kubeadm/app/cmd/join.go.
 import { rm } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join as joinPath, resolve } from 'node:path';
@@ -22,7 +23,7 @@ import { type JoinedNode, joinedFiles, readJoined, writeJoined } from './joined-
 import { runJoinedNode } from './run-joined-node.ts';
 
 export interface JoinFlags {
-  /** Folder of this node's state below $WHERRY_HOME; also the label of its containers. */
+  /** The folder of this node's state in $WHERRY_HOME; also the cluster label of its containers. */
   readonly name: string;
   readonly token: string;
   readonly discoveryTokenCaCertHash: readonly string[];
@@ -34,15 +35,15 @@ export interface JoinFlags {
   readonly containerRuntimeEndpoint?: string;
   readonly kubeletArg: readonly string[];
   readonly proxyArg: readonly string[];
-  /** Write the files of a node that others start into this folder, and start nothing. */
+  /** Only write the bootstrap files to this folder, and start nothing. */
   readonly out?: string;
 }
 
 const hashForm = /^sha256:[0-9a-f]{64}$/;
 
 /**
- * `wherry join`: makes this host a node of a cluster, with nothing but a token. Running it again continues where an
- * earlier call failed, and leaves a node alone that is as it should be.
+ * `wherry join`: makes this host a node of a cluster using a bootstrap token. It is idempotent, and resumes after a
+ * failed attempt.
  */
 export async function join(context: Context, target: string, flags: JoinFlags): Promise<void> {
   const endpoint = parseEndpoint(target);
@@ -52,7 +53,7 @@ export async function join(context: Context, target: string, flags: JoinFlags): 
   const progress = new Progress(context.terminal, context.clock);
   const attempt: Attempt = { endpoint, token, name, flags, progress };
   if (flags.out !== undefined) {
-    await joinByHand(context, attempt, resolve(flags.out));
+    await writeJoinFiles(context, attempt, resolve(flags.out));
     return;
   }
   const layout = clusterLayout(context.home, flags.name);
@@ -69,19 +70,19 @@ interface Attempt {
   readonly progress: Progress;
 }
 
-/** @throws Failure in kubeadm's words */
+/** @throws Failure with kubeadm's messages */
 function checkPinning({
   discoveryTokenCaCertHash: pins,
   discoveryTokenUnsafeSkipCaVerification: unsafe,
 }: JoinFlags): void {
-  const wrong = pins.find((pin) => !hashForm.test(pin));
-  if (wrong !== undefined)
+  const invalid = pins.find((pin) => !hashForm.test(pin));
+  if (invalid !== undefined)
     throw new Failure(
-      `invalid discovery token CA certificate hash: "${wrong}" is not of the form sha256:<64 hex digits>`,
+      `invalid discovery token CA certificate hash: "${invalid}" is not of the form sha256:<64 hex digits>`,
     );
   if (pins.length === 0 && unsafe !== true) {
     throw new Failure(
-      'using token-based discovery without --discovery-token-ca-cert-hash can be unsafe: whoever knows the token could pose as the cluster. Pass --discovery-token-unsafe-skip-ca-verification to continue',
+      'using token-based discovery without --discovery-token-ca-cert-hash can be unsafe: anyone with the token could impersonate the cluster. Pass --discovery-token-unsafe-skip-ca-verification to continue',
     );
   }
 }
@@ -110,12 +111,12 @@ async function joinHere(context: Context, attempt: Attempt, layout: ClusterLayou
   };
   await writeJoined(layout, node);
   await runJoinedNode(context, layout, node, progress);
-  // The token has done its work; the node renews its certificate by itself.
+  // The token is no longer needed: the kubelet renews its own certificate.
   await rm(files.bootstrap, { force: true });
-  sayJoined(context, name, isNode);
+  printJoined(context, name, isNode);
 }
 
-function sayJoined({ terminal }: Context, name: string, before: boolean): void {
+function printJoined({ terminal }: Context, name: string, before: boolean): void {
   if (before) {
     terminal.err(`Node "${name}" had joined the cluster before; its daemons run`);
     return;
@@ -127,8 +128,8 @@ function sayJoined({ terminal }: Context, name: string, before: boolean): void {
   terminal.err("Run 'kubectl get nodes' on the control-plane to see this node join the cluster.");
 }
 
-/** For hosts whose daemons systemd runs: everything but starting them. */
-async function joinByHand(context: Context, attempt: Attempt, folder: string): Promise<void> {
+/** `--out`: writes the bootstrap files for a host whose daemons systemd starts. */
+async function writeJoinFiles(context: Context, attempt: Attempt, folder: string): Promise<void> {
   const { name, token } = attempt;
   const info = await findCluster(context, attempt);
   await checkNameIsFree(context, info, attempt);
@@ -142,7 +143,7 @@ async function joinByHand(context: Context, attempt: Attempt, folder: string): P
   );
 }
 
-/** `name=value` and `--name=value` are the same. */
+/** Accepts both `name=value` and `--name=value`. */
 const asFlag = (text: string): string => (text.startsWith('--') ? text : `--${text}`);
 
 async function checkEngine(context: Context, flags: JoinFlags): Promise<string> {
@@ -163,7 +164,7 @@ function findCluster(context: Context, { endpoint, token, flags, progress }: Att
   const { host, port } = endpoint;
   const address = formatHostPort(host, port);
   return progress.step(
-    'reading what the cluster publishes',
+    'reading the cluster-info ConfigMap',
     async () => {
       const info = await discover(context, {
         endpoint: address,
@@ -178,13 +179,13 @@ function findCluster(context: Context, { endpoint, token, flags, progress }: Att
   );
 }
 
-/** A cluster that only knows itself by loopback is reached as it was reached now. */
+/** If the cluster publishes a loopback address, keep using the address that was just dialled. */
 function reachableServer(published: string, host: string, address: string): string {
   const isLoopback = (name: string): boolean => /^(127\.|localhost$|\[?::1\]?$)/.test(name);
   return isLoopback(new URL(published).hostname) && !isLoopback(host) ? `https://${address}` : published;
 }
 
-/** @throws Failure when somebody else is the node of this name, or the token lets nobody in */
+/** @throws Failure if a Ready node has this name, or the token does not authenticate */
 async function checkNameIsFree(context: Context, info: ClusterInfo, { name, token }: Attempt): Promise<void> {
   const client = createClient({ server: info.server, ca: info.authority, token: tokenText(token) });
   try {
@@ -199,7 +200,7 @@ async function checkNameIsFree(context: Context, info: ClusterInfo, { name, toke
   }
 }
 
-/** Another API server than the one that was read may see a new token a moment later. */
+/** Another API server may see a new token slightly later than the one that served cluster-info. */
 const UNKNOWN_TOKEN_TRIES = 3;
 const UNKNOWN_TOKEN_WAIT_MS = 500;
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
-import { clusterCidr, clusterCidrsOf, clusterDomain, dnsIp } from '../cluster/config.ts';
+import { clusterCidr, clusterCidrFlag, clusterDomain, dnsIp } from '../cluster/config.ts';
 import { readVersioned, UnknownFormat, writeVersioned } from '../cluster/format-version.ts';
-import type { HostPlace } from '../cluster/host-place.ts';
+import type { HostInfo } from '../cluster/host-place.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { LOOPBACK } from '../cluster/places.ts';
 import { daemonSpecs } from '../cluster/specs.ts';
@@ -10,17 +10,17 @@ import { requireConfig } from '../cluster/stored-config.ts';
 import { ipv6PodNetwork } from '../cluster/subnet.ts';
 import type { DaemonSpec } from '../daemons/spec.ts';
 
-/** This host as a node of a cluster whose control plane is elsewhere: what `join` decided. */
+/** joined.json: the configuration of this host as a node of a remote cluster. */
 export interface JoinedNode {
   readonly name: string;
-  /** Or one of each IP family, with a comma between them. */
+  /** One address, or one per IP family separated by a comma. */
   readonly address: string;
   /** URL of the API server, as the cluster publishes it. */
   readonly server: string;
   readonly runtime: 'docker' | 'hollow';
   /** The Docker engine, for example `unix:///var/run/docker.sock`. */
   readonly engine: string;
-  /** Further flags of the two daemons. */
+  /** Extra flags for the two daemons. */
   readonly kubeletArgs: readonly string[];
   readonly proxyArgs: readonly string[];
 }
@@ -45,8 +45,8 @@ export function requireKnown(layout: ClusterLayout): void {
   if (readJoined(layout) === undefined) requireConfig(layout);
 }
 
-/** Every daemon that this folder's cluster, or joined node, consists of. @throws Failure when it holds neither */
-export function knownSpecs(layout: ClusterLayout, host: HostPlace): readonly DaemonSpec[] {
+/** All daemons of the cluster or joined node in this folder. @throws Failure if it holds neither */
+export function knownSpecs(layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
   const joined = readJoined(layout);
   return joined === undefined ? daemonSpecs(requireConfig(layout), layout, host) : joinedSpecs(joined, layout);
 }
@@ -55,7 +55,7 @@ export async function writeJoined(layout: ClusterLayout, node: JoinedNode): Prom
   await writeVersioned(recordFile(layout), node);
 }
 
-/** Files of a joined node; kubeadm's names. */
+/** The files of a joined node, named as in kubeadm. */
 export function joinedFiles(layout: ClusterLayout) {
   return {
     authority: join(layout.pki, 'ca.crt'),
@@ -70,7 +70,7 @@ const KUBELET_HEALTH_PORT = 10248;
 const PROXY_HEALTH_PORT = 10256;
 const PROXY_METRICS_PORT = 10249;
 
-/** The daemons of a joined node. Its containers are found again by the folder's name. */
+/** The daemons of a joined node. Its containers are labelled with the folder's name. */
 export function joinedSpecs(node: JoinedNode, layout: ClusterLayout): readonly DaemonSpec[] {
   return [kubelet(node, layout), ...(node.runtime === 'docker' ? [proxy(node, layout)] : [])];
 }
@@ -102,12 +102,12 @@ function kubelet(node: JoinedNode, layout: ClusterLayout): DaemonSpec {
       ...node.kubeletArgs,
     ],
     files: [files.authority],
-    addresses: [`${primaryAddress(node)}:${portOf(node.kubeletArgs, 'port', KUBELET_PORT)}`],
-    probe: { scheme: 'http', host: LOOPBACK, port: portOf(node.kubeletArgs, 'healthz-port', KUBELET_HEALTH_PORT) },
+    addresses: [`${primaryAddress(node)}:${portFlag(node.kubeletArgs, 'port', KUBELET_PORT)}`],
+    probe: { scheme: 'http', host: LOOPBACK, port: portFlag(node.kubeletArgs, 'healthz-port', KUBELET_HEALTH_PORT) },
   };
 }
 
-/** With the node's own credentials, which it reads again when the kubelet has renewed them. */
+/** The proxy uses the kubelet's credentials, and reloads them after a rotation. */
 function proxy(node: JoinedNode, layout: ClusterLayout): DaemonSpec {
   return {
     name: `proxy-${node.name}`,
@@ -130,15 +130,15 @@ function proxy(node: JoinedNode, layout: ClusterLayout): DaemonSpec {
 
 const primaryAddress = ({ address }: JoinedNode): string => address.split(',')[0] ?? '';
 
-/** As `wherry up` and docs/three-hosts.md lay them; where a cluster's are others, --kubelet-arg and --proxy-arg say so. */
+/** The default pod CIDRs of `wherry up` and docs/three-hosts.md. --kubelet-arg and --proxy-arg override them. */
 const podNetworks = ({ address }: JoinedNode): string =>
-  clusterCidrsOf(address.includes(':') ? { ipv6: { clusterCidr: ipv6PodNetwork(clusterCidr) } } : {});
+  clusterCidrFlag(address.includes(':') ? { ipv6: { clusterCidr: ipv6PodNetwork(clusterCidr) } } : {});
 
 function enforcesPolicies(proxyArgs: readonly string[]): boolean {
   return !proxyArgs.includes('--proxy-mode=userspace') && !proxyArgs.includes('--network-policy=false');
 }
 
-function portOf(flags: readonly string[], name: string, usual: number): number {
+function portFlag(flags: readonly string[], name: string, fallback: number): number {
   const given = flags.findLast((flag) => flag.startsWith(`--${name}=`));
-  return given === undefined ? usual : Number(given.slice(name.length + 3));
+  return given === undefined ? fallback : Number(given.slice(name.length + 3));
 }

@@ -8,13 +8,13 @@ import { readConfig } from '../cluster/stored-config.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { daemonProgram } from '../daemons/start.ts';
-import { endOrphans, stopDaemons } from '../daemons/stop.ts';
+import { killOrphans, stopDaemons } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { removeContainers } from '../nodes/containers.ts';
 import { removeNetworkTraces } from './host.ts';
 import { type JoinedNode, readJoined } from './joined-node.ts';
 
-/** `wherry reset`: this host is no node any more. The cluster's Node object is for an administrator to delete. */
+/** `wherry reset`: removes the node's daemons, pods and files from this host. It does not delete the Node object. */
 export async function reset(context: Context, name: string, force: boolean): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, name);
@@ -33,7 +33,7 @@ export async function reset(context: Context, name: string, force: boolean): Pro
       'stopping daemons',
       async () => {
         await stopDaemons(context, layout, observeDaemons(layout));
-        await endOrphans(context, layout);
+        await killOrphans(context, layout);
       },
       () => 'daemons stopped',
     );

@@ -9,18 +9,18 @@ import { startDaemons } from '../cluster/start-daemons.ts';
 import { Undo } from '../cluster/undo.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { lastWords } from '../daemons/start.ts';
+import { lastLogMessage } from '../daemons/start.ts';
 import { hasCertificate } from './bootstrap-files.ts';
 import { type JoinedNode, joinedFiles, joinedSpecs } from './joined-node.ts';
 
-/** kubeadm's; a person may have to approve the request. */
+/** As in kubeadm; the request may need manual approval. */
 const BOOTSTRAP_MS_MAX = 5 * 60_000;
 const READY_MS_MAX = 60_000;
 const POLL_MS = 200;
 
 /**
- * Makes the daemons of a joined node run, and waits until the node is Ready. They stay when that takes too long: a
- * request may wait for somebody's approval, and `wherry daemon logs` says why.
+ * Starts the daemons of a joined node and waits until it is Ready. On timeout they keep running, because the
+ * certificate request may be awaiting approval; `wherry daemon logs` shows the reason.
  */
 export async function runJoinedNode(
   context: Context,
@@ -39,13 +39,19 @@ export async function runJoinedNode(
   );
   await progress.step(
     'waiting for the kubelet to perform the TLS Bootstrap',
-    () => until(context, layout, node, BOOTSTRAP_MS_MAX, 'its certificate', () => hasCertificate(context, certificate)),
+    () =>
+      pollWhileKubeletRuns(context, layout, node, BOOTSTRAP_MS_MAX, 'its certificate', () =>
+        hasCertificate(context, certificate),
+      ),
     () => `certificate of system:node:${node.name}`,
   );
   await startDaemons(context, layout, specs, new Map(), new Undo());
   await progress.step(
     'waiting for the node',
-    () => until(context, layout, node, READY_MS_MAX, 'the node to be Ready', () => isReady(context, layout, node)),
+    () =>
+      pollWhileKubeletRuns(context, layout, node, READY_MS_MAX, 'the node to be Ready', () =>
+        isReady(context, layout, node),
+      ),
     () => `node ${node.name} is Ready`,
   );
 }
@@ -62,8 +68,8 @@ async function isReady(context: Context, layout: ClusterLayout, { name }: Joined
   }
 }
 
-/** @throws Failure when it takes too long, or the kubelet ends meanwhile */
-async function until(
+/** Polls `done`. @throws Failure on timeout, or when the kubelet exits */
+async function pollWhileKubeletRuns(
   context: Context,
   layout: ClusterLayout,
   node: JoinedNode,
@@ -84,10 +90,10 @@ async function until(
     }
     const found = observeDaemons(layout).find(({ record }) => record.spec.name === kubelet);
     if (found === undefined || found.state === 'gone')
-      throw new Failure(`${kubelet} ended: ${await lastWords(layout, kubelet)}`);
+      throw new Failure(`${kubelet} ended: ${await lastLogMessage(layout, kubelet)}`);
     if (clock.monotonicMs() > deadlineMs) {
-      const words = await lastWords(layout, kubelet);
-      throw new Failure(`Waited ${msMax / 1000} s for ${what}${problem}. The kubelet says: ${words}`);
+      const lastMessage = await lastLogMessage(layout, kubelet);
+      throw new Failure(`Waited ${msMax / 1000} s for ${what}${problem}. The kubelet says: ${lastMessage}`);
     }
     await clock.sleep(POLL_MS, signal);
   }

@@ -4,7 +4,7 @@ import { type BootstrapToken, tokenText } from './bootstrap-token.ts';
 
 const header = ['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS'];
 
-/** The list of tokens as kubeadm shows it. */
+/** The table of `kubeadm token list`. */
 export function tokenTable(tokens: readonly BootstrapToken[], nowMs: number): string {
   const rows = tokens.map((token) => {
     const { expiresAtMs, usages, description, groups } = token;
@@ -20,7 +20,7 @@ export function tokenTable(tokens: readonly BootstrapToken[], nowMs: number): st
   return alignTabs([header, ...rows].map((cells) => cells.join('\t')).join('\n'), { minWidth: 10, padding: 3 });
 }
 
-/** In one unit, rounded down. */
+/** A duration in its largest unit, rounded down. */
 function shortDuration(ms: number): string {
   const seconds = Math.trunc(ms / 1000);
   if (Number.isNaN(seconds) || seconds < -1) return '<invalid>';

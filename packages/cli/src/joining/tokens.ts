@@ -1,3 +1,4 @@
+// Upstream: cmd/kubeadm/app/cmd/token.go.
 import { type ConfigMap, isAlreadyExists, isNotFound, resources } from '@wherry/api';
 import type { ConnectionFlags } from '@wherry/kubectl';
 import { CommandError, durationMs } from '@wherry/kubectl';
@@ -10,12 +11,12 @@ import {
   newToken,
   parseToken,
   secretName,
-  secretOf,
   TOKEN_NAMESPACE,
   TOKEN_TYPE,
+  tokenFromSecret,
   tokenId,
-  tokenOf,
   tokenText,
+  tokenToSecret,
 } from './bootstrap-token.ts';
 import { authorityHashes, CLUSTER_INFO, CONTENT_KEY, parseClusterInfo } from './cluster-info.ts';
 import { tokenTable } from './token-table.ts';
@@ -28,7 +29,7 @@ export interface CreateTokenFlags extends ConnectionFlags {
   readonly printJoinCommand?: true;
 }
 
-/** `wherry token create`: kubeadm's, with its defaults and its answers. */
+/** `wherry token create`, with kubeadm's defaults and messages. */
 export async function createToken(context: Context, text: string | undefined, flags: CreateTokenFlags): Promise<void> {
   const ttlMs = durationMs('--ttl', flags.ttl);
   if (ttlMs < 0) throw new CommandError(`invalid argument "${flags.ttl}" for "--ttl": must not be negative`);
@@ -42,17 +43,17 @@ export async function createToken(context: Context, text: string | undefined, fl
   checkToken(token);
   await withSession(context, flags, async (session) => {
     try {
-      await session.client.create(resources.secrets, secretOf(token), { signal: context.signal });
+      await session.client.create(resources.secrets, tokenToSecret(token), { signal: context.signal });
     } catch (error) {
       if (!isAlreadyExists(error)) throw error;
       throw new CommandError(`a token with id "${token.id}" already exists`, { cause: error });
     }
-    const answer = flags.printJoinCommand === true ? await joinCommand(context, session, token) : tokenText(token);
-    context.terminal.out(answer);
+    const output = flags.printJoinCommand === true ? await joinCommand(context, session, token) : tokenText(token);
+    context.terminal.out(output);
   });
 }
 
-/** What to type on the host that is to join. */
+/** The command to run on the joining host. */
 async function joinCommand(context: Context, session: Session, token: BootstrapToken): Promise<string> {
   const { server, authority } = await publishedInfo(context, session);
   const hashes = authorityHashes(authority).map((hash) => `--discovery-token-ca-cert-hash ${hash}`);
@@ -61,7 +62,7 @@ async function joinCommand(context: Context, session: Session, token: BootstrapT
   return `wherry join ${endpoint} --token ${tokenText(token)} ${hashes.join(' ')}`;
 }
 
-/** The kubeconfig may know the server by an address of this host alone; what is published is for all. */
+/** Reads cluster-info, because the kubeconfig may hold an address that only this host can reach. */
 async function publishedInfo(context: Context, { client }: Session) {
   const { namespace, name } = CLUSTER_INFO;
   let published: ConfigMap;
@@ -89,7 +90,7 @@ export async function listTokens(context: Context, flags: ConnectionFlags): Prom
     const tokens: BootstrapToken[] = [];
     for (const secret of items) {
       try {
-        tokens.push(tokenOf(secret));
+        tokens.push(tokenFromSecret(secret));
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
         context.terminal.err(error.text);

@@ -5,29 +5,29 @@ import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, type Experiment, readExperiment } from '@wherry/lab';
 import type { Context } from '../context.ts';
 
-const ENDING = '.yaml';
-/** Files are numbered, so that a listing has the order in which they are best done. */
+const EXTENSION = '.yaml';
+/** The numeric prefix of a file name, which sets the suggested order. */
 const NUMBER = /^\d+-/;
 
-const folderOf = (context: Context): string => join(context.root, 'packages/lab/experiments');
+const experimentsFolder = (context: Context): string => join(context.root, 'packages/lab/experiments');
 
-/** Those that come with Wherry, in their order. */
+/** The built-in experiments, in order. */
 export function allExperiments(context: Context): readonly Experiment[] {
-  const folder = folderOf(context);
+  const folder = experimentsFolder(context);
   return readdirSync(folder)
-    .filter((file) => file.endsWith(ENDING))
+    .filter((file) => file.endsWith(EXTENSION))
     .sort()
-    .map((file) => read(join(folder, file)));
+    .map((file) => readExperimentFile(join(folder, file)));
 }
 
-export const isExperimentFile = (name: string): boolean => name.endsWith(ENDING) || name.endsWith('.yml');
+export const isExperimentFile = (name: string): boolean => name.endsWith(EXTENSION) || name.endsWith('.yml');
 
-/** @param name of an experiment, or the path of a file */
+/** @param name a built-in experiment, or a file path */
 export function findExperiment(context: Context, name: string): Experiment {
   if (isExperimentFile(name)) {
     const path = resolve(name);
     if (!existsSync(path)) throw new Failure(`There is no file ${path}`);
-    return read(path);
+    return readExperimentFile(path);
   }
   const all = allExperiments(context);
   const found = all.find((experiment) => experiment.name === name);
@@ -35,7 +35,7 @@ export function findExperiment(context: Context, name: string): Experiment {
   throw new Failure(`There is no experiment "${name}": there are ${all.map((each) => each.name).join(', ')}`);
 }
 
-function read(path: string): Experiment {
+function readExperimentFile(path: string): Experiment {
   const name = basename(path)
     .replace(/\.ya?ml$/, '')
     .replace(NUMBER, '');

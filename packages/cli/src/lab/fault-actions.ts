@@ -12,35 +12,35 @@ import { composeSite } from './sites/compose.ts';
 import { hostSite } from './sites/host.ts';
 import { ownSite } from './sites/own.ts';
 import type { FaultSite } from './sites/site.ts';
-import { spoken } from './spoken.ts';
+import { asUserError } from './spoken.ts';
 
 const FAULT_MS_MAX = 3_600_000;
 
-/** @throws Failure that says what cannot be */
+/** @throws Failure for an unknown kind or invalid flags */
 export function parseRequest(kind: string, targets: readonly string[], flags: AddFlags): FaultRequest {
   if (!isFaultName(kind)) {
     throw new Failure(`There is no fault "${kind}": there are ${Object.keys(faultNames).join(', ')}`);
   }
-  const forMs = duration('--for', flags.for);
+  const forMs = parseDurationFlag('--for', flags.for);
   if (forMs <= 0 || forMs > FAULT_MS_MAX) throw new Failure('--for must be more than 0 and at most 1h');
   const request: FaultRequest = {
     kind,
     targets,
     forMs,
-    ...(flags.delay === undefined ? {} : { delayMs: duration('--delay', flags.delay) }),
-    ...(flags.jitter === undefined ? {} : { jitterMs: duration('--jitter', flags.jitter) }),
-    ...(flags.percent === undefined ? {} : { percent: number('--percent', flags.percent, 0, 100) }),
-    ...(flags.skew === undefined ? {} : { skewMs: duration('--skew', flags.skew) }),
-    ...(flags.rate === undefined ? {} : { rate: number('--rate', flags.rate, 0.01, 100) }),
+    ...(flags.delay === undefined ? {} : { delayMs: parseDurationFlag('--delay', flags.delay) }),
+    ...(flags.jitter === undefined ? {} : { jitterMs: parseDurationFlag('--jitter', flags.jitter) }),
+    ...(flags.percent === undefined ? {} : { percent: parseNumberFlag('--percent', flags.percent, 0, 100) }),
+    ...(flags.skew === undefined ? {} : { skewMs: parseDurationFlag('--skew', flags.skew) }),
+    ...(flags.rate === undefined ? {} : { rate: parseNumberFlag('--rate', flags.rate, 0.01, 100) }),
     ...(flags.oneWay === undefined ? {} : { oneWay: true }),
     ...(flags.field === undefined ? {} : { field: flags.field }),
   };
-  spoken(() => checkRequest(request));
+  asUserError(() => checkRequest(request));
   return request;
 }
 
 export async function addFault(context: Context, flags: SiteFlags, request: FaultRequest): Promise<void> {
-  const site = siteOf(context, flags);
+  const site = selectSite(context, flags);
   const owner = { name: 'wherry fault add', bound: false };
   const record = await beginFault(context, site, request, owner);
   const ends = formatDuration(request.forMs);
@@ -55,7 +55,7 @@ export function listKinds({ terminal }: Context): void {
 }
 
 export function listFaults(context: Context, flags: SiteFlags): void {
-  const faults = readFaults(siteOf(context, flags));
+  const faults = readFaults(selectSite(context, flags));
   if (faults.length === 0) {
     context.terminal.out('No faults');
     return;
@@ -73,19 +73,20 @@ export async function clearFaults(
   flags: SiteFlags,
   which: { readonly all: true } | string,
 ): Promise<void> {
-  const site = siteOf(context, flags);
-  const tell = (id: string) => context.terminal.out(`${id} ended`);
-  if (typeof which !== 'string') return endAllFaults(context, site, tell);
+  const site = selectSite(context, flags);
+  const printEnded = (id: string) => context.terminal.out(`${id} ended`);
+  if (typeof which !== 'string') return endAllFaults(context, site, printEnded);
   if (!readFaults(site).some(({ id }) => id === which)) {
     throw new Failure(`There is no fault "${which}": see "wherry fault list ${site.flag}"`);
   }
   await endFault(context, site, which);
-  tell(which);
+  printEnded(which);
 }
 
-export const keep = (context: Context, flags: SiteFlags): Promise<void> => keepFaults(context, siteOf(context, flags));
+export const keep = (context: Context, flags: SiteFlags): Promise<void> =>
+  keepFaults(context, selectSite(context, flags));
 
-function siteOf(context: Context, { name, compose, host }: SiteFlags): FaultSite {
+function selectSite(context: Context, { name, compose, host }: SiteFlags): FaultSite {
   if (host !== undefined) return hostSite(context);
   if (compose !== undefined) return composeSite(context, compose === true ? undefined : compose);
   const layout = clusterLayout(context.home, name);
@@ -93,13 +94,13 @@ function siteOf(context: Context, { name, compose, host }: SiteFlags): FaultSite
   return ownSite(context, layout);
 }
 
-function duration(flag: string, text: string): number {
+function parseDurationFlag(flag: string, text: string): number {
   const ms = parseDuration(text);
   if (ms === undefined) throw new Failure(`${flag} is "${text}", must be a duration such as 200ms, 10s or 1m30s`);
   return ms;
 }
 
-function number(flag: string, text: string, min: number, max: number): number {
+function parseNumberFlag(flag: string, text: string, min: number, max: number): number {
   const value = Number(text);
   if (text.trim() === '' || !(value >= min && value <= max))
     throw new Failure(`${flag} is "${text}", must be from ${min} to ${max}`);

@@ -10,7 +10,7 @@ import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { Locked } from '../cluster/lock.ts';
 import type { Context } from '../context.ts';
 import { beginFault, endAllFaults, endFault, keepFaults } from './fault-desk.ts';
-import { forgetAllFaults, readFaults } from './fault-records.ts';
+import { readFaults, removeFaultRecords } from './fault-records.ts';
 import type { FaultSite } from './sites/site.ts';
 
 const owner = { name: 'a test', bound: false };
@@ -101,7 +101,7 @@ test('ending waits for a command that changes the cluster', async () => {
 test('ending starts nothing when the command that it waited for took the cluster down', async () => {
   const { id } = await begin('a');
   start.mockImplementationOnce(async () => {
-    await forgetAllFaults(layout);
+    await removeFaultRecords(layout);
     throw new Locked('wait');
   });
   await endFault(context, site, id);

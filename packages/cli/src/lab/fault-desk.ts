@@ -7,13 +7,13 @@ import { commandLineFile } from '../bundles/programs.ts';
 import { Locked, withLock } from '../cluster/lock.ts';
 import type { Context } from '../context.ts';
 import { identify, stateOf } from '../daemons/process-identity.ts';
-import { type FaultRecord, forgetFault, readFaults, writeFault } from './fault-records.ts';
+import { type FaultRecord, readFaults, removeFaultRecord, writeFault } from './fault-records.ts';
 import type { FaultSite } from './sites/site.ts';
 
-const LOOK_MS = 200;
-/** What could not be ended the keeper leaves alone for so long; others get their turn meanwhile. */
+const POLL_MS = 200;
+/** How long the keeper waits before it retries a fault that it could not end. */
 const RETRY_MS = 1000;
-/** So long one who ends a fault waits for other commands. */
+/** How long ending a fault waits for another command's lock. */
 const LOCKED_MS_MAX = 120_000;
 
 export interface FaultOwner {
@@ -23,8 +23,8 @@ export interface FaultOwner {
 }
 
 /**
- * Makes a fault, and sees to its end: a process of its own undoes it when its time is over or its owner has died. When a step
- * cannot be done, the others are undone.
+ * Starts a fault, and a keeper process (`wherry fault keep`) that ends it when it expires or its owner dies. If a step
+ * fails, the earlier steps are undone.
  */
 export async function beginFault(
   context: Context,
@@ -46,7 +46,7 @@ export async function beginFault(
     steps: plan.map((step) => ({ step })),
   };
   try {
-    return await alone(context, site, `fault-${id}`, async () => {
+    return await withSiteLock(context, site, `fault-${id}`, async () => {
       await writeFault(site, record);
       startKeeper(context, site);
       return performAll(site, record);
@@ -63,7 +63,7 @@ async function performAll(site: FaultSite, record: FaultRecord): Promise<FaultRe
     try {
       steps.push(await perform(site.parts, step, `${record.owner} (${record.id})`, record.request.forMs));
     } catch (error) {
-      // It may be half done. It is tried just once: mostly what kept it from being done keeps it from being undone.
+      // The step may be half done. Try to undo it only once, since the same error usually prevents that too.
       await undo(site.parts, { step }).catch(() => undefined);
       await writeFault(site, { ...record, steps });
       throw error;
@@ -74,28 +74,28 @@ async function performAll(site: FaultSite, record: FaultRecord): Promise<FaultRe
 }
 
 /**
- * Undoes a fault, unless somebody else has. Waits for whoever works on it, or on its cluster.
- * @throws Failure when it cannot be undone now; it keeps its record, so that it can be tried again
+ * Ends a fault, unless it has already ended. Waits for commands that hold the fault's or the cluster's lock.
+ * @throws Failure if it cannot be undone now; the record is kept for a retry
  */
 export async function endFault(context: Context, site: FaultSite, id: string): Promise<void> {
   const deadlineMs = context.clock.monotonicMs() + LOCKED_MS_MAX;
   for (;;) {
     try {
-      return await endNow(context, site, id);
+      return await tryEndFault(context, site, id);
     } catch (error) {
       if (!(error instanceof Locked) || context.clock.monotonicMs() > deadlineMs) throw error;
     }
-    await context.clock.sleep(LOOK_MS, context.signal);
+    await context.clock.sleep(POLL_MS, context.signal);
   }
 }
 
 /**
- * Ends all that can be ended, the latest first. What fails has a second turn, for it may need what another fault had taken
- * away: a kubelet cannot start without its engine.
- * @throws Failure that names those that are left
+ * Ends all faults, newest first. Failures get a second pass, because undoing one fault may depend on another: a kubelet
+ * cannot start without its engine.
+ * @throws Failure that lists the remaining faults
  */
 export async function endAllFaults(context: Context, site: FaultSite, onEnded: (id: string) => void): Promise<void> {
-  const turn = async (): Promise<readonly string[]> => {
+  const pass = async (): Promise<readonly string[]> => {
     const problems: string[] = [];
     for (const { id } of readFaults(site).toReversed()) {
       await endFault(context, site, id).then(
@@ -105,62 +105,68 @@ export async function endAllFaults(context: Context, site: FaultSite, onEnded: (
     }
     return problems;
   };
-  if ((await turn()).length === 0) return;
-  const problems = await turn();
+  if ((await pass()).length === 0) return;
+  const problems = await pass();
   if (problems.length > 0) throw new Failure(problems.join('\n'));
 }
 
-/** @throws Locked when nothing but another command is in the way */
-function endNow(context: Context, site: FaultSite, id: string): Promise<void> {
-  return alone(context, site, `fault-${id}`, async () => {
-    // Read only now: somebody may have ended it meanwhile, or taken the cluster down.
+/** @throws Locked if the only obstacle is another command's lock */
+function tryEndFault(context: Context, site: FaultSite, id: string): Promise<void> {
+  return withSiteLock(context, site, `fault-${id}`, async () => {
+    // Read under the lock: another process may have ended the fault or stopped the cluster.
     const steps = readFaults(site).find((fault) => fault.id === id)?.steps ?? [];
     const failures: unknown[] = [];
-    // One after the other: only one command at a time may start daemons.
+    // Sequentially, because starting a daemon takes the cluster's lock.
     for (const step of steps.toReversed()) await undo(site.parts, step).catch((error: unknown) => failures.push(error));
-    if (failures.length === 0) return forgetFault(site, id);
+    if (failures.length === 0) return removeFaultRecord(site, id);
     const message = `Cannot end fault ${id}: ${failures.map(describeError).join('; ')}`;
     throw failures.every((failure) => failure instanceof Locked) ? new Locked(message) : new Failure(message);
   });
 }
 
-/** The keeper's work: ends what is over, until there is nothing left to keep. One keeps for all. */
+/** The keeper: ends expired and orphaned faults until none is left. Only one keeper runs per site. */
 export async function keepFaults(context: Context, site: FaultSite): Promise<void> {
   try {
-    // What was made while the lock was given back is there at the second look: its own keeper may have found it taken.
-    while (readFaults(site).length > 0) await alone(context, site, 'faults', () => endInTime(context, site));
+    // Check again after releasing the lock: the keeper of a new fault may have found it held, and exited.
+    while (readFaults(site).length > 0)
+      await withSiteLock(context, site, 'faults', () => endExpiredFaults(context, site));
   } catch (error) {
     if (!(error instanceof Locked)) throw error;
   }
 }
 
-async function endInTime(context: Context, site: FaultSite): Promise<void> {
+async function endExpiredFaults(context: Context, site: FaultSite): Promise<void> {
   for (let records = readFaults(site); records.length > 0; records = readFaults(site)) {
-    let restMs = LOOK_MS;
+    let sleepMs = POLL_MS;
     for (const { id, ownerProcess, endsAt } of records.toReversed()) {
       const isOrphan = ownerProcess !== undefined && stateOf(ownerProcess) === 'gone';
       if (!isOrphan && context.clock.now() < endsAt) continue;
-      await endNow(context, site, id).catch((error: unknown) => {
+      await tryEndFault(context, site, id).catch((error: unknown) => {
         context.terminal.err(describeError(error));
-        restMs = RETRY_MS;
+        sleepMs = RETRY_MS;
       });
     }
-    await context.clock.sleep(restMs, context.signal);
+    await context.clock.sleep(sleepMs, context.signal);
   }
 }
 
-/** @throws Locked when somebody else has the lock of that name */
-function alone<T>(context: Context, { name, folder }: FaultSite, lock: string, work: () => Promise<T>): Promise<T> {
+/** @throws Locked if another process holds this lock */
+function withSiteLock<T>(
+  context: Context,
+  { name, folder }: FaultSite,
+  lock: string,
+  work: () => Promise<T>,
+): Promise<T> {
   return withLock({ name, folder, lock: join(folder, `${lock}.lock`) }, context.pid, work);
 }
 
-/** It outlives this process, whatever happens to it. */
+/** The keeper is detached, so it survives this process. */
 function startKeeper(context: Context, site: FaultSite): void {
   const child = spawn(context.node, [commandLineFile(context.root), 'fault', 'keep', site.flag], {
     detached: true,
     stdio: 'ignore',
     env: { ...context.environment, WHERRY_HOME: context.home },
   });
-  child.on('error', (error) => context.terminal.err(`Nobody will end this fault by itself: ${error.message}`));
+  child.on('error', (error) => context.terminal.err(`This fault will not end automatically: ${error.message}`));
   child.unref();
 }

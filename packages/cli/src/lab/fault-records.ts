@@ -6,47 +6,47 @@ import type { DoneStep, FaultRequest } from '@wherry/lab';
 import { writeAtomically } from '@wherry/pki';
 import type { ProcessIdentity } from '../daemons/process-identity.ts';
 
-/** A fault that somebody made: written down before it is there, so that whoever comes later can end it. */
+/** The record of a fault. It is written before the fault starts, so that any later process can end it. */
 export interface FaultRecord {
   readonly id: string;
   readonly request: FaultRequest;
-  /** Who made it, for people. */
+  /** The creator, for display. */
   readonly owner: string;
-  /** Ends the fault with it; a fault of `wherry fault add` has none. */
+  /** The fault ends when this process exits. Absent for `wherry fault add`. */
   readonly ownerProcess?: ProcessIdentity;
   /** Milliseconds since the Unix epoch. */
   readonly startedAt: number;
   readonly endsAt: number;
-  /** What was done, or is about to be. */
+  /** The steps that were performed, or are about to be. */
   readonly steps: readonly DoneStep[];
 }
 
-/** A cluster's layout, or another site of faults. */
-interface Place {
+/** A cluster's layout, or another `FaultSite`. */
+interface Site {
   readonly folder: string;
 }
 
-const folderOf = (place: Place): string => join(place.folder, 'faults');
-const fileOf = (place: Place, id: string): string => join(folderOf(place), `${id}.json`);
+const faultsFolder = (site: Site): string => join(site.folder, 'faults');
+const recordFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}.json`);
 
-export async function writeFault(place: Place, record: FaultRecord): Promise<void> {
-  await mkdir(folderOf(place), { recursive: true, mode: 0o700 });
-  await writeAtomically(fileOf(place, record.id), JSON.stringify(record), 0o600);
+export async function writeFault(site: Site, record: FaultRecord): Promise<void> {
+  await mkdir(faultsFolder(site), { recursive: true, mode: 0o700 });
+  await writeAtomically(recordFile(site, record.id), JSON.stringify(record), 0o600);
 }
 
-export async function forgetFault(place: Place, id: string): Promise<void> {
-  await rm(fileOf(place, id), { force: true });
+export async function removeFaultRecord(site: Site, id: string): Promise<void> {
+  await rm(recordFile(site, id), { force: true });
 }
 
-/** Of a cluster that is down: there is nothing left to undo, and whoever keeps its faults must not start its daemons again. */
-export async function forgetAllFaults(place: Place): Promise<void> {
-  await rm(folderOf(place), { recursive: true, force: true });
+/** For a stopped cluster: there is nothing to undo, and the keeper must not restart its daemons. */
+export async function removeFaultRecords(site: Site): Promise<void> {
+  await rm(faultsFolder(site), { recursive: true, force: true });
 }
 
 /** Oldest first. */
-export function readFaults(place: Place): readonly FaultRecord[] {
-  return namesIn(folderOf(place))
-    .map((name) => readRecord(join(folderOf(place), name)))
+export function readFaults(site: Site): readonly FaultRecord[] {
+  return namesIn(faultsFolder(site))
+    .map((name) => readRecord(join(faultsFolder(site), name)))
     .filter((record) => record !== undefined)
     .sort((a, b) => a.startedAt - b.startedAt);
 }
@@ -60,7 +60,7 @@ function namesIn(folder: string): readonly string[] {
   }
 }
 
-/** Undefined when it has just ended. */
+/** @returns undefined if the fault has just ended */
 function readRecord(path: string): FaultRecord | undefined {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));

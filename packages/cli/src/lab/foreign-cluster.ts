@@ -2,46 +2,46 @@ import { tmpdir } from 'node:os';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Experiment, Faults, LabCluster } from '@wherry/lab';
 import type { Context } from '../context.ts';
-import { connectionOf, runWherry } from './lab-cluster.ts';
+import { loadConnection, runWherry } from './lab-cluster.ts';
 
-/** Commands about what a cluster of ours consists of. */
-const OWN = /^(store|daemon|node|pki|up|down)\b/;
+/** Commands that work only on a cluster managed by wherry. */
+const WHERRY_ONLY = /^(store|daemon|node|pki|up|down)\b/;
 
-/** Whether an experiment asks for nothing but what any Kubernetes has an API for. */
+/** Whether an experiment needs only the Kubernetes API. */
 export const worksAnywhere = ({ steps }: Experiment): boolean =>
   steps.every((step) => {
-    if (step.kind === 'run') return !OWN.test(step.command);
+    if (step.kind === 'run') return !WHERRY_ONLY.test(step.command);
     if (step.kind !== 'until' && step.kind !== 'holds') return step.kind !== 'fault';
     const { condition } = step;
     return 'run' in condition
-      ? !OWN.test(condition.run)
+      ? !WHERRY_ONLY.test(condition.run)
       : !('daemon' in condition || 'leader' in condition || 'event' in condition);
   });
 
-const refuse = (): never => {
+const unsupported = (): never => {
   throw new Failure('Only daemons that "wherry up" started can be broken: this is another cluster');
 };
 
-export const noFaults: Faults = { begin: refuse, end: async () => undefined };
+export const noFaults: Faults = { begin: unsupported, end: async () => undefined };
 
-/** Any other Kubernetes, known by its API alone: nothing of it can be broken, and nobody there tells what he decided. */
+/** Any Kubernetes cluster, reached through its API only. It supports no faults and provides no logs. */
 export function foreignCluster(context: Context, kubeconfig: string): LabCluster {
   return {
     name: kubeconfig,
     folder: tmpdir(),
     members: async () => [],
-    kill: refuse,
-    readdress: refuse,
-    pause: refuse,
-    resume: refuse,
-    start: refuse,
-    killNode: refuse,
-    startNode: refuse,
-    plug: refuse,
-    inject: refuse,
-    withdraw: refuse,
+    kill: unsupported,
+    readdress: unsupported,
+    pause: unsupported,
+    resume: unsupported,
+    start: unsupported,
+    killNode: unsupported,
+    startNode: unsupported,
+    plug: unsupported,
+    inject: unsupported,
+    withdraw: unsupported,
     command: (words) => runWherry(context, words, { KUBECONFIG: kubeconfig }),
-    connection: async () => connectionOf(kubeconfig),
+    connection: async () => loadConnection(kubeconfig),
     logs: async () => [],
   };
 }

@@ -49,22 +49,22 @@ export async function report(context: Context, run: string | undefined, open: bo
   child.unref();
 }
 
-export function compare(context: Context, one: string, other: string): void {
-  const [first, second] = [findRun(context, one).result, findRun(context, other).result];
+export function compare(context: Context, firstRun: string, secondRun: string): void {
+  const [first, second] = [findRun(context, firstRun).result, findRun(context, secondRun).result];
   const figure = (ms: number | undefined) => (ms === undefined ? '-' : formatDuration(ms));
   const rows = first.expectations.map(({ what, observedMs, wanted }) => {
-    const same = second.expectations.find((each) => each.what === what);
-    return [what, figure(observedMs), figure(same?.observedMs), wanted];
+    const match = second.expectations.find((each) => each.what === what);
+    return [what, figure(observedMs), figure(match?.observedMs), wanted];
   });
   context.terminal.out(
     table(
-      ['WHAT', one, other, 'EXPECTED'].map((name) => name.toUpperCase()),
+      ['WHAT', firstRun, secondRun, 'EXPECTED'].map((name) => name.toUpperCase()),
       rows,
     ),
   );
 }
 
-/** The latest run of each experiment, as a table of Markdown. */
+/** Prints the latest run of each experiment as a Markdown table. */
 export function results(context: Context): void {
   const runs = allRuns(context);
   const rows = allExperiments(context).flatMap(({ name, title }) => {

@@ -7,7 +7,7 @@ import { loadKubeconfig, type ServerConnection } from '@wherry/client';
 import type { LabCluster, Member } from '@wherry/lab';
 import { commandLineFile } from '../bundles/programs.ts';
 import { nodeNetwork } from '../cluster/config.ts';
-import { hostPlace } from '../cluster/host-place.ts';
+import { readHostInfo } from '../cluster/host-place.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
 import { storeName } from '../cluster/server-specs.ts';
@@ -26,16 +26,16 @@ import { knownSpecs } from '../joining/joined-node.ts';
 import { killNode, startNode } from '../nodes/actions.ts';
 import { plugNode } from '../nodes/cable.ts';
 import { clusterLabel } from '../nodes/network.ts';
-import { askHashes } from '../store-commands/hashes.ts';
+import { fetchHashes } from '../store-commands/hashes.ts';
 import { injectFault, withdrawFault } from './fault-door.ts';
 
-/** Of a command's output the end is kept. */
+/** Only the end of a command's output is kept. */
 const OUTPUT_CHARACTERS_MAX = 10_000;
 
-/** A cluster of this machine, in the hands of the failure lab. */
+/** Implements the lab's `LabCluster` for a cluster on this machine. */
 export function labCluster(context: Context, layout: ClusterLayout): LabCluster {
   const { name } = layout;
-  // The lab tells itself what it does.
+  // The lab prints its own progress.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
   const find = (member: string): ObservedDaemon | undefined =>
     observeDaemons(layout).find(({ record }) => record.spec.name === member);
@@ -55,7 +55,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     pause: (member) => signal(member, 'SIGSTOP'),
     resume: (member) => signal(member, 'SIGCONT'),
     async start(member) {
-      const spec = select(knownSpecs(layout, hostPlace(context)), member, layout);
+      const spec = select(knownSpecs(layout, readHostInfo(context)), member, layout);
       await withLock(layout, context.pid, () => restartDaemon(context, layout, spec));
     },
     killNode: (node) => killNode(quiet, name, node),
@@ -64,11 +64,11 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     inject: (member, fault, owner, forMs) => injectFault(member, faultSocket(layout, member), { fault, owner, forMs }),
     withdraw: (member, id) => withdrawFault(faultSocket(layout, member), id),
     command: (words) => runWherry(context, words, { WHERRY_CLUSTER: name, KUBECONFIG: layout.kubeconfig }),
-    connection: async () => connectionOf(layout.kubeconfig),
-    storeHashes: async () => (await askHashes(context, { name })).filter((answer) => 'hash' in answer),
+    connection: async () => loadConnection(layout.kubeconfig),
+    storeHashes: async () => (await fetchHashes(context, { name })).filter((result) => 'hash' in result),
     containers: () =>
       nodeNetwork(requireConfig(layout)) && { docker: dockerAt(dockerHost(context)), label: `${clusterLabel}=${name}` },
-    logs: async () => logsOf(layout),
+    logs: async () => listLogs(layout),
   };
 }
 
@@ -90,18 +90,18 @@ async function freePort(): Promise<number> {
 
 const logName = /^(.+?)(\.jsonl|\.audit\.log)$/;
 
-/** Logs of all daemons, with what API servers write of requests. */
-export function logsOf(layout: ClusterLayout): readonly { readonly member: string; readonly path: string }[] {
+/** The logs of all daemons, including the API servers' audit logs. */
+export function listLogs(layout: ClusterLayout): readonly { readonly member: string; readonly path: string }[] {
   return readdirSync(layout.logs).flatMap((file) => {
     const member = logName.exec(file)?.[1];
     return member === undefined ? [] : [{ member, path: join(layout.logs, file) }];
   });
 }
 
-export const connectionOf = (kubeconfig: string): ServerConnection =>
+export const loadConnection = (kubeconfig: string): ServerConnection =>
   loadKubeconfig(readFileSync(kubeconfig), (path) => readFileSync(path, 'utf8')).connection;
 
-/** @param environment says which cluster is meant */
+/** @param environment selects the cluster */
 export async function runWherry(
   context: Context,
   words: readonly string[],

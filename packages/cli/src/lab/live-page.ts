@@ -7,17 +7,17 @@ import { followLogs, renderLive, type TimelineEvent, Writers } from '@wherry/lab
 import type { ClusterLayout } from '../cluster/layout.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { logsOf } from './lab-cluster.ts';
+import { listLogs } from './lab-cluster.ts';
 import { pageAssets } from './runs.ts';
 
-const TELL_MS = 250;
-/** A browser that is further behind than this is let go, and connects again. */
+const FLUSH_MS = 250;
+/** A browser with more unsent data than this is disconnected; it then reconnects. */
 const BEHIND_BYTES_MAX = 8 << 20;
 
 /**
- * Serves a page on this machine that draws events as they come, until the signal aborts.
- * @param wanted which of them
- * @returns the page's address; whoever does not know all of it sees nothing
+ * Serves a live timeline on loopback until the signal aborts.
+ * @param wanted selects the events to show
+ * @returns the page's URL, whose path is a secret
  */
 export async function serveLivePage(
   context: Context,
@@ -32,7 +32,7 @@ export async function serveLivePage(
       response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }).end(page);
     } else if (request.url === `/${secret}/events`) {
       response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
-      tell(context, layout, response, wanted).catch((error: unknown) => response.destroy(error as Error));
+      streamEvents(context, layout, response, wanted).catch((error: unknown) => response.destroy(error as Error));
     } else response.writeHead(404).end();
   });
   server.listen(port, '127.0.0.1');
@@ -44,8 +44,8 @@ export async function serveLivePage(
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/${secret}/`;
 }
 
-/** Everything from now on, joined to its causes, for one browser. */
-async function tell(
+/** Streams new events, linked to their causes, to one browser as server-sent events. */
+async function streamEvents(
   { clock, signal }: Context,
   layout: ClusterLayout,
   response: ServerResponse,
@@ -57,23 +57,23 @@ async function tell(
   const send = (event: string, data: object) => response.write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`);
   const lanes = observeDaemons(layout).map(({ record }) => record.spec.name);
   send('begin', { lanes, startedMs: clock.now(), endedMs: clock.now() });
-  const waiting: TimelineEvent[] = [];
-  const listen = async () => {
+  const pending: TimelineEvent[] = [];
+  const collect = async () => {
     const writers = new Writers();
     let index = 0;
-    for await (const event of followLogs(async () => logsOf(layout), clock, listening)) {
+    for await (const event of followLogs(async () => listLogs(layout), clock, listening)) {
       if (!wanted(event)) continue;
       writers.note(index, event);
       const cause = writers.causeOf(index++, event);
-      waiting.push(cause === undefined ? event : { ...event, cause });
+      pending.push(cause === undefined ? event : { ...event, cause });
     }
   };
-  const speak = async () => {
-    while (await pause(clock, TELL_MS, listening)) {
-      send('told', { events: waiting.splice(0), nowMs: clock.now() });
+  const flush = async () => {
+    while (await pause(clock, FLUSH_MS, listening)) {
+      send('told', { events: pending.splice(0), nowMs: clock.now() });
       if (response.writableLength > BEHIND_BYTES_MAX) response.destroy();
     }
   };
-  await Promise.all([listen(), speak()]);
+  await Promise.all([collect(), flush()]);
   response.end();
 }

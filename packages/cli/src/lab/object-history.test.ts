@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { clusterLayout } from '../cluster/layout.ts';
-import { historyOf, historyText } from './object-history.ts';
+import { historyText, objectHistory } from './object-history.ts';
 
 const at = (ms: number) => `2026-01-01T12:00:00.${ms}Z`;
 const plan = (ms: number, why: string, seen: string, verb: string, key: string, resourceVersion: string) => ({
@@ -43,7 +43,7 @@ test('the story begins with the object itself, not with one that had its name a 
   ]);
   write('controller-manager-1.jsonl', [plan(300, 'pod 0 is missing', '9', 'create', 'pods/default/db-0', '10')]);
   const metadata = { name: 'db-0', namespace: 'default', creationTimestamp: '2026-01-01T12:00:00Z' };
-  const history = await historyOf(layout, { resource: 'pods' }, { metadata });
+  const history = await objectHistory(layout, { resource: 'pods' }, { metadata });
   expect(historyText(history, false)).toEqual([
     'Changes:',
     '  12:00:00.300  controller-manager-1: c default/db: pod 0 is missing',

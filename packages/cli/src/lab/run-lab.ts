@@ -25,14 +25,14 @@ import { findExperiment, isExperimentFile } from './experiments.ts';
 import { beginFault, endFault } from './fault-desk.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
 import { labCluster } from './lab-cluster.ts';
-import { keepRun } from './runs.ts';
+import { saveRun } from './runs.ts';
 import { ownSite } from './sites/own.ts';
 
-/** Not everything went as expected. */
-const UNEXPECTED = 2;
+/** The exit code when a check fails. */
+const CHECK_FAILED = 2;
 const SEEDS = 1_000_000;
 
-/** `wherry lab run`: on a cluster of its own, unless another is named. */
+/** `wherry lab run`: creates a cluster for the run, unless one is named. */
 export async function runLab(context: Context, name: string, flags: RunFlags): Promise<void> {
   const experiment = findExperiment(context, name);
   const seed = flags.seed === undefined ? context.random.integer(SEEDS) : Number(flags.seed);
@@ -42,21 +42,21 @@ export async function runLab(context: Context, name: string, flags: RunFlags): P
   else await runElsewhere(context, experiment, run, flags.kubeconfig);
 }
 
-interface Wanted {
-  /** As it was asked for: a name or a file. */
+interface RunRequest {
+  /** The name or file as given on the command line. */
   readonly name: string;
   readonly seed: number;
   readonly flags: RunFlags;
 }
 
-async function runHere(context: Context, experiment: Experiment, run: Wanted): Promise<void> {
+async function runHere(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
   const { flags } = run;
   const own = flags.cluster === undefined;
-  const stays = !own || flags.keep !== undefined;
+  const keepCluster = !own || flags.keep !== undefined;
   const layout = clusterLayout(context.home, flags.cluster ?? `lab-${experiment.name}`.slice(0, 30).replace(/-$/, ''));
   if (own) await start(context, layout, experiment, flags.profile);
-  // Ctrl-C ends the experiment, not what has to be done afterwards.
-  const afterwards: Context = { ...context, signal: new AbortController().signal };
+  // Ctrl-C aborts the experiment, but not the cleanup.
+  const cleanupContext: Context = { ...context, signal: new AbortController().signal };
   const record = readContainerRecord(layout);
   if (record !== undefined) {
     const { forward } = await import('../container/forward.ts');
@@ -72,30 +72,37 @@ async function runHere(context: Context, experiment: Experiment, run: Wanted): P
       run.name,
     ];
     const command = { words, changes: 'runs', ...(isExperimentFile(run.name) ? { reads: run.name } : {}) } as const;
-    throw new Exit(await forward(context, layout, record, command).finally(() => stays || remove(afterwards, layout)));
+    throw new Exit(
+      await forward(context, layout, record, command).finally(() => keepCluster || remove(cleanupContext, layout)),
+    );
   }
   if (!own) checkCluster(layout, experiment);
-  const cluster = labCluster(afterwards, layout);
-  const before = stays ? await cluster.members() : [];
+  const cluster = labCluster(cleanupContext, layout);
+  const before = keepCluster ? await cluster.members() : [];
   const { profile } = requireConfig(layout);
   const where = own || flags.ownCluster ? `--profile ${profile}` : `--cluster ${flags.cluster}`;
   try {
-    // Not before the cluster is up, which may have started the engine.
+    // Checked only now, because starting the cluster may have started the engine.
     if (experiment.steps.some((step) => step.kind === 'fault' && killsEngine(step.request))) requireOwnEngine(context);
-    await carryOut(context, experiment, run, {
+    await execute(context, experiment, run, {
       cluster: labCluster(context, layout),
-      faults: faultsOf(context, layout, experiment),
+      faults: experimentFaults(context, layout, experiment),
       profile,
       where,
     });
   } finally {
-    if (stays) await restartExitedDaemons(cluster, before, context.clock);
-    else await remove(afterwards, layout);
+    if (keepCluster) await restartExitedDaemons(cluster, before, context.clock);
+    else await remove(cleanupContext, layout);
   }
 }
 
-/** @throws Failure for an experiment that another Kubernetes offers no way to make */
-async function runElsewhere(context: Context, experiment: Experiment, run: Wanted, kubeconfig: string): Promise<void> {
+/** @throws Failure for an experiment that needs more than the Kubernetes API */
+async function runElsewhere(
+  context: Context,
+  experiment: Experiment,
+  run: RunRequest,
+  kubeconfig: string,
+): Promise<void> {
   if (!worksAnywhere(experiment)) {
     throw new Failure(
       `"${run.name}" breaks daemons or looks into them, which works with clusters that "wherry up" made only`,
@@ -103,7 +110,7 @@ async function runElsewhere(context: Context, experiment: Experiment, run: Wante
   }
   const cluster = foreignCluster(context, resolve(kubeconfig));
   const where = `--kubeconfig ${kubeconfig}`;
-  await carryOut(context, experiment, run, { cluster, faults: noFaults, profile: 'upstream', where });
+  await execute(context, experiment, run, { cluster, faults: noFaults, profile: 'upstream', where });
 }
 
 async function start(
@@ -112,10 +119,10 @@ async function start(
   { cluster }: Experiment,
   profile: UpFlags['profile'],
 ): Promise<void> {
-  // Of a run that was killed half-way: nobody knows what state it is in.
+  // Left by a killed run, so its state is unknown.
   if (existsSync(layout.folder)) await remove(context, layout);
   const { runUp } = await import('../cluster/run-up.ts');
-  // Its next steps are not what somebody who runs an experiment wants to read.
+  // Suppress the "Next:" hints of `up`.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
   await runUp(quiet, layout.name, {
     ...cluster,
@@ -130,18 +137,18 @@ async function remove(context: Context, layout: ClusterLayout): Promise<void> {
   await runDown(context, layout.name, true);
 }
 
-/** @throws Failure when the cluster is too small for it */
-function checkCluster(layout: ClusterLayout, { cluster: wish }: Experiment): void {
+/** @throws Failure if the cluster is too small for the experiment */
+function checkCluster(layout: ClusterLayout, { cluster: needed }: Experiment): void {
   const config = requireConfig(layout);
-  const missing = (Object.keys(wish) as (keyof typeof wish)[]).filter((part) => config[part] < wish[part]);
+  const missing = (Object.keys(needed) as (keyof typeof needed)[]).filter((part) => config[part] < needed[part]);
   if (missing.length === 0) return;
   const flags = missing.map(
-    (part) => `--${part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} ${wish[part]}`,
+    (part) => `--${part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} ${needed[part]}`,
   );
   throw new Failure(`Cluster "${layout.name}" is too small for this experiment: it needs ${flags.join(' ')}`);
 }
 
-function faultsOf(context: Context, layout: ClusterLayout, experiment: Experiment): Faults {
+function experimentFaults(context: Context, layout: ClusterLayout, experiment: Experiment): Faults {
   const site = ownSite(context, layout);
   return {
     begin: (request) => beginFault(context, site, request, { name: `lab ${experiment.name}`, bound: true }),
@@ -149,23 +156,23 @@ function faultsOf(context: Context, layout: ClusterLayout, experiment: Experimen
   };
 }
 
-interface Place {
+interface RunTarget {
   readonly cluster: LabCluster;
   readonly faults: Faults;
   readonly profile: 'upstream' | 'fast';
-  /** The flags that name it, for whoever wants to run it again. */
+  /** The flags that select this cluster, for the command that repeats the run. */
   readonly where: string;
 }
 
-async function carryOut(
+async function execute(
   context: Context,
   experiment: Experiment,
-  { name, seed }: Wanted,
-  { where, ...place }: Place,
+  { name, seed }: RunRequest,
+  { where, ...target }: RunTarget,
 ): Promise<void> {
   context.terminal.out(`${experiment.title}\n`);
   const result = await runExperiment(experiment, {
-    ...place,
+    ...target,
     clock: context.clock,
     random: seededRandom(seed),
     seed,
@@ -174,10 +181,10 @@ async function carryOut(
     signal: context.signal,
     onStep: (step) => context.terminal.out(stepLine(step)),
   });
-  const { run, page } = await keepRun(context, result);
-  tell(context, result);
+  const { run, page } = await saveRun(context, result);
+  printResult(context, result);
   context.terminal.out(`\nReport: ${page}\nRun:    ${run}`);
-  if (!result.held) process.exitCode = UNEXPECTED;
+  if (!result.held) process.exitCode = CHECK_FAILED;
 }
 
 function stepLine({ what, startedMs, endedMs, problem }: StepResult): string {
@@ -185,7 +192,7 @@ function stepLine({ what, startedMs, endedMs, problem }: StepResult): string {
   return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${problem}`;
 }
 
-function tell({ terminal }: Context, { expectations, invariants }: RunResult): void {
+function printResult({ terminal }: Context, { expectations, invariants }: RunResult): void {
   terminal.out('');
   for (const { what, observedMs, wanted, upstream, held } of expectations) {
     const observed = observedMs === undefined ? 'never' : formatDuration(observedMs);

@@ -6,23 +6,23 @@ import { type PageAssets, type RunResult, renderReport } from '@wherry/lab';
 import { writeAtomically } from '@wherry/pki';
 import type { Context } from '../context.ts';
 
-/** No cluster can have this name. */
-const folderOf = (context: Context): string => join(context.home, '.lab');
+/** Cannot collide with a cluster's folder, because cluster names have no dot. */
+const runsFolder = (context: Context): string => join(context.home, '.lab');
 
-export interface KeptRun {
+export interface SavedRun {
   readonly name: string;
   readonly page: string;
   readonly result: RunResult;
 }
 
-/** Keeps a run as data and as a page. @returns its name, and the page's path */
-export async function keepRun(
+/** Saves a run as JSON and as an HTML report. @returns its name and the report's path */
+export async function saveRun(
   context: Context,
   result: RunResult,
 ): Promise<{ readonly run: string; readonly page: string }> {
   const stamp = new Date(result.startedMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
   const run = `${result.experiment}-${stamp}`;
-  const folder = join(folderOf(context), run);
+  const folder = join(runsFolder(context), run);
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const page = join(folder, 'report.html');
   await writeAtomically(join(folder, 'run.json'), JSON.stringify(result), 0o600);
@@ -30,21 +30,21 @@ export async function keepRun(
   return { run, page };
 }
 
-/** @param script that draws what belongs to this page only */
+/** @param script the page's own script, loaded after timeline.js */
 export function pageAssets(context: Context, script: string): PageAssets {
   const read = (name: string) => readFileSync(join(context.root, 'packages/lab/page', name), 'utf8');
   return { css: read('page.css'), scripts: [read('timeline.js'), read(script)] };
 }
 
 /** Oldest first. */
-export function allRuns(context: Context): readonly KeptRun[] {
-  const folder = folderOf(context);
+export function allRuns(context: Context): readonly SavedRun[] {
+  const folder = runsFolder(context);
   const runs = existsSync(folder) ? readdirSync(folder).map(readRun(folder)) : [];
   return runs.sort((a, b) => a.result.startedMs - b.result.startedMs);
 }
 
-/** @param run the latest without it */
-export function findRun(context: Context, run: string | undefined): KeptRun {
+/** @param run the run's name; the latest run if undefined */
+export function findRun(context: Context, run: string | undefined): SavedRun {
   const runs = allRuns(context);
   const found = run === undefined ? runs.at(-1) : runs.find(({ name }) => name === run);
   if (found !== undefined) return found;
@@ -54,7 +54,7 @@ export function findRun(context: Context, run: string | undefined): KeptRun {
 
 const readRun =
   (folder: string) =>
-  (name: string): KeptRun => ({
+  (name: string): SavedRun => ({
     name,
     page: join(folder, name, 'report.html'),
     result: JSON.parse(readFileSync(join(folder, name, 'run.json'), 'utf8')) as RunResult,

@@ -1,7 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
 
-/** What the lab refuses is the user's mistake, not a defect: it is told in a sentence, without a stack. */
-export function spoken<T>(work: () => T): T {
+/** Converts the lab's validation errors into `Failure`, so that they are printed without a stack trace. */
+export function asUserError<T>(work: () => T): T {
   try {
     return work();
   } catch (cause) {

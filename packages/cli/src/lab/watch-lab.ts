@@ -3,12 +3,12 @@ import { followLogs, type TimelineEvent } from '@wherry/lab';
 import { clusterLayout } from '../cluster/layout.ts';
 import type { Context } from '../context.ts';
 import { requireKnown } from '../joining/joined-node.ts';
-import { logsOf } from './lab-cluster.ts';
+import { listLogs } from './lab-cluster.ts';
 import { serveLivePage } from './live-page.ts';
 
 const LANE_CHARACTERS = 22;
 
-/** Colours of a terminal, by what an event is; the others stay plain. */
+/** ANSI colours by kind of event; other kinds are not coloured. */
 const colours: Readonly<Partial<Record<TimelineEvent['kind'], number>>> = {
   leader: 33,
   fault: 31,
@@ -28,25 +28,25 @@ export interface WatchFlags {
 export async function watchLab(context: Context, { name, all, browser, port = 0 }: WatchFlags): Promise<void> {
   const layout = clusterLayout(context.home, name);
   requireKnown(layout);
-  const isWanted = all === true ? () => true : isNews;
+  const isWanted = all === true ? () => true : isNotable;
   if (browser === true) {
     context.terminal.out(await serveLivePage(context, layout, port, isWanted));
-    context.terminal.err('Open this address in a browser on this machine. Ctrl-C ends it.');
+    context.terminal.err('Open this address in a browser on this machine. Press Ctrl-C to stop.');
     await once(context.signal, 'abort');
     return;
   }
   const { terminal, clock, signal } = context;
-  terminal.err(`Decisions, leaders and requests from outside in cluster "${name}", as they happen. Ctrl-C ends this.`);
-  for await (const event of followLogs(async () => logsOf(layout), clock, signal)) {
-    if (isWanted(event)) terminal.out(lineOf(event), terminal.interactive ? colours[event.kind] : undefined);
+  terminal.err(`Streaming decisions, leader changes and client requests of cluster "${name}". Press Ctrl-C to stop.`);
+  for await (const event of followLogs(async () => listLogs(layout), clock, signal)) {
+    if (isWanted(event)) terminal.out(formatEvent(event), terminal.interactive ? colours[event.kind] : undefined);
   }
 }
 
-/** What daemons ask of the API they tell better themselves. */
-const isNews = ({ kind, text }: TimelineEvent): boolean =>
+/** Hides minor log records and daemons' own requests, which their plans describe better. */
+const isNotable = ({ kind, text }: TimelineEvent): boolean =>
   kind !== 'other' && !(kind === 'request' && text.startsWith('system:'));
 
-function lineOf({ atMs, lane, text }: TimelineEvent): string {
+function formatEvent({ atMs, lane, text }: TimelineEvent): string {
   const time = new Date(atMs).toISOString().slice(11, 23);
   return `${time}  ${lane.padEnd(LANE_CHARACTERS)}  ${text}`;
 }

@@ -9,8 +9,8 @@ const clusterOptions = [...counts, 'profile', 'manifests', 'upArgs', 'signal'];
 const durations = ['for', 'delay', 'jitter', 'skew'];
 const faultOptions = [...durations, 'percent', 'rate', 'oneWay', 'field'];
 
-/** Flags of `wherry up` that the library decides. */
-const ownFlags = [...[...counts, 'profile'].map(flagOf), '--name', '--bind-address', '--runtime', '--help', '-h'];
+/** Flags of `wherry up` that the library sets itself. */
+const ownFlags = [...[...counts, 'profile'].map(toFlag), '--name', '--bind-address', '--runtime', '--help', '-h'];
 
 /**
  * Checks the types of the options; their limits are checked by `wherry up`.
@@ -23,12 +23,12 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
     const count = name === 'nodes' ? nodes : options[name];
     if (count === undefined) return [];
     if (!Number.isSafeInteger(count) || count < 0) throw badValue(name, 'a whole number, 0 or more', count);
-    return [`${flagOf(name)}=${count}`];
+    return [`${toFlag(name)}=${count}`];
   });
   if (!['upstream', 'fast'].includes(profile)) throw badValue('profile', "'upstream' or 'fast'", profile);
   if (signal !== undefined && typeof signal?.addEventListener !== 'function')
     throw badValue('signal', 'an AbortSignal', signal);
-  const own = checkedWords('upArgs', upArgs).find((word) => ownFlags.includes(word.split('=')[0] ?? ''));
+  const own = checkedStrings('upArgs', upArgs).find((word) => ownFlags.includes(word.split('=')[0] ?? ''));
   if (own !== undefined) throw new TypeError(`upArgs cannot have ${own}: startCluster and its options decide that`);
   // Without --runtime, `up` would simulate the nodes where there is no engine.
   const runtime = nodes > 0 ? ['--runtime=docker'] : [];
@@ -41,7 +41,7 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
   };
 }
 
-/** @throws TypeError for what is neither a path nor an object */
+/** @throws TypeError for a value that is neither a path nor an object */
 export function manifestSources(manifests: unknown, cwd: string): readonly ManifestSource[] {
   return (Array.isArray(manifests) ? manifests : [manifests]).map((manifest: unknown, index) => {
     const source = `manifests[${index}]`;
@@ -58,29 +58,30 @@ export function faultArgs(kind: string, targets: string | readonly string[], opt
   checkNames('fault', options, faultOptions);
   const flags = Object.entries({ ...options, for: options.for ?? '1h' }).flatMap(([name, value]) => {
     if (value === undefined || value === false) return [];
-    if (value === true) return [flagOf(name)];
-    return [`${flagOf(name)}=${value}${typeof value === 'number' && durations.includes(name) ? 'ms' : ''}`];
+    if (value === true) return [toFlag(name)];
+    return [`${toFlag(name)}=${value}${typeof value === 'number' && durations.includes(name) ? 'ms' : ''}`];
   });
-  return ['fault', 'add', ...flags, '--', ...checkedWords('The kind and the targets', [kind, targets].flat())];
+  return ['fault', 'add', ...flags, '--', ...checkedStrings('The kind and the targets', [kind, targets].flat())];
 }
 
-export function checkedWords(name: string, words: unknown): readonly string[] {
+export function checkedStrings(name: string, words: unknown): readonly string[] {
   if (!Array.isArray(words) || words.some((word) => typeof word !== 'string'))
     throw badValue(name, 'a list of strings', words);
   return words;
 }
 
-function checkNames(taker: string, options: unknown, known: readonly string[]): void {
+function checkNames(functionName: string, options: unknown, known: readonly string[]): void {
   if (typeof options !== 'object' || options === null || Array.isArray(options))
-    throw badValue(`The options of ${taker}`, 'an object', options);
+    throw badValue(`The options of ${functionName}`, 'an object', options);
   const unknown = Object.keys(options).find((name) => !known.includes(name));
-  if (unknown !== undefined) throw new TypeError(`${taker} has no option "${unknown}": it has ${known.join(', ')}`);
+  if (unknown !== undefined)
+    throw new TypeError(`${functionName} has no option "${unknown}": it has ${known.join(', ')}`);
 }
 
 function badValue(name: string, wanted: string, value: unknown): TypeError {
   return new TypeError(`${name} must be ${wanted}, not ${inspect(value, { maxStringLength: 60 })}`);
 }
 
-function flagOf(option: string): string {
+function toFlag(option: string): string {
   return `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }

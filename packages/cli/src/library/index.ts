@@ -1,13 +1,13 @@
-// What `import … from 'wherry'` gives. This folder runs in the user's process, under Node 20 or newer.
+// The entry point of `import … from 'wherry'`. This folder runs in the user's process, under Node 20 or newer.
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { delimiter, dirname, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { checkedWords, faultArgs, manifestSources, startRequest } from './arguments.ts';
+import { checkedStrings, faultArgs, manifestSources, startRequest } from './arguments.ts';
 import { SupervisorClient } from './supervisor-client.ts';
 import type { Cluster, startCluster as declared, Fault } from './types.ts';
 
-// In a release the bundle of this file stands in a folder of the same depth (bundles/library.ts).
+// In a release this file's bundle is at the same depth (bundles/library.ts).
 const launcher = resolve(import.meta.dirname, '../../../../wherry');
 
 /** Documented in types.ts. */
@@ -26,13 +26,13 @@ export const startCluster: typeof declared = async (options = {}) => {
     });
     return stopping;
   };
-  // The start then fails, and reports a failure of the removal too.
+  // The start then fails, and also reports any error of the removal.
   const cancel = (): void => void Promise.allSettled([stop()]);
   signal?.addEventListener('abort', cancel);
   try {
     const kubeconfig = await supervisor.ask(request);
     signal?.throwIfAborted();
-    return clusterOf(supervisor, { name, kubeconfig, stop }, () => stopping !== undefined);
+    return clusterHandle(supervisor, { name, kubeconfig, stop }, () => stopping !== undefined);
   } catch (error) {
     const reason: unknown = signal?.aborted === true ? signal.reason : error;
     await stop().catch((failure: unknown) => {
@@ -44,14 +44,14 @@ export const startCluster: typeof declared = async (options = {}) => {
   }
 };
 
-function clusterOf(
+function clusterHandle(
   supervisor: SupervisorClient,
   basics: Pick<Cluster, 'name' | 'kubeconfig' | 'stop'>,
   isStopped: () => boolean,
 ): Cluster {
   const wherry = async (...args: string[]): Promise<string> =>
-    supervisor.ask({ kind: 'run', cwd: process.cwd(), args: checkedWords('The arguments of wherry()', args) });
-  const faultOf = (id: string): Fault => {
+    supervisor.ask({ kind: 'run', cwd: process.cwd(), args: checkedStrings('The arguments of wherry()', args) });
+  const faultHandle = (id: string): Fault => {
     const clear = async (): Promise<void> => {
       await wherry('fault', 'clear', id).catch((error: Error) => {
         if (!isStopped() && !error.message.includes(`There is no fault "${id}"`)) throw error;
@@ -67,7 +67,7 @@ function clusterOf(
     },
     async fault(kind, targets, options = {}) {
       const [id = ''] = (await wherry(...faultArgs(kind, targets, options))).split(':');
-      return faultOf(id);
+      return faultHandle(id);
     },
     async clearFaults() {
       await wherry('fault', 'clear', '--all');
@@ -85,7 +85,7 @@ function supervisorEnvironment(): NodeJS.ProcessEnv {
     NODE_OPTIONS: '',
     NODE_V8_COVERAGE: '',
     ...(home === undefined ? {} : { WHERRY_HOME: resolve(home) }),
-    // Where npm installed no Node 24, the launcher takes the one on PATH.
+    // If npm installed no Node 24, the launcher uses the one on PATH.
     PATH: isNode24 ? `${dirname(process.execPath)}${delimiter}${path}` : path,
   };
 }

@@ -1,9 +1,10 @@
-// The library and its supervisor exchange lines of JSON on a socket. The end of the library's side means: remove the cluster.
+// The library and its supervisor exchange JSON lines over a socket. When the library's side closes, the cluster is
+// removed.
 
 /** The supervisor's file descriptor of that socket. */
 export const CHANNEL_FD = 3;
 
-/** An absolute path, or an object and what messages call it. */
+/** An absolute path, or an object with its label for error messages. */
 export type ManifestSource = string | { readonly object: unknown; readonly source: string };
 
 export interface StartRequest {

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { CHANNEL_FD, REMOVAL_ID, type Reply, type Request } from './protocol.ts';
 
-/** Of what the supervisor wrote to standard error, this much is kept for the message about its end. */
+/** How much of the supervisor's standard error is kept for the error message when it exits. */
 const ERROR_CHARACTERS_MAX = 4000;
 
 /**
@@ -21,7 +21,7 @@ export class SupervisorClient {
   #state: 'open' | 'closing' | 'ended' = 'open';
 
   constructor(launcher: string, name: string, environment: NodeJS.ProcessEnv) {
-    // In a session of its own and no child of ours: killing our process group or our process tree spares it.
+    // Double fork into a new session, so that killing this process group or process tree does not kill the supervisor.
     const child = spawn('/bin/sh', ['-c', '/bin/sh "$0" supervise --name "$1" &', launcher, name], {
       cwd: '/',
       env: environment,
@@ -42,7 +42,7 @@ export class SupervisorClient {
     }
     this.#ended = new Promise<void>((resolve) => child.on('close', () => resolve())).then(() => {
       this.#state = 'ended';
-      // The supervisor's own words say more than the reset socket that follows them.
+      // Prefer the supervisor's own error output to the socket reset that follows it.
       this.#errorText ||= failure;
       for (const [id, settle] of this.#waiting) settle({ id, error: this.#endMessage() });
     });
@@ -65,9 +65,9 @@ export class SupervisorClient {
   }
 
   /**
-   * Has the cluster removed, and waits until the supervisor has ended.
-   * @returns false when the supervisor died before it could do that
-   * @throws Error when it could not remove the cluster
+   * Asks the supervisor to remove the cluster, and waits until it exits.
+   * @returns false if the supervisor died before it could remove the cluster
+   * @throws Error if the removal failed
    */
   async close(): Promise<boolean> {
     if (this.#state === 'open') {
@@ -81,7 +81,7 @@ export class SupervisorClient {
   }
 
   #receive(line: string): void {
-    // A supervisor that is killed while it writes leaves half a line; its end is reported when the socket closes.
+    // A supervisor killed mid-write leaves a partial line; its exit is reported when the socket closes.
     const reply = parseReply(line);
     if (reply?.id === REMOVAL_ID) this.#removal = reply;
     else if (reply !== undefined) this.#waiting.get(reply.id)?.(reply);

@@ -13,7 +13,7 @@ export interface ClusterOptions {
   readonly nodes?: number | undefined;
   /** Members of the store: 1, 3 or 5. @default 1 */
   readonly stores?: number | undefined;
-  /** Several stand behind a balancer; Linux only. @default 1 */
+  /** More than one run behind a balancer; Linux only. @default 1 */
   readonly apiservers?: number | undefined;
   /** @default 1 */
   readonly schedulers?: number | undefined;
@@ -23,7 +23,7 @@ export interface ClusterOptions {
   readonly profile?: 'upstream' | 'fast' | undefined;
   /** Applied before the cluster is returned, see `Cluster.apply`. */
   readonly manifests?: Manifest | readonly Manifest[] | undefined;
-  /** Further arguments of `wherry up`, for example `['--kube-apiserver-arg', 'max-requests-inflight=10']`. */
+  /** Extra arguments for `wherry up`, for example `['--kube-apiserver-arg', 'max-requests-inflight=10']`. */
   readonly upArgs?: readonly string[] | undefined;
   /** Cancels the start, and removes what it has made. It has no effect on a cluster that was returned. */
   readonly signal?: Signal | undefined;
@@ -83,19 +83,19 @@ export type Duration = number | string;
 export interface FaultOptions {
   /** The fault ends by itself after this time. @default '1h', which is also the maximum */
   readonly for?: Duration | undefined;
-  /** Of `delay`, `slow-disk` and `stale-cache`. */
+  /** For `delay`, `slow-disk` and `stale-cache`. */
   readonly delay?: Duration | undefined;
-  /** Of `delay`: up to this much more, at random. */
+  /** For `delay`: the maximum random delay to add. */
   readonly jitter?: Duration | undefined;
-  /** Of `drop`: the share of packets that are lost, 0 to 100. */
+  /** For `drop`: the percentage of packets to drop, 0 to 100. */
   readonly percent?: number | undefined;
-  /** Of `clock`: its offset, which may be negative. */
+  /** For `clock`: the offset, which may be negative. */
   readonly skew?: Duration | undefined;
-  /** Of `clock`: its speed, 0.01 to 100. */
+  /** For `clock`: the speed, 0.01 to 100. */
   readonly rate?: number | undefined;
-  /** Of `cut`, `delay` and `drop`: only from the first target to the second. */
+  /** For `cut`, `delay` and `drop`: affect only traffic from the first target to the second. */
   readonly oneWay?: boolean | undefined;
-  /** Of `corrupt-field`, for example `deployments/default/web:spec.replicas=9`. */
+  /** For `corrupt-field`, for example `deployments/default/web:spec.replicas=9`. */
   readonly field?: string | undefined;
 }
 

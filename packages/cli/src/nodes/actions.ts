@@ -1,6 +1,6 @@
 import { Failure } from '@wherry/kubectl/failure';
 import { type ClusterConfig, nodeAddresses, nodeNames } from '../cluster/config.ts';
-import { hostPlace } from '../cluster/host-place.ts';
+import { readHostInfo } from '../cluster/host-place.ts';
 import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
 import { daemonSpecs } from '../cluster/specs.ts';
@@ -14,9 +14,9 @@ import { dockerHost } from '../engine/provider.ts';
 import { ensureAnchor } from './anchors.ts';
 import { killContainers } from './containers.ts';
 
-/** A power cut: first nobody can react any more, then everything that ran is gone. */
+/** Simulates a power failure. The daemons are killed first, so that they cannot react to their containers' deaths. */
 export async function killNode(context: Context, cluster: string, node: string): Promise<void> {
-  const { config, layout } = find(context, cluster, node);
+  const { config, layout } = requireNode(context, cluster, node);
   const daemons = observeDaemons(layout).filter(({ record, state }) => record.spec.node === node && state !== 'gone');
   await Promise.all(daemons.map((daemon) => killDaemon(context, daemon)));
   const containers =
@@ -25,18 +25,18 @@ export async function killNode(context: Context, cluster: string, node: string):
 }
 
 export async function startNode(context: Context, cluster: string, node: string): Promise<void> {
-  const { config, layout } = find(context, cluster, node);
+  const { config, layout } = requireNode(context, cluster, node);
   const host = dockerHost(context);
   await withLock(layout, context.pid, async () => {
     const addresses = nodeAddresses(config, nodeNames(config).indexOf(node));
     if (addresses.length > 0) await ensureAnchor(dockerAt(host), layout, node, addresses);
-    const specs = daemonSpecs(config, layout, hostPlace(context)).filter((spec) => spec.node === node);
+    const specs = daemonSpecs(config, layout, readHostInfo(context)).filter((spec) => spec.node === node);
     await Promise.all(specs.map((spec) => restartDaemon(context, layout, spec)));
   });
   context.terminal.out(`node ${node} started`);
 }
 
-function find(
+function requireNode(
   context: Context,
   cluster: string,
   node: string,

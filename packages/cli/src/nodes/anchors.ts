@@ -8,18 +8,18 @@ import { anchorName } from './anchor-name.ts';
 import { clusterLabel, homeLabel, networkName, nodeLabel, roleLabel } from './network.ts';
 
 /**
- * A virtual node's anchor: a container that does nothing but hold a network namespace with the node's address. The
- * node's kubelet and proxy enter it; its pods are wired to it.
+ * The anchor of a virtual node: a pause container that holds the node's network namespace and address. The kubelet and
+ * the proxy run in that namespace, and pods are connected to it.
  */
 export interface Anchor {
   readonly node: string;
-  /** Process in whose network namespace the node lives. */
+  /** The process that owns the node's network namespace. */
   readonly pid: number;
-  /** Whether this call started it, and so its namespace is new. */
+  /** Whether this call started the anchor, in which case its namespace is new. */
   readonly started: boolean;
 }
 
-/** Makes or starts the anchor as needed; one that runs is left alone. @param addresses IPv4, and IPv6 if it has one */
+/** Creates or starts the anchor as needed. @param addresses the IPv4 address, then the IPv6 address if any */
 export async function ensureAnchor(
   docker: Docker,
   layout: ClusterLayout,
@@ -34,7 +34,7 @@ export async function ensureAnchor(
   return { node, pid: checkedPid(await container.inspect()), started: true };
 }
 
-/** Process id of the node's anchor, or undefined when it does not run. */
+/** The PID of the node's anchor; undefined if it is not running. */
 export async function anchorPid(docker: Docker, cluster: string, node: string): Promise<number | undefined> {
   const found = await unlessMissing(docker.getContainer(anchorName(cluster, node)).inspect());
   return found?.State.Running === true ? checkedPid(found) : undefined;
@@ -56,13 +56,13 @@ async function create(
         NetworkMode: networkName(layout.name),
         CapDrop: ['ALL'],
         ReadonlyRootfs: true,
-        // The node forwards for its pods, whose answers may take another way than the questions came.
+        // The node routes for its pods, and replies may take a different path than requests, so rp_filter is off.
         Sysctls: {
           'net.ipv4.ip_forward': '1',
           'net.ipv4.conf.all.rp_filter': '0',
           'net.ipv4.conf.default.rp_filter': '0',
-          // A pod that reaches itself by its service goes out where it came in: to tell it of a shorter way is wrong, and
-          // uses up what the kernel allows of ICMP, so that refusals to that pod are late.
+          // Hairpin traffic (a pod reaching itself through a Service) leaves by the link it came in on. An ICMP
+          // redirect for it would be wrong, and would use up the ICMP rate limit, delaying rejections to that pod.
           'net.ipv4.conf.all.send_redirects': '0',
           'net.ipv4.conf.default.send_redirects': '0',
           ...(IPv6Address !== undefined && forwardIpv6),
@@ -80,14 +80,14 @@ async function create(
   );
 }
 
-/** The engine switches IPv6 off for all links but its own, and the kubelet adds one for each pod. */
+/** Docker disables IPv6 on all links but its own, and the kubelet adds one link per pod. */
 const forwardIpv6 = { 'net.ipv6.conf.all.forwarding': '1', 'net.ipv6.conf.default.disable_ipv6': '0' };
 
-/** @throws Failure when the engine counts processes differently from this host, as one inside a container does */
+/** @throws Failure if the engine is in another PID namespace, as one inside a container is */
 function checkedPid(found: Docker.ContainerInspectInfo): number {
   const pid = found.State.Pid;
   try {
-    // Control groups are named after the container as soon as its process exists.
+    // A container's cgroup path contains its ID from the start.
     if (readFileSync(`/proc/${pid}/cgroup`, 'utf8').includes(found.Id)) return pid;
   } catch (error) {
     if (!hasCode(error, 'ENOENT')) throw error;

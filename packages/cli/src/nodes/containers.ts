@@ -2,8 +2,8 @@ import type Docker from 'dockerode';
 import { hasStatus } from '../engine/docker.ts';
 import { clusterLabel, networkName, nodeLabel } from './network.ts';
 
-/** What a cluster owns on the engine is found by label alone, so nothing of anyone else is ever touched. */
-async function containersOf(
+/** Selects containers by label only, so that unrelated containers are never touched. */
+async function listContainerIds(
   docker: Docker,
   cluster: string,
   node: string | undefined,
@@ -14,31 +14,31 @@ async function containersOf(
   return found.map((container) => container.Id);
 }
 
-/** Ends containers of a cluster, or of one of its nodes, as a power cut would. @returns how many */
+/** Kills the containers of a cluster, or of one node. @returns how many */
 export async function killContainers(docker: Docker, cluster: string, node?: string): Promise<number> {
-  const ids = await containersOf(docker, cluster, node, true);
+  const ids = await listContainerIds(docker, cluster, node, true);
   await Promise.all(ids.map((id) => docker.getContainer(id).kill().catch(unlessGone)));
   return ids.length;
 }
 
 const STOP_SECONDS = 5;
 
-/** Asks containers to end, and ends those that do not. @returns how many */
+/** Stops a cluster's containers, killing those that do not exit in time. @returns how many */
 export async function stopContainers(docker: Docker, cluster: string): Promise<number> {
-  const ids = await containersOf(docker, cluster, undefined, true);
+  const ids = await listContainerIds(docker, cluster, undefined, true);
   await Promise.all(ids.map((id) => docker.getContainer(id).stop({ t: STOP_SECONDS }).catch(unlessGone)));
   return ids.length;
 }
 
 /** Removes every container of one node of a cluster. */
 export async function removeContainers(docker: Docker, cluster: string, node: string): Promise<void> {
-  const ids = await containersOf(docker, cluster, node, false);
+  const ids = await listContainerIds(docker, cluster, node, false);
   await Promise.all(ids.map((id) => docker.getContainer(id).remove({ force: true, v: true }).catch(unlessGone)));
 }
 
 /** Removes every container and the network of a cluster. */
 export async function removeContainersAndNetwork(docker: Docker, cluster: string): Promise<void> {
-  const ids = await containersOf(docker, cluster, undefined, false);
+  const ids = await listContainerIds(docker, cluster, undefined, false);
   await Promise.all(ids.map((id) => docker.getContainer(id).remove({ force: true, v: true }).catch(unlessGone)));
   try {
     await docker.getNetwork(networkName(cluster)).remove();
@@ -47,7 +47,7 @@ export async function removeContainersAndNetwork(docker: Docker, cluster: string
   }
 }
 
-/** 404: somebody was faster. 304: it had stopped already. 409: it is being stopped or removed right now. */
+/** Ignores 404 (already removed), 304 (already stopped) and 409 (being stopped or removed). */
 function unlessGone(error: unknown): void {
   if (!hasStatus(error, 404) && !hasStatus(error, 304) && !hasStatus(error, 409)) throw error;
 }

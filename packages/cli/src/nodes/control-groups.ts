@@ -5,7 +5,7 @@ import { hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { runProgram } from '../daemons/run-program.ts';
 
-/** Removes the control groups that kubelets of virtual nodes made for their pods. The containers must have gone. */
+/** Removes the cgroups that the kubelets of virtual nodes created for pods. Remove the containers first. */
 export async function removeControlGroups(context: Context, cluster: string): Promise<void> {
   if (context.platform !== 'linux') return;
   if (existsSync('/run/systemd/system')) await stopSlices(cluster, (args) => runProgram('systemctl', args, context));
@@ -17,7 +17,7 @@ export async function removeControlGroups(context: Context, cluster: string): Pr
   }
 }
 
-/** Stops the cluster's slice with all below it, and `wherry.slice` with the last cluster. */
+/** Stops the cluster's systemd slice and its children, and `wherry.slice` after the last cluster. */
 export async function stopSlices(
   cluster: string,
   systemctl: (args: readonly string[]) => Promise<string>,
@@ -38,7 +38,7 @@ export async function stopSlices(
   if ((await active()).join() === 'wherry.slice') await systemctl(['stop', 'wherry.slice']);
 }
 
-/** The innermost first: the kernel's own files go with their group. */
+/** Depth first, with rmdir: a cgroup's control files disappear with it. */
 function removeGroup(folder: string): void {
   for (const name of foldersIn(folder)) removeGroup(join(folder, name));
   removeIfEmpty(folder);
@@ -58,7 +58,7 @@ function removeIfEmpty(folder: string): void {
   try {
     rmdirSync(folder);
   } catch (error) {
-    // Other clusters have groups there, or the hierarchy is only shown to us.
+    // Other clusters still have cgroups there, or the hierarchy is read-only.
     if (!['ENOENT', 'EBUSY', 'ENOTEMPTY', 'EROFS', 'EPERM', 'EACCES'].some((code) => hasCode(error, code))) throw error;
   }
 }

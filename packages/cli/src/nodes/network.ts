@@ -10,7 +10,7 @@ import { hasStatus } from '../engine/docker.ts';
 export const clusterLabel = 'io.wherry.cluster';
 export const nodeLabel = 'io.wherry.node';
 export const roleLabel = 'io.wherry.role';
-/** Whose cluster it is: two users of one engine may both have a cluster "default". */
+/** The cluster's folder. It tells apart two users' clusters of the same name on one engine. */
 export const homeLabel = 'io.wherry.home';
 
 const GATEWAY_MODE = 'com.docker.network.bridge.gateway_mode';
@@ -18,8 +18,8 @@ const GATEWAY_MODE = 'com.docker.network.bridge.gateway_mode';
 export const networkName = (cluster: string): string => `wherry-${cluster}`;
 
 /**
- * Every network that this machine has, and every IPv4 network that it knows the way to.
- * @param docker also those that an engine keeps for later, where there is one
+ * The CIDRs of this machine's interfaces and IPv4 routes.
+ * @param docker if given, its networks are included too
  */
 export async function networksInUse(docker: Docker | undefined): Promise<readonly string[]> {
   const own = Object.values(networkInterfaces()).flatMap((addresses) =>
@@ -31,7 +31,7 @@ export async function networksInUse(docker: Docker | undefined): Promise<readonl
   return [...own, ...engine, ...routes(table)];
 }
 
-/** @param table text of /proc/net/route: hexadecimal, in the byte order of the machine (little-endian where Node runs) */
+/** @param table the contents of /proc/net/route: hexadecimal, in host byte order (assumed little-endian) */
 export function routes(table: string): readonly string[] {
   return table
     .trim()
@@ -49,11 +49,11 @@ export function routes(table: string): readonly string[] {
 }
 
 /**
- * Makes the cluster's network if it is missing.
- * @param subnets one, or one of each family
- * @param isPublic whether other machines that have a route to it may reach it
- * @returns whether it was made
- * @throws Failure when a network of that name is not this cluster's
+ * Creates the cluster's Docker network if it is missing.
+ * @param subnets one, or one per IP family
+ * @param isPublic whether other machines with a route to it may reach it
+ * @returns whether it was created
+ * @throws Failure if a network of that name belongs to something else
  */
 export async function ensureNetwork(
   docker: Docker,
@@ -85,7 +85,7 @@ export async function ensureNetwork(
       Config: subnets.map(({ cidr, gateway }) => ({ Subnet: cidr, Gateway: gateway })),
     },
     Labels: { [clusterLabel]: layout.name, [homeLabel]: layout.folder },
-    // Docker 28 and later drop what other machines route to a bridge in any other mode.
+    // In any other mode, Docker 28 and later drop packets that other machines route to the bridge.
     ...(routed && {
       Options: { [`${GATEWAY_MODE}_ipv4`]: 'nat-unprotected', [`${GATEWAY_MODE}_ipv6`]: 'nat-unprotected' },
     }),
@@ -95,8 +95,8 @@ export async function ensureNetwork(
 }
 
 /**
- * Lets this host use its IPv6 address on the cluster's network at once: daemons listen there, and Linux would first ask for
- * two seconds whether anybody else has it. To be called before the first container is in the network.
+ * Disables duplicate address detection on the bridge, which would delay binding its IPv6 address by two seconds. Call
+ * it before the first container joins the network.
  */
 export async function claimIpv6Gateway(docker: Docker, cluster: string): Promise<void> {
   const { Id: id } = await docker.getNetwork(networkName(cluster)).inspect();
@@ -105,7 +105,7 @@ export async function claimIpv6Gateway(docker: Docker, cluster: string): Promise
   }
 }
 
-/** Whether the cluster's network exists and is this cluster's, and not that of a namesake in another folder. */
+/** Whether the network exists and belongs to this cluster, not to one of the same name in another folder. */
 export async function ownsNetwork(docker: Docker, layout: ClusterLayout): Promise<boolean> {
   try {
     const found = await docker.getNetwork(networkName(layout.name)).inspect();

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 
-/** Addresses and names as a certificate tells them apart. */
+/** Addresses split into the two kinds of SAN. */
 export interface ServerNames {
   readonly ipAddresses: readonly string[];
   readonly dnsNames: readonly string[];

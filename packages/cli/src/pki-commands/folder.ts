@@ -4,19 +4,19 @@ import { Failure } from '@wherry/kubectl/failure';
 import { clusterLayout } from '../cluster/layout.ts';
 import type { Context } from '../context.ts';
 
-export interface PlaceOptions {
-  /** The cluster; also in its kubeconfigs. */
+export interface PkiFolderOptions {
+  /** The cluster's name, also used in its kubeconfigs. */
   readonly name: string;
   /** Folder to use instead of the cluster's. */
   readonly out?: string;
 }
 
 /** The folder that holds `pki/`. */
-export function pkiHome(context: Context, options: PlaceOptions): string {
+export function pkiHome(context: Context, options: PkiFolderOptions): string {
   return options.out === undefined ? clusterLayout(context.home, options.name).folder : resolve(options.out);
 }
 
-/** @throws Failure when nobody made the authorities yet: made by chance here, nothing would trust them */
+/** @throws Failure if there is no CA yet. Creating one here would yield certificates that nothing trusts. */
 export function requireAuthorities(folder: string): string {
   const pki = join(folder, 'pki');
   if (!existsSync(join(pki, 'ca.key')))

@@ -4,30 +4,30 @@ import { Failure } from '@wherry/kubectl/failure';
 import { clientIdentities, ensureTree, nodeCertificates, nodeServingName } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import { serverNames } from './addresses.ts';
-import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';
+import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
 import { report } from './init.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
 
-export interface NodeOptions extends PlaceOptions {
+export interface NodeOptions extends PkiFolderOptions {
   readonly address: readonly string[];
-  /** Where the node's host reaches the API server; without it no folder to carry is made. */
+  /** The API server URL for the node. Without it, no folder to copy to the node is written. */
   readonly server?: string;
 }
 
-/** Makes a kubelet's two certificates, beside the authorities that sign them, and the folder that its host is given. */
+/** Creates a kubelet's client and serving certificates and, with `server`, the folder to copy to its host. */
 export async function nodePki(context: Context, node: string, options: NodeOptions): Promise<void> {
   const { ipAddresses, dnsNames } = serverNames(options.address);
-  const stray = dnsNames.find((name) => name !== node);
-  if (stray !== undefined)
-    throw new Failure(`Cannot use --address ${stray}: give IP addresses; the node's own name is always included`);
+  const invalid = dnsNames.find((name) => name !== node);
+  if (invalid !== undefined)
+    throw new Failure(`Cannot use --address ${invalid}: give IP addresses; the node's own name is always included`);
   const pki = requireAuthorities(pkiHome(context, options));
-  const wishes = [...nodeCertificates({ name: node, ipAddresses }), clientIdentities.proxy];
-  report(context, pki, await ensureTree(pki, wishes, context.clock.now()));
-  if (options.server !== undefined) await fillFolder(context, node, { ...options, server: options.server });
+  const specs = [...nodeCertificates({ name: node, ipAddresses }), clientIdentities.proxy];
+  report(context, pki, await ensureTree(pki, specs, context.clock.now()));
+  if (options.server !== undefined) await writeNodeFolder(context, node, { ...options, server: options.server });
 }
 
-/** All that a host needs to be this node, and nothing by which it could be another. */
-async function fillFolder(
+/** Writes exactly the files that this node needs, and no credentials of other nodes. */
+async function writeNodeFolder(
   context: Context,
   node: string,
   options: NodeOptions & { readonly server: string },
@@ -41,5 +41,5 @@ async function fillFolder(
   await copyFile(`${serving}.crt`, join(folder, 'kubelet.crt'));
   await copyFile(`${serving}.key`, join(folder, 'kubelet.key'));
   await copyFile(join(home, 'pki', 'ca.crt'), join(folder, 'ca.crt'));
-  context.terminal.out(`${folder}: to be carried to the host of ${node}`);
+  context.terminal.out(`${folder}: copy this folder to the host of ${node}`);
 }

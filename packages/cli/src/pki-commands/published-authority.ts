@@ -7,10 +7,10 @@ import { adminClient, waitUntil } from '../cluster/wait.ts';
 import type { Context } from '../context.ts';
 
 const NAME = 'kube-root-ca.crt';
-/** Kubelets read the ConfigMaps of running pods again every minute. */
+/** Kubelets refresh the ConfigMap volumes of running pods every minute. */
 const PUBLISHED_MS_MAX = 180_000;
 
-/** Waits until the cluster's ca.crt is in all namespaces. @param inPods and in the files of all pods that run here */
+/** Waits until every namespace has the current ca.crt. @param inPods also wait for the volumes of all local pods */
 export async function waitForPublishedAuthority(
   context: Context,
   layout: ClusterLayout,
@@ -21,16 +21,20 @@ export async function waitForPublishedAuthority(
   const client = adminClient(layout);
   const wait = { context, layout, needed: () => true, msMax: PUBLISHED_MS_MAX, everyMs: 500, what: NAME };
   await waitUntil(wait, async () => {
-    const namespace = await namespaceBehind(client, authority, signal);
-    if (namespace !== undefined) return { done: false, detail: `namespace ${namespace} has another one` };
+    const namespace = await findStaleNamespace(client, authority, signal);
+    if (namespace !== undefined) return { done: false, detail: `namespace ${namespace} has an outdated one` };
     if (!inPods) return { done: true, detail: '' };
     const { items } = await client.list(resources.pods, { fieldSelector: 'status.phase=Running', signal });
-    const behind = items.find((pod) => isBehind(layout, pod, authority))?.metadata;
-    return { done: behind === undefined, detail: `pod ${behind?.namespace}/${behind?.name} has another one` };
+    const stale = items.find((pod) => hasStaleAuthority(layout, pod, authority))?.metadata;
+    return { done: stale === undefined, detail: `pod ${stale?.namespace}/${stale?.name} has an outdated one` };
   }).finally(() => client.close());
 }
 
-async function namespaceBehind(client: ApiClient, authority: string, signal: AbortSignal): Promise<string | undefined> {
+async function findStaleNamespace(
+  client: ApiClient,
+  authority: string,
+  signal: AbortSignal,
+): Promise<string | undefined> {
   const [namespaces, maps] = await Promise.all([
     client.list(resources.namespaces, { fieldSelector: 'status.phase=Active', signal }),
     client.list(resources.configmaps, { fieldSelector: `metadata.name=${NAME}`, signal }),
@@ -39,8 +43,11 @@ async function namespaceBehind(client: ApiClient, authority: string, signal: Abo
   return namespaces.items.map(({ metadata }) => metadata?.name).find((name) => published.get(name) !== authority);
 }
 
-/** No API tells what is in a volume, so this looks where kubelets keep those with tokens. Hollow and joined nodes have none here. */
-function isBehind(layout: ClusterLayout, { metadata, spec }: Pod, authority: string): boolean {
+/**
+ * The API does not expose volume contents, so read the kubelet's token volume on disk. Hollow and joined nodes have
+ * none here.
+ */
+function hasStaleAuthority(layout: ClusterLayout, { metadata, spec }: Pod, authority: string): boolean {
   const volume = spec?.volumes?.find(({ name }) => name.startsWith('kube-api-access-'));
   if (volume === undefined || metadata?.deletionTimestamp !== undefined) return false;
   const file = join(layout.data, spec?.nodeName ?? '', 'memory', metadata?.uid ?? '', volume.name, 'ca.crt');

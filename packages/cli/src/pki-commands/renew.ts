@@ -5,16 +5,16 @@ import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { type CertificateInfo, listTree, type Pair, readPair, renew, writeAtomically } from '@wherry/pki';
 import type { Context } from '../context.ts';
-import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';
+import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
 
-export interface RenewOptions extends PlaceOptions {
+export interface RenewOptions extends PkiFolderOptions {
   readonly validity: number;
 }
 
 const DAY_MS = 86_400_000;
 
-/** When each certificate ends, the first to end first. */
-export async function showExpiration(context: Context, options: PlaceOptions): Promise<void> {
+/** Prints when each certificate expires, soonest first. */
+export async function showExpiration(context: Context, options: PkiFolderOptions): Promise<void> {
   const all = [...(await listTree(requireAuthorities(pkiHome(context, options))))];
   const nowMs = context.clock.now();
   const row = ({ name, endsAtMs, signedBy }: CertificateInfo) => {
@@ -26,7 +26,7 @@ export async function showExpiration(context: Context, options: PlaceOptions): P
   context.terminal.out(table(['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY'], rows));
 }
 
-/** @param names of certificates; none: all but the authorities */
+/** @param names the certificates to renew; if empty, all except the CAs */
 export async function renewCertificates(
   context: Context,
   names: readonly string[],
@@ -40,14 +40,14 @@ export async function renewCertificates(
     const before = await readPair(pki, name);
     await renew(pki, name, options.validity, context.clock.now());
     const after = await readPair(pki, name);
-    if (before !== undefined && after !== undefined) await putInKubeconfigs(dirname(pki), before, after);
+    if (before !== undefined && after !== undefined) await updateKubeconfigs(dirname(pki), before, after);
   }
   context.terminal.out(`${wanted.length === 1 ? wanted[0] : `${wanted.length} certificates`}: renewed`);
   context.terminal.err('Daemons read them when they start: "wherry up" restarts those whose files have changed.');
 }
 
-/** Kubeconfigs of a cluster hold the certificates themselves. */
-async function putInKubeconfigs(folder: string, before: Pair, after: Pair): Promise<void> {
+/** A cluster's kubeconfigs embed their certificates, so they must be updated too. */
+async function updateKubeconfigs(folder: string, before: Pair, after: Pair): Promise<void> {
   const conf = join(folder, 'kubeconfigs');
   const files = existsSync(conf) ? (await readdir(conf)).map((file) => join(conf, file)) : [];
   const base64 = (text: string) => Buffer.from(text).toString('base64');

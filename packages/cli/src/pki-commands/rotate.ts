@@ -22,45 +22,45 @@ export interface RotateOptions {
   readonly force?: boolean;
 }
 
-const aims: Readonly<Record<RotationPhase, string>> = {
-  trust: 'everybody trusts the old authorities and the new ones',
-  reissue: 'everybody has certificates of the new authorities',
-  drop: 'nobody trusts the old authorities',
+const goals: Readonly<Record<RotationPhase, string>> = {
+  trust: 'all daemons trust the old and the new CAs',
+  reissue: 'all daemons have certificates from the new CAs',
+  drop: 'the old CAs are no longer trusted',
 };
 
-/** `wherry pki rotate-ca`. The phase that it finds is carried out again: it may have been interrupted. */
+/** `wherry pki rotate-ca`. It repeats the current phase, because an earlier run may have been interrupted. */
 export async function rotateAuthorities(context: Context, options: RotateOptions): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, options.name);
   await withLock(layout, context.pid, async () => {
     const config = requireConfig(layout);
-    // An etcd that is not ours to restart may have been given this authority.
-    const ours = authorities.filter(({ name }) => config.etcd === undefined || name !== 'etcd/ca');
-    let phase: RotationPhase | undefined = await beginRotation(layout.pki, ours, clock.now());
+    // An external etcd may trust `etcd/ca`, and wherry cannot restart it, so that CA is kept.
+    const rotated = authorities.filter(({ name }) => config.etcd === undefined || name !== 'etcd/ca');
+    let phase: RotationPhase | undefined = await beginRotation(layout.pki, rotated, clock.now());
     for (; phase !== undefined; phase = await advanceRotation(layout.pki)) {
-      terminal.err(`Phase "${phase}", until ${aims[phase]}`);
-      await carryOut(context, layout, phase).catch((cause: unknown) => {
-        throw new Failure(`Cannot finish phase "${phase}" (the same command goes on from there)`, { cause });
+      terminal.err(`Phase "${phase}", until ${goals[phase]}`);
+      await applyPhase(context, layout, phase).catch((cause: unknown) => {
+        throw new Failure(`Cannot finish phase "${phase}" (run the same command to resume)`, { cause });
       });
       if (options.until !== undefined && rotationPhases.indexOf(phase) >= rotationPhases.indexOf(options.until)) {
-        terminal.out(`Stopped after "${phase}": ${aims[phase]}. Without --until it goes on`);
+        terminal.out(`Stopped after "${phase}": ${goals[phase]}. Run it without --until to continue`);
         return;
       }
-      if (phase !== 'drop' && options.force !== true) await refuseJoinedNodes(context, layout, config);
+      if (phase !== 'drop' && options.force !== true) await rejectJoinedNodes(context, layout, config);
     }
     terminal.out(`The authorities are replaced. Copies of ${layout.kubeconfig} have to be made again`);
   });
 }
 
-/** `up` writes the phase's files, and restarts whoever reads one that changed. */
-async function carryOut(context: Context, layout: ClusterLayout, phase: RotationPhase): Promise<void> {
+/** `up` writes the files of the phase and restarts the daemons whose files changed. */
+async function applyPhase(context: Context, layout: ClusterLayout, phase: RotationPhase): Promise<void> {
   const progress = new Progress(context.terminal, context.clock);
-  // While the API answers it can hand its lease back; and nobody takes nodes for dead that cannot report meanwhile.
+  // Stop controller-managers first: they can still release their Lease, and will not mark restarting nodes as dead.
   const managers = observeDaemons(layout).filter(({ record }) => record.spec.kind === 'controller-manager');
   await stopDaemons(context, layout, managers);
   await up(context, layout, {}, progress);
   await shareKubeconfig(context, layout);
-  // Pods must know the new authority before the API server shows a certificate of it; they may forget the old one later.
+  // Pods must trust the new CA before the API server presents a certificate from it. Dropping the old one can lag.
   await progress.step(
     'publishing kube-root-ca.crt',
     () => waitForPublishedAuthority(context, layout, phase === 'trust'),
@@ -68,14 +68,14 @@ async function carryOut(context: Context, layout: ClusterLayout, phase: Rotation
   );
 }
 
-/** Their files are on other hosts. */
-async function refuseJoinedNodes({ signal }: Context, layout: ClusterLayout, config: ClusterConfig): Promise<void> {
+/** The certificates of joined nodes are on other hosts, and cannot be reissued from here. */
+async function rejectJoinedNodes({ signal }: Context, layout: ClusterLayout, config: ClusterConfig): Promise<void> {
   const client = adminClient(layout);
   const { items } = await client.list(resources.nodes, { signal }).finally(() => client.close());
   const own = new Set([...nodeNames(config), ...hollowNodeNames(config)]);
   const joined = items.map(({ metadata }) => metadata?.name ?? '').filter((name) => !own.has(name));
   if (joined.length === 0) return;
   throw new Failure(
-    `Cannot go on without locking out nodes that have joined (${joined.join(', ')}): use --force, and let them join again afterwards`,
+    `Cannot continue without locking out nodes that have joined (${joined.join(', ')}): use --force, and let them join again afterwards`,
   );
 }

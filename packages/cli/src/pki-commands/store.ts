@@ -1,16 +1,16 @@
 import { ensureTree, storeCertificates } from '@wherry/pki';
 import type { Context } from '../context.ts';
 import { serverNames } from './addresses.ts';
-import { type PlaceOptions, pkiHome, requireAuthorities } from './folder.ts';
+import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
 import { report } from './init.ts';
 
-export interface MemberOptions extends PlaceOptions {
+export interface MemberOptions extends PkiFolderOptions {
   readonly address: readonly string[];
 }
 
-/** Makes a store member's two certificates, beside the authority that signs them. */
+/** Creates a store member's server and peer certificates. */
 export async function storePki(context: Context, member: string, options: MemberOptions): Promise<void> {
   const pki = requireAuthorities(pkiHome(context, options));
-  const wishes = storeCertificates({ name: member, ...serverNames(options.address) });
-  report(context, pki, await ensureTree(pki, wishes, context.clock.now()));
+  const specs = storeCertificates({ name: member, ...serverNames(options.address) });
+  report(context, pki, await ensureTree(pki, specs, context.clock.now()));
 }

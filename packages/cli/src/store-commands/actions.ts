@@ -4,7 +4,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context.ts';
 import { type ConnectionFlags, storeConnection } from './connection.ts';
 import { operate } from './operate.ts';
-import { noteAdded, noteRemoved, setAsideData } from './places.ts';
+import { recordAddedMember, recordRemovedMember, setAsideData } from './places.ts';
 
 interface Member {
   readonly id: string;
@@ -30,7 +30,7 @@ interface MemberStatus {
   readonly raftIndex: number;
   readonly raftAppliedIndex: number;
   readonly errors: readonly string[];
-  /** Why the member could not be asked; then nothing else is known. */
+  /** Set if the member did not respond; the other fields are then absent. */
   readonly error?: string;
 }
 
@@ -46,14 +46,14 @@ export function printEnvironment(context: Context, flags: ConnectionFlags): void
   for (const [name, value] of Object.entries(values)) context.terminal.out(`export ${name}=${quoted(value)}`);
 }
 
-/** For a POSIX shell: nothing inside single quotes is special but the quote itself. */
+/** Quotes for a POSIX shell, where only the quote itself is special inside single quotes. */
 export function quoted(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
 export async function showStatus(context: Context, flags: ConnectionFlags, output?: 'json'): Promise<void> {
-  const order = { kind: 'status', connection: storeConnection(context, flags) };
-  const result = await operate<{ members: readonly MemberStatus[] }>(context, order);
+  const request = { kind: 'status', connection: storeConnection(context, flags) };
+  const result = await operate<{ members: readonly MemberStatus[] }>(context, request);
   if (output === 'json') context.terminal.out(JSON.stringify(result, undefined, 2));
   else {
     const header = ['MEMBER', 'ENDPOINT', 'ROLE', 'REVISION', 'TERM', 'INDEX', 'APPLIED', 'SIZE', 'VERSION', 'ERRORS'];
@@ -68,24 +68,24 @@ function statusRow(member: MemberStatus): readonly string[] {
   const { revision, raftTerm, raftIndex, raftAppliedIndex, dbSizeBytes, version, errors } = member;
   const role = member.leader ? 'leader' : member.isLearner ? 'learner' : 'follower';
   const numbers = [revision, raftTerm, raftIndex, raftAppliedIndex].map(String);
-  return [member.member, endpoint, role, ...numbers, size(dbSizeBytes), version, errors.join(', ')];
+  return [member.member, endpoint, role, ...numbers, formatSize(dbSizeBytes), version, errors.join(', ')];
 }
 
-function size(bytes: number): string {
+function formatSize(bytes: number): string {
   return bytes < 2 ** 20 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 2 ** 20).toFixed(1)} MiB`;
 }
 
 export async function moveLeader(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
-  const order = { kind: 'moveLeader', connection: storeConnection(context, flags), member };
-  const { leader } = await operate<{ leader: string }>(context, order);
+  const request = { kind: 'moveLeader', connection: storeConnection(context, flags), member };
+  const { leader } = await operate<{ leader: string }>(context, request);
   context.terminal.out(`${leader} leads the store`);
 }
 
 export async function compactStore(context: Context, flags: ConnectionFlags, wanted?: number): Promise<void> {
   const connection = storeConnection(context, flags);
-  const order = { kind: 'compact', connection, ...(wanted === undefined ? {} : { revision: wanted }) };
-  const { revision } = await operate<{ revision: number }>(context, order);
-  context.terminal.out(`Forgot all before revision ${revision}`);
+  const request = { kind: 'compact', connection, ...(wanted === undefined ? {} : { revision: wanted }) };
+  const { revision } = await operate<{ revision: number }>(context, request);
+  context.terminal.out(`Compacted the history before revision ${revision}`);
 }
 
 interface Alarms {
@@ -102,8 +102,8 @@ export async function listAlarms(context: Context, flags: ConnectionFlags): Prom
 }
 
 export async function disarmAlarms(context: Context, flags: ConnectionFlags): Promise<void> {
-  const order = { kind: 'alarmDisarm', connection: storeConnection(context, flags) };
-  const { alarms } = await operate<Alarms>(context, order);
+  const request = { kind: 'alarmDisarm', connection: storeConnection(context, flags) };
+  const { alarms } = await operate<Alarms>(context, request);
   for (const { member, alarm } of alarms) context.terminal.out(`Lifted ${alarm} of ${member}`);
   if (alarms.length === 0) context.terminal.out('No alarm was on');
 }
@@ -120,13 +120,13 @@ export async function addMember(
   peerUrl: string,
   isLearner: boolean,
 ): Promise<void> {
-  const order = { kind: 'memberAdd', connection: storeConnection(context, flags), peerUrls: [peerUrl], isLearner };
-  const result = await operate<Members & { readonly added: string }>(context, order);
+  const request = { kind: 'memberAdd', connection: storeConnection(context, flags), peerUrls: [peerUrl], isLearner };
+  const result = await operate<Members & { readonly added: string }>(context, request);
   showMembers(context, result);
-  const own = flags.endpoints === undefined ? await noteAdded(context, flags.name, peerUrl) : undefined;
+  const own = flags.endpoints === undefined ? await recordAddedMember(context, flags.name, peerUrl) : undefined;
   if (own !== undefined) {
     const aside = await setAsideData(context, flags.name, own);
-    if (aside !== undefined) context.terminal.err(`What the removed member had is in ${aside}`);
+    if (aside !== undefined) context.terminal.err(`The removed member's data is now in ${aside}`);
     const cluster = flags.name === 'default' ? '' : ` --name ${flags.name}`;
     context.terminal.err(`Start it with: wherry daemon start ${own}${cluster}`);
     return;
@@ -138,11 +138,11 @@ export async function addMember(
 }
 
 export async function removeMember(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
-  const order = { kind: 'memberRemove', connection: storeConnection(context, flags), member };
-  const result = await operate<Members>(context, order);
+  const request = { kind: 'memberRemove', connection: storeConnection(context, flags), member };
+  const result = await operate<Members>(context, request);
   showMembers(context, result);
   const remaining = result.members.flatMap(({ peerUrls }) => peerUrls);
-  if (flags.endpoints === undefined) await noteRemoved(context, flags.name, remaining);
+  if (flags.endpoints === undefined) await recordRemovedMember(context, flags.name, remaining);
 }
 
 export async function updateMember(
@@ -151,20 +151,20 @@ export async function updateMember(
   member: string,
   peerUrl: string,
 ): Promise<void> {
-  const order = { kind: 'memberUpdate', connection: storeConnection(context, flags), member, peerUrls: [peerUrl] };
-  showMembers(context, await operate<Members>(context, order));
+  const request = { kind: 'memberUpdate', connection: storeConnection(context, flags), member, peerUrls: [peerUrl] };
+  showMembers(context, await operate<Members>(context, request));
 }
 
 export async function promoteMember(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
-  const order = { kind: 'memberPromote', connection: storeConnection(context, flags), member };
-  showMembers(context, await operate<Members>(context, order));
+  const request = { kind: 'memberPromote', connection: storeConnection(context, flags), member };
+  showMembers(context, await operate<Members>(context, request));
 }
 
 function showMembers(context: Context, { members }: Members): void {
   const rows = members.map(({ id, name, peerUrls, clientUrls, isLearner }) => [
     id,
     name,
-    // etcd's words: a member that was added says its name when it starts.
+    // As in etcdctl: an added member has no name until it starts.
     name === '' ? 'unstarted' : 'started',
     isLearner ? 'learner' : 'voter',
     peerUrls.join(','),
@@ -174,9 +174,9 @@ function showMembers(context: Context, { members }: Members): void {
 }
 
 export async function saveSnapshot(context: Context, flags: ConnectionFlags, file: string): Promise<void> {
-  const order = { kind: 'snapshotSave', connection: storeConnection(context, flags), file: resolve(file) };
-  const saved = await operate<{ revision: number; sizeBytes: number }>(context, order);
-  context.terminal.out(`Saved revision ${saved.revision} in ${file} (${size(saved.sizeBytes)})`);
+  const request = { kind: 'snapshotSave', connection: storeConnection(context, flags), file: resolve(file) };
+  const saved = await operate<{ revision: number; sizeBytes: number }>(context, request);
+  context.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
 }
 
 interface SnapshotStatus {
@@ -192,12 +192,17 @@ export async function showSnapshot(
   skipHashCheck: boolean,
   output?: 'json',
 ): Promise<void> {
-  const order = { kind: 'snapshotStatus', file: resolve(file), skipHashCheck };
-  const status = await operate<SnapshotStatus>(context, order);
+  const request = { kind: 'snapshotStatus', file: resolve(file), skipHashCheck };
+  const status = await operate<SnapshotStatus>(context, request);
   if (output === 'json') {
     context.terminal.out(JSON.stringify(status));
     return;
   }
-  const row = [status.hash.toString(16), String(status.revision), String(status.totalKey), size(status.totalSize)];
+  const row = [
+    status.hash.toString(16),
+    String(status.revision),
+    String(status.totalKey),
+    formatSize(status.totalSize),
+  ];
   context.terminal.out(table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], [row]));
 }

@@ -12,7 +12,7 @@ export interface ConnectionFlags {
   readonly key?: string;
 }
 
-/** Where a store is and as whom to come; files hold PEM texts. */
+/** The store's endpoints, and the paths of the PEM files for connecting to it. */
 export interface StoreConnection {
   readonly endpoints: readonly string[];
   readonly ca: string;
@@ -21,15 +21,15 @@ export interface StoreConnection {
 }
 
 /**
- * The store of a cluster on this machine, as far as the flags do not say otherwise.
- * @throws Failure when there is no such cluster and the flags do not say enough
+ * The connection to a local cluster's store, with overrides from the flags.
+ * @throws Failure if there is no such cluster and the flags are incomplete
  */
 export function storeConnection(context: Context, flags: ConnectionFlags): StoreConnection {
   const layout = clusterLayout(context.home, flags.name);
   const pki = (file: string): string => join(layout.pki, 'etcd', file);
   const { cacert, cert, key } = flags;
-  const known = [flags.endpoints, cacert, cert, key].every((value) => value !== undefined);
-  const config = known ? undefined : requireConfig(layout);
+  const isComplete = [flags.endpoints, cacert, cert, key].every((value) => value !== undefined);
+  const config = isComplete ? undefined : requireConfig(layout);
   const etcd = config?.etcd;
   if (etcd !== undefined && (etcd.cafile === undefined || etcd.certfile === undefined || etcd.keyfile === undefined)) {
     throw new Failure(`The etcd of cluster "${flags.name}" is not reached by certificates: use etcdctl`);

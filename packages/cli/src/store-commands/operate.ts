@@ -4,14 +4,13 @@ import type { Context } from '../context.ts';
 import { daemonProgram } from '../daemons/start.ts';
 
 /**
- * Has the store's own program do something: it alone knows the store's protocols and files, and nothing of it may be
- * loaded here.
- * @param order see packages/store/src/operator/operations.ts
- * @throws Failure with the program's own words when it is refused
+ * Runs an operation in the store's own program, which alone knows the store's protocols and file formats.
+ * @param request one of the operator requests that packages/store defines
+ * @throws Failure with the program's error message
  */
-export async function operate<T extends object>(context: Context, order: object): Promise<T> {
+export async function operate<T extends object>(context: Context, request: object): Promise<T> {
   const program = await daemonProgram(context, 'store');
-  const child = spawn(context.node, [program, 'operate', JSON.stringify(order)], {
+  const child = spawn(context.node, [program, 'operate', JSON.stringify(request)], {
     env: { ...context.environment },
     stdio: ['ignore', 'pipe', 'inherit'],
     signal: context.signal,

@@ -7,72 +7,76 @@ import { storeSpecs } from '../cluster/server-specs.ts';
 import { requireConfig, writeConfig } from '../cluster/stored-config.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { type DaemonSpec, flagOf } from '../daemons/spec.ts';
+import { type DaemonSpec, flagValue } from '../daemons/spec.ts';
 
-/** What a cluster on this machine has for members of its store: also for those that are none at present. */
-export function storePlaces(layout: ClusterLayout): readonly DaemonSpec[] {
+/** The specs of all store members that a local cluster has ports for, including removed ones. */
+export function storeSlots(layout: ClusterLayout): readonly DaemonSpec[] {
   return storeSpecs(requireConfig(layout), layout);
 }
 
-/** Notes who is a member now, so that `up` starts these and no others. Undefined: all, as when the cluster was made. */
+/** Records the current members, so that `up` starts only these. Undefined means all original members. */
 export async function writeMembers(layout: ClusterLayout, members: readonly string[] | undefined): Promise<void> {
   const { storeMembers: _, ...config }: ClusterConfig = requireConfig(layout);
   await writeConfig(layout, members === undefined ? config : { ...config, storeMembers: members });
 }
 
-/** One that was added is started by us if its address is one of ours. @returns the daemon's name, if so */
-export function noteAdded(context: Context, cluster: string, peerUrl: string): Promise<string | undefined> {
-  return change(context, cluster, (members, places) => {
-    const added = places.find((spec) => peerUrlOf(spec) === peerUrl)?.name;
+/** Records an added member if its peer URL is one of this cluster's. @returns its daemon's name, if so */
+export function recordAddedMember(context: Context, cluster: string, peerUrl: string): Promise<string | undefined> {
+  return updateMembers(context, cluster, (members, slots) => {
+    const added = slots.find((spec) => peerUrlOf(spec) === peerUrl)?.name;
     return { members: added === undefined ? members : [...members, added], named: added };
   });
 }
 
 /**
- * What the member that a place had before left there: a new one has to begin with nothing.
- * @returns where it is now, if there was something
+ * Renames a stopped member's data directory, because a new member must start empty.
+ * @returns the new path, if there was a directory
  */
 export async function setAsideData(context: Context, cluster: string, name: string): Promise<string | undefined> {
   const layout = clusterLayout(context.home, cluster);
-  const place = storePlaces(layout).find((spec) => spec.name === name);
-  const dataDir = place === undefined ? undefined : flagOf(place, 'data-dir');
-  const runs = observeDaemons(layout).some(({ record, state }) => record.spec.name === name && state !== 'gone');
-  if (dataDir === undefined || runs || !existsSync(dataDir)) return undefined;
+  const slot = storeSlots(layout).find((spec) => spec.name === name);
+  const dataDir = slot === undefined ? undefined : flagValue(slot, 'data-dir');
+  const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.name === name && state !== 'gone');
+  if (dataDir === undefined || isRunning || !existsSync(dataDir)) return undefined;
   const aside = `${dataDir}.removed-${context.clock.now()}`;
   await rename(dataDir, aside);
   return aside;
 }
 
-/** @param peerUrls of all members there are: one that has not started yet has no name */
-export async function noteRemoved(context: Context, cluster: string, peerUrls: readonly string[]): Promise<void> {
-  await change(context, cluster, (members, places) => {
-    const there = places.filter((spec) => peerUrls.includes(peerUrlOf(spec))).map(({ name }) => name);
-    return { members: members.filter((name) => there.includes(name)), named: undefined };
+/** @param peerUrls those of all remaining members; names would not do, since an unstarted member has none */
+export async function recordRemovedMember(
+  context: Context,
+  cluster: string,
+  peerUrls: readonly string[],
+): Promise<void> {
+  await updateMembers(context, cluster, (members, slots) => {
+    const remaining = slots.filter((spec) => peerUrls.includes(peerUrlOf(spec))).map(({ name }) => name);
+    return { members: members.filter((name) => remaining.includes(name)), named: undefined };
   });
 }
 
-const peerUrlOf = (spec: DaemonSpec): string => flagOf(spec, 'initial-advertise-peer-urls');
+const peerUrlOf = (spec: DaemonSpec): string => flagValue(spec, 'initial-advertise-peer-urls');
 
-interface Change {
+interface MembershipChange {
   readonly members: readonly string[];
   readonly named: string | undefined;
 }
 
-function change(
+function updateMembers(
   context: Context,
   cluster: string,
-  work: (members: readonly string[], places: readonly DaemonSpec[]) => Change,
+  work: (members: readonly string[], slots: readonly DaemonSpec[]) => MembershipChange,
 ): Promise<string | undefined> {
   const layout = clusterLayout(context.home, cluster);
   return withLock(layout, context.pid, async () => {
     const { storeMembers, etcd } = requireConfig(layout);
-    // Members of somebody else's etcd are none of our daemons.
+    // The members of an external etcd are not managed by wherry.
     if (etcd !== undefined) return undefined;
-    const places = storePlaces(layout);
-    const now = storeMembers ?? places.map(({ name }) => name);
-    const { members, named } = work(now, places);
-    const later = [...new Set(members)];
-    if (later.length !== now.length) await writeMembers(layout, later);
+    const slots = storeSlots(layout);
+    const before = storeMembers ?? slots.map(({ name }) => name);
+    const { members, named } = work(before, slots);
+    const after = [...new Set(members)];
+    if (after.length !== before.length) await writeMembers(layout, after);
     return named;
   });
 }

@@ -3,28 +3,28 @@ import { rename } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { hostPlace } from '../cluster/host-place.ts';
+import { readHostInfo } from '../cluster/host-place.ts';
 import { clusterLayout } from '../cluster/layout.ts';
 import { withLock } from '../cluster/lock.ts';
 import { requireConfig } from '../cluster/stored-config.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { restartDaemon } from '../daemons/restart.ts';
-import { flagOf } from '../daemons/spec.ts';
+import { flagValue } from '../daemons/spec.ts';
 import { stopDaemon } from '../daemons/stop.ts';
 import { knownSpecs } from '../joining/joined-node.ts';
 import { type ConnectionFlags, type StoreConnection, storeConnection } from './connection.ts';
 import { operate } from './operate.ts';
-import { storePlaces, writeMembers } from './places.ts';
+import { storeSlots, writeMembers } from './places.ts';
 import {
-  type Heard,
-  type Held,
+  type DataDirState,
+  describeDataLoss,
+  findSurvivors,
   hasLeader,
-  lossOf,
-  newestOf,
-  type Remains,
+  type MemberData,
+  type MemberHealth,
+  newestSurvivor,
   type Survivor,
-  survivorsOf,
   whyNotRecover,
 } from './survivors.ts';
 
@@ -34,13 +34,15 @@ export interface RecoverFlags extends ConnectionFlags {
   readonly yes?: true;
 }
 
-/** Leads through the loss of a majority: what is left, what may be missing, and one member that goes on alone. */
+/**
+ * `wherry store recover`: shows what survived a loss of quorum and what may be lost, then forces a one-member cluster.
+ */
 export async function recoverStore(context: Context, flags: RecoverFlags): Promise<void> {
   if (flags.dataDir !== undefined) await recoverDirectory(context, flags, resolve(flags.dataDir));
   else await recoverCluster(context, flags);
 }
 
-/** Of a cluster on this machine: all its members' directories can be looked at, and its processes belong to us. */
+/** For a cluster on this machine, where all data directories can be inspected and wherry manages the processes. */
 async function recoverCluster(context: Context, flags: RecoverFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
   const { etcd } = requireConfig(layout);
@@ -49,83 +51,90 @@ async function recoverCluster(context: Context, flags: RecoverFlags): Promise<vo
       `Cluster "${flags.name}" keeps its objects in the etcd at ${etcd.servers.join(', ')}: recover that`,
     );
   }
-  const specs = storePlaces(layout);
-  const remains = await Promise.all(specs.map((spec) => look(context, flagOf(spec, 'name'), flagOf(spec, 'data-dir'))));
-  const heard = await listen(context, storeConnection(context, flags));
-  const newest = await decide(context, flags, remains, heard, true);
+  const specs = storeSlots(layout);
+  const dataDirs = await Promise.all(
+    specs.map((spec) => inspectDataDir(context, flagValue(spec, 'name'), flagValue(spec, 'data-dir'))),
+  );
+  const statuses = await fetchStatuses(context, storeConnection(context, flags));
+  const newest = await confirmRecovery(context, flags, dataDirs, statuses, true);
   await withLock(layout, context.pid, async () => {
     for (const daemon of observeDaemons(layout)) {
       if (daemon.record.spec.kind === 'store' && daemon.state !== 'gone') await stopDaemon(context, daemon);
     }
-    await goOnAlone(context, newest, flags.bumpRevision);
-    // A member that is added begins with nothing, and what another one had may yet be wanted.
-    for (const { name, dataDir } of remains) {
-      if (name !== newest.name && existsSync(dataDir)) await rename(dataDir, asideOf(context, dataDir));
+    await forceNewCluster(context, newest, flags.bumpRevision);
+    // Re-added members must start empty. Their old data is kept in case it is needed.
+    for (const { name, dataDir } of dataDirs) {
+      if (name !== newest.name && existsSync(dataDir)) await rename(dataDir, backupPath(context, dataDir));
     }
     await writeMembers(layout, [newest.name]);
-    const [alone] = knownSpecs(layout, hostPlace(context)).filter(({ kind }) => kind === 'store');
+    const [alone] = knownSpecs(layout, readHostInfo(context)).filter(({ kind }) => kind === 'store');
     if (alone !== undefined) await restartDaemon(context, layout, alone);
   });
   context.terminal.out(
-    `${newest.name} runs alone, and API servers go on with it. One member bears no loss. For each other:`,
+    `${newest.name} runs alone, and API servers continue with it. One member tolerates no failure. To add the others back:`,
   );
   const named = flags.name === 'default' ? '' : ` --name ${flags.name}`;
   for (const spec of specs) {
     if (spec.name === newest.name) continue;
-    const peerUrl = flagOf(spec, 'initial-advertise-peer-urls');
+    const peerUrl = flagValue(spec, 'initial-advertise-peer-urls');
     context.terminal.out(`  wherry store member add ${peerUrl}${named} && wherry daemon start ${spec.name}${named}`);
   }
 }
 
-/** Of one member of a cluster put together by hand: the others are asked, and its process is the operator's business. */
+/**
+ * For one member of a hand-assembled cluster. The others are queried over the network; the operator restarts the
+ * member.
+ */
 async function recoverDirectory(context: Context, flags: RecoverFlags, dataDir: string): Promise<void> {
   const { cacert, cert, key } = flags;
   if (cacert === undefined || cert === undefined || key === undefined) {
     throw new Failure('With --data-dir give --cacert, --cert and --key too: the other members are asked first');
   }
-  const own = await look(context, '', dataDir);
+  const own = await inspectDataDir(context, '', dataDir);
   const urls = own.held.kind === 'data' ? own.held.members.flatMap(({ clientUrls }) => clientUrls) : [];
   const endpoints = flags.endpoints?.split(',') ?? urls;
-  const heard = endpoints.length === 0 ? [] : await listen(context, { endpoints, ca: cacert, cert, key });
-  const newest = await decide(context, flags, [own], heard, false);
-  await goOnAlone(context, newest, flags.bumpRevision);
+  const statuses = endpoints.length === 0 ? [] : await fetchStatuses(context, { endpoints, ca: cacert, cert, key });
+  const newest = await confirmRecovery(context, flags, [own], statuses, false);
+  await forceNewCluster(context, newest, flags.bumpRevision);
   context.terminal.out(
     'Start its member with the flags it had: it is the only one now. Then, for each other: "wherry store member add ' +
       '<peer-url>", and start it with an empty --data-dir and --initial-cluster-state=existing',
   );
 }
 
-/** Shows what there is and has it confirmed. @throws Failure if nothing is to be recovered, or nobody agrees */
-async function decide(
+/** Prints the members' state and asks for confirmation. @throws Failure if recovery is not needed, or is declined */
+async function confirmRecovery(
   context: Context,
   flags: RecoverFlags,
-  remains: readonly Remains[],
-  heard: readonly Heard[],
+  dataDirs: readonly MemberData[],
+  statuses: readonly MemberHealth[],
   complete: boolean,
 ): Promise<Survivor> {
   const { terminal } = context;
-  terminal.out(table(['MEMBER', 'DATA', 'TERM', 'INDEX', 'REVISION', 'KEYS'], remains.map(rowOf)));
-  for (const each of heard) {
+  terminal.out(table(['MEMBER', 'DATA', 'TERM', 'INDEX', 'REVISION', 'KEYS'], dataDirs.map(tableRow)));
+  for (const each of statuses) {
     terminal.out(`${each.endpoint}: ${each.error ?? `answers, and has ${hasLeader(each) ? 'a' : 'no'} leader`}`);
   }
-  const why = whyNotRecover(remains, heard, complete);
-  const survivors = survivorsOf(remains);
-  const newest = newestOf(survivors);
+  const why = whyNotRecover(dataDirs, statuses, complete);
+  const survivors = findSurvivors(dataDirs);
+  const newest = newestSurvivor(survivors);
   if (why !== undefined || newest === undefined) throw new Failure(`Nothing to recover: ${why}`);
   terminal.out(`\n${newest.name} has the newest data, up to revision ${newest.held.revision}.`);
-  terminal.out(`${lossOf(newest, survivors)}.`);
-  terminal.out('The other members can never come back with what they have: do this only if they are gone for good.\n');
+  terminal.out(`${describeDataLoss(newest, survivors)}.`);
+  terminal.out(
+    'The other members can never rejoin with their current data: do this only if they are permanently lost.\n',
+  );
   if (flags.yes === true) return newest;
   const answer = await terminal.ask(`Make ${newest.name} the only member of a new cluster? (yes/no) `);
   if (answer?.trim().toLowerCase() === 'yes') return newest;
-  throw new Failure(answer === undefined ? 'Nobody is here to confirm: add --yes' : 'Nothing was changed');
+  throw new Failure(answer === undefined ? 'No terminal to confirm on: add --yes' : 'Nothing was changed');
 }
 
-async function look(context: Context, name: string, dataDir: string): Promise<Remains> {
+async function inspectDataDir(context: Context, name: string, dataDir: string): Promise<MemberData> {
   try {
     const found = await operate<{ empty?: true; member: string }>(context, { kind: 'inspect', dataDir });
     if (found.empty === true) return { name: name || dataDir, dataDir, held: { kind: 'nothing' } };
-    const held = { ...(found as unknown as Extract<Held, { kind: 'data' }>), kind: 'data' } as const;
+    const held = { ...(found as unknown as Extract<DataDirState, { kind: 'data' }>), kind: 'data' } as const;
     return { name: found.member || name, dataDir, held };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
@@ -133,22 +142,22 @@ async function look(context: Context, name: string, dataDir: string): Promise<Re
   }
 }
 
-async function listen(context: Context, connection: StoreConnection): Promise<readonly Heard[]> {
-  return (await operate<{ members: readonly Heard[] }>(context, { kind: 'status', connection })).members;
+async function fetchStatuses(context: Context, connection: StoreConnection): Promise<readonly MemberHealth[]> {
+  return (await operate<{ members: readonly MemberHealth[] }>(context, { kind: 'status', connection })).members;
 }
 
-async function goOnAlone(context: Context, { name, dataDir }: Survivor, bumpRevisions: number): Promise<void> {
-  const setAside = asideOf(context, dataDir);
-  const order = { kind: 'recover', dataDir, bumpRevisions, setAside };
-  const { revision, keys } = await operate<{ revision: number; keys: number }>(context, order);
+async function forceNewCluster(context: Context, { name, dataDir }: Survivor, bumpRevisions: number): Promise<void> {
+  const setAside = backupPath(context, dataDir);
+  const request = { kind: 'recover', dataDir, bumpRevisions, setAside };
+  const { revision, keys } = await operate<{ revision: number; keys: number }>(context, request);
   context.terminal.out(
-    `${name} goes on with ${keys} keys at revision ${revision}; what it was before is in ${setAside}`,
+    `${name} continues with ${keys} keys at revision ${revision}; its previous data is in ${setAside}`,
   );
 }
 
-const asideOf = (context: Context, dataDir: string): string => `${dataDir}.before-recover-${context.clock.now()}`;
+const backupPath = (context: Context, dataDir: string): string => `${dataDir}.before-recover-${context.clock.now()}`;
 
-function rowOf({ name, held }: Remains): readonly string[] {
+function tableRow({ name, held }: MemberData): readonly string[] {
   if (held.kind === 'nothing') return [name, 'gone', '', '', '', ''];
   if (held.kind === 'damaged') return [name, held.problem, '', '', '', ''];
   return [name, 'there', ...[held.term, held.index, held.revision, held.keys].map(String)];

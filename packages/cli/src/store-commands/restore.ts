@@ -7,7 +7,7 @@ import { storeSpecs } from '../cluster/server-specs.ts';
 import { requireConfig, writeConfig } from '../cluster/stored-config.ts';
 import type { Context } from '../context.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { flagOf } from '../daemons/spec.ts';
+import { flagValue } from '../daemons/spec.ts';
 import { operate } from './operate.ts';
 import { writeMembers } from './places.ts';
 
@@ -32,40 +32,47 @@ interface Restored {
   readonly keys: number;
 }
 
-/** Makes members' directories from a backup. Nothing is overwritten: what a cluster had is set aside. */
+/** Creates members' data directories from a backup. Existing directories are renamed, never overwritten. */
 export async function restoreSnapshot(context: Context, file: string, flags: RestoreFlags): Promise<void> {
-  const ofCluster = flags.dataDir === undefined;
-  const target = ofCluster ? clusterTarget(context, flags.name) : memberTarget(flags);
-  const order = {
+  const isLocalCluster = flags.dataDir === undefined;
+  const target = isLocalCluster ? clusterTarget(context, flags.name) : memberTarget(flags);
+  const request = {
     kind: 'snapshotRestore',
     file: resolve(file),
     skipHashCheck: flags.skipHashCheck === true,
     bumpRevisions: flags.bumpRevision,
     ...target,
   };
-  const drafts = target.members.map(({ name, dataDir }) => ({ name, dataDir: `${dataDir}.restored`, goal: dataDir }));
-  if (!ofCluster) report(context, file, await operate<Restored>(context, order));
+  const staged = target.members.map(({ name, dataDir }) => ({
+    name,
+    dataDir: `${dataDir}.restored`,
+    finalDir: dataDir,
+  }));
+  if (!isLocalCluster) report(context, file, await operate<Restored>(context, request));
   else {
-    // Left over when an earlier attempt was broken off.
-    for (const { dataDir } of drafts) await rm(dataDir, { recursive: true, force: true });
-    const members = drafts.map(({ name, dataDir }) => ({ name, dataDir }));
-    const restored = await operate<Restored>(context, { ...order, members });
-    // Only now that the backup has proved good, and all at once: a cluster of old and new members would be no cluster.
+    // Left over from an interrupted attempt.
+    for (const { dataDir } of staged) await rm(dataDir, { recursive: true, force: true });
+    const members = staged.map(({ name, dataDir }) => ({ name, dataDir }));
+    const restored = await operate<Restored>(context, { ...request, members });
+    // Swap only after the restore has succeeded, and all members together: a mix of old and new would not form a
+    // cluster.
     const aside = `.before-restore-${context.clock.now()}`;
-    const before = drafts.map(({ goal }) => goal).filter(existsSync);
-    for (const goal of before) await rename(goal, `${goal}${aside}`);
-    for (const { dataDir, goal } of drafts) await rename(dataDir, goal);
+    const before = staged.map(({ finalDir }) => finalDir).filter(existsSync);
+    for (const finalDir of before) await rename(finalDir, `${finalDir}${aside}`);
+    for (const { dataDir, finalDir } of staged) await rename(dataDir, finalDir);
     await writeMembers(clusterLayout(context.home, flags.name), undefined);
     report(context, file, restored);
     if (before.length > 0) {
-      context.terminal.out(`What the store held before is in ${before.map((goal) => `${goal}${aside}`).join(', ')}`);
+      context.terminal.out(
+        `The store's previous data is in ${before.map((finalDir) => `${finalDir}${aside}`).join(', ')}`,
+      );
     }
     await leaveEtcd(context, flags.name);
     context.terminal.out(`"wherry up${flags.name === 'default' ? '' : ` --name ${flags.name}`}" starts the cluster`);
   }
 }
 
-/** A cluster that kept its objects in an etcd has them in a store of its own now. */
+/** After a restore, a cluster that used an external etcd uses its own store. */
 async function leaveEtcd(context: Context, name: string): Promise<void> {
   const layout = clusterLayout(context.home, name);
   const { etcd, ...config } = requireConfig(layout);
@@ -77,10 +84,10 @@ async function leaveEtcd(context: Context, name: string): Promise<void> {
 }
 
 function report(context: Context, file: string, { revision, keys }: Restored): void {
-  context.terminal.out(`Restored ${keys} keys from ${file}, the store goes on at revision ${revision}`);
+  context.terminal.out(`Restored ${keys} keys from ${file}, the store continues at revision ${revision}`);
 }
 
-/** @throws Failure when the cluster's store runs */
+/** @throws Failure if the cluster's store is running */
 function clusterTarget(context: Context, name: string): Target {
   const layout = clusterLayout(context.home, name);
   const config = requireConfig(layout);
@@ -95,9 +102,9 @@ function clusterTarget(context: Context, name: string): Target {
   const [first] = stores;
   if (first === undefined) throw new Failure(`Cluster "${name}" has no store on this machine`);
   return {
-    initialCluster: flagOf(first, 'initial-cluster'),
-    initialClusterToken: flagOf(first, 'initial-cluster-token'),
-    members: stores.map((spec) => ({ name: flagOf(spec, 'name'), dataDir: flagOf(spec, 'data-dir') })),
+    initialCluster: flagValue(first, 'initial-cluster'),
+    initialClusterToken: flagValue(first, 'initial-cluster-token'),
+    members: stores.map((spec) => ({ name: flagValue(spec, 'name'), dataDir: flagValue(spec, 'data-dir') })),
   };
 }
 

@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { type Heard, type Held, lossOf, newestOf, type Remains, survivorsOf, whyNotRecover } from './survivors.ts';
+import {
+  type DataDirState,
+  describeDataLoss,
+  findSurvivors,
+  type MemberData,
+  type MemberHealth,
+  newestSurvivor,
+  whyNotRecover,
+} from './survivors.ts';
 
 const three = ['store-1', 'store-2', 'store-3'].map((name) => ({ name, clientUrls: [] }));
-const data = (term: number, index: number): Held => ({
+const data = (term: number, index: number): DataDirState => ({
   kind: 'data',
   term,
   index,
@@ -10,10 +18,10 @@ const data = (term: number, index: number): Held => ({
   keys: 1,
   members: three,
 });
-const nothing: Held = { kind: 'nothing' };
-const remainsOf = (...held: readonly Held[]): Remains[] =>
+const nothing: DataDirState = { kind: 'nothing' };
+const remainsOf = (...held: readonly DataDirState[]): MemberData[] =>
   held.map((each, i) => ({ name: `store-${i + 1}`, dataDir: `/d/${i + 1}`, held: each }));
-const heard = (errors: readonly string[]): Heard => ({
+const heard = (errors: readonly string[]): MemberHealth => ({
   endpoint: 'https://a',
   member: 'store-1',
   leader: false,
@@ -22,7 +30,7 @@ const heard = (errors: readonly string[]): Heard => ({
 const alone = heard(['etcdserver: no leader']);
 
 describe('whyNotRecover', () => {
-  it.each<[string, readonly Remains[], readonly Heard[], string | undefined]>([
+  it.each<[string, readonly MemberData[], readonly MemberHealth[], string | undefined]>([
     ['two of three gone', remainsOf(data(1, 1), nothing, nothing), [alone], undefined],
     ['a leader', remainsOf(data(1, 1), nothing, nothing), [heard([])], 'store-1 has a leader'],
     ['a leader with an alarm', remainsOf(data(1, 1), nothing, nothing), [heard(['NOSPACE'])], 'store-1 has a leader'],
@@ -37,14 +45,14 @@ describe('whyNotRecover', () => {
 });
 
 it('the newest has the highest term before the highest index', () => {
-  expect(newestOf(survivorsOf(remainsOf(data(2, 90), data(3, 10), data(3, 11))))?.name).toBe('store-3');
+  expect(newestSurvivor(findSurvivors(remainsOf(data(2, 90), data(3, 10), data(3, 11))))?.name).toBe('store-3');
 });
 
 it('says whether acknowledged writes can be missing', () => {
-  const one = survivorsOf(remainsOf(data(1, 1), nothing, nothing));
-  const two = survivorsOf(remainsOf(data(1, 1), data(1, 1), nothing));
+  const one = findSurvivors(remainsOf(data(1, 1), nothing, nothing));
+  const two = findSurvivors(remainsOf(data(1, 1), data(1, 1), nothing));
   const [newest] = one;
   if (newest === undefined) throw new Error('there is nobody');
-  expect(lossOf(newest, one)).toContain('may be missing');
-  expect(lossOf(newest, two)).toContain('no acknowledged write is missing');
+  expect(describeDataLoss(newest, one)).toContain('may be missing');
+  expect(describeDataLoss(newest, two)).toContain('no acknowledged write is missing');
 });

@@ -1,16 +1,16 @@
-/** What is left of one member: what its directory holds, and what it says if it runs. */
-export interface Remains {
+/** The contents of one member's data directory. */
+export interface MemberData {
   readonly name: string;
   readonly dataDir: string;
-  readonly held: Held;
+  readonly held: DataDirState;
 }
 
-export type Held =
+export type DataDirState =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'damaged'; readonly problem: string }
   | {
       readonly kind: 'data';
-      /** Of the last entry of its log. */
+      /** Term and index of its last log entry. */
       readonly term: number;
       readonly index: number;
       readonly revision: number;
@@ -18,67 +18,67 @@ export type Held =
       readonly members: readonly { readonly name: string; readonly clientUrls: readonly string[] }[];
     };
 
-export type Survivor = Remains & { readonly held: Extract<Held, { kind: 'data' }> };
+export type Survivor = MemberData & { readonly held: Extract<DataDirState, { kind: 'data' }> };
 
-/** A member's own view, as `store status` has it. */
-export interface Heard {
+/** A member's response to `store status`. */
+export interface MemberHealth {
   readonly endpoint: string;
   readonly member: string;
   readonly leader: boolean;
   readonly errors: readonly string[];
-  /** Why it could not be asked. */
+  /** Set if the member did not respond. */
   readonly error?: string;
 }
 
 const NO_LEADER = 'etcdserver: no leader';
 
-/** Whether a member answers and knows a leader: then a majority lives. */
-export function hasLeader({ error, errors }: Heard): boolean {
+/** Whether the member responds and knows a leader, which implies a quorum. */
+export function hasLeader({ error, errors }: MemberHealth): boolean {
   return error === undefined && !errors.includes(NO_LEADER);
 }
 
-export function survivorsOf(remains: readonly Remains[]): readonly Survivor[] {
-  return remains.filter((each): each is Survivor => each.held.kind === 'data');
+export function findSurvivors(dataDirs: readonly MemberData[]): readonly Survivor[] {
+  return dataDirs.filter((each): each is Survivor => each.held.kind === 'data');
 }
 
-/** Who has the highest term, and then the highest index, has all that any of them was sure of. */
-export function newestOf(survivors: readonly Survivor[]): Survivor | undefined {
+/** The survivor with the most up-to-date log: highest term, then highest index (Raft, section 5.4.1). */
+export function newestSurvivor(survivors: readonly Survivor[]): Survivor | undefined {
   return survivors.toSorted((a, b) => b.held.term - a.held.term || b.held.index - a.held.index)[0];
 }
 
-export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
+export const quorumSize = (members: number): number => Math.floor(members / 2) + 1;
 
 /**
- * Why nothing is to be recovered; undefined if there is. While a majority lives, or could, the store mends itself and a
- * member that went on alone would forget what the others know.
- * @param complete all members' directories were looked at
+ * Why recovery must not run; undefined if it may. While a quorum exists or can be restarted, the store recovers by
+ * itself, and forcing a new cluster could lose committed writes.
+ * @param complete whether the data directories of all members were inspected
  */
 export function whyNotRecover(
-  remains: readonly Remains[],
-  heard: readonly Heard[],
+  dataDirs: readonly MemberData[],
+  statuses: readonly MemberHealth[],
   complete: boolean,
 ): string | undefined {
-  const led = heard.find(hasLeader);
-  if (led !== undefined) {
+  const withLeader = statuses.find(hasLeader);
+  if (withLeader !== undefined) {
     return (
-      `${led.member || led.endpoint} ${led.leader ? 'leads' : 'has a leader'}, so a majority lives and nothing is lost. ` +
+      `${withLeader.member || withLeader.endpoint} ${withLeader.leader ? 'leads' : 'has a leader'}, so a majority lives and nothing is lost. ` +
       'A member that is gone is replaced with "wherry store member remove" and "member add". If the others have only just ' +
       'died, it notices within seconds: try again'
     );
   }
-  const survivors = survivorsOf(remains);
-  const newest = newestOf(survivors);
+  const survivors = findSurvivors(dataDirs);
+  const newest = newestSurvivor(survivors);
   if (newest === undefined) return 'no member has its data. A backup can be restored: "wherry store snapshot restore"';
   const members = newest.held.members.length;
-  if (!complete || survivors.length < majorityOf(members)) return undefined;
+  if (!complete || survivors.length < quorumSize(members)) return undefined;
   const names = survivors.map(({ name }) => name);
   return `${survivors.length} of ${members} members have their data, which is a majority: start them (${names.join(', ')})`;
 }
 
-/** What may be missing, in a sentence for whoever decides. */
-export function lossOf(newest: Survivor, survivors: readonly Survivor[]): string {
+/** Explains to the operator which writes may be lost. */
+export function describeDataLoss(newest: Survivor, survivors: readonly Survivor[]): string {
   const members = newest.held.members.length;
-  const majority = majorityOf(members);
+  const majority = quorumSize(members);
   const gone = members - survivors.length;
   return (
     `A write is acknowledged once ${majority} of ${members} members have it. ` +

@@ -25,7 +25,7 @@ interface Definition {
   };
 }
 
-/** @throws CommandError that names the file or the object that is no manifest */
+/** @throws CommandError that names the invalid file or object */
 export async function loadManifests(sources: readonly ManifestSource[]): Promise<readonly Manifest[]> {
   const lists = sources.map(async (given) => {
     if (typeof given === 'string') return readManifests([given]);
@@ -36,9 +36,9 @@ export async function loadManifests(sources: readonly ManifestSource[]): Promise
 }
 
 /**
- * Namespaces and CustomResourceDefinitions first, then the others in their order. A namespace is usable when it has its
- * ServiceAccount `default`, without which pods are refused.
- * @throws Failure at the first object that is refused
+ * Applies Namespaces and CustomResourceDefinitions first, then the rest in order. It waits for each namespace's
+ * ServiceAccount `default`, without which pods are rejected.
+ * @throws Failure at the first object that is rejected
  */
 export function applyManifests(context: Context, manifests: readonly Manifest[]): Promise<void> {
   const namespaces = manifests.filter(({ object }) => object.apiVersion === 'v1' && object.kind === 'Namespace');
@@ -51,9 +51,11 @@ export function applyManifests(context: Context, manifests: readonly Manifest[])
     for (const manifest of namespaces) names.push(nameOf(await send(context, session, manifest)));
     for (const manifest of definitions) await send(context, session, manifest);
     for (const name of names)
-      await until(context, `ServiceAccount "default" in namespace "${name}"`, () => hasAccount(context, session, name));
+      await waitFor(context, `ServiceAccount "default" in namespace "${name}"`, () =>
+        hasAccount(context, session, name),
+      );
     for (const { object } of definitions)
-      await until(context, `CustomResourceDefinition "${nameOf(object)}"`, () => isServed(context, session, object));
+      await waitFor(context, `CustomResourceDefinition "${nameOf(object)}"`, () => isServed(context, session, object));
     const withNewKinds = { ...session, discovery: new Discovery(session.client) };
     for (const manifest of manifests) if (!first.has(manifest)) await send(context, withNewKinds, manifest);
   });
@@ -68,7 +70,7 @@ async function send({ signal }: Context, session: Session, { object, source }: M
       fieldValidation: 'Strict',
       signal,
     } as const;
-    // Only a creation knows generateName.
+    // Apply needs a name, so an object with generateName is created instead.
     return object.metadata?.name === undefined
       ? await session.client.create(placed.resource, placed.object, options)
       : await session.client.apply(placed.resource, placed.object, { ...options, force: true });
@@ -91,14 +93,14 @@ async function hasAccount({ signal }: Context, { client }: Session, namespace: s
 async function isServed({ signal }: Context, { client }: Session, definition: ApiObject): Promise<boolean> {
   const name = nameOf(definition);
   const { spec, status } = (await client.get(resources.customresourcedefinitions, name, { signal })) as Definition;
-  const refusal = status?.conditions?.find((each) => each.type === 'NamesAccepted' && each.status === 'False');
-  if (refusal !== undefined) throw new Failure(`Cannot apply CustomResourceDefinition "${name}": ${refusal.message}`);
+  const conflict = status?.conditions?.find((each) => each.type === 'NamesAccepted' && each.status === 'False');
+  if (conflict !== undefined) throw new Failure(`Cannot apply CustomResourceDefinition "${name}": ${conflict.message}`);
   if (status?.conditions?.some((each) => each.type === 'Established' && each.status === 'True') !== true) return false;
   const found = (await new Discovery(client).all()).filter(({ resource, group }) => `${resource}.${group}` === name);
   return (spec?.versions ?? []).every((each) => !each.served || found.some(({ version }) => version === each.name));
 }
 
-async function until({ clock, signal }: Context, what: string, isDone: () => Promise<boolean>): Promise<void> {
+async function waitFor({ clock, signal }: Context, what: string, isDone: () => Promise<boolean>): Promise<void> {
   const deadlineMs = clock.monotonicMs() + USABLE_MS_MAX;
   await pollUntil(clock, POLL_MS, signal, async () => {
     if (await isDone()) return true;

@@ -7,7 +7,7 @@ import type { Context } from '../context.ts';
 
 const OUTPUT_BYTES_MAX = 64 << 20;
 const ERROR_CHARACTERS_MAX = 8000;
-/** An interrupted command has this long to undo its work; then it is killed. */
+/** How long an interrupted command may take to roll back before it is killed. */
 const INTERRUPT_MS_MAX = 60_000;
 
 /**

@@ -6,8 +6,8 @@ import { CHANNEL_FD, type NumberedRequest, REMOVAL_ID, type Reply } from '../lib
 import { SupervisedCluster } from './supervised-cluster.ts';
 
 /**
- * `wherry supervise`: serves the requests of one `startCluster()` until the library's side of the socket closes or this
- * process gets SIGTERM. Then it interrupts what is under way, and removes the cluster.
+ * `wherry supervise`: serves the requests of one `startCluster()` until the library closes the socket or this process
+ * gets SIGTERM. It then interrupts running requests and removes the cluster.
  */
 export async function supervise(context: Context, name: string): Promise<void> {
   const channel = new Socket({ fd: CHANNEL_FD, allowHalfOpen: true });
@@ -15,7 +15,7 @@ export async function supervise(context: Context, name: string): Promise<void> {
   const end = (): void => ending.abort(new Error('The cluster was stopped'));
   const ended = new Promise((resolve) => ending.signal.addEventListener('abort', resolve));
   const cluster = new SupervisedCluster({ ...context, signal: ending.signal }, name);
-  const answer = async (id: number, work: () => Promise<string>): Promise<void> => {
+  const respond = async (id: number, work: () => Promise<string>): Promise<void> => {
     const reply: Reply = await work().then(
       (value) => ({ id, value }),
       (error: unknown) => ({
@@ -26,13 +26,13 @@ export async function supervise(context: Context, name: string): Promise<void> {
     // A write fails only when the library's process is gone, and then the reply has no reader.
     await new Promise((resolve) => channel.write(`${JSON.stringify(reply)}\n`, resolve));
   };
-  const underWay = new Set<Promise<void>>();
+  const inFlight = new Set<Promise<void>>();
   const lines = createInterface({ input: channel }).on('line', (line) => {
     if (ending.signal.aborted) return;
     const request = parseRequest(line);
     if (request === undefined) return end();
-    const served = answer(request.id, () => cluster.serve(request)).finally(() => underWay.delete(served));
-    underWay.add(served);
+    const served = respond(request.id, () => cluster.serve(request)).finally(() => inFlight.delete(served));
+    inFlight.add(served);
   });
   // A killed process resets its sockets, and standard error is one of them.
   for (const source of [lines, channel, process.stderr]) source.on('error', end);
@@ -40,13 +40,13 @@ export async function supervise(context: Context, name: string): Promise<void> {
   context.signal.addEventListener('abort', end);
   if (context.signal.aborted) end();
   await ended;
-  await Promise.all(underWay);
-  await answer(REMOVAL_ID, () => cluster.remove().then(() => ''));
+  await Promise.all(inFlight);
+  await respond(REMOVAL_ID, () => cluster.remove().then(() => ''));
   // Closed by this process's exit, so that stop() returns after it.
   channel.unref();
 }
 
-/** @returns undefined for half a line, which a process leaves when it is killed while it writes */
+/** @returns undefined for a partial line, which a process leaves when it is killed mid-write */
 function parseRequest(line: string): NumberedRequest | undefined {
   try {
     return JSON.parse(line);

@@ -24,10 +24,10 @@ const STARTS_MAX = 5;
 const REMOVAL_MS_MAX = 60_000;
 const REMOVAL_RETRY_MS = 500;
 
-/** `sun_path` holds 104 bytes on macOS and 108 on Linux, with the closing zero. */
+/** `sun_path` holds 104 bytes on macOS and 108 on Linux, including the terminating zero. */
 const SOCKET_PATH_BYTES_MAX = 103;
 
-/** The life of a cluster of the library, by the same commands that a user would type. */
+/** Manages a cluster for the library by running the same commands that a user would. */
 export class SupervisedCluster {
   readonly #layout: ClusterLayout;
   #context: Context;
@@ -38,7 +38,7 @@ export class SupervisedCluster {
     this.#layout = clusterLayout(context.home, name);
     const own = { WHERRY_HOME: context.home, WHERRY_CLUSTER: name, KUBECONFIG: this.#layout.kubeconfig };
     this.#context = { ...context, environment: { ...context.environment, ...own } };
-    // Each command that runs listens to it.
+    // Every running command adds a listener.
     setMaxListeners(0, context.signal);
   }
 
@@ -55,11 +55,11 @@ export class SupervisedCluster {
     }
   }
 
-  /** @throws Failure when something is left, with the command that removes it */
+  /** @throws Failure if the removal fails; the message gives the command to retry it */
   async remove(): Promise<void> {
     if (this.#started === undefined) return;
     const { name, folder } = this.#layout;
-    // An `up` that failed has removed what it made. Only an engine may still have something then.
+    // A failed `up` has rolled back. Only the Docker engine may still hold leftovers.
     if (!this.#isUp && !this.#started.hasRealNodes && !existsSync(folder)) return;
     try {
       await this.#killProcesses(this.#started).finally(() => this.#down());
@@ -74,7 +74,7 @@ export class SupervisedCluster {
   async #killProcesses({ hasRealNodes }: StartRequest): Promise<void> {
     // The processes of a cluster inside a container are visible here too, but are root's, and end with the container.
     if (!existsSync(this.#layout.config)) return;
-    // The process that ends faults on time starts daemons, and would outlive the cluster by a moment.
+    // The fault keeper restarts daemons, and would briefly outlive the cluster.
     const keepers = listProcesses()
       .filter(({ command }) => command.join(' ').trimEnd().endsWith(` fault keep --name=${this.#layout.name}`))
       .flatMap(({ pid }) => identify(pid) ?? []);
@@ -98,7 +98,7 @@ export class SupervisedCluster {
   }
 
   async #start(request: StartRequest): Promise<void> {
-    // A mistake in a file is reported before anything starts.
+    // Report invalid manifests before starting anything.
     const manifests = await loadManifests(request.manifests);
     const { home } = this.#context;
     await mkdir(home, { recursive: true, mode: 0o700 }).catch((cause: unknown) => {
@@ -112,13 +112,13 @@ export class SupervisedCluster {
     }
     await this.#up(request);
     this.#isUp = true;
-    // For the cluster's whole life: a daemon that a fault killed needs its port back.
+    // Held for the cluster's lifetime, so that a daemon killed by a fault gets its port back.
     await reservePorts(readConfig(this.#layout)?.ports);
     await applyManifests(this.#context, manifests);
   }
 
   async #up({ upArgs, cwd }: StartRequest): Promise<void> {
-    // Faults inside daemons arrive on Unix sockets. Below a very long home the cluster does without those faults.
+    // Injected faults use Unix sockets, so they are disabled if the home's path is too long for one.
     const hasRoom = Buffer.byteLength(faultSocket(this.#layout, 'vertical-pod-autoscaler')) <= SOCKET_PATH_BYTES_MAX;
     const args = ['up', `--name=${this.#layout.name}`, ...(hasRoom ? ['--enable-fault-injection'] : []), ...upArgs];
     for (let starts = 1; ; starts++) {

@@ -18,7 +18,7 @@ describe('attemptText', () => {
   it('tells who refused a pod, with the numbers', () => {
     const preemption = { nodeName: 'n1', victims: ['shop/old'] };
     expect(attemptText({ ...base, refusals: [refusal], preemption }, '5s', false)).toEqual([
-      'Attempt 2, 5s ago, by default-scheduler in 0.4 ms: none of 2 nodes can take it; shop/old must leave n1 for it',
+      'Attempt 2, 5s ago, by default-scheduler in 0.4 ms: none of 2 nodes can take it; it preempts shop/old on n1',
       '',
       '  NODE   REFUSED BY         REASON',
       '  n1     NodeResourcesFit   Insufficient cpu (cpu: 2 needed)',
@@ -36,7 +36,7 @@ describe('attemptText', () => {
       scores: { nodes, totals: scores.map((score) => 2 * score), plugins: [{ name: 'Fit', weight: 2, scores }] },
     };
     const text = attemptText(attempt, '5s', false);
-    expect(text[0]).toContain('n13, the best of 14 nodes that fit, of 15 looked at');
+    expect(text[0]).toContain('n13, the best of 14 nodes that fit, of 15 evaluated');
     expect(text.slice(2, 4)).toEqual(['  NODE   SCORE   Fit×2', '  n13    26      13']);
     expect(text.at(-1)).toBe('  … and 2 more nodes that fit (--all shows them)');
     expect(attemptText(attempt, '5s', true)).toHaveLength(17);

@@ -1,6 +1,6 @@
 import { alignColumns } from '@wherry/kubectl';
 
-/** What the scheduler tells of one attempt to place a pod (its `/attempts`). */
+/** One scheduling attempt, as served by the scheduler's `/attempts`. */
 export interface PlacementAttempt {
   readonly pod: string;
   readonly uid: string;
@@ -30,39 +30,39 @@ export interface PlacementAttempt {
   readonly preemption?: { readonly nodeName: string; readonly victims: readonly string[] };
 }
 
-/** Rows of a table that are read at a glance; the rest is a number. */
+/** Further rows are only counted, unless --all is given. */
 const ROWS_MAX = 12;
 
-/** One attempt for people: the outcome, the scores of nodes that fit, the reasons of those that do not. */
+/** Formats an attempt: the outcome, the scores of feasible nodes, and why the others were filtered out. */
 export function attemptText(attempt: PlacementAttempt, ago: string, showAll: boolean): readonly string[] {
   const rowsMax = showAll ? Number.POSITIVE_INFINITY : ROWS_MAX;
   const { schedulerName, attempt: count, durationMs } = attempt;
   return [
-    `Attempt ${count}, ${ago} ago, by ${schedulerName} in ${durationMs.toFixed(1)} ms: ${outcomeOf(attempt)}`,
+    `Attempt ${count}, ${ago} ago, by ${schedulerName} in ${durationMs.toFixed(1)} ms: ${describeOutcome(attempt)}`,
     ...scoreRows(attempt, rowsMax),
     ...refusalRows(attempt, rowsMax),
   ];
 }
 
-function outcomeOf({ nodeName, nodes, preemption }: PlacementAttempt): string {
+function describeOutcome({ nodeName, nodes, preemption }: PlacementAttempt): string {
   if (nodeName !== undefined) {
-    if (nodes.evaluated === 1 && nodes.all > 1) return `${nodeName}, the only node that came into question`;
-    const seen = nodes.evaluated < nodes.all ? `, of ${nodes.evaluated} looked at` : '';
+    if (nodes.evaluated === 1 && nodes.all > 1) return `${nodeName}, the only candidate node`;
+    const seen = nodes.evaluated < nodes.all ? `, of ${nodes.evaluated} evaluated` : '';
     if (nodes.feasible === 1) return `${nodeName}, the only node that fits${seen}`;
     return `${nodeName}, the best of ${nodes.feasible} nodes that fit${seen}`;
   }
-  // What everybody can see in the pod's condition and events is not told again.
+  // The reasons are already in the pod's condition and events.
   const none = nodes.all === 0 ? 'there are no nodes' : `none of ${nodes.all} nodes can take it`;
   if (preemption === undefined) return none;
-  const { victims, nodeName: room } = preemption;
-  return `${none}; ${victims.join(', ')} must leave ${room} for it`;
+  const { victims, nodeName: nominated } = preemption;
+  return `${none}; it preempts ${victims.join(', ')} on ${nominated}`;
 }
 
 function scoreRows({ scores, nodeName }: PlacementAttempt, rowsMax: number): readonly string[] {
   if (scores === undefined) return [];
   const best = scores.totals
     .map((total, index) => ({ total, index, node: scores.nodes[index] ?? '' }))
-    // The chosen one first, also among equals.
+    // On a tie, the chosen node comes first.
     .sort((a, b) => b.total - a.total || Number(b.node === nodeName) - Number(a.node === nodeName));
   const header = ['NODE', 'SCORE', ...scores.plugins.map(({ name, weight }) => `${name}×${weight}`)];
   const rows = best
@@ -72,7 +72,7 @@ function scoreRows({ scores, nodeName }: PlacementAttempt, rowsMax: number): rea
       String(total),
       ...scores.plugins.map((plugin) => String(plugin.scores[index] ?? 0)),
     ]);
-  return ['', ...indented([header, ...rows]), ...rest(best.length - rows.length, 'that fit')];
+  return ['', ...indented([header, ...rows]), ...omittedNote(best.length - rows.length, 'that fit')];
 }
 
 function refusalRows({ refusals }: PlacementAttempt, rowsMax: number): readonly string[] {
@@ -87,12 +87,12 @@ function refusalRows({ refusals }: PlacementAttempt, rowsMax: number): readonly 
   return [
     '',
     ...indented([['NODE', 'REFUSED BY', 'REASON'], ...rows]),
-    ...rest(refusals.length - rows.length, 'that refuse'),
+    ...omittedNote(refusals.length - rows.length, 'that refuse'),
   ];
 }
 
 const indented = (rows: readonly (readonly string[])[]): readonly string[] =>
   alignColumns(rows).map((line) => `  ${line}`);
 
-const rest = (count: number, what: string): readonly string[] =>
+const omittedNote = (count: number, what: string): readonly string[] =>
   count > 0 ? [`  … and ${count} more nodes ${what} (--all shows them)`] : [];

@@ -8,7 +8,7 @@ import type { ClusterLayout } from '../cluster/layout.ts';
 import { isOwnCluster, readConfig } from '../cluster/stored-config.ts';
 import type { WhyFlags } from '../commands/why.ts';
 import type { Context } from '../context.ts';
-import { historyOf, historyText } from '../lab/object-history.ts';
+import { historyText, objectHistory } from '../lab/object-history.ts';
 import { attemptText, type PlacementAttempt } from './attempt-text.ts';
 
 export function why(context: Context, words: readonly string[], flags: WhyFlags): Promise<void> {
@@ -17,15 +17,15 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags)
     const [target, ...more] = await parseSelection(isPodName(words) ? ['pods', ...words] : words, session.discovery);
     if (target?.name === undefined || more.length > 0) throw new CommandError('why explains one object: name it');
     const { resource, name } = target;
-    const where = resource.namespaced ? { namespace: session.namespace } : {};
-    const object = await session.client.get(resource, name, where);
+    const scope = resource.namespaced ? { namespace: session.namespace } : {};
+    const object = await session.client.get(resource, name, scope);
     const isPod = resource.resource === 'pods' && resource.group === '';
-    const attempts = isPod ? await ask(context, session, object, flags) : [];
-    const history = await historyOf(clusterOf(context, flags), resource, object);
+    const attempts = isPod ? await fetchAttempts(context, session, object, flags) : [];
+    const history = await objectHistory(localCluster(context, flags), resource, object);
     if (flags.output === 'json') return context.terminal.out(JSON.stringify({ attempts, history }, undefined, 2));
     if (isPod) {
-      context.terminal.out(stateOf(object));
-      tellAttempts(context, attempts, flags);
+      context.terminal.out(describeScheduling(object));
+      printAttempts(context, attempts, flags);
       context.terminal.out('');
     }
     for (const line of historyText(history, flags.all === true)) context.terminal.out(line);
@@ -34,7 +34,7 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags)
 
 const isPodName = (words: readonly string[]): boolean => words.length === 1 && !words[0]?.includes('/');
 
-function tellAttempts(context: Context, attempts: readonly PlacementAttempt[], flags: WhyFlags): void {
+function printAttempts(context: Context, attempts: readonly PlacementAttempt[], flags: WhyFlags): void {
   const shown = flags.all === true ? attempts : attempts.slice(0, 1);
   for (const attempt of shown) {
     const ago = humanDuration(context.clock.now() - Date.parse(attempt.time));
@@ -45,8 +45,8 @@ function tellAttempts(context: Context, attempts: readonly PlacementAttempt[], f
   }
 }
 
-/** What the API server knows, which is there even when no scheduler answers. */
-function stateOf({ metadata, spec, status }: Pod): string {
+/** The scheduling state from the Pod object, which is available even if no scheduler responds. */
+function describeScheduling({ metadata, spec, status }: Pod): string {
   const name = `Pod ${metadata?.namespace}/${metadata?.name}`;
   if (spec?.nodeName) return `${name} is on ${spec.nodeName}`;
   const gates = (spec?.schedulingGates ?? []).map((gate) => gate.name);
@@ -55,15 +55,15 @@ function stateOf({ metadata, spec, status }: Pod): string {
   return `${name} has no node${condition?.message ? `: ${condition.message}` : ' yet'}`;
 }
 
-/** Only the scheduler that leads has attempts to tell of; they are about this pod, not one that had its name before. */
-async function ask(
+/** Only the leading scheduler has attempts. They are matched by UID, to exclude an earlier pod of the same name. */
+async function fetchAttempts(
   context: Context,
   session: Session,
   pod: Pod,
   flags: WhyFlags,
 ): Promise<readonly PlacementAttempt[]> {
   const { name = '', namespace = '', uid } = pod.metadata ?? {};
-  const schedulers = flags.scheduler ?? schedulersOf(context, flags);
+  const schedulers = flags.scheduler ?? localSchedulers(context, flags);
   if (schedulers.length === 0) {
     context.terminal.err('Warning: no scheduler of this cluster runs on this machine; name one with --scheduler');
   }
@@ -73,13 +73,13 @@ async function ask(
       const path = `/attempts?pod=${encodeURIComponent(`${namespace}/${name}`)}`;
       const response = await transport.request({ method: 'GET', path, signal: context.signal });
       const text = (await readBody(response)).toString('utf8');
-      const answer = JSON.parse(text) as { attempts?: readonly PlacementAttempt[]; message?: string };
-      if (answer.attempts === undefined) throw new Error(answer.message ?? `it answers ${response.status}`);
-      const attempts = answer.attempts.filter((attempt) => attempt.uid === uid);
+      const body = JSON.parse(text) as { attempts?: readonly PlacementAttempt[]; message?: string };
+      if (body.attempts === undefined) throw new Error(body.message ?? `it answers ${response.status}`);
+      const attempts = body.attempts.filter((attempt) => attempt.uid === uid);
       if (attempts.length > 0) return attempts;
     } catch (error) {
       const cause = error instanceof Error ? error.message : String(error);
-      context.terminal.err(`Warning: scheduler ${server} does not tell: ${cause}`);
+      context.terminal.err(`Warning: scheduler ${server} returned no attempts: ${cause}`);
     } finally {
       await transport.close();
     }
@@ -87,13 +87,13 @@ async function ask(
   return [];
 }
 
-function schedulersOf(context: Context, flags: WhyFlags): readonly string[] {
-  const cluster = clusterOf(context, flags);
+function localSchedulers(context: Context, flags: WhyFlags): readonly string[] {
+  const cluster = localCluster(context, flags);
   const config = cluster === undefined ? undefined : readConfig(cluster);
   return (config?.ports.schedulers ?? []).map((port) => `https://127.0.0.1:${port}`);
 }
 
-function clusterOf(context: Context, flags: WhyFlags): ClusterLayout | undefined {
+function localCluster(context: Context, flags: WhyFlags): ClusterLayout | undefined {
   const layout = layoutOfKubeconfig(kubeconfigFile(context, flags));
   return layout !== undefined && isOwnCluster(layout) ? layout : undefined;
 }

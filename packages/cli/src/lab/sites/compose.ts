@@ -3,22 +3,26 @@ import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planInCompose } from '@wherry/lab';
 import type { ContainerInspectInfo as Container } from 'dockerode';
 import type { Context } from '../../context.ts';
-import { saysLeader } from '../../daemons/health.ts';
+import { reportsLeader } from '../../daemons/health.ts';
 import { runProgram } from '../../daemons/run-program.ts';
-import { spoken } from '../spoken.ts';
+import { asUserError } from '../spoken.ts';
 import { leaderProbes } from './leader-probes.ts';
 import { type FaultSite, outsideFolder } from './site.ts';
 
 const LABEL = 'com.docker.compose';
-const ANSWER_SECONDS_MAX = 5;
+const PROBE_TIMEOUT_SECONDS = 5;
 
-/** The cluster of docker-compose.yml: each container is a member, a worker with all that runs in it. */
-export function composeSite(context: Context, project = usualProject(context)): FaultSite {
-  if (!/^[a-z0-9][a-z0-9_-]*$/.test(project)) throw new Failure(`"${project}" is no name of a compose project`);
-  /** Does nothing in another state, or after `docker compose down`. */
-  const when = async (service: string, states: readonly Member['state'][], words: (found: Container) => string[]) => {
+/** The cluster of docker-compose.yml. Each container is one member, including a worker with all its processes. */
+export function composeSite(context: Context, project = defaultProject(context)): FaultSite {
+  if (!/^[a-z0-9][a-z0-9_-]*$/.test(project)) throw new Failure(`"${project}" is not a valid compose project name`);
+  /** Runs a docker command on the service's containers that are in one of these states. */
+  const forContainers = async (
+    service: string,
+    states: readonly Member['state'][],
+    args: (found: Container) => string[],
+  ) => {
     for (const found of await containers(context, project, service)) {
-      if (states.includes(stateOf(found))) await docker(context, words(found));
+      if (states.includes(stateOf(found))) await docker(context, args(found));
     }
   };
   return {
@@ -26,11 +30,12 @@ export function composeSite(context: Context, project = usualProject(context)): 
     folder: outsideFolder(context, `compose.${project}`),
     flag: `--compose=${project}`,
     parts: {
-      kill: (service) => when(service, ['running', 'paused'], ({ Id }) => ['kill', Id]),
-      start: (service) => when(service, ['gone'], ({ Id }) => ['start', Id]),
-      pause: (service) => when(service, ['running'], ({ Id }) => ['pause', Id]),
-      resume: (service) => when(service, ['paused'], ({ Id }) => ['unpause', Id]),
-      nft: (service, script) => when(service, ['running', 'paused'], (found) => [...nftBeside(found), script]),
+      kill: (service) => forContainers(service, ['running', 'paused'], ({ Id }) => ['kill', Id]),
+      start: (service) => forContainers(service, ['gone'], ({ Id }) => ['start', Id]),
+      pause: (service) => forContainers(service, ['running'], ({ Id }) => ['pause', Id]),
+      resume: (service) => forContainers(service, ['paused'], ({ Id }) => ['unpause', Id]),
+      nft: (service, script) =>
+        forContainers(service, ['running', 'paused'], (found) => [...nftSidecar(found), script]),
     },
     async plan(request, id) {
       const found = await containers(context, project);
@@ -39,26 +44,26 @@ export function composeSite(context: Context, project = usualProject(context)): 
           `Compose project "${project}" has no containers of wherry: name yours with --compose=PROJECT`,
         );
       }
-      const members = await Promise.all(found.map((container) => memberOf(context, container)));
+      const members = await Promise.all(found.map((container) => toMember(context, container)));
       members.sort((a, b) => a.name.localeCompare(b.name));
-      return spoken(() => planInCompose(request, members, id));
+      return asUserError(() => planInCompose(request, members, id));
     },
   };
 }
 
-/** As compose names it: after the folder of its file. */
-function usualProject({ environment, root }: Context): string {
+/** Compose's default: the name of the folder that holds its file. */
+function defaultProject({ environment, root }: Context): string {
   const folder = basename(root).toLowerCase();
   return environment['COMPOSE_PROJECT_NAME'] ?? folder.replace(/[^a-z0-9_-]/g, '');
 }
 
-/** By the command line, which finds the engine as compose does: contexts, Docker Desktop, other machines. */
-const docker = (context: Context, words: readonly string[]): Promise<string> => runProgram('docker', words, context);
+/** Uses the docker CLI, so that the engine is found as compose finds it: contexts, Docker Desktop, remote hosts. */
+const docker = (context: Context, args: readonly string[]): Promise<string> => runProgram('docker', args, context);
 
-/** The control plane may not change its own network; a short-lived container of the same image in that network may. */
-function nftBeside({ Id, Image }: Container): readonly string[] {
-  const rights = ['--cap-drop=ALL', '--cap-add=NET_ADMIN'];
-  return ['run', '--rm', `--network=container:${Id}`, ...rights, '--entrypoint=nft', Image];
+/** Control plane containers lack NET_ADMIN, so run nft in a temporary container that shares their network namespace. */
+function nftSidecar({ Id, Image }: Container): readonly string[] {
+  const capabilities = ['--cap-drop=ALL', '--cap-add=NET_ADMIN'];
+  return ['run', '--rm', `--network=container:${Id}`, ...capabilities, '--entrypoint=nft', Image];
 }
 
 async function containers(context: Context, project: string, service?: string): Promise<readonly Container[]> {
@@ -72,22 +77,24 @@ function stateOf({ State: { Status } }: Container): Member['state'] {
   return Status === 'running' || Status === 'paused' ? Status : 'gone';
 }
 
-async function memberOf(context: Context, container: Container): Promise<Member> {
+async function toMember(context: Context, container: Container): Promise<Member> {
   const name = container.Config.Labels[`${LABEL}.service`] ?? '';
   const [kind = ''] = container.Config.Cmd;
   const addresses = Object.values(container.NetworkSettings.Networks)
     .flatMap(({ IPAddress, GlobalIPv6Address }) => [IPAddress, GlobalIPv6Address])
     .filter((address) => address !== '');
   const state = stateOf(container);
-  const leader = state === 'running' && (await leads(context, container, kind));
+  const leader = state === 'running' && (await isLeader(context, container, kind));
   return { name, kind, ...(kind === 'worker' ? { node: name } : {}), addresses, state, leader };
 }
 
-async function leads(context: Context, { Id }: Container, kind: string): Promise<boolean> {
+async function isLeader(context: Context, { Id }: Container, kind: string): Promise<boolean> {
   const probe = leaderProbes[kind];
   if (probe === undefined) return false;
-  const ask = ['busybox', 'wget', '-qO-', `http://${probe.host}:${probe.port}/metrics`];
-  // One that does not answer leads nobody.
-  const metrics = await docker(context, ['exec', Id, 'timeout', String(ANSWER_SECONDS_MAX), ...ask]).catch(() => '');
-  return saysLeader(probe, metrics);
+  const wget = ['busybox', 'wget', '-qO-', `http://${probe.host}:${probe.port}/metrics`];
+  // A member that does not respond is not the leader.
+  const metrics = await docker(context, ['exec', Id, 'timeout', String(PROBE_TIMEOUT_SECONDS), ...wget]).catch(
+    () => '',
+  );
+  return reportsLeader(probe, metrics);
 }

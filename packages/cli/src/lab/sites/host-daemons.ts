@@ -4,26 +4,26 @@ import { hasCode } from '@wherry/kubectl/failure';
 import { daemonKindAt } from '../../bundles/programs.ts';
 import { identify, type ProcessIdentity } from '../../daemons/process-identity.ts';
 
-/** A daemon of `wherry daemon exec`, with all that it takes to start it again. */
+/** A daemon started by `wherry daemon exec`, with everything needed to restart it. */
 export interface HostDaemon {
   readonly kind: string;
   readonly process: ProcessIdentity;
-  /** Of systemd, when it is that of deploy/systemd. */
+  /** Its systemd unit, if it is one of deploy/systemd. */
   readonly unit: string | undefined;
   readonly command: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
   readonly folder: string;
-  /** Where its output goes, when that is a file. */
+  /** The file that receives its output, if any. */
   readonly log: string | undefined;
 }
 
-/** Nobody keeps records of them, so they are found by their command lines: this user's, in this network. */
+/** These daemons have no records, so they are found in /proc: this user's, in this network namespace. */
 export function hostDaemons(): readonly HostDaemon[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .flatMap((pid) => {
       try {
-        return daemonOf(Number(pid)) ?? [];
+        return readDaemon(Number(pid)) ?? [];
       } catch (error) {
         if (['ENOENT', 'ESRCH', 'EACCES'].some((code) => hasCode(error, code))) return [];
         throw error;
@@ -31,26 +31,26 @@ export function hostDaemons(): readonly HostDaemon[] {
     });
 }
 
-function daemonOf(pid: number): HostDaemon | undefined {
-  const at = (name: string) => `/proc/${pid}/${name}`;
-  const words = (name: string) => readFileSync(at(name), 'utf8').split('\0').slice(0, -1);
-  const command = words('cmdline');
-  const program = command.slice(1).find((word) => !word.startsWith('-')) ?? '';
+function readDaemon(pid: number): HostDaemon | undefined {
+  const procPath = (name: string) => `/proc/${pid}/${name}`;
+  const readList = (name: string) => readFileSync(procPath(name), 'utf8').split('\0').slice(0, -1);
+  const command = readList('cmdline');
+  const program = command.slice(1).find((argument) => !argument.startsWith('-')) ?? '';
   const kind = daemonKindAt(program);
   if (kind === undefined || !/\/node[^/]*$/.test(command[0] ?? '')) return undefined;
-  const isHere = readlinkSync(at('ns/net')) === readlinkSync('/proc/self/ns/net');
+  const isHere = readlinkSync(procPath('ns/net')) === readlinkSync('/proc/self/ns/net');
   const identity = identify(pid);
-  if (identity === undefined || !isHere || statSync(at('')).uid !== statSync('/proc/self').uid) return undefined;
-  const folder = readlinkSync(at('cwd'));
-  // Those of `wherry up` and `wherry join` run in the folder of their records, which a start from here would make wrong.
+  if (identity === undefined || !isHere || statSync(procPath('')).uid !== statSync('/proc/self').uid) return undefined;
+  const folder = readlinkSync(procPath('cwd'));
+  // Skip daemons of `wherry up` and `wherry join`: restarting one from here would invalidate its record.
   if (['cluster.json', 'joined.json'].some((file) => existsSync(join(folder, file)))) return undefined;
   return {
     kind,
     process: identity,
-    unit: /\/(wherry@[\w-]+\.service)$/m.exec(readFileSync(at('cgroup'), 'utf8'))?.[1],
+    unit: /\/(wherry@[\w-]+\.service)$/m.exec(readFileSync(procPath('cgroup'), 'utf8'))?.[1],
     command,
-    environment: Object.fromEntries(words('environ').map((entry) => entry.split(/=(.*)/s, 2))),
+    environment: Object.fromEntries(readList('environ').map((entry) => entry.split(/=(.*)/s, 2))),
     folder,
-    log: statSync(at('fd/1')).isFile() ? readlinkSync(at('fd/1')) : undefined,
+    log: statSync(procPath('fd/1')).isFile() ? readlinkSync(procPath('fd/1')) : undefined,
   };
 }

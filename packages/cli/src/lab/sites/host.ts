@@ -12,12 +12,12 @@ import { signalProcess, stateOf } from '../../daemons/process-identity.ts';
 import { runProgram } from '../../daemons/run-program.ts';
 import { killProcess } from '../../daemons/stop.ts';
 import { findProgram } from '../../engine/host-facts.ts';
-import { spoken } from '../spoken.ts';
+import { asUserError } from '../spoken.ts';
 import { type HostDaemon, hostDaemons } from './host-daemons.ts';
 import { leaderProbes } from './leader-probes.ts';
 import { type FaultSite, outsideFolder } from './site.ts';
 
-/** This machine as one of docs/three-hosts.md: its daemons go by their kinds. */
+/** This machine as a standalone host (docs/three-hosts.md). Its daemons are named by their kind. */
 export function hostSite(context: Context): FaultSite {
   if (context.platform !== 'linux') throw new Failure(`--host needs Linux, and this is ${context.platform}`);
   const folder = outsideFolder(context, 'host');
@@ -41,10 +41,10 @@ export function hostSite(context: Context): FaultSite {
       },
     },
     async plan(request, id) {
-      const members = await Promise.all(hostDaemons().map(memberOf));
-      const steps = spoken(() => planOnHost(request, members, id));
-      const twice = steps.some((step) => 'member' in step && ofKind(step.member).length > 1);
-      if (twice) throw new Failure(`Cannot tell who "${request.targets[0]}" is: several of one kind run on this host`);
+      const members = await Promise.all(hostDaemons().map(toMember));
+      const steps = asUserError(() => planOnHost(request, members, id));
+      const isAmbiguous = steps.some((step) => 'member' in step && ofKind(step.member).length > 1);
+      if (isAmbiguous) throw new Failure(`"${request.targets[0]}" is ambiguous: several of one kind run on this host`);
       return steps;
     },
   };
@@ -53,7 +53,7 @@ export function hostSite(context: Context): FaultSite {
 const ofKind = (kind: string): readonly HostDaemon[] => hostDaemons().filter((daemon) => daemon.kind === kind);
 const killedFile = (folder: string, kind: string): string => join(folder, `${kind}.json`);
 
-async function memberOf({ kind, process }: HostDaemon): Promise<Member> {
+async function toMember({ kind, process }: HostDaemon): Promise<Member> {
   const probe = leaderProbes[kind];
   const state = stateOf(process);
   const leader = state === 'running' && probe !== undefined && (await isLeader(probe));
@@ -65,7 +65,7 @@ async function kill(context: Context, folder: string, kind: string): Promise<voi
   if (daemon === undefined) return;
   await writeAtomically(killedFile(folder, kind), JSON.stringify(daemon), 0o600);
   await killProcess(context, daemon.process);
-  // Or it would be back in two seconds.
+  // Otherwise systemd would restart it after two seconds.
   if (daemon.unit !== undefined) await runProgram('systemctl', ['stop', daemon.unit], context);
 }
 

@@ -1,10 +1,15 @@
 import type { Probe } from '../../daemons/spec.ts';
 
-const at = (port: number, leaderMetric: string): Probe => ({ scheme: 'http', host: '127.0.0.1', port, leaderMetric });
+const localProbe = (port: number, leaderMetric: string): Probe => ({
+  scheme: 'http',
+  host: '127.0.0.1',
+  port,
+  leaderMetric,
+});
 
-/** Where daemons that were started by the files of deploy/ tell their own machine whether they lead, by kind. */
+/** By kind: where daemons started from the files in deploy/ serve the metric that marks the leader. */
 export const leaderProbes: Readonly<Record<string, Probe>> = {
-  store: at(2381, 'etcd_server_is_leader'),
-  scheduler: at(10259, 'leader_election_master_status'),
-  'controller-manager': at(10257, 'leader_election_master_status'),
+  store: localProbe(2381, 'etcd_server_is_leader'),
+  scheduler: localProbe(10259, 'leader_election_master_status'),
+  'controller-manager': localProbe(10257, 'leader_election_master_status'),
 };
