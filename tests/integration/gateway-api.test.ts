@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { Condition } from '@wherry/api';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { networkBindings, networkRoles } from '../../packages/cli/src/cluster/network-addons.ts';
+import { networkBindings, networkRoles } from '../../packages/cli/src/addons/network-addons.ts';
 import { ControlPlane } from '../harness/control-plane.ts';
 import { eventually } from '../harness/eventually.ts';
 import { freePorts } from '../harness/store-processes.ts';

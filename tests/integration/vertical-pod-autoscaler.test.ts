@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Pod, PodList } from '@wherry/api';
 import { createClient } from '@wherry/client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ensureVerticalPodAutoscaler } from '../../packages/cli/src/cluster/vertical-pod-autoscaler-objects.ts';
+import { ensureVerticalPodAutoscaler } from '../../packages/cli/src/addons/vertical-pod-autoscaler.ts';
 import { ControlPlane } from '../harness/control-plane.ts';
 import { eventually, holds } from '../harness/eventually.ts';
 import { freePorts } from '../harness/store-processes.ts';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { FORMAT_VERSION } from '../../packages/cli/src/cluster/format-version.ts';
-import { stateOf } from '../../packages/cli/src/daemons/process-identity.ts';
+import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
+import { FORMAT_VERSION } from '../../packages/cli/src/state/format-version.ts';
 import { logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { eventually } from '../harness/eventually.ts';
 import { ReleasedCluster } from './released-cluster.ts';

@@ -4,9 +4,9 @@ import { join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { CommandError, errorText, isServerError, normalizeArguments, processTerminal } from '@wherry/kubectl';
 import { describeError, Exit, Failure, isUnreachable, unixSocketOf } from '@wherry/kubectl/failure';
-import { checkFormat } from './cluster/format-version.ts';
-import type { Context } from './context.ts';
+import type { Context } from './context/context.ts';
 import { createProgram } from './program.ts';
+import { checkFormat } from './state/format-version.ts';
 
 /** The conventional exit code after SIGINT. */
 const INTERRUPTED = 130;

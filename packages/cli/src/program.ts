@@ -1,10 +1,11 @@
 import { Command } from 'commander';
-import { checkFormat, unknownFormat } from './cluster/format-version.ts';
-import { clusterLayout } from './cluster/layout.ts';
-import { isOwnCluster, readConfig } from './cluster/stored-config.ts';
 import { commands } from './commands/registry.ts';
 import { runInsideIfNeeded } from './container/forward-hook.ts';
-import type { Context } from './context.ts';
+import type { Context } from './context/context.ts';
+import { hollowWarning } from './state/config.ts';
+import { checkFormat, unknownFormat } from './state/format-version.ts';
+import { clusterLayout } from './state/layout.ts';
+import { isOwnCluster, readConfig } from './state/stored-config.ts';
 
 /** Builds the command tree. No command's implementation is loaded until it runs. @param words the raw arguments */
 export function createProgram(context: Context, words: readonly string[] = []): Command {
@@ -36,8 +37,4 @@ function warnAboutHollowNodes(context: Context, action: Command): void {
   const layout = clusterLayout(context.home, name ?? 'default');
   const config = isOwnCluster(layout) && unknownFormat(layout.folder) === undefined ? readConfig(layout) : undefined;
   if (config?.hollowReason !== undefined) context.terminal.err(hollowWarning(config.hollowReason));
-}
-
-export function hollowWarning(reason: string): string {
-  return `Warning: nodes are hollow, no container really runs: ${reason}`;
 }

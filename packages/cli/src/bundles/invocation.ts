@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, join, relative, sep } from 'node:path';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 
 type Installation = Pick<Context, 'root' | 'environment'>;
 

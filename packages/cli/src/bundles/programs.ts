@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type DaemonKind, daemonKinds } from '../daemons/spec.ts';
+import { type DaemonKind, daemonKinds } from '../state/daemon-spec.ts';
 import { type Bundle, ensureBundle } from './bundles.ts';
 
 export type ProgramName = DaemonKind | 'cli';

@@ -1,6 +1,6 @@
 import { type ConnectionFlags, durationMs, withConnectionFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 
 interface AddonsFlags extends ConnectionFlags {
   readonly advertiseServer?: string;
@@ -21,8 +21,8 @@ export const addonsCommands: CommandDefinition = (parent, context) => {
     .action(async (flags: AddonsFlags) => {
       const [{ whenReady, withSession }, { ensureAddons }, { ensureMetricsApi }] = await Promise.all([
         import('@wherry/kubectl/lazy'),
-        import('../cluster/addons.ts'),
-        import('../cluster/metrics-objects.ts'),
+        import('../addons/addons.ts'),
+        import('../addons/metrics-api.ts'),
       ]);
       const timeoutMs = durationMs('--timeout', flags.timeout);
       if (timeoutMs < 0) throw new Failure(`--timeout ${flags.timeout} is negative: give a duration such as 2m`);

@@ -1,7 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
-import { clusterLayout } from '../cluster/layout.ts';
 import { hostPorts, readContainerRecord } from '../container/record.ts';
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
+import { clusterLayout } from '../state/layout.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 /** `wherry container`: internal commands that `up` runs for a cluster inside a container. */
@@ -12,7 +12,7 @@ export const containerCommands: CommandDefinition = (parent, context) => {
     'up <flags>',
     'in the container: start the cluster with these flags (JSON), and print the result as JSON',
   ).action(async (flags: string, { name }: ClusterFlag) => {
-    const { runUpInside } = await import('../cluster/run-up.ts');
+    const { runUpInside } = await import('../operations/up.ts');
     await runUpInside(context, name, JSON.parse(flags));
   });
   clusterCommand(group, 'tunnel', "on the host: forward the cluster's ports").action(async ({ name }: ClusterFlag) => {

@@ -1,4 +1,4 @@
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 interface LogFlags extends ClusterFlag {
@@ -11,7 +11,7 @@ interface LogFlags extends ClusterFlag {
  */
 export const daemonCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('daemon').description('list, kill, pause and start daemons, and show their logs');
-  const actions = () => import('../daemons/actions.ts');
+  const actions = () => import('../operations/daemon.ts');
   clusterCommand(group, 'list', 'list daemons').action(async (flags: ClusterFlag) =>
     (await actions()).list(context, flags.name),
   );
@@ -19,7 +19,7 @@ export const daemonCommands: CommandDefinition = (parent, context) => {
     .option('-f, --follow', 'keep printing new lines')
     .option('--tail <lines>', 'start with the last <lines> lines')
     .action(async (daemon: string, flags: LogFlags) => {
-      const { showLog } = await import('../daemons/show-log.ts');
+      const { showLog } = await import('../operations/daemon-logs.ts');
       const tail = flags.tail === undefined ? undefined : Number(flags.tail);
       await showLog(context, flags.name, daemon, {
         follow: flags.follow === true,

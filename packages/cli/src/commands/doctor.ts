@@ -1,16 +1,13 @@
 import { Option } from 'commander';
-import type { CommandDefinition } from '../context.ts';
-import { type ClusterFlag, clusterCommand } from './options.ts';
-
-export interface DoctorFlags extends ClusterFlag {
-  readonly output?: 'json';
-}
+import type { CommandDefinition } from '../context/context.ts';
+import type { DoctorFlags } from '../operations/doctor.ts';
+import { clusterCommand } from './options.ts';
 
 export const doctorCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'doctor', 'check this machine and a running cluster, and suggest fixes')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', outcome)
-    .action(async (flags: DoctorFlags) => (await import('../doctor/doctor.ts')).doctor(context, flags));
+    .action(async (flags: DoctorFlags) => (await import('../operations/doctor.ts')).doctor(context, flags));
 };
 
 const outcome = `

@@ -1,4 +1,4 @@
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 interface DownFlags extends ClusterFlag {
@@ -9,7 +9,7 @@ export const downCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'down', 'stop a cluster and keep its data')
     .option('--delete', 'also delete its data, certificates, containers and network')
     .action(async (flags: DownFlags) => {
-      const { runDown } = await import('../cluster/run-down.ts');
+      const { runDown } = await import('../operations/down.ts');
       await runDown(context, flags.name, flags.delete === true);
     });
 };

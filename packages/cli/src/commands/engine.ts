@@ -1,4 +1,4 @@
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 
 /** `wherry engine`: this machine's Docker engine, which all clusters share. */
 export const engineCommands: CommandDefinition = (parent, context) => {
@@ -8,21 +8,21 @@ export const engineCommands: CommandDefinition = (parent, context) => {
     .description('find a Docker engine, or install and start one')
     .option('-y, --yes', 'install missing packages without asking')
     .action(async ({ yes }: { readonly yes?: true }) => {
-      const { provideEngine } = await import('../engine/actions.ts');
+      const { provideEngine } = await import('../operations/engine.ts');
       await provideEngine(context, yes);
     });
   group
     .command('stop')
     .description('stop the engine that wherry started; containers keep running')
     .action(async () => {
-      const { stopOwnEngine } = await import('../engine/actions.ts');
+      const { stopOwnEngine } = await import('../operations/engine.ts');
       await stopOwnEngine(context);
     });
   group
     .command('runtime')
     .description('print the dockerd flags for a runtime that drops the capabilities this machine lacks, if any')
     .action(async () => {
-      const { printRuntimeFlags } = await import('../engine/actions.ts');
+      const { printRuntimeFlags } = await import('../operations/engine.ts');
       await printRuntimeFlags(context);
     });
 };

@@ -1,25 +1,8 @@
 import { Failure } from '@wherry/kubectl/failure';
 import { type Command, type CommandOptions, Option } from 'commander';
-import type { CommandDefinition } from '../context.ts';
-import { type ClusterFlag, clusterCommand } from './options.ts';
-
-/** Selects where a fault is made. The default is the cluster of `--name`. */
-export interface SiteFlags extends ClusterFlag {
-  readonly compose?: string | true;
-  readonly host?: true;
-}
-
-/** The flags of `fault add`, not yet parsed. */
-export interface AddFlags extends SiteFlags {
-  readonly for: string;
-  readonly delay?: string;
-  readonly jitter?: string;
-  readonly percent?: string;
-  readonly skew?: string;
-  readonly rate?: string;
-  readonly oneWay?: true;
-  readonly field?: string;
-}
+import type { CommandDefinition } from '../context/context.ts';
+import type { AddFlags, SiteFlags } from '../lab/fault-actions.ts';
+import { clusterCommand } from './options.ts';
 
 /** `wherry fault`: injects single faults by hand. `wherry lab` runs scripted experiments. */
 export const faultCommands: CommandDefinition = (parent, context) => {

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 interface ImportFlags {
@@ -14,10 +14,10 @@ const collect = (value: string, before: readonly string[]): readonly string[] =>
  */
 export const imageCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('image').description('build and load images without a registry');
-  const actions = () => import('../images/actions.ts');
+  const actions = () => import('../operations/image.ts');
   const receivers = async (command: Command): Promise<readonly string[]> =>
     command.getOptionValueSource('name') === 'default'
-      ? (await import('../images/receivers.ts')).targetClusters(context)
+      ? (await import('../operations/image-targets.ts')).targetClusters(context)
       : [command.opts<ClusterFlag>().name];
   group.addHelpText('after', '\nWithout --name, "load" and "import" apply to all running clusters.');
   clusterCommand(group, 'samples', 'build the sample images wherry/echo:1 and wherry/echo:2').action(

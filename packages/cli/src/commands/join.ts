@@ -1,6 +1,6 @@
 import { collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 import type { JoinFlags } from '../joining/join.ts';
 import { clusterOption } from './options.ts';
 

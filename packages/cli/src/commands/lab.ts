@@ -1,17 +1,8 @@
 import { Option } from 'commander';
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
+import type { RunFlags } from '../lab/run-lab.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
 import { clusterCommand, parsePort } from './options.ts';
-
-export interface RunFlags {
-  readonly profile: 'upstream' | 'fast';
-  readonly seed?: string;
-  readonly cluster?: string;
-  readonly kubeconfig?: string;
-  readonly keep?: true;
-  /** Set inside a container: the cluster of --cluster was created for this run. */
-  readonly ownCluster?: true;
-}
 
 /** `wherry lab`: runs failure experiments and shows their results. */
 export const labCommands: CommandDefinition = (parent, context) => {

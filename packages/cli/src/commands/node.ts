@@ -1,10 +1,10 @@
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 /** `wherry node`: operations on whole nodes. */
 export const nodeCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('node').description('kill and start whole nodes');
-  const actions = () => import('../nodes/actions.ts');
+  const actions = () => import('../operations/node.ts');
   clusterCommand(group, 'kill <node>', "kill a node's kubelet, proxy and containers, like a power failure").action(
     async (node: string, flags: ClusterFlag) => (await actions()).killNode(context, flags.name, node),
   );

@@ -1,14 +1,14 @@
 import { parseDuration } from '@wherry/formats';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
-import type { CommandDefinition } from '../context.ts';
-import type { PkiFolderOptions } from '../pki-commands/folder.ts';
-import type { InitOptions } from '../pki-commands/init.ts';
-import type { KubeconfigOptions } from '../pki-commands/kubeconfig.ts';
-import type { NodeOptions } from '../pki-commands/node.ts';
-import type { RenewOptions } from '../pki-commands/renew.ts';
-import type { RotateOptions } from '../pki-commands/rotate.ts';
-import type { MemberOptions } from '../pki-commands/store.ts';
+import type { CommandDefinition } from '../context/context.ts';
+import type { PkiFolderOptions } from '../pki/folder.ts';
+import type { InitOptions } from '../pki/init.ts';
+import type { KubeconfigOptions } from '../pki/kubeconfig.ts';
+import type { NodeOptions } from '../pki/node.ts';
+import type { RenewOptions } from '../pki/renew.ts';
+import type { RotateOptions } from '../pki/rotate.ts';
+import type { MemberOptions } from '../pki/store.ts';
 import { clusterCommand, clusterOption } from './options.ts';
 
 const collect = (value: string, before: readonly string[]): readonly string[] => [...before, value];
@@ -25,7 +25,7 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
       [],
     )
     .action(async (flags: InitOptions) => {
-      const { initPki } = await import('../pki-commands/init.ts');
+      const { initPki } = await import('../pki/init.ts');
       await initPki(context, flags);
     });
   withPkiFolder(group.command('node <node>'))
@@ -33,14 +33,14 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .option('--address <address>', 'address of the node; may be repeated', collect, [])
     .option('--server <url>', 'URL of the API server; also writes the folder nodes/<node> to copy to the node')
     .action(async (node: string, flags: NodeOptions) => {
-      const { nodePki } = await import('../pki-commands/node.ts');
+      const { nodePki } = await import('../pki/node.ts');
       await nodePki(context, node, flags);
     });
   withPkiFolder(group.command('store <member>'))
     .description('create the certificates of a store member on its own host; valid ones are kept')
     .option('--address <address>', 'address or name of the member; may be repeated', collect, [])
     .action(async (member: string, flags: MemberOptions) => {
-      const { storePki } = await import('../pki-commands/store.ts');
+      const { storePki } = await import('../pki/store.ts');
       await storePki(context, member, flags);
     });
   withPkiFolder(group.command('kubeconfig <identity>'))
@@ -48,27 +48,23 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .requiredOption('--server <url>', 'URL of the API server')
     .requiredOption('--file <file>', 'output file')
     .action(async (identity: string, flags: KubeconfigOptions) => {
-      const { writeKubeconfig } = await import('../pki-commands/kubeconfig.ts');
+      const { writeKubeconfig } = await import('../pki/kubeconfig.ts');
       await writeKubeconfig(context, identity, flags);
     });
   withPkiFolder(group.command('expiration'))
     .description('show when certificates expire')
-    .action(async (flags: PkiFolderOptions) =>
-      (await import('../pki-commands/renew.ts')).showExpiration(context, flags),
-    );
+    .action(async (flags: PkiFolderOptions) => (await import('../pki/renew.ts')).showExpiration(context, flags));
   withPkiFolder(group.command('renew [certificates...]'))
     .description('renew the named certificates (see "pki expiration"), or all of them')
     .option('--validity <duration>', 'validity period of the new certificates', parseValidity, 365 * 86_400_000)
     .action(async (names: readonly string[], flags: RenewOptions) =>
-      (await import('../pki-commands/renew.ts')).renewCertificates(context, names, flags),
+      (await import('../pki/renew.ts')).renewCertificates(context, names, flags),
     );
   clusterCommand(group, 'rotate-ca', 'replace the CAs of a cluster created by "wherry up"')
     .addHelpText('after', () => `\nSee ${shippedPath(context, 'docs/certificates.md')}.`)
     .addOption(new Option('--until <phase>', 'stop after this phase').choices(['trust', 'reissue']))
     .option('--force', 'continue even if nodes have joined from other hosts; they must join again')
-    .action(async (flags: RotateOptions) =>
-      (await import('../pki-commands/rotate.ts')).rotateAuthorities(context, flags),
-    );
+    .action(async (flags: RotateOptions) => (await import('../pki/rotate.ts')).rotateAuthorities(context, flags));
 };
 
 function parseValidity(text: string): number {

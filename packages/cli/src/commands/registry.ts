@@ -36,7 +36,7 @@ import {
   uncordonCommand,
   waitCommand,
 } from '@wherry/kubectl';
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 import { addonsCommands } from './addons.ts';
 import { containerCommands } from './container.ts';
 import { daemonCommands } from './daemon.ts';

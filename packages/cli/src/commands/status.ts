@@ -1,16 +1,13 @@
 import { Option } from 'commander';
-import type { CommandDefinition } from '../context.ts';
-import { type ClusterFlag, clusterCommand } from './options.ts';
-
-export interface StatusFlags extends ClusterFlag {
-  readonly output?: 'json';
-}
+import type { CommandDefinition } from '../context/context.ts';
+import type { StatusFlags } from '../operations/status.ts';
+import { clusterCommand } from './options.ts';
 
 export const statusCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'status', 'show every daemon of a cluster and whether it is healthy')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', exitCodes)
-    .action(async (flags: StatusFlags) => (await import('../cluster/status.ts')).showStatus(context, flags));
+    .action(async (flags: StatusFlags) => (await import('../operations/status.ts')).showStatus(context, flags));
 };
 
 const exitCodes = `

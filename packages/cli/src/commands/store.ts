@@ -1,8 +1,8 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import type { CommandDefinition } from '../context.ts';
-import type { ConnectionFlags } from '../store-commands/connection.ts';
-import type { RecoverFlags } from '../store-commands/recover.ts';
-import type { RestoreFlags } from '../store-commands/restore.ts';
+import type { CommandDefinition } from '../context/context.ts';
+import type { ConnectionFlags } from '../store/connection.ts';
+import type { RecoverFlags } from '../store/recover.ts';
+import type { RestoreFlags } from '../store/restore.ts';
 import { clusterOption } from './options.ts';
 
 interface OutputFlag {
@@ -12,7 +12,7 @@ interface OutputFlag {
 /** `wherry store`: the operations of etcdctl for the store, and the environment for etcdctl itself. */
 export const storeCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('store').description("manage a cluster's store: members, leadership, backups");
-  const actions = () => import('../store-commands/actions.ts');
+  const actions = () => import('../store/actions.ts');
   withStoreConnection(group.command('env'))
     .description('print the environment variables for etcdctl: eval "$(wherry store env)"')
     .action(async (flags: ConnectionFlags) => (await actions()).printEnvironment(context, flags));
@@ -21,7 +21,7 @@ export const storeCommands: CommandDefinition = (parent, context) => {
     .action(async (flags: ConnectionFlags & OutputFlag) => (await actions()).showStatus(context, flags, flags.output));
   withStoreConnection(group.command('hashkv'))
     .description("show each member's hash of its key history at one revision; all must be equal")
-    .action(async (flags: ConnectionFlags) => (await import('../store-commands/hashes.ts')).showHashes(context, flags));
+    .action(async (flags: ConnectionFlags) => (await import('../store/hashes.ts')).showHashes(context, flags));
   withStoreConnection(group.command('move-leader <member>'))
     .description('transfer leadership to a member, given by name or ID')
     .action(async (member: string, flags: ConnectionFlags) => (await actions()).moveLeader(context, flags, member));
@@ -38,7 +38,7 @@ export const storeCommands: CommandDefinition = (parent, context) => {
 
 const defineAlarm: CommandDefinition = (group, context) => {
   const alarm = group.command('alarm').description('list and disarm alarms, which block writes');
-  const actions = () => import('../store-commands/actions.ts');
+  const actions = () => import('../store/actions.ts');
   withStoreConnection(alarm.command('list'))
     .description('list active alarms')
     .action(async (flags: ConnectionFlags) => (await actions()).listAlarms(context, flags));
@@ -49,7 +49,7 @@ const defineAlarm: CommandDefinition = (group, context) => {
 
 const defineMember: CommandDefinition = (group, context) => {
   const member = group.command('member').description('list, add and remove members');
-  const actions = () => import('../store-commands/actions.ts');
+  const actions = () => import('../store/actions.ts');
   withOutput(withStoreConnection(member.command('list')))
     .description('list members')
     .action(async (flags: ConnectionFlags & OutputFlag) => (await actions()).listMembers(context, flags, flags.output));
@@ -78,7 +78,7 @@ const defineRecover: CommandDefinition = (group, context) => {
     .option('--data-dir <folder>', "the survivor's data directory, for a store that was not started by wherry up")
     .option('-y, --yes', 'do not ask for confirmation')
     .action(async (flags: RecoverFlags) => {
-      const { recoverStore } = await import('../store-commands/recover.ts');
+      const { recoverStore } = await import('../store/recover.ts');
       await recoverStore(context, flags);
     });
 };
@@ -88,14 +88,14 @@ const defineSnapshot: CommandDefinition = (group, context) => {
   withStoreConnection(snapshot.command('save <file>'))
     .description("save a member's state in a file")
     .action(async (file: string, flags: ConnectionFlags) => {
-      const { saveSnapshot } = await import('../store-commands/actions.ts');
+      const { saveSnapshot } = await import('../store/actions.ts');
       await saveSnapshot(context, flags, file);
     });
   withOutput(snapshot.command('status <file>'))
     .description('show the hash, revision, key count and size of a backup')
     .option('--skip-hash-check', 'accept a file without a checksum, such as a copy of an etcd data directory')
     .action(async (file: string, flags: OutputFlag & { readonly skipHashCheck?: true }) => {
-      const { showSnapshot } = await import('../store-commands/actions.ts');
+      const { showSnapshot } = await import('../store/actions.ts');
       await showSnapshot(context, file, flags.skipHashCheck === true, flags.output);
     });
   withBump(snapshot.command('restore <file>'))
@@ -111,7 +111,7 @@ const defineSnapshot: CommandDefinition = (group, context) => {
     )
     .option('--skip-hash-check', 'accept a file without a checksum, such as a copy of an etcd data directory')
     .action(async (file: string, flags: RestoreFlags) => {
-      const { restoreSnapshot } = await import('../store-commands/restore.ts');
+      const { restoreSnapshot } = await import('../store/restore.ts');
       await restoreSnapshot(context, file, flags);
     });
 };

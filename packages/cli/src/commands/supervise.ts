@@ -1,4 +1,4 @@
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 export const superviseCommand: CommandDefinition = (parent, context) => {

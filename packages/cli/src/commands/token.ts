@@ -1,5 +1,5 @@
 import { type ConnectionFlags, collect, withConnectionFlags } from '@wherry/kubectl';
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
 import type { CreateTokenFlags } from '../joining/tokens.ts';
 
 /** `wherry token`: like `kubeadm token`. */

@@ -1,9 +1,9 @@
 import { isIPv4 } from 'node:net';
 import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
-import type { UpFlags } from '../cluster/config.ts';
-import { extraFlagOptions } from '../cluster/extra-flags.ts';
-import type { CommandDefinition } from '../context.ts';
+import type { CommandDefinition } from '../context/context.ts';
+import type { UpFlags } from '../state/config.ts';
+import { extraFlagOptions } from '../state/extra-flags.ts';
 import { type ClusterFlag, clusterCommand, parseCount, parsePort } from './options.ts';
 
 const collect = (change: string, before: readonly string[] = []): readonly string[] => [...before, change];
@@ -73,7 +73,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--timeout <duration>', 'how long to wait for each step (default: 30s to 60s, env: WHERRY_TIMEOUT)')
     .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
     .action(async ({ name, timeout, ...flags }: ClusterFlag & UpFlags & { readonly timeout?: string }) => {
-      const { runUp } = await import('../cluster/run-up.ts');
+      const { runUp } = await import('../operations/up.ts');
       const environment = { ...context.environment, ...(timeout === undefined ? {} : { WHERRY_TIMEOUT: timeout }) };
       await runUp({ ...context, environment }, name, flags);
     });

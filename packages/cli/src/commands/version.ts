@@ -1,15 +1,11 @@
-import { type ConnectionFlags, withConnectionFlags } from '@wherry/kubectl';
-import type { CommandDefinition } from '../context.ts';
-
-export interface VersionFlags extends ConnectionFlags {
-  readonly client?: boolean;
-  readonly output?: string;
-}
+import { withConnectionFlags } from '@wherry/kubectl';
+import type { CommandDefinition } from '../context/context.ts';
+import type { VersionFlags } from '../operations/version.ts';
 
 export const versionCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('version'))
     .description('Show the versions of wherry and of the server')
     .option('--client', 'show only the version of wherry')
     .option('-o, --output <format>', 'output format: yaml or json')
-    .action(async (flags: VersionFlags) => (await import('../version/version.ts')).version(context, flags));
+    .action(async (flags: VersionFlags) => (await import('../operations/version.ts')).version(context, flags));
 };

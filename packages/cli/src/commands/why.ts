@@ -1,11 +1,6 @@
-import { type ConnectionFlags, collectArray, withConnectionFlags } from '@wherry/kubectl';
-import type { CommandDefinition } from '../context.ts';
-
-export interface WhyFlags extends ConnectionFlags {
-  readonly scheduler?: readonly string[];
-  readonly all?: boolean;
-  readonly output?: string;
-}
+import { collectArray, withConnectionFlags } from '@wherry/kubectl';
+import type { CommandDefinition } from '../context/context.ts';
+import type { WhyFlags } from '../why/why.ts';
 
 export const whyCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('why'))

@@ -1,8 +1,8 @@
 import { Exit } from '@wherry/kubectl/failure';
 import type { Command } from 'commander';
-import { layoutOfKubeconfig } from '../cluster/kubeconfig-cluster.ts';
-import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
+import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { forwarded } from './forwarded-commands.ts';
 import { readContainerRecord } from './record.ts';
 

@@ -4,13 +4,13 @@ import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import { withLock } from '../cluster/lock.ts';
-import { chooseApiserverPort } from '../cluster/ports.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
+import { chooseApiserverPort } from '../specs/ports.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
 import { ClusterContainer } from './cluster-container.ts';
 import type { Forwarded } from './forwarded-commands.ts';
-import { copyKubeconfig } from './life-cycle.ts';
+import { copyKubeconfig } from './lifecycle.ts';
 import type { ContainerRecord } from './record.ts';
 import { openTunnel } from './tunnel.ts';
 

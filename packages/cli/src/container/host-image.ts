@@ -4,7 +4,7 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { ImageSource, LayerEntry } from '@wherry/images';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { findProgram } from '../engine/host-facts.ts';
 import { linkedLibraries } from '../images/linked-libraries.ts';
 

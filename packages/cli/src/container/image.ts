@@ -7,7 +7,7 @@ import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { releaseFiles } from '../bundles/release.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { unlessMissing } from '../engine/docker.ts';
 import { type HostImage, hostImage } from './host-image.ts';
 

@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '@wherry/kubectl/failure';
-import type { PublishedPort } from '../cluster/config.ts';
-import { readVersioned, UnknownFormat, writeVersioned } from '../cluster/format-version.ts';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import { unreadable } from '../cluster/stored-config.ts';
-import type { ProcessIdentity } from '../daemons/process-identity.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
+import type { ProcessIdentity } from '../host/process-identity.ts';
+import type { PublishedPort } from '../state/config.ts';
+import { readVersioned, UnknownFormat, writeVersioned } from '../state/format-version.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { unreadable } from '../state/stored-config.ts';
 
 /** container.json: the host's record of a cluster inside a container. All other state is in the container's volumes. */
 export interface ContainerRecord {

@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { commandLineFile } from '../bundles/programs.ts';
-import { LOOPBACK } from '../cluster/places.ts';
-import type { Context } from '../context.ts';
-import { identify, type ProcessIdentity, stateOf } from '../daemons/process-identity.ts';
-import { waitLimitMs } from '../wait-limit.ts';
+import type { Context } from '../context/context.ts';
+import { waitLimitMs } from '../context/wait-limit.ts';
+import { identify, type ProcessIdentity, stateOf } from '../host/process-identity.ts';
+import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterContainer } from './cluster-container.ts';
 import { dialIn } from './exec.ts';
 

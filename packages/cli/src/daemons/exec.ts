@@ -1,7 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
+import { daemonKinds } from '../state/daemon-spec.ts';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
-import { daemonKinds } from './spec.ts';
 import { daemonProgram } from './start.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
+import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import { listeningOn } from './listening.ts';
 import type { ObservedDaemon } from './records.ts';
-import type { DaemonSpec, Probe } from './spec.ts';
 
 /** One line of `wherry status`; the field names are those of `-o json`. */
 export interface DaemonStatus {

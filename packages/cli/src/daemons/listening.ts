@@ -1,4 +1,4 @@
-import { type DaemonSpec, flagValue } from './spec.ts';
+import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 
 /**
  * The `host:port` of each socket that a daemon listens on, read from its flags, which the user may have overridden. For

@@ -1,4 +1,4 @@
-import type { DaemonKind } from './spec.ts';
+import type { DaemonKind } from '../state/daemon-spec.ts';
 
 /**
  * V8's semi-space size in MB. By default it grows under load and never shrinks: after 20,000 requests an API client

@@ -1,7 +1,7 @@
 import { daemonKindAt } from '../bundles/programs.ts';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import { identify, type ProcessIdentity } from './process-identity.ts';
-import { listProcesses } from './process-list.ts';
+import { identify, type ProcessIdentity } from '../host/process-identity.ts';
+import { listProcesses } from '../host/process-list.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { observeDaemons } from './records.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { select } from './actions.ts';
+import type { ProcessState } from '../host/process-identity.ts';
+import { select } from '../operations/daemon.ts';
+import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
 import { type DesiredDaemon, planDaemons } from './plan.ts';
-import type { ProcessState } from './process-identity.ts';
 import type { ObservedDaemon } from './records.ts';
-import type { DaemonKind, DaemonSpec } from './spec.ts';
 
 const spec = (name: string, kind: DaemonKind = 'kubelet'): DaemonSpec => ({
   name,

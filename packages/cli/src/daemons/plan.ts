@@ -1,5 +1,5 @@
+import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ObservedDaemon } from './records.ts';
-import type { DaemonSpec } from './spec.ts';
 
 /** The desired state of a daemon. */
 export interface DesiredDaemon {

@@ -3,9 +3,9 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '@wherry/kubectl/failure';
 import { writeAtomically } from '@wherry/pki';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import { type ProcessIdentity, type ProcessState, stateOf } from './process-identity.ts';
-import type { DaemonSpec } from './spec.ts';
+import { type ProcessIdentity, type ProcessState, stateOf } from '../host/process-identity.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 
 /** The record of a started daemon in `run/`: enough to find its process and to start it again. */
 export interface DaemonRecord {

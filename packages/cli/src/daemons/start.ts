@@ -6,13 +6,13 @@ import { rfc3339 } from '@wherry/formats';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { isCheckout, programFile } from '../bundles/programs.ts';
 import { readRelease } from '../bundles/release-version.ts';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
+import { identify } from '../host/process-identity.ts';
+import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
 import type { DesiredDaemon } from './plan.ts';
-import { identify } from './process-identity.ts';
 import { type DaemonRecord, writeRecord } from './records.ts';
-import type { DaemonKind, DaemonSpec } from './spec.ts';
 
 /** A larger log is rotated when its daemon starts; one older log is kept. */
 const LOG_BYTES_MAX = 64 << 20;

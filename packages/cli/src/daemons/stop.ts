@@ -1,9 +1,9 @@
-import type { ClusterLayout } from '../cluster/layout.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
+import { type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
+import type { DaemonKind } from '../state/daemon-spec.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { findOrphans } from './orphans.ts';
-import { type ProcessIdentity, signalProcess, stateOf } from './process-identity.ts';
 import { type ObservedDaemon, removeRecord } from './records.ts';
-import type { DaemonKind } from './spec.ts';
 
 /** Slightly longer than the daemons' own shutdown deadline. After it they are killed. */
 export const STOP_MS_MAX = 12_000;

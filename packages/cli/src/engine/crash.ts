@@ -1,8 +1,8 @@
 import { rm } from 'node:fs/promises';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context.ts';
-import type { ProcessIdentity } from '../daemons/process-identity.ts';
+import type { Context } from '../context/context.ts';
 import { killProcess } from '../daemons/stop.ts';
+import type { ProcessIdentity } from '../host/process-identity.ts';
 import { engineVersion } from './docker.ts';
 import { defaultDockerHost } from './endpoint.ts';
 import { readHostFacts } from './host-facts.ts';

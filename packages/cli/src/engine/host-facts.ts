@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { hostname, release } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { hasCode } from '@wherry/kubectl/failure';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { type Capability, capabilityNames, missingCapabilities } from './capabilities.ts';
 
 /** The facts about this machine that decide how it can run a Docker engine. */

@@ -1,6 +1,6 @@
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context.ts';
-import { runProgram } from '../daemons/run-program.ts';
+import type { Context } from '../context/context.ts';
+import { runProgram } from '../host/run-program.ts';
 import { findProgram } from './host-facts.ts';
 
 export interface InstallOptions {

@@ -1,6 +1,6 @@
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { decideEngine, missingRequiredPrograms } from './decide.ts';
 import { engineVersion, probeEngine } from './docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from './endpoint.ts';

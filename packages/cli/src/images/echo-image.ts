@@ -3,7 +3,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { findProgram } from '../engine/host-facts.ts';
 import { linkedLibraries } from './linked-libraries.ts';
 

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { Context } from '../context.ts';
-import { runProgram } from '../daemons/run-program.ts';
+import type { Context } from '../context/context.ts';
+import { runProgram } from '../host/run-program.ts';
 
 /** NSS modules that the C library loads at run time, which `ldd` does not list. */
 const loadedLibraries = ['libnss_files.so.2', 'libnss_dns.so.2', 'libresolv.so.2'];

@@ -2,9 +2,9 @@ import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { hasCode } from '@wherry/kubectl/failure';
 import { writeAtomically } from '@wherry/pki';
-import type { Context } from '../context.ts';
+import type { ClusterInfo } from '../addons/cluster-info.ts';
+import type { Context } from '../context/context.ts';
 import { type TokenText, tokenText } from './bootstrap-token.ts';
-import type { ClusterInfo } from './cluster-info.ts';
 
 export interface BootstrapFiles {
   readonly authority: string;

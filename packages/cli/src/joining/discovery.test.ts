@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { controlPlaneCertificates, detachedSignature, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { Context } from '../context.ts';
-import { authorityHash, parseClusterInfo, renderClusterInfo } from './cluster-info.ts';
+import { authorityHash, parseClusterInfo, renderClusterInfo } from '../addons/cluster-info.ts';
+import type { Context } from '../context/context.ts';
 import { discover } from './discovery.ts';
 
 const token = { id: 'abcdef', secret: '0123456789abcdef' };

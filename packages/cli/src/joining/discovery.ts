@@ -4,8 +4,6 @@ import { resources } from '@wherry/api';
 import { objectPath, readBody, type ServerConnection, undiciTransport } from '@wherry/client';
 import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import { isDetachedSignature } from '@wherry/pki';
-import type { Context } from '../context.ts';
-import type { TokenText } from './bootstrap-token.ts';
 import {
   authorityHashes,
   CLUSTER_INFO,
@@ -13,7 +11,9 @@ import {
   CONTENT_KEY,
   parseClusterInfo,
   signatureKey,
-} from './cluster-info.ts';
+} from '../addons/cluster-info.ts';
+import type { Context } from '../context/context.ts';
+import type { TokenText } from './bootstrap-token.ts';
 
 export interface DiscoveryOptions {
   /** `host:port` of an API server. */

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { isIP } from 'node:net';
 import { commandRunner, removeIptablesChains, removeNftTables } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../context.ts';
-import { runProgram } from '../daemons/run-program.ts';
+import type { Context } from '../context/context.ts';
+import { runProgram } from '../host/run-program.ts';
 
 /** The API server address given to `wherry join`. */
 export interface Endpoint {

@@ -7,19 +7,19 @@ import { type ApiClient, createClient } from '@wherry/client';
 import { formatHostPort } from '@wherry/formats';
 import { durationMs, Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { shippedPath } from '../bundles/invocation.ts';
-import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
-import { withLock } from '../cluster/lock.ts';
-import { readConfig } from '../cluster/stored-config.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { engineVersion } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
+import { type JoinedNode, joinedFiles, readJoined, writeJoined } from '../specs/joined-node.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
+import { readConfig } from '../state/stored-config.ts';
 import { hasCertificate, writeBootstrapFiles } from './bootstrap-files.ts';
 import { parseToken, type TokenText, tokenText } from './bootstrap-token.ts';
-import type { ClusterInfo } from './cluster-info.ts';
 import { discover } from './discovery.ts';
 import { addressTowards, checkNodeName, type Endpoint, parseEndpoint } from './host.ts';
-import { type JoinedNode, joinedFiles, readJoined, writeJoined } from './joined-node.ts';
 import { runJoinedNode } from './run-joined-node.ts';
 
 export interface JoinFlags {

@@ -1,18 +1,18 @@
 import { existsSync } from 'node:fs';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import { clusterLayout } from '../cluster/layout.ts';
-import { withLock } from '../cluster/lock.ts';
-import { removeFolder } from '../cluster/remove-folder.ts';
-import { readConfig } from '../cluster/stored-config.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { daemonProgram } from '../daemons/start.ts';
 import { killOrphans, stopDaemons } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
+import { removeFolder } from '../lifecycle/remove-folder.ts';
 import { removeContainers } from '../nodes/containers.ts';
+import { type JoinedNode, readJoined } from '../specs/joined-node.ts';
+import { clusterLayout } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
+import { readConfig } from '../state/stored-config.ts';
 import { removeNetworkTraces } from './host.ts';
-import { type JoinedNode, readJoined } from './joined-node.ts';
 
 /** `wherry reset`: removes the node's daemons, pods and files from this host. It does not delete the Node object. */
 export async function reset(context: Context, name: string, force: boolean): Promise<void> {

@@ -4,14 +4,14 @@ import { resources } from '@wherry/api';
 import { createClient, loadKubeconfig } from '@wherry/client';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import { startDaemons } from '../cluster/start-daemons.ts';
-import { Undo } from '../cluster/undo.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { lastLogMessage } from '../daemons/start.ts';
+import { startDaemons } from '../lifecycle/start-daemons.ts';
+import { Undo } from '../lifecycle/undo.ts';
+import { type JoinedNode, joinedFiles, joinedSpecs } from '../specs/joined-node.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { hasCertificate } from './bootstrap-files.ts';
-import { type JoinedNode, joinedFiles, joinedSpecs } from './joined-node.ts';
 
 /** As in kubeadm; the request may need manual approval. */
 const BOOTSTRAP_MS_MAX = 5 * 60_000;

@@ -4,7 +4,8 @@ import type { ConnectionFlags } from '@wherry/kubectl';
 import { CommandError, durationMs } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
 import { type Session, withSession } from '@wherry/kubectl/lazy';
-import type { Context } from '../context.ts';
+import { authorityHashes, CLUSTER_INFO, CONTENT_KEY, parseClusterInfo } from '../addons/cluster-info.ts';
+import type { Context } from '../context/context.ts';
 import {
   type BootstrapToken,
   checkToken,
@@ -18,7 +19,6 @@ import {
   tokenText,
   tokenToSecret,
 } from './bootstrap-token.ts';
-import { authorityHashes, CLUSTER_INFO, CONTENT_KEY, parseClusterInfo } from './cluster-info.ts';
 import { tokenTable } from './token-table.ts';
 
 export interface CreateTokenFlags extends ConnectionFlags {

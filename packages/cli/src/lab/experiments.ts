@@ -3,7 +3,7 @@ import { basename, join, resolve } from 'node:path';
 import { decodeText } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, type Experiment, readExperiment } from '@wherry/lab';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 
 const EXTENSION = '.yaml';
 /** The numeric prefix of a file name, which sets the suggested order. */

@@ -2,17 +2,35 @@ import { formatDuration, parseDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { checkRequest, describeFault, type FaultRequest, faultNames, isFaultName } from '@wherry/lab';
-import { clusterLayout } from '../cluster/layout.ts';
-import type { AddFlags, SiteFlags } from '../commands/fault.ts';
-import type { Context } from '../context.ts';
-import { requireKnown } from '../joining/joined-node.ts';
-import { beginFault, endAllFaults, endFault, keepFaults } from './fault-desk.ts';
-import { readFaults } from './fault-records.ts';
+import type { Context } from '../context/context.ts';
+import { requireKnown } from '../specs/joined-node.ts';
+import { readFaults } from '../state/fault-records.ts';
+import { clusterLayout } from '../state/layout.ts';
+import { beginFault, endAllFaults, endFault, keepFaults } from './fault-lifecycle.ts';
 import { composeSite } from './sites/compose.ts';
 import { hostSite } from './sites/host.ts';
-import { ownSite } from './sites/own.ts';
+import { ownSite } from './sites/local-cluster.ts';
 import type { FaultSite } from './sites/site.ts';
-import { asUserError } from './spoken.ts';
+import { asUserError } from './sites/user-error.ts';
+
+/** Selects where a fault is made. The default is the cluster of `--name`. */
+export interface SiteFlags {
+  readonly name: string;
+  readonly compose?: string | true;
+  readonly host?: true;
+}
+
+/** The flags of `fault add`, not yet parsed. */
+export interface AddFlags extends SiteFlags {
+  readonly for: string;
+  readonly delay?: string;
+  readonly jitter?: string;
+  readonly percent?: string;
+  readonly skew?: string;
+  readonly rate?: string;
+  readonly oneWay?: true;
+  readonly field?: string;
+}
 
 const FAULT_MS_MAX = 3_600_000;
 

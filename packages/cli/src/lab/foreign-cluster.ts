@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Experiment, Faults, LabCluster } from '@wherry/lab';
-import type { Context } from '../context.ts';
-import { loadConnection, runWherry } from './lab-cluster.ts';
+import type { Context } from '../context/context.ts';
+import { loadConnection, runWherry } from './sites/lab-cluster.ts';
 
 /** Commands that work only on a cluster managed by wherry. */
 const WHERRY_ONLY = /^(store|daemon|node|pki|up|down)\b/;

@@ -4,7 +4,7 @@ import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { describeStep, experimentSchema } from '@wherry/lab';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { allExperiments, findExperiment } from './experiments.ts';
 import { allRuns, findRun } from './runs.ts';
 

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { systemClock } from '@wherry/daemon';
 import type { TimelineEvent } from '@wherry/lab';
 import { expect, test } from 'vitest';
-import { clusterLayout } from '../cluster/layout.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
+import { clusterLayout } from '../state/layout.ts';
 import { serveLivePage } from './live-page.ts';
 
 test('the page is for those who know its address, and hears what daemons log from then on', async () => {

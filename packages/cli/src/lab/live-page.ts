@@ -4,11 +4,11 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pause } from '@wherry/daemon';
 import { followLogs, renderLive, type TimelineEvent, Writers } from '@wherry/lab';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
-import { listLogs } from './lab-cluster.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { pageAssets } from './runs.ts';
+import { listLogs } from './sites/lab-cluster.ts';
 
 const FLUSH_MS = 250;
 /** A browser with more unsent data than this is disconnected; it then reconnects. */

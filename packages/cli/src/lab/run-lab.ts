@@ -13,20 +13,29 @@ import {
   runExperiment,
   type StepResult,
 } from '@wherry/lab';
-import type { UpFlags } from '../cluster/config.ts';
-import { type ClusterLayout, clusterLayout } from '../cluster/layout.ts';
-import { LOOPBACK } from '../cluster/places.ts';
-import { requireConfig } from '../cluster/stored-config.ts';
-import type { RunFlags } from '../commands/lab.ts';
 import { readContainerRecord } from '../container/record.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
+import { LOOPBACK } from '../specs/addresses.ts';
+import type { UpFlags } from '../state/config.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { requireConfig } from '../state/stored-config.ts';
 import { findExperiment, isExperimentFile } from './experiments.ts';
-import { beginFault, endFault } from './fault-desk.ts';
+import { beginFault, endFault } from './fault-lifecycle.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
-import { labCluster } from './lab-cluster.ts';
 import { saveRun } from './runs.ts';
-import { ownSite } from './sites/own.ts';
+import { labCluster } from './sites/lab-cluster.ts';
+import { ownSite } from './sites/local-cluster.ts';
+
+export interface RunFlags {
+  readonly profile: 'upstream' | 'fast';
+  readonly seed?: string;
+  readonly cluster?: string;
+  readonly kubeconfig?: string;
+  readonly keep?: true;
+  /** Set inside a container: the cluster of --cluster was created for this run. */
+  readonly ownCluster?: true;
+}
 
 /** The exit code when a check fails. */
 const CHECK_FAILED = 2;
@@ -121,7 +130,7 @@ async function start(
 ): Promise<void> {
   // Left by a killed run, so its state is unknown.
   if (existsSync(layout.folder)) await remove(context, layout);
-  const { runUp } = await import('../cluster/run-up.ts');
+  const { runUp } = await import('../operations/up.ts');
   // Suppress the "Next:" hints of `up`.
   const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
   await runUp(quiet, layout.name, {
@@ -133,7 +142,7 @@ async function start(
 }
 
 async function remove(context: Context, layout: ClusterLayout): Promise<void> {
-  const { runDown } = await import('../cluster/run-down.ts');
+  const { runDown } = await import('../operations/down.ts');
   await runDown(context, layout.name, true);
 }
 

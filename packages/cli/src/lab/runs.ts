@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { type PageAssets, type RunResult, renderReport } from '@wherry/lab';
 import { writeAtomically } from '@wherry/pki';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 
 /** Cannot collide with a cluster's folder, because cluster names have no dot. */
 const runsFolder = (context: Context): string => join(context.home, '.lab');

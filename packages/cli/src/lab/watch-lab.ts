@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { followLogs, type TimelineEvent } from '@wherry/lab';
-import { clusterLayout } from '../cluster/layout.ts';
-import type { Context } from '../context.ts';
-import { requireKnown } from '../joining/joined-node.ts';
-import { listLogs } from './lab-cluster.ts';
+import type { Context } from '../context/context.ts';
+import { requireKnown } from '../specs/joined-node.ts';
+import { clusterLayout } from '../state/layout.ts';
 import { serveLivePage } from './live-page.ts';
+import { listLogs } from './sites/lab-cluster.ts';
 
 const LANE_CHARACTERS = 22;
 

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { createRequest, sandboxImageReference } from '@wherry/images';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import type { ClusterLayout } from '../cluster/layout.ts';
 import { unlessMissing } from '../engine/docker.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { anchorName } from './anchor-name.ts';
 import { clusterLabel, homeLabel, networkName, nodeLabel, roleLabel } from './network.ts';
 

@@ -3,9 +3,9 @@ import { writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import type { Subnet } from '../cluster/subnet.ts';
 import { hasStatus } from '../engine/docker.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import type { Subnet } from '../state/subnet.ts';
 
 export const clusterLabel = 'io.wherry.cluster';
 export const nodeLabel = 'io.wherry.node';

@@ -12,7 +12,7 @@ import {
   scopeOf,
   withSession,
 } from '@wherry/kubectl/lazy';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import type { ManifestSource } from '../library/protocol.ts';
 
 const USABLE_MS_MAX = 60_000;

@@ -1,7 +1,7 @@
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { describeError } from '@wherry/kubectl/failure';
-import type { Context } from '../context.ts';
+import type { Context } from '../context/context.ts';
 import { CHANNEL_FD, type NumberedRequest, REMOVAL_ID, type Reply } from '../library/protocol.ts';
 import { SupervisedCluster } from './supervised-cluster.ts';
 

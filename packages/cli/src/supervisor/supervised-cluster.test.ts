@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '@wherry/daemon';
 import { expect, onTestFinished, test } from 'vitest';
-import { identify } from '../daemons/process-identity.ts';
+import { identify } from '../host/process-identity.ts';
 import { SupervisedCluster } from './supervised-cluster.ts';
 
 const start = { kind: 'start', cwd: '/', upArgs: [], hasRealNodes: true, manifests: [] };

@@ -1,15 +1,21 @@
 import { getCondition, type Pod } from '@wherry/api';
 import { readBody, undiciTransport } from '@wherry/client';
 import { humanDuration } from '@wherry/formats';
+import type { ConnectionFlags } from '@wherry/kubectl';
 import { CommandError } from '@wherry/kubectl';
 import { kubeconfigFile, parseSelection, type Session, withSession } from '@wherry/kubectl/lazy';
-import { layoutOfKubeconfig } from '../cluster/kubeconfig-cluster.ts';
-import type { ClusterLayout } from '../cluster/layout.ts';
-import { isOwnCluster, readConfig } from '../cluster/stored-config.ts';
-import type { WhyFlags } from '../commands/why.ts';
-import type { Context } from '../context.ts';
-import { historyText, objectHistory } from '../lab/object-history.ts';
+import type { Context } from '../context/context.ts';
+import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { isOwnCluster, readConfig } from '../state/stored-config.ts';
 import { attemptText, type PlacementAttempt } from './attempt-text.ts';
+import { historyText, objectHistory } from './object-history.ts';
+
+export interface WhyFlags extends ConnectionFlags {
+  readonly scheduler?: readonly string[];
+  readonly all?: boolean;
+  readonly output?: string;
+}
 
 export function why(context: Context, words: readonly string[], flags: WhyFlags): Promise<void> {
   if (flags.output !== undefined && flags.output !== 'json') throw new CommandError('why knows only -o json');

@@ -2,12 +2,12 @@ import { basename } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planInCompose } from '@wherry/lab';
 import type { ContainerInspectInfo as Container } from 'dockerode';
-import type { Context } from '../../context.ts';
+import type { Context } from '../../context/context.ts';
 import { reportsLeader } from '../../daemons/health.ts';
-import { runProgram } from '../../daemons/run-program.ts';
-import { asUserError } from '../spoken.ts';
+import { runProgram } from '../../host/run-program.ts';
 import { leaderProbes } from './leader-probes.ts';
 import { type FaultSite, outsideFolder } from './site.ts';
+import { asUserError } from './user-error.ts';
 
 const LABEL = 'com.docker.compose';
 const PROBE_TIMEOUT_SECONDS = 5;

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from 'n
 import { join } from 'node:path';
 import { hasCode } from '@wherry/kubectl/failure';
 import { daemonKindAt } from '../../bundles/programs.ts';
-import { identify, type ProcessIdentity } from '../../daemons/process-identity.ts';
+import { identify, type ProcessIdentity } from '../../host/process-identity.ts';
 
 /** A daemon started by `wherry daemon exec`, with everything needed to restart it. */
 export interface HostDaemon {

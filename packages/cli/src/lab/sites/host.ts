@@ -6,16 +6,16 @@ import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Member, planOnHost } from '@wherry/lab';
 import { writeAtomically } from '@wherry/pki';
-import type { Context } from '../../context.ts';
+import type { Context } from '../../context/context.ts';
 import { isLeader } from '../../daemons/health.ts';
-import { signalProcess, stateOf } from '../../daemons/process-identity.ts';
-import { runProgram } from '../../daemons/run-program.ts';
 import { killProcess } from '../../daemons/stop.ts';
 import { findProgram } from '../../engine/host-facts.ts';
-import { asUserError } from '../spoken.ts';
+import { signalProcess, stateOf } from '../../host/process-identity.ts';
+import { runProgram } from '../../host/run-program.ts';
 import { type HostDaemon, hostDaemons } from './host-daemons.ts';
 import { leaderProbes } from './leader-probes.ts';
 import { type FaultSite, outsideFolder } from './site.ts';
+import { asUserError } from './user-error.ts';
 
 /** This machine as a standalone host (docs/three-hosts.md). Its daemons are named by their kind. */
 export function hostSite(context: Context): FaultSite {

@@ -1,4 +1,4 @@
-import type { Probe } from '../../daemons/spec.ts';
+import type { Probe } from '../../state/daemon-spec.ts';
 
 const localProbe = (port: number, leaderMetric: string): Probe => ({
   scheme: 'http',

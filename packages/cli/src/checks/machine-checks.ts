@@ -1,0 +1,135 @@
+// Pure checks on the facts that machine-facts.ts reads.
+
+import type { DataPlane } from '../daemons/data-plane.ts';
+import { type EngineDecision, oldKernel } from '../engine/decide.ts';
+import { wideClusterCidr } from '../state/config.ts';
+import { type Check, fail, ok, warn } from './check.ts';
+
+/** @param engine its version and address, if it responds */
+export function checkEngine(decision: EngineDecision, engine: string, isNeeded: boolean): Check {
+  switch (decision.kind) {
+    case 'use':
+      return ok('engine', `Docker ${engine}; nodes run on this host`);
+    case 'container':
+      return ok('engine', `Docker ${engine}; clusters run inside a container, as ${decision.reason}`);
+    case 'start': {
+      const install = decision.install.length === 0 ? '' : `, after installing ${decision.install.join(', ')}`;
+      return (isNeeded ? fail : warn)('engine', 'no Docker engine runs', `"wherry up" starts one${install}`);
+    }
+    case 'unavailable':
+    case 'refused': {
+      const [finding = '', ...cure] = decision.reason.split(/\. (?=[A-Z])/);
+      const verdict = isNeeded || decision.kind === 'refused' ? fail : warn;
+      return verdict(
+        'engine',
+        `no real nodes: ${finding}`,
+        cure.join('. ') || 'use --runtime hollow, or another machine',
+      );
+    }
+  }
+}
+
+export function checkKernel(kernel: string): Check {
+  const problem = oldKernel(kernel);
+  return problem === undefined ? ok('kernel', `Linux ${kernel}`) : fail('kernel', problem, 'upgrade the kernel');
+}
+
+export interface PacketFilters {
+  /** The output of `--version`; undefined if the program is missing. */
+  readonly nft: string | undefined;
+  readonly iptables: string | undefined;
+  readonly hasConntrack: boolean;
+}
+
+/** @param plane the mode reported by a running proxy */
+export function checkPacketFilters(
+  { nft, iptables, hasConntrack }: PacketFilters,
+  plane: DataPlane | undefined,
+): Check {
+  const found = [nft ?? 'no nft', iptables ?? 'no iptables', ...(plane ? [`proxy mode ${plane.proxyMode}`] : [])].join(
+    ', ',
+  );
+  const install = 'install the package nftables, then restart the cluster';
+  if (nft === undefined && iptables === undefined)
+    return warn('nft', `${found}: no NetworkPolicies, host ports or traffic out of the cluster`, install);
+  if (nft === undefined) return warn('nft', `${found}: NetworkPolicies are not enforced`, install);
+  if (plane?.networkPolicy.enforced === false)
+    return warn(
+      'nft',
+      `${found}: NetworkPolicies are not enforced (${plane.networkPolicy.reason})`,
+      'use a kernel with nf_tables',
+    );
+  if (!hasConntrack)
+    return warn('nft', `${found}, no conntrack: UDP flows outlast their endpoints`, 'install the package conntrack');
+  return ok('nft', found);
+}
+
+export interface Cgroups {
+  readonly version: 1 | 2;
+  readonly controllers: readonly string[];
+}
+
+export function checkCgroups({ version, controllers }: Cgroups): Check {
+  const missing = ['cpu', 'memory', 'pids'].filter((name) => !controllers.includes(name));
+  if (missing.length === 0) return ok('cgroups', `v${version} with the controllers cpu, memory and pids`);
+  const cure = missing.includes('memory')
+    ? "add cgroup_enable=memory to the kernel's command line, or delegate the controllers to the engine"
+    : 'delegate the controllers to the engine (systemd: Delegate=yes)';
+  return warn('cgroups', `v${version} without ${missing.join(', ')}: such limits of pods do not hold`, cure);
+}
+
+export interface Firewall {
+  readonly hasUfw: boolean;
+  /** Whether a chain on the input hook drops by default; undefined when the rules were not read. */
+  readonly dropsInput: boolean | undefined;
+}
+
+/** Nodes reach the API server and DNS at their bridge's gateway, so their traffic passes the host's input chain. */
+export function firewallFix(hasUfw: boolean, networks: readonly string[] = ['172.30.0.0/16', wideClusterCidr]): string {
+  const rules = networks.map((cidr) => (hasUfw ? `ufw allow from ${cidr}` : `iptables -I INPUT -s ${cidr} -j ACCEPT`));
+  return `accept input from nodes and pods ("${rules.join('; ')}"), or make the cluster with "wherry up --in-container"`;
+}
+
+export function checkFirewall({ hasUfw, dropsInput }: Firewall): Check {
+  if (!hasUfw && dropsInput !== true) return ok('firewall', 'none found that drops what nodes send to this host');
+  const finding = hasUfw ? 'ufw is enabled' : 'input is dropped by default';
+  return warn('firewall', `${finding}, which may keep nodes from the API server`, firewallFix(hasUfw));
+}
+
+export interface Resolver {
+  readonly servers: readonly string[];
+  /** The servers that systemd-resolved forwards to. */
+  readonly uplinks: readonly string[];
+}
+
+export function checkResolver({ servers, uplinks }: Resolver): Check {
+  if (servers.length === 0)
+    return warn('resolver', 'no name server: pods resolve only names of the cluster', 'name one in /etc/resolv.conf');
+  const behind =
+    servers.includes('127.0.0.53') && uplinks.length > 0 ? `, systemd-resolved for ${uplinks.join(', ')}` : '';
+  return ok('resolver', `${servers.join(', ')}${behind}`);
+}
+
+export interface Disk {
+  readonly folder: string;
+  readonly freeBytes: number;
+  readonly sizeBytes: number;
+  readonly isWritable: boolean;
+}
+
+/** Enough for the store's log and one snapshot. */
+const DISK_BYTES_MIN = 100 << 20;
+/** Enough for images too. */
+const DISK_BYTES_GOOD = 2 * 2 ** 30;
+/** The kubelet's --eviction-hard threshold in clusters created by `up`. */
+const EVICTION_SHARE = 0.01;
+
+export function checkDisk({ folder, freeBytes, sizeBytes, isWritable }: Disk): Check {
+  const elsewhere = 'set WHERRY_HOME to another folder';
+  if (!isWritable) return fail('disk', `${folder} is not writable`, `change its owner, or ${elsewhere}`);
+  const free = `${(freeBytes / 2 ** 30).toFixed(1)} GiB free in ${folder}`;
+  const cure = `free some space, or ${elsewhere}`;
+  if (freeBytes < DISK_BYTES_MIN) return fail('disk', `${free}: too little for the store`, cure);
+  if (freeBytes < sizeBytes * EVICTION_SHARE) return warn('disk', `${free}, under 1 %: kubelets evict pods`, cure);
+  return freeBytes < DISK_BYTES_GOOD ? warn('disk', `${free}: little room for images`, cure) : ok('disk', free);
+}

@@ -1,0 +1,78 @@
+import { accessSync, constants, existsSync, readdirSync, readFileSync, statfsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { findProgram } from '../engine/host-facts.ts';
+import { runProgram } from '../host/run-program.ts';
+import type { Cgroups, Disk, Firewall, PacketFilters, Resolver } from './machine-checks.ts';
+
+const CGROUP = '/sys/fs/cgroup';
+
+export function readCgroups(): Cgroups {
+  const unified = `${CGROUP}/cgroup.controllers`;
+  if (existsSync(unified)) return { version: 2, controllers: readOrEmpty(unified).trim().split(' ') };
+  return { version: 1, controllers: existsSync(CGROUP) ? readdirSync(CGROUP).flatMap((name) => name.split(',')) : [] };
+}
+
+export function readResolver(): Resolver {
+  const serversIn = (path: string): readonly string[] =>
+    [...readOrEmpty(path).matchAll(/^nameserver\s+(\S+)/gm)].map(([, server = '']) => server);
+  return { servers: serversIn('/etc/resolv.conf'), uplinks: serversIn('/run/systemd/resolve/resolv.conf') };
+}
+
+/** Disk usage of the folder, or of its nearest existing ancestor. */
+export function readDisk(folder: string): Disk {
+  if (!existsSync(folder)) return readDisk(dirname(folder));
+  const { bavail, blocks, bsize } = statfsSync(folder);
+  return { folder, freeBytes: bavail * bsize, sizeBytes: blocks * bsize, isWritable: isWritable(folder) };
+}
+
+export const hasUfw = (): boolean => /^ENABLED=yes/m.test(readOrEmpty('/etc/ufw/ufw.conf'));
+
+/** Only root can read the rules. */
+export async function readFirewall(context: Context): Promise<Firewall> {
+  if (context.userId !== 0) return { hasUfw: hasUfw(), dropsInput: undefined };
+  const [nft = '', iptables = ''] = await Promise.all([
+    tryProgram(context, 'nft', ['list', 'chains']),
+    tryProgram(context, 'iptables', ['-w', '5', '-S', 'INPUT']),
+  ]);
+  return { hasUfw: hasUfw(), dropsInput: /hook input .*policy drop/.test(nft) || /^-P INPUT DROP/m.test(iptables) };
+}
+
+export async function readPacketFilters(context: Context): Promise<PacketFilters> {
+  const [nft, iptables] = await Promise.all(
+    ['nft', 'iptables'].map((name) => tryProgram(context, name, ['--version'])),
+  );
+  return { nft, iptables, hasConntrack: findProgram('conntrack', context.environment['PATH']) !== undefined };
+}
+
+/** @returns undefined if the program is missing; its error message if it fails */
+async function tryProgram(context: Context, name: string, args: readonly string[]): Promise<string | undefined> {
+  const program = findProgram(name, context.environment['PATH']);
+  if (program === undefined) return undefined;
+  try {
+    return (await runProgram(program, args, context)).trim();
+  } catch (error) {
+    if (error instanceof Failure) return describeError(error);
+    throw error;
+  }
+}
+
+function readOrEmpty(path: string): string {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch (error) {
+    if (hasCode(error, 'ENOENT') || hasCode(error, 'EACCES')) return '';
+    throw error;
+  }
+}
+
+function isWritable(folder: string): boolean {
+  try {
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch (error) {
+    if (['EACCES', 'EROFS', 'EPERM'].some((code) => hasCode(error, code))) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,164 @@
+// `up` and `down` for a cluster inside a container. The same commands run in the container, as root with its own
+// engine.
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Progress } from '@wherry/kubectl';
+import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { killProcess } from '../daemons/stop.ts';
+import { connectEngine, unlessMissing } from '../engine/docker.ts';
+import type { Endpoint } from '../engine/endpoint.ts';
+import { stateOf } from '../host/process-identity.ts';
+import type { UpSummary } from '../lifecycle/up-summary.ts';
+import { homeLabel } from '../nodes/network.ts';
+import { LOOPBACK } from '../specs/addresses.ts';
+import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
+import { changePublished } from '../specs/published-ports.ts';
+import { checkFlags, NODES_DEFAULT, type UpFlags } from '../state/config.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { ClusterContainer } from './cluster-container.ts';
+import {
+  type ContainerRecord,
+  hostPorts,
+  readContainerRecord,
+  removeContainerRecord,
+  resourcePrefix,
+  writeContainerRecord,
+} from './record.ts';
+import { accepts, startTunnel } from './tunnel.ts';
+
+/** Creates or starts the container and runs `up` in it. If a first `up` fails and leaves no cluster, all is removed. */
+export async function upInContainer(
+  context: Context,
+  layout: ClusterLayout,
+  flags: UpFlags,
+  engine: Endpoint,
+  progress: Progress,
+): Promise<UpSummary> {
+  rejectHostOnlyFlags(flags);
+  checkFlags(flags, undefined);
+  const recorded = readContainerRecord(layout);
+  const before = recorded ?? (await newRecord(context, layout, engine, flags.port));
+  const wanted = {
+    ...before,
+    port: flags.port ?? before.port,
+    published: changePublished(before.published, flags.publish ?? []),
+  };
+  const container = new ClusterContainer(context, layout, wanted);
+  await checkPorts(container, recorded);
+  // Written before anything is created, so that `down` can clean up.
+  if (recorded === undefined) await writeContainerRecord(layout, wanted);
+  try {
+    const address = await progress.step(
+      "starting the cluster's container",
+      () => container.ensure(progress),
+      () => `container ${wanted.container} runs`,
+    );
+    const hasNodes = (flags.nodes ?? (recorded === undefined ? NODES_DEFAULT : 0)) > 0;
+    const inner: UpFlags = {
+      // Force the docker runtime: if the inner engine does not start, fail instead of falling back to hollow nodes.
+      ...(hasNodes && recorded === undefined ? { runtime: 'docker' } : {}),
+      ...flags,
+      port: wanted.port,
+      bindAddress: address,
+      publish: [...wanted.published.map(({ port, target }) => `${port}:${target}`), ...(flags.publish ?? [])],
+    };
+    const output: Buffer[] = [];
+    const code = await container.wherry(['container', 'up', JSON.stringify(inner)], (bytes) => void output.push(bytes));
+    if (code !== 0) throw new Exit(code);
+    await connectHost(context, container, before);
+    return JSON.parse(Buffer.concat(output).toString());
+  } catch (error) {
+    if (recorded === undefined) {
+      await rollBack(context, container).catch((problem: unknown) =>
+        context.terminal.err(`  ! cannot clean up after the failed start: ${describeError(problem)}`),
+      );
+    }
+    throw error;
+  }
+}
+
+/** Stops the container, or removes it with all data. */
+export async function downContainer(context: Context, container: ClusterContainer, remove: boolean): Promise<void> {
+  const { layout, record } = container;
+  if (record.tunnel !== undefined) await killProcess(context, record.tunnel);
+  if (!remove) return container.stop();
+  await container.remove();
+  await rm(layout.folder, { recursive: true, force: true });
+}
+
+/** The container of a cluster whose folder was deleted by hand, or whose record is damaged. */
+export async function findLostContainer(
+  context: Context,
+  layout: ClusterLayout,
+  engine: Endpoint,
+): Promise<ClusterContainer | undefined> {
+  const network = await unlessMissing(connectEngine(engine).getNetwork(resourcePrefix(layout)).inspect());
+  return network && new ClusterContainer(context, layout, await newRecord(context, layout, engine, 0));
+}
+
+function rejectHostOnlyFlags({ bindAddress = LOOPBACK, etcdServers }: UpFlags): void {
+  if (bindAddress !== LOOPBACK)
+    throw new Failure(`Cannot listen on ${bindAddress}: a cluster inside a container is published on ${LOOPBACK} only`);
+  if (etcdServers !== undefined)
+    throw new Failure('Cannot use --etcd-servers for a cluster inside a container: use --nodes 0, or run as root');
+}
+
+async function newRecord(
+  { home, random }: Context,
+  layout: ClusterLayout,
+  { host, context, tls }: Endpoint,
+  port: number | undefined,
+): Promise<ContainerRecord> {
+  const engine = { host, ...(context === undefined ? {} : { context }), ...(tls === undefined ? {} : { tls }) };
+  const docker = connectEngine(engine);
+  const [plain, prefix] = [`wherry-${layout.name}`, resourcePrefix(layout)];
+  const [sameName, own] = await Promise.all(
+    [plain, prefix].map((name) => unlessMissing(docker.getContainer(name).inspect())),
+  );
+  const isTaken = own !== undefined || (sameName !== undefined && sameName.Config.Labels[homeLabel] !== layout.folder);
+  return {
+    engine,
+    container: isTaken ? prefix : plain,
+    prefix,
+    home,
+    port: port ?? (await chooseApiserverPort(layout.name === 'default', random)),
+    published: [],
+  };
+}
+
+async function checkPorts(container: ClusterContainer, recorded: ContainerRecord | undefined): Promise<void> {
+  const bound = (await container.inspect())?.NetworkSettings.Ports ?? {};
+  const tunnelled = recorded !== undefined && hasTunnel(recorded) ? hostPorts(recorded) : [];
+  for (const port of hostPorts(container.record)) {
+    // The engine can bind a privileged port, which this user cannot even test.
+    if (port < 1024 || bound[`${port}/tcp`] || tunnelled.includes(port) || (await isFree(port))) continue;
+    throw portInUse(port, port === container.record.port ? '--port' : '--publish');
+  }
+}
+
+const hasTunnel = ({ tunnel }: ContainerRecord): boolean => tunnel !== undefined && stateOf(tunnel) !== 'gone';
+
+/** Copies the kubeconfig to the host, and starts a tunnel if the engine's published ports are not reachable here. */
+async function connectHost(context: Context, container: ClusterContainer, before: ContainerRecord): Promise<void> {
+  const { layout, record } = container;
+  await copyKubeconfig(container);
+  if (before.tunnel !== undefined && `${hostPorts(before)}` !== `${hostPorts(record)}`)
+    await killProcess(context, before.tunnel);
+  await writeContainerRecord(layout, record);
+  if (!(await accepts(record.port)))
+    await writeContainerRecord(layout, { ...record, tunnel: await startTunnel(context, container) });
+}
+
+export const copyKubeconfig = (container: ClusterContainer): Promise<void> =>
+  container.copyOut(join(container.folder, 'kubeconfig'), container.layout.kubeconfig);
+
+/** Removes the container after a failed first `up`, unless that left a cluster in it for debugging. */
+async function rollBack(context: Context, container: ClusterContainer): Promise<void> {
+  const findConfig = (): Promise<string> =>
+    container.shell('if [ -e "$1" ]; then echo yes; fi', [join(container.folder, 'cluster.json')]);
+  if ((await container.isRunning()) && (await findConfig()) !== '')
+    return connectHost(context, container, container.record);
+  await container.remove();
+  await removeContainerRecord(container.layout);
+}

@@ -1,0 +1,22 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
+import { daemonEnvironment, daemonProgram } from './start.ts';
+
+/** Runs a daemon with `--check-flags`, which validates its flags and exits. @throws Failure with its errors */
+export async function tryFlags(context: Context, { kind, flags }: DaemonSpec): Promise<void> {
+  const args = [await daemonProgram(context, kind), ...flags, '--check-flags'];
+  try {
+    await promisify(execFile)(context.node, args, { env: daemonEnvironment(context), signal: context.signal });
+  } catch (error) {
+    context.signal.throwIfAborted();
+    const { stderr = '' } = error as { readonly stderr?: string };
+    const problems = stderr.split('\n').filter((line) => line !== '' && !line.startsWith('See '));
+    if (problems.length === 0) throw error;
+    throw new Failure(
+      `${problems.join('; ')}. Nothing was changed; "wherry daemon exec ${kind} --help" lists its flags`,
+    );
+  }
+}

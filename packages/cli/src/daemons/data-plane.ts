@@ -1,0 +1,31 @@
+import type { ClusterLayout } from '../state/layout.ts';
+import { requestProbe } from './health.ts';
+import { observeDaemons } from './records.ts';
+
+/** The proxy mode and NetworkPolicy support, as reported by a proxy's /healthz. */
+export interface DataPlane {
+  readonly proxyMode: string;
+  readonly networkPolicy: { readonly enforced: boolean; readonly reason?: string };
+}
+
+/** Asks the first proxy that responds. All nodes of a cluster share one kernel, so one is enough. */
+export async function readDataPlane(layout: ClusterLayout): Promise<DataPlane | undefined> {
+  for (const { record, state } of observeDaemons(layout)) {
+    if (record.spec.kind !== 'proxy' || state !== 'running') continue;
+    const response = await requestProbe(record.spec.probe, '/healthz');
+    // A proxy from an earlier release does not report its mode.
+    if (response?.body.includes('"proxyMode"')) return JSON.parse(response.body);
+  }
+  return undefined;
+}
+
+/** Warnings for the user when the proxies cannot use nftables. */
+export async function dataPlaneNotes(layout: ClusterLayout): Promise<readonly string[]> {
+  const plane = await readDataPlane(layout);
+  if (plane === undefined) return [];
+  const { enforced, reason = 'see the log of a proxy' } = plane.networkPolicy;
+  return [
+    ...(plane.proxyMode === 'nftables' ? [] : [`Services use proxy mode ${plane.proxyMode}`]),
+    ...(enforced ? [] : [`NetworkPolicies are not enforced: ${reason}`]),
+  ];
+}

@@ -1,0 +1,128 @@
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { systemClock, systemRandom } from '@wherry/daemon';
+import { Progress } from '@wherry/kubectl';
+import type { FaultTarget } from '@wherry/lab';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Context } from '../context/context.ts';
+import { down } from '../lifecycle/down.ts';
+import { readFaults, removeFaultRecords } from '../state/fault-records.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { Locked } from '../state/lock.ts';
+import { beginFault, endAllFaults, endFault, keepFaults } from './fault-lifecycle.ts';
+import type { FaultSite } from './sites/site.ts';
+
+const owner = { name: 'a test', bound: false };
+let home: string;
+let layout: ClusterLayout;
+let context: Context;
+let site: FaultSite;
+let begun: number;
+const kill = vi.fn<FaultTarget['kill']>();
+const start = vi.fn<FaultTarget['start']>();
+
+/** How often somebody was sent to keep the faults: it leaves a line and does no more. */
+const keepers = async () => (await readFile(join(home, 'keepers'), 'utf8')).split('\n').length - 1;
+
+beforeEach(async () => {
+  home = await mkdtemp(join(tmpdir(), 'wherry-faults-'));
+  layout = clusterLayout(home, 'broken');
+  await mkdir(join(home, 'packages/cli/src'), { recursive: true });
+  await writeFile(join(home, 'packages/cli/src/launch.ts'), 'echo kept >> "$WHERRY_HOME/keepers"\n');
+  const terminal = { interactive: false, out: () => undefined, err: () => undefined, status: () => undefined };
+  const given: Partial<Context> = {
+    root: home,
+    home,
+    environment: { DOCKER_HOST: `unix://${home}/no-engine` },
+    terminal: terminal as unknown as Context['terminal'],
+    clock: systemClock,
+    random: systemRandom,
+    signal: new AbortController().signal,
+    pid: process.pid,
+    node: '/bin/sh',
+  };
+  context = given as Context;
+  begun = 0;
+  for (const act of [kill, start]) act.mockReset();
+  site = {
+    ...layout,
+    flag: '--name=broken',
+    parts: { kill, start, pause: vi.fn(), resume: vi.fn() },
+    plan: async ({ targets }) => targets.map((member) => ({ act: 'kill', member })),
+  };
+});
+afterEach(async () => {
+  await vi.waitFor(async () => expect(await keepers()).toBe(begun), 10_000);
+  await rm(home, { recursive: true });
+});
+
+/** Its time is over at once. */
+function begin(...targets: readonly string[]) {
+  begun++;
+  return beginFault(context, site, { kind: 'kill', targets, forMs: 0 }, owner);
+}
+const started = () => start.mock.calls.flat();
+
+test('a fault is not ended before all of it is there', async () => {
+  let ended: Promise<void> | undefined;
+  kill.mockImplementationOnce(async () => {
+    ended = endAllFaults(context, site, () => undefined);
+    await systemClock.sleep(50);
+    expect(started()).toEqual([]);
+  });
+  await begin('a', 'b');
+  await ended;
+  expect(started()).toEqual(['b', 'a']);
+  expect(readFaults(site)).toEqual([]);
+});
+
+test('a fault that cannot be made whole is undone, with the step that failed', async () => {
+  kill.mockResolvedValueOnce().mockRejectedValueOnce(new Error('half done'));
+  await expect(begin('a', 'b', 'c')).rejects.toThrow('half done');
+  expect(started()).toEqual(['b', 'a']);
+  expect(readFaults(site)).toEqual([]);
+});
+
+test('of keepers and commands at the same moment one ends a fault, and none fails', async () => {
+  const { id } = await begin('a');
+  start.mockImplementation(() => systemClock.sleep(50));
+  await Promise.all([1, 2, 3].flatMap(() => [keepFaults(context, site), endFault(context, site, id)]));
+  expect(started()).toEqual(['a']);
+});
+
+test('ending waits for a command that changes the cluster', async () => {
+  const { id } = await begin('a');
+  start.mockRejectedValueOnce(new Locked('wait'));
+  await endFault(context, site, id);
+  expect(started()).toEqual(['a', 'a']);
+});
+
+test('ending starts nothing when the command that it waited for took the cluster down', async () => {
+  const { id } = await begin('a');
+  start.mockImplementationOnce(async () => {
+    await removeFaultRecords(layout);
+    throw new Locked('wait');
+  });
+  await endFault(context, site, id);
+  expect(started()).toEqual(['a']);
+});
+
+test('ending all goes on past one that cannot end, and comes back to one that needed another', async () => {
+  await begin('engine');
+  await begin('kubelet');
+  const { id } = await begin('hopeless');
+  start.mockImplementation(async (member) => {
+    if (member === 'hopeless' || !started().includes('engine')) throw new Error('it does not start');
+  });
+  await expect(endAllFaults(context, site, () => undefined)).rejects.toThrow(
+    `Cannot end fault ${id}: it does not start`,
+  );
+  expect(readFaults(site).map((fault) => fault.id)).toEqual([id]);
+});
+
+test('a cluster that is down has no faults: nobody starts its daemons again', async () => {
+  await begin('a');
+  await down(context, layout, false, new Progress(context.terminal, systemClock));
+  expect(readFaults(layout)).toEqual([]);
+});

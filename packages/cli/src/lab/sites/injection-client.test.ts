@@ -1,0 +1,17 @@
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { withdrawFault } from './injection-client.ts';
+
+test('half an answer is a failure that can be handled', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'wherry-door-'));
+  const socket = join(folder, 'daemon.sock');
+  const dying = createServer((_, response) => response.end('{"id"')).listen(socket);
+  await once(dying, 'listening');
+  await expect(withdrawFault(socket, 'x')).rejects.toThrow(SyntaxError);
+  dying.close();
+  await rm(folder, { recursive: true });
+});

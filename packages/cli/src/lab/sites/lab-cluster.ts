@@ -1,0 +1,136 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { loadKubeconfig, type ServerConnection } from '@wherry/client';
+import type { LabCluster, Member } from '@wherry/lab';
+import { commandLineFile } from '../../bundles/programs.ts';
+import type { Context } from '../../context/context.ts';
+import { daemonStatuses } from '../../daemons/health.ts';
+import { type ObservedDaemon, observeDaemons } from '../../daemons/records.ts';
+import { killDaemon } from '../../daemons/stop.ts';
+import { dockerAt } from '../../engine/docker.ts';
+import { dockerHost } from '../../engine/provider.ts';
+import { signalProcess } from '../../host/process-identity.ts';
+import { restartDaemon } from '../../lifecycle/restart-daemon.ts';
+import { clusterLabel } from '../../nodes/network.ts';
+import { plugNode } from '../../nodes/node-link.ts';
+import { select } from '../../operations/daemon.ts';
+import { killNode, startNode } from '../../operations/node.ts';
+import { readHostInfo } from '../../specs/host-info.ts';
+import { knownSpecs } from '../../specs/joined-node.ts';
+import { storeName } from '../../specs/server-specs.ts';
+import { faultSocket } from '../../specs/specs.ts';
+import { nodeNetwork } from '../../state/config.ts';
+import type { ClusterLayout } from '../../state/layout.ts';
+import { withLock } from '../../state/lock.ts';
+import { requireConfig, writeConfig } from '../../state/stored-config.ts';
+import { fetchHashes } from '../../store/hashes.ts';
+import { injectFault, withdrawFault } from './injection-client.ts';
+
+/** Only the end of a command's output is kept. */
+const OUTPUT_CHARACTERS_MAX = 10_000;
+
+/** Implements the lab's `LabCluster` for a cluster on this machine. */
+export function labCluster(context: Context, layout: ClusterLayout): LabCluster {
+  const { name } = layout;
+  // The lab prints its own progress.
+  const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
+  const find = (member: string): ObservedDaemon | undefined =>
+    observeDaemons(layout).find(({ record }) => record.spec.name === member);
+  const signal = async (member: string, signal: NodeJS.Signals) => {
+    const daemon = find(member);
+    if (daemon !== undefined) signalProcess(daemon.record.process, signal);
+  };
+  return {
+    name,
+    folder: layout.folder,
+    members: () => members(layout),
+    async kill(member) {
+      const daemon = find(member);
+      if (daemon !== undefined) await killDaemon(context, daemon);
+    },
+    readdress: (member) => withLock(layout, context.pid, () => readdress(layout, member)),
+    pause: (member) => signal(member, 'SIGSTOP'),
+    resume: (member) => signal(member, 'SIGCONT'),
+    async start(member) {
+      const spec = select(knownSpecs(layout, readHostInfo(context)), member, layout);
+      await withLock(layout, context.pid, () => restartDaemon(context, layout, spec));
+    },
+    killNode: (node) => killNode(quiet, name, node),
+    startNode: (node) => startNode(quiet, name, node),
+    plug: (node, connected) => plugNode(context, name, node, connected),
+    inject: (member, fault, owner, forMs) => injectFault(member, faultSocket(layout, member), { fault, owner, forMs }),
+    withdraw: (member, id) => withdrawFault(faultSocket(layout, member), id),
+    command: (words) => runWherry(context, words, { WHERRY_CLUSTER: name, KUBECONFIG: layout.kubeconfig }),
+    connection: async () => loadConnection(layout.kubeconfig),
+    storeHashes: async () => (await fetchHashes(context, { name })).filter((result) => 'hash' in result),
+    containers: () =>
+      nodeNetwork(requireConfig(layout)) && { docker: dockerAt(dockerHost(context)), label: `${clusterLabel}=${name}` },
+    logs: async () => listLogs(layout),
+  };
+}
+
+async function readdress(layout: ClusterLayout, member: string): Promise<void> {
+  const config = requireConfig(layout);
+  const peer = await freePort();
+  const stores = config.ports.stores.map((ports, index) => (storeName(index) === member ? { ...ports, peer } : ports));
+  await writeConfig(layout, { ...config, ports: { ...config.ports, stores } });
+}
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  server.close();
+  await once(server, 'close');
+  return port;
+}
+
+const logName = /^(.+?)(\.jsonl|\.audit\.log)$/;
+
+/** The logs of all daemons, including the API servers' audit logs. */
+export function listLogs(layout: ClusterLayout): readonly { readonly member: string; readonly path: string }[] {
+  return readdirSync(layout.logs).flatMap((file) => {
+    const member = logName.exec(file)?.[1];
+    return member === undefined ? [] : [{ member, path: join(layout.logs, file) }];
+  });
+}
+
+export const loadConnection = (kubeconfig: string): ServerConnection =>
+  loadKubeconfig(readFileSync(kubeconfig), (path) => readFileSync(path, 'utf8')).connection;
+
+/** @param environment selects the cluster */
+export async function runWherry(
+  context: Context,
+  words: readonly string[],
+  environment: Readonly<Record<string, string>>,
+): Promise<{ readonly code: number; readonly output: string }> {
+  const child = spawn(context.node, [commandLineFile(context.root), ...words], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: { ...context.environment, WHERRY_HOME: context.home, ...environment },
+    signal: context.signal,
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.setEncoding('utf8').on('data', (text: string) => {
+      output = (output + text).slice(-OUTPUT_CHARACTERS_MAX);
+    });
+  }
+  const [code] = await once(child, 'close');
+  return { code: (code as number | null) ?? 1, output };
+}
+
+async function members(layout: ClusterLayout): Promise<readonly Member[]> {
+  const observed = observeDaemons(layout);
+  const statuses = await daemonStatuses(observed);
+  return observed.map(({ record: { spec }, state }, index) => ({
+    name: spec.name,
+    kind: spec.kind,
+    ...(spec.node === undefined ? {} : { node: spec.node }),
+    addresses: spec.addresses,
+    state,
+    leader: statuses[index]?.leader === true,
+  }));
+}

@@ -1,0 +1,29 @@
+import { killsEngine, planFault } from '@wherry/lab';
+import type { Context } from '../../context/context.ts';
+import { killEngine, requireOwnEngine, restartEngine } from '../../engine/crash.ts';
+import { dockerHost } from '../../engine/provider.ts';
+import type { ClusterLayout } from '../../state/layout.ts';
+import { withLock } from '../../state/lock.ts';
+import { labCluster } from './lab-cluster.ts';
+import type { FaultSite } from './site.ts';
+import { asUserError } from './user-error.ts';
+
+/** A cluster or node started by `wherry up` or `wherry join`. */
+export function ownSite(context: Context, layout: ClusterLayout): FaultSite {
+  const cluster = labCluster(context, layout);
+  return {
+    name: layout.name,
+    folder: layout.folder,
+    flag: `--name=${layout.name}`,
+    parts: {
+      ...cluster,
+      killEngine: () => killEngine(context),
+      startEngine: () => withLock(layout, context.pid, () => restartEngine(context)),
+    },
+    async plan(request) {
+      if (killsEngine(request)) requireOwnEngine(context);
+      const members = await cluster.members();
+      return asUserError(() => planFault(request, members, dockerHost(context).replace('unix://', '')));
+    },
+  };
+}

@@ -1,0 +1,189 @@
+import type { Random } from '@wherry/daemon';
+import { Failure } from '@wherry/kubectl/failure';
+import { dockerAt } from '../engine/docker.ts';
+import type { EngineOutcome } from '../engine/provider.ts';
+import { hasIpv6 } from '../host/ipv6.ts';
+import { networksInUse } from '../nodes/network.ts';
+import { ALL_ADDRESSES, LOOPBACK } from '../specs/addresses.ts';
+import { choosePorts, type PortRequest } from '../specs/ports.ts';
+import { changePublished } from '../specs/published-ports.ts';
+import {
+  type ClusterConfig,
+  checkFlags,
+  clusterCidr as defaultPodNetwork,
+  type Ipv6Networks,
+  NODES_DEFAULT,
+  REPLICAS_MAX,
+  type Runtime,
+  type UpFlags,
+  wideClusterCidr,
+} from '../state/config.ts';
+import { chooseEtcd } from '../state/external-etcd.ts';
+import { changeExtraFlags } from '../state/extra-flags.ts';
+import {
+  chooseIpv6Subnet,
+  chooseSubnet,
+  ipv6PodNetwork,
+  isSubnetFree,
+  podNetwork,
+  type Subnet,
+  serverAddress,
+} from '../state/subnet.ts';
+
+/**
+ * Computes the cluster's configuration from the recorded one, the flags, defaults, and the ports and addresses that are
+ * free on this machine.
+ * @param known `held`: names of running daemons; `hasIpv6`: whether this machine has IPv6; `isRoot`: whether addresses
+ * can be added to it
+ * @param engine finds a Docker engine; called only when nodes need one
+ */
+export async function configure(
+  name: string,
+  flags: UpFlags,
+  recorded: ClusterConfig | undefined,
+  known: {
+    readonly held: ReadonlySet<string>;
+    readonly random: Random;
+    readonly isFree?: PortRequest['isFree'];
+    readonly hasIpv6?: boolean;
+    readonly isRoot?: boolean;
+  },
+  engine: () => Promise<EngineOutcome>,
+): Promise<ClusterConfig> {
+  checkFlags(flags, recorded);
+  const count = (component: 'stores' | 'apiservers' | 'schedulers' | 'controllerManagers'): number =>
+    flags[component] ?? recorded?.[component] ?? 1;
+  const etcd = chooseEtcd(flags, recorded, known.held);
+  const extraFlags = changeExtraFlags(recorded?.extraFlags, flags);
+  const counts = {
+    stores: count('stores'),
+    apiservers: count('apiservers'),
+    schedulers: count('schedulers'),
+    controllerManagers: count('controllerManagers'),
+  };
+  const dns = flags.dns ?? recorded?.dns ?? 1;
+  const nodes = flags.nodes ?? recorded?.nodes ?? NODES_DEFAULT;
+  const hollowNodes = flags.hollowNodes ?? recorded?.hollowNodes ?? 0;
+  const verticalPodAutoscaler = flags.verticalPodAutoscaler ?? recorded?.verticalPodAutoscaler ?? false;
+  const hadNodes = recorded !== undefined && recorded.nodes > 0;
+  const { runtime, hollowReason } =
+    nodes === 0
+      ? { runtime: 'docker' as const, hollowReason: undefined }
+      : await chooseRuntime(flags.runtime ?? (hadNodes ? recorded.runtime : undefined), engine);
+  const reason = hollowReason ?? (runtime === 'hollow' ? recorded?.hollowReason : undefined);
+  const ports = await choosePorts({
+    ...counts,
+    dns,
+    apiserver: flags.port,
+    recorded: recorded?.ports,
+    held: known.held,
+    wereBalanced: (recorded?.apiservers ?? 1) > 1,
+    hollowNodes: nodes,
+    hollowProcess: hollowNodes > 0,
+    verticalPodAutoscaler,
+    published: changePublished(recorded?.ports.published ?? [], flags.publish ?? []),
+    isDefault: name === 'default',
+    random: known.random,
+    ...(known.isFree === undefined ? {} : { isFree: known.isFree }),
+  });
+  const inDocker = nodes > 0 && runtime === 'docker';
+  if (ports.published !== undefined && !inDocker)
+    throw new Failure(
+      `Cannot publish ports: no node of cluster "${name}" runs containers${reason === undefined ? '' : `: ${reason}`}`,
+    );
+  const bindAddress = flags.bindAddress ?? recorded?.bindAddress ?? ALL_ADDRESSES;
+  const ownsAddresses = known.isRoot !== false && bindAddress !== LOOPBACK;
+  const subnet = inDocker
+    ? (recorded?.subnet ?? chooseSubnet(await networksOfEngine(engine)))
+    : await serverSubnet(recorded?.subnet, ownsAddresses ? counts.apiservers : 1, known.held);
+  // An existing cluster keeps its pod CIDR, unless hollow nodes need the wide one, which contains it.
+  const ownPods = inDocker && recorded === undefined && subnet !== undefined ? podNetwork(subnet) : undefined;
+  const clusterCidr = hollowNodes > 0 ? wideClusterCidr : (recorded?.clusterCidr ?? ownPods);
+  const isDual = flags.ipFamily === 'dual' || recorded?.ipv6 !== undefined;
+  if (isDual && !(known.hasIpv6 ?? hasIpv6())) throw noIpv6(name);
+  const ipv6 = isDual
+    ? await ipv6Networks(recorded?.ipv6, ownPods, hollowNodes > 0, inDocker ? subnet : undefined, engine)
+    : undefined;
+  return {
+    name,
+    ...counts,
+    ...(etcd === undefined ? {} : { etcd }),
+    ...(dns === 1 ? {} : { dns }),
+    nodes,
+    runtime,
+    ...(hollowNodes === 0 ? {} : { hollowNodes }),
+    ...(clusterCidr === undefined ? {} : { clusterCidr }),
+    ...(recorded?.storeMembers === undefined ? {} : { storeMembers: recorded.storeMembers }),
+    ...(reason === undefined ? {} : { hollowReason: reason }),
+    profile: flags.profile ?? recorded?.profile ?? 'upstream',
+    ...((flags.enableFaultInjection ?? recorded?.faultInjection) === true ? { faultInjection: true } : {}),
+    ...(verticalPodAutoscaler ? { verticalPodAutoscaler } : {}),
+    ...(extraFlags === undefined ? {} : { extraFlags }),
+    ...(bindAddress === ALL_ADDRESSES ? {} : { bindAddress }),
+    ports,
+    ...(subnet === undefined ? {} : { subnet }),
+    ...(ipv6 === undefined ? {} : { ipv6 }),
+  };
+}
+
+const noIpv6 = (name: string): Failure =>
+  new Failure(
+    `Cannot start the dual-stack cluster "${name}": this machine has no IPv6. Use --ip-family ipv4, or switch it on ("sysctl -w net.ipv6.conf.all.disable_ipv6=0")`,
+  );
+
+/** @param nodes the IPv4 subnet of the virtual nodes; undefined if there are none */
+async function ipv6Networks(
+  recorded: Ipv6Networks | undefined,
+  ownPods: string | undefined,
+  hasManyNodes: boolean,
+  nodes: Subnet | undefined,
+  engine: () => Promise<EngineOutcome>,
+): Promise<Ipv6Networks> {
+  const clusterCidr = recorded?.clusterCidr ?? ipv6PodNetwork(ownPods ?? defaultPodNetwork);
+  const subnet =
+    recorded?.subnet ?? (nodes === undefined ? undefined : chooseIpv6Subnet(await networksOfEngine(engine), nodes));
+  return {
+    // Each node takes a /64. The /48 has room for 65,536 of them, and contains the /56.
+    clusterCidr: hasManyNodes ? clusterCidr.replace(/\/56$/, '/48') : clusterCidr,
+    ...(subnet === undefined ? {} : { subnet }),
+  };
+}
+
+async function chooseRuntime(
+  wanted: Runtime | undefined,
+  engine: () => Promise<EngineOutcome>,
+): Promise<Pick<ClusterConfig, 'runtime' | 'hollowReason'>> {
+  if (wanted === 'hollow') return { runtime: 'hollow' };
+  const outcome = await engine();
+  if (outcome.kind === 'ready') return { runtime: 'docker' };
+  if (outcome.kind === 'container') {
+    throw new Failure(
+      `Cannot run this cluster's nodes on this host, as ${outcome.reason}. A new cluster runs inside a container: use another --name, or start over with "wherry down --delete"`,
+    );
+  }
+  if (wanted === 'docker') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
+  return { runtime: 'hollow', hollowReason: outcome.reason };
+}
+
+async function networksOfEngine(engine: () => Promise<EngineOutcome>): Promise<readonly string[]> {
+  const outcome = await engine();
+  if (outcome.kind !== 'ready') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
+  return networksInUse(dockerAt(outcome.engine.host));
+}
+
+/**
+ * The subnet for multiple API servers in a cluster without a Docker network. Nothing reserves it while the cluster is
+ * down, so the recorded one may be in use by now.
+ */
+async function serverSubnet(
+  recorded: Subnet | undefined,
+  apiservers: number,
+  held: ReadonlySet<string>,
+): Promise<Subnet | undefined> {
+  if (apiservers === 1 || (recorded !== undefined && held.has('apiserver-1'))) return recorded;
+  const taken = await networksInUse(undefined);
+  if (recorded === undefined) return chooseSubnet(taken);
+  const own = Array.from({ length: REPLICAS_MAX }, (_, index) => `${serverAddress(recorded, index)}/32`);
+  const others = taken.filter((cidr) => !own.includes(cidr));
+  return isSubnetFree(recorded, others) ? recorded : chooseSubnet(others);
+}

@@ -1,0 +1,103 @@
+import { existsSync } from 'node:fs';
+import type { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { killOrphans, stopDaemons } from '../daemons/stop.ts';
+import { restartEngine } from '../engine/crash.ts';
+import { dockerAt, engineVersion } from '../engine/docker.ts';
+import { dockerHost } from '../engine/provider.ts';
+import { removeControlGroups } from '../nodes/cgroups.ts';
+import { removeContainersAndNetwork, stopContainers } from '../nodes/containers.ts';
+import { ownsNetwork } from '../nodes/network.ts';
+import type { ClusterConfig } from '../state/config.ts';
+import { readFaults, removeFaultRecords } from '../state/fault-records.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { readConfig } from '../state/stored-config.ts';
+import { removeFolder } from './remove-folder.ts';
+import { removeServerAddresses } from './server-addresses.ts';
+
+export interface DownResult {
+  readonly existed: boolean;
+  /** Daemons that did not exit on SIGTERM. */
+  readonly killed: readonly string[];
+}
+
+/**
+ * Stops all processes and containers of a cluster. With `remove` it also deletes all of the cluster's data.
+ * @throws Failure when containers must be removed and their engine does not respond
+ */
+export async function down(
+  context: Context,
+  layout: ClusterLayout,
+  remove: boolean,
+  progress: Progress,
+): Promise<DownResult> {
+  const existed = existsSync(layout.folder);
+  const daemons = observeDaemons(layout);
+  const killed = await progress.step(
+    'stopping daemons',
+    async () => {
+      const names = await stopDaemons(context, layout, daemons);
+      await killOrphans(context, layout);
+      return names;
+    },
+    () => (daemons.length === 0 ? undefined : `${daemons.length} daemons stopped`),
+  );
+  // A killed engine is the only fault that would outlast the cluster, because the whole machine shares the engine.
+  const faultSteps = readFaults(layout).flatMap(({ steps }) => steps);
+  if (faultSteps.some(({ step }) => step.act === 'killEngine')) await restartEngine(context);
+  await removeFaultRecords(layout);
+  const config = safeConfig(layout);
+  if (config !== undefined) await removeServerAddresses(context, config);
+  await stopOrRemoveContainers(context, layout, config, remove, progress);
+  if (remove) {
+    await removeFolder(context, layout.folder);
+  }
+  return { existed, killed };
+}
+
+async function stopOrRemoveContainers(
+  context: Context,
+  layout: ClusterLayout,
+  config: ClusterConfig | undefined,
+  remove: boolean,
+  progress: Progress,
+): Promise<void> {
+  const needsEngine = config !== undefined && config.nodes > 0 && config.runtime === 'docker';
+  if (config !== undefined && !needsEngine) return;
+  const host = dockerHost(context);
+  const isEngineUp = (await engineVersion(host)) !== undefined;
+  if (!isEngineUp) {
+    // Without an engine there is nothing to stop, but the cluster's containers and network cannot be removed.
+    if (needsEngine && remove)
+      throw new Failure(
+        `Cannot remove the containers of cluster "${layout.name}": no Docker engine answers at ${host}`,
+      );
+    return;
+  }
+  const docker = dockerAt(host);
+  if (!(await ownsNetwork(docker, layout))) return;
+  await progress.step(
+    'stopping containers',
+    async () => {
+      if (!remove) {
+        await stopContainers(docker, layout.name);
+        return;
+      }
+      await removeContainersAndNetwork(docker, layout.name);
+      await removeControlGroups(context, layout.name);
+    },
+    () => (remove ? 'containers and network removed' : 'containers stopped'),
+  );
+}
+
+/** A damaged cluster.json must not prevent removing the cluster. */
+function safeConfig(layout: ClusterLayout): ClusterConfig | undefined {
+  try {
+    return readConfig(layout);
+  } catch (error) {
+    if (error instanceof Failure) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,32 @@
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { daemonProgram, desiredDaemon, startDaemon } from '../daemons/start.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+
+/**
+ * Starts a stopped daemon. @returns false if it is already running
+ * @throws Failure if its node's anchor is not running, or the Docker engine does not respond
+ */
+export async function restartDaemon(context: Context, layout: ClusterLayout, spec: DaemonSpec): Promise<boolean> {
+  const found = observeDaemons(layout).find(({ record }) => record.spec.name === spec.name);
+  if (found !== undefined && found.state !== 'gone') return false;
+  const namespace = spec.namespace === undefined ? undefined : await findAnchorPid(context, layout, spec.namespace);
+  const program = await daemonProgram(context, spec.kind);
+  await startDaemon(context, layout, await desiredDaemon(context, spec, program, namespace));
+  return true;
+}
+
+async function findAnchorPid(context: Context, layout: ClusterLayout, node: string): Promise<number> {
+  const { anchorPid } = await import('../nodes/anchors.ts');
+  const { dockerAt, engineVersion } = await import('../engine/docker.ts');
+  const { dockerHost } = await import('../engine/provider.ts');
+  const host = dockerHost(context);
+  // Check with a timeout first: a hung engine must not block this command while it holds the cluster's lock.
+  if ((await engineVersion(host)) === undefined)
+    throw new Failure(`Cannot enter node ${node}: no Docker engine answers at ${host}. Try again when it is back`);
+  const pid = await anchorPid(dockerAt(host), layout.name, node);
+  if (pid === undefined) throw new Failure(`Node ${node} is not running: start it with "wherry node start ${node}"`);
+  return pid;
+}

@@ -1,0 +1,67 @@
+import type { Context } from '../context/context.ts';
+import { type DaemonAction, planDaemons } from '../daemons/plan.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { daemonProgram, desiredDaemon, startDaemon } from '../daemons/start.ts';
+import { inStoppingOrder, stopDaemon, stopDaemons } from '../daemons/stop.ts';
+import { signalProcess } from '../host/process-identity.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { allSettledOrThrow } from './all-settled.ts';
+import type { AnchorPids } from './start-nodes.ts';
+import type { Undo } from './undo.ts';
+
+/**
+ * Starts, restarts or resumes these daemons concurrently, as `planDaemons` decides. Outdated bundles are rebuilt first.
+ */
+export async function startDaemons(
+  context: Context,
+  layout: ClusterLayout,
+  specs: readonly DaemonSpec[],
+  pids: AnchorPids,
+  undo: Undo,
+): Promise<readonly DaemonAction[]> {
+  const desired = await allSettledOrThrow(
+    specs.map(async (spec) => {
+      const namespace = spec.namespace === undefined ? undefined : pids.get(spec.namespace);
+      return desiredDaemon(context, spec, await daemonProgram(context, spec.kind), namespace);
+    }),
+  );
+  const names = new Set(specs.map((spec) => spec.name));
+  const observed = observeDaemons(layout).filter((daemon) => names.has(daemon.record.spec.name));
+  const actions = planDaemons(desired, observed);
+  // Stop all before starting any, because a new daemon may need a freed port: the balancer takes over the API server's.
+  const replaced = actions.filter((action) => action.kind === 'replace');
+  for (const group of inStoppingOrder(replaced.map(({ running }) => running)))
+    await allSettledOrThrow(group.map((daemon) => stopDaemon(context, daemon)));
+  await allSettledOrThrow(actions.map((action) => perform(context, layout, action, undo)));
+  return actions;
+}
+
+/** Stops recorded daemons that are no longer part of the cluster. */
+export async function stopObsoleteDaemons(
+  context: Context,
+  layout: ClusterLayout,
+  specs: readonly DaemonSpec[],
+): Promise<readonly DaemonAction[]> {
+  const names = new Set(specs.map((spec) => spec.name));
+  const obsolete = observeDaemons(layout).filter((daemon) => !names.has(daemon.record.spec.name));
+  await stopDaemons(context, layout, obsolete);
+  return planDaemons([], obsolete);
+}
+
+async function perform(context: Context, layout: ClusterLayout, action: DaemonAction, undo: Undo): Promise<void> {
+  if (action.kind === 'resume') {
+    signalProcess(action.running.record.process, 'SIGCONT');
+    return;
+  }
+  if (action.kind === 'stop') {
+    await stopDaemon(context, action.running);
+    return;
+  }
+  const record = await startDaemon(context, layout, action.daemon);
+  // A daemon that ran before this command must keep running even if the command fails, so register no undo.
+  if (action.kind === 'replace') return;
+  undo.add(record.spec.name, async () => {
+    await stopDaemons(context, layout, [{ record, state: 'running' }]);
+  });
+}

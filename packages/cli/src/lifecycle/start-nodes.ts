@@ -1,0 +1,36 @@
+import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
+import type Docker from 'dockerode';
+import { ensureAnchor } from '../nodes/anchors.ts';
+import { removeContainersAndNetwork } from '../nodes/containers.ts';
+import { claimIpv6Gateway, ensureNetwork } from '../nodes/network.ts';
+import { LOOPBACK } from '../specs/addresses.ts';
+import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetworks } from '../state/config.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { allSettledOrThrow } from './all-settled.ts';
+import type { Undo } from './undo.ts';
+
+/** The PID of each virtual node's anchor container, by node name. */
+export type AnchorPids = ReadonlyMap<string, number>;
+
+/** Creates the cluster's Docker network and the nodes' anchor containers, if missing. */
+export async function startNodes(
+  docker: Docker,
+  config: ClusterConfig,
+  layout: ClusterLayout,
+  undo: Undo,
+): Promise<AnchorPids> {
+  const prepareNetwork = async (): Promise<void> => {
+    const networks = nodeNetworks(config);
+    const created = await ensureNetwork(docker, layout, networks, config.bindAddress !== LOOPBACK);
+    if (created) undo.add('containers and network', () => removeContainersAndNetwork(docker, layout.name));
+    if (networks.length > 1) await claimIpv6Gateway(docker, layout.name);
+  };
+  const prepareImage = async (): Promise<void> => {
+    await ensureImages(docker, [sandboxImage(architectureOf((await docker.version()).Arch))]);
+  };
+  await allSettledOrThrow([prepareNetwork(), prepareImage()]);
+  const anchors = await allSettledOrThrow(
+    nodeNames(config).map((node, index) => ensureAnchor(docker, layout, node, nodeAddresses(config, index))),
+  );
+  return new Map(anchors.map((anchor) => [anchor.node, anchor.pid]));
+}

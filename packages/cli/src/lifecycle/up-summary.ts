@@ -1,0 +1,63 @@
+import { table } from '@wherry/kubectl';
+import { shippedPath, typedCommand } from '../bundles/invocation.ts';
+import type { Context } from '../context/context.ts';
+import { LOOPBACK } from '../specs/addresses.ts';
+import type { ClusterConfig } from '../state/config.ts';
+import type { UpResult } from './up.ts';
+import { isReady } from './wait.ts';
+
+/** What `up` prints at the end. A cluster inside a container sends it to the host as JSON. */
+export interface UpSummary {
+  readonly config: ClusterConfig;
+  /** Rows of the node table. */
+  readonly nodes: readonly (readonly string[])[];
+}
+
+export function summarizeUp({ config, nodes }: UpResult): UpSummary {
+  const rows = nodes.map((node) => [
+    node.metadata?.name ?? '',
+    isReady(node) ? 'Ready' : 'NotReady',
+    node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '<none>',
+    node.status?.nodeInfo?.kubeletVersion ?? '',
+    node.status?.nodeInfo?.containerRuntimeVersion ?? '',
+  ]);
+  return { config, nodes: rows };
+}
+
+/** @param container the container that the cluster runs in, if any */
+export function showSummary(
+  context: Context,
+  { config, nodes }: UpSummary,
+  kubeconfig: string,
+  container: string | undefined,
+): void {
+  const { out } = context.terminal;
+  const wherry = typedCommand(context);
+  const name = config.name === 'default' ? '' : ` --name ${config.name}`;
+  const published = config.ports.published ?? [];
+  if (nodes.length > 0) out(`${table(['NAME', 'STATUS', 'INTERNAL-IP', 'VERSION', 'CONTAINER-RUNTIME'], nodes)}\n`);
+  if (config.hollowNodes !== undefined)
+    out(`${config.hollowNodes} hollow nodes: ${shippedPath(context, 'docs/hollow-nodes.md')}\n`);
+  for (const { port, target } of published) out(`${LOOPBACK}:${port} leads to port ${target} of the cluster`);
+  if (container !== undefined) {
+    out(`The cluster runs inside container ${container}, and the addresses of nodes and pods are reached only there.`);
+    if (published.length === 0) out(`"${wherry} up${name} --publish 30080" publishes a NodePort on ${LOOPBACK}.`);
+  }
+  if (container !== undefined || published.length > 0) out('');
+  out('Next:');
+  out(`  export KUBECONFIG=${kubeconfig}`);
+  if (config.nodes > 0) {
+    out(`  ${wherry} apply -f ${shippedPath(context, 'examples/echo.yaml')}    # or kubectl`);
+    out(`  ${wherry} get pods -o wide`);
+  } else if (config.hollowNodes !== undefined) {
+    out(`  ${wherry} create deployment many --image=any --replicas=100`);
+    out(`  ${wherry} get nodes -l type=hollow`);
+  } else {
+    out(`  ${wherry} get namespaces    # or kubectl`);
+    out(`  ${wherry} status${name}`);
+  }
+  if (config.hollowReason === undefined) return;
+  out('\nThe nodes are simulated (hollow): pods say Running, but no container runs.');
+  out(`Why: ${config.hollowReason}.`);
+  out(`For real nodes, do that and then: ${wherry} down --delete${name} && ${wherry} up${name}`);
+}

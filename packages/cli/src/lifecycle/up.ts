@@ -1,0 +1,289 @@
+import { existsSync } from 'node:fs';
+import { mkdir, readFile } from 'node:fs/promises';
+import { networkInterfaces } from 'node:os';
+import { join } from 'node:path';
+import type { Node } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
+import type { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import { writeAtomically } from '@wherry/pki';
+import { ensureAddons } from '../addons/addons.ts';
+import type { ClusterInfo } from '../addons/cluster-info.ts';
+import { ensureMetricsApi } from '../addons/metrics-api.ts';
+import { ensureVerticalPodAutoscaler, removeAutoscalerWebhook } from '../addons/vertical-pod-autoscaler.ts';
+import { describeCheck } from '../checks/check.ts';
+import { checkApiReachable, preflight } from '../checks/preflight.ts';
+import type { Context } from '../context/context.ts';
+import { tryFlags } from '../daemons/check-flags.ts';
+import type { DaemonAction } from '../daemons/plan.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { daemonProgram } from '../daemons/start.ts';
+import { killOrphans } from '../daemons/stop.ts';
+import { dockerAt } from '../engine/docker.ts';
+import { engineFinder, type FindEngine } from '../engine/provider.ts';
+import { apiAddresses, LOOPBACK, publicAddress } from '../specs/addresses.ts';
+import { auditPolicy } from '../specs/audit-policy.ts';
+import { ensureIdentities } from '../specs/certificates.ts';
+import { hollowNodeNames } from '../specs/hollow-nodes.ts';
+import { readHostInfo } from '../specs/host-info.ts';
+import { isFree, portInUse } from '../specs/ports.ts';
+import { daemonSpecs, isServer } from '../specs/specs.ts';
+import { type ClusterConfig, nodeNames, nodeNetworks, type UpFlags } from '../state/config.ts';
+import { readCheckedConfig } from '../state/config-schema.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
+import { changedKinds } from '../state/extra-flags.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { writeConfig } from '../state/stored-config.ts';
+import { allSettledOrThrow } from './all-settled.ts';
+import { configure } from './configure.ts';
+import { ensureHollowRights, removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
+import { removeFolder } from './remove-folder.ts';
+import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
+import { startDaemons, stopObsoleteDaemons } from './start-daemons.ts';
+import { type AnchorPids, startNodes } from './start-nodes.ts';
+import { Undo } from './undo.ts';
+import { adminClient, retryUntilDone, Unhealthy, waitForApi, waitForHealth, waitForNodes } from './wait.ts';
+
+export interface UpResult {
+  readonly config: ClusterConfig;
+  readonly nodes: readonly Node[];
+  readonly actions: readonly DaemonAction[];
+}
+
+/**
+ * Reconciles a cluster with its recorded configuration and the flags: it creates and starts what is missing, and leaves
+ * the rest alone. On failure it rolls back what this call created, except that a cluster with an unhealthy daemon is
+ * kept for debugging.
+ */
+export async function up(
+  context: Context,
+  layout: ClusterLayout,
+  flags: UpFlags,
+  progress: Progress,
+  findEngine: FindEngine = engineFinder(context, progress),
+): Promise<UpResult> {
+  const undo = new Undo();
+  try {
+    return await new Startup(context, layout, progress, undo, findEngine).run(flags);
+  } catch (error) {
+    if (!(error instanceof Unhealthy)) await undo.run((problem) => context.terminal.err(problem));
+    throw error;
+  }
+}
+
+class Startup {
+  readonly #context: Context;
+  readonly #layout: ClusterLayout;
+  readonly #progress: Progress;
+  readonly #undo: Undo;
+  readonly #findEngine: FindEngine;
+
+  constructor(context: Context, layout: ClusterLayout, progress: Progress, undo: Undo, findEngine: FindEngine) {
+    this.#findEngine = findEngine;
+    this.#context = context;
+    this.#layout = layout;
+    this.#progress = progress;
+    this.#undo = undo;
+  }
+
+  async run(flags: UpFlags): Promise<UpResult> {
+    await killOrphans(this.#context, this.#layout);
+    const recorded = readCheckedConfig(this.#layout);
+    const running = observeDaemons(this.#layout).filter(({ state }) => state !== 'gone');
+    const held = new Set(running.map(({ record }) => record.spec.name));
+    const known = { held, random: this.#context.random, isRoot: this.#context.userId === 0 };
+    const config = await configure(this.#layout.name, flags, recorded, known, this.#findEngine);
+    preflight(this.#context, config, this.#progress);
+    await checkPorts(this.#layout, config);
+    const changed = await this.#tryExtraFlags(config, flags);
+    // Registered first so that it runs last, after the old configuration is restored.
+    if (changed.length > 0 && recorded !== undefined && held.size > 0)
+      this.#undo.add("the daemons' flags", () => this.#startAsRecorded());
+    await this.#record(config, recorded);
+    const actions = await this.#start(config);
+    const names = nodeNames(config);
+    const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
+    await this.#hollowNodes(config);
+    const unhealthy = await waitForHealth(this.#context, this.#layout);
+    const broken = unhealthy.find(({ name }) => changed.some((spec) => spec.name === name));
+    if (broken !== undefined) throw new Failure(`${broken.name} does not work with its new flags: ${broken.problem}`);
+    if (unhealthy.length > 0) throw new Unhealthy(this.#layout.name, unhealthy);
+    return { config, nodes, actions };
+  }
+
+  /** Rejects mistyped flags before any daemon is stopped. @returns the daemons whose flags change */
+  async #tryExtraFlags(config: ClusterConfig, flags: UpFlags): Promise<readonly DaemonSpec[]> {
+    const kinds = changedKinds(flags);
+    const specs = daemonSpecs(config, this.#layout, readHostInfo(this.#context));
+    for (const kind of kinds) {
+      const first = specs.find((spec) => spec.kind === kind);
+      if (first !== undefined) await tryFlags(this.#context, first);
+      else if (config.extraFlags?.[kind] !== undefined)
+        throw new Failure(`Cannot give flags to a ${kind}: cluster "${config.name}" has none`);
+    }
+    return specs.filter(({ kind }) => kinds.includes(kind));
+  }
+
+  /** Restarts the daemons with the recorded flags. It ignores Ctrl-C, and is not itself rolled back. */
+  async #startAsRecorded(): Promise<void> {
+    this.#progress.note('restoring the previous flags of the daemons');
+    const context = { ...this.#context, signal: new AbortController().signal };
+    await new Startup(context, this.#layout, this.#progress, new Undo(), this.#findEngine).run({});
+  }
+
+  async #record(config: ClusterConfig, recorded: ClusterConfig | undefined): Promise<void> {
+    const layout = this.#layout;
+    this.#undo.add('the configuration', () =>
+      recorded === undefined ? removeFolder(this.#context, layout.folder) : writeConfig(layout, recorded),
+    );
+    await mkdir(layout.data, { recursive: true, mode: 0o700 });
+    await writeConfig(layout, config);
+    if (!existsSync(layout.auditPolicy)) await writeAtomically(layout.auditPolicy, auditPolicy, 0o600);
+  }
+
+  /**
+   * The store and the API server start while the nodes' network is being created. All other daemons start once the API
+   * is ready, because an earlier start would only send them into back-off.
+   */
+  async #start(config: ClusterConfig): Promise<readonly DaemonAction[]> {
+    const [context, layout, undo] = [this.#context, this.#layout, this.#undo];
+    const host = await this.#engineHost(config);
+    const specs = daemonSpecs(config, layout, readHostInfo(context));
+    const stopped = await stopObsoleteDaemons(context, layout, specs);
+    await this.#addresses(config);
+    const anchors = this.#startNodes(config, host);
+    const identities = this.#progress.step(
+      'making certificates',
+      () => ensureIdentities(config, layout, context.clock.now()),
+      (made) => (made.length === 0 ? undefined : `${made.length} certificates and keys in ${layout.pki}`),
+    );
+    // With --bind-address the API binds the bridge's address explicitly, so the bridge must exist first.
+    const prepared = allSettledOrThrow([identities, config.bindAddress === undefined ? Promise.resolve() : anchors]);
+    const servers = prepared.then(() => startDaemons(context, layout, specs.filter(isServer), new Map(), undo));
+    const api = servers.then(() => this.#waitForApi(config));
+    // Build the remaining bundles while the servers start.
+    const programs = servers.then(() => allSettledOrThrow(specs.map((spec) => daemonProgram(context, spec.kind))));
+    const clients = allSettledOrThrow([anchors, api, programs]).then(([pids]) =>
+      startDaemons(
+        context,
+        layout,
+        specs.filter((spec) => !isServer(spec)),
+        pids,
+        undo,
+      ),
+    );
+    const firewall = allSettledOrThrow([anchors, api]).then(([pids]) => this.#checkFirewall(config, pids));
+    const [first, second] = await allSettledOrThrow([servers, clients, firewall]);
+    return [...stopped, ...first, ...second];
+  }
+
+  /** Fails early: a node that cannot reach the API would just never register. */
+  async #checkFirewall(config: ClusterConfig, [first]: AnchorPids): Promise<void> {
+    const check = first && (await checkApiReachable(this.#context, config, first[1]));
+    if (check?.verdict === 'fail') throw new Failure(describeCheck(check));
+  }
+
+  /** Must come first, because the API servers bind these addresses. */
+  async #addresses(config: ClusterConfig): Promise<void> {
+    const added = await ensureServerAddresses(this.#context, config);
+    if (added.length > 0) this.#undo.add('addresses', () => removeAddresses(this.#context, added));
+  }
+
+  #startNodes(config: ClusterConfig, host: string | undefined): Promise<AnchorPids> {
+    const networks = nodeNetworks(config).map(({ cidr }) => cidr);
+    if (networks.length === 0 || host === undefined) return Promise.resolve(new Map());
+    return this.#progress.step(
+      'starting virtual nodes',
+      () => startNodes(dockerAt(host), config, this.#layout, this.#undo),
+      (pids) => `${pids.size} virtual nodes on Docker network ${networks.join(' and ')}`,
+    );
+  }
+
+  async #hollowNodes(config: ClusterConfig): Promise<void> {
+    if (config.ports.hollowProcess === undefined) return;
+    const remove = () => removeSurplusNodes(this.#layout, config, this.#context.signal);
+    const done = (count: number) => (count === 0 ? undefined : `${count} hollow nodes removed`);
+    await this.#progress.step('removing hollow nodes', remove, done);
+    const names = hollowNodeNames(config);
+    if (names.length === 0) return;
+    await this.#progress.step(
+      'waiting for hollow nodes',
+      () => waitForHollowNodes(this.#context, this.#layout, (detail) => this.#progress.detail(detail)),
+      () => `${names.length} hollow nodes are Ready`,
+    );
+  }
+
+  /** @returns undefined if no node needs a Docker engine */
+  async #engineHost(config: ClusterConfig): Promise<string | undefined> {
+    if (config.nodes === 0 || config.runtime === 'hollow') return undefined;
+    const outcome = await this.#findEngine();
+    if (outcome.kind !== 'ready') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
+    return outcome.engine.host;
+  }
+
+  async #waitForApi(config: ClusterConfig): Promise<void> {
+    const client = adminClient(this.#layout);
+    try {
+      await this.#progress.step(
+        'waiting for the API server',
+        () => waitForApi(this.#context, this.#layout, client),
+        () =>
+          `API server listens on ${apiAddresses(config)
+            .map((address) => `${address}:${config.ports.apiserver}`)
+            .join(', ')}`,
+      );
+      await retryUntilDone(this.#context, this.#layout, 'the add-ons', () => this.#addons(client, config));
+    } finally {
+      await client.close();
+    }
+  }
+
+  async #addons(client: ApiClient, config: ClusterConfig): Promise<void> {
+    const info = await this.#clusterInfo(config);
+    await ensureAddons(client, info, this.#context.signal);
+    const metrics = daemonSpecs(config, this.#layout, readHostInfo(this.#context)).find(
+      ({ kind }) => kind === 'metrics-server',
+    );
+    const local = metrics?.probe.host === LOOPBACK ? { loopbackPort: metrics.probe.port } : {};
+    await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, this.#context.signal);
+    if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(client, this.#context.signal);
+    else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, this.#context.signal);
+    await ensureHollowRights(client, config, this.#context.signal);
+  }
+
+  /** The contents of the cluster-info ConfigMap. On a machine without a network the address is loopback. */
+  async #clusterInfo(config: ClusterConfig): Promise<ClusterInfo> {
+    const address = publicAddress(config, readHostInfo(this.#context));
+    const authority = await readFile(join(this.#layout.pki, 'ca.crt'), 'utf8');
+    return { server: `https://${address}:${config.ports.apiserver}`, authority };
+  }
+
+  async #waitForNodes(names: readonly string[]): Promise<readonly Node[]> {
+    const client = adminClient(this.#layout);
+    const report = (detail: string): void => this.#progress.detail(detail);
+    try {
+      return await this.#progress.step(
+        'waiting for nodes',
+        () => waitForNodes(this.#context, this.#layout, client, names, report),
+        (nodes) => `${nodes.length} nodes are Ready`,
+      );
+    } finally {
+      await client.close();
+    }
+  }
+}
+
+/** Checks the ports and address that the user chose, so that a conflict is reported here and not in a daemon's log. */
+async function checkPorts(layout: ClusterLayout, { ports, bindAddress }: ClusterConfig): Promise<void> {
+  const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
+  if (bindAddress !== undefined && !own.some(({ address }) => address === bindAddress))
+    throw new Failure(`Cannot listen on ${bindAddress}: this machine has no such address. Give another --bind-address`);
+  const held = observeDaemons(layout).flatMap(({ record, state }) => (state === 'gone' ? [] : record.spec.addresses));
+  const chosen = [
+    { port: ports.apiserver, flag: '--port' },
+    ...(ports.published ?? []).map(({ port }) => ({ port, flag: '--publish' })),
+  ];
+  for (const { port, flag } of chosen) {
+    if (!held.includes(`${LOOPBACK}:${port}`) && !(await isFree(port))) throw portInUse(port, flag);
+  }
+}

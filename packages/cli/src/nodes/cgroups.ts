@@ -1,0 +1,64 @@
+import { existsSync, readdirSync, rmdirSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { hasCode } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { runProgram } from '../host/run-program.ts';
+
+/** Removes the cgroups that the kubelets of virtual nodes created for pods. Remove the containers first. */
+export async function removeControlGroups(context: Context, cluster: string): Promise<void> {
+  if (context.platform !== 'linux') return;
+  if (existsSync('/run/systemd/system')) await stopSlices(cluster, (args) => runProgram('systemctl', args, context));
+  const mounts = (await readFile('/proc/self/mounts', 'utf8')).split('\n').map((line) => line.split(' '));
+  for (const [, path = '', type] of mounts) {
+    if (type !== 'cgroup' && type !== 'cgroup2') continue;
+    removeGroup(join(path, 'wherry', cluster));
+    removeIfEmpty(join(path, 'wherry'));
+  }
+}
+
+/** Stops the cluster's systemd slice and its children, and `wherry.slice` after the last cluster. */
+export async function stopSlices(
+  cluster: string,
+  systemctl: (args: readonly string[]) => Promise<string>,
+): Promise<void> {
+  const own = `wherry-${cluster.replaceAll('-', '_')}.slice`;
+  const active = async (): Promise<readonly string[]> => {
+    const units = await systemctl([
+      'list-units',
+      '--plain',
+      '--no-legend',
+      '--full',
+      '--state=active',
+      'wherry*.slice',
+    ]);
+    return units.match(/^wherry(-\S+)?\.slice/gm) ?? [];
+  };
+  if ((await active()).includes(own)) await systemctl(['stop', own]);
+  if ((await active()).join() === 'wherry.slice') await systemctl(['stop', 'wherry.slice']);
+}
+
+/** Depth first, with rmdir: a cgroup's control files disappear with it. */
+function removeGroup(folder: string): void {
+  for (const name of foldersIn(folder)) removeGroup(join(folder, name));
+  removeIfEmpty(folder);
+}
+
+function foldersIn(folder: string): readonly string[] {
+  try {
+    const entries = readdirSync(folder, { withFileTypes: true });
+    return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  } catch (error) {
+    if (hasCode(error, 'ENOENT')) return [];
+    throw error;
+  }
+}
+
+function removeIfEmpty(folder: string): void {
+  try {
+    rmdirSync(folder);
+  } catch (error) {
+    // Other clusters still have cgroups there, or the hierarchy is read-only.
+    if (!['ENOENT', 'EBUSY', 'ENOTEMPTY', 'EROFS', 'EPERM', 'EACCES'].some((code) => hasCode(error, code))) throw error;
+  }
+}

@@ -1,0 +1,142 @@
+import { getCondition, type Pod, resources } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
+import { describeError } from '@wherry/kubectl/failure';
+import { type Check, fail, ok, skip } from '../checks/check.ts';
+import { connectArguments } from '../checks/connect-script.ts';
+import type { Context } from '../context/context.ts';
+import { waitLimitMs } from '../context/wait-limit.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { adminClient, diagnoseDaemon, notReadyReason } from '../lifecycle/wait.ts';
+import { clusterDomain } from '../state/config.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+
+const NAMED_MAX = 3;
+const REQUEST_MS_MAX = 10_000;
+const POD_MS_MAX = 45_000;
+const POLL_MS = 200;
+
+const summarize = (problems: readonly string[]): string =>
+  problems.slice(0, NAMED_MAX).join('; ') +
+  (problems.length > NAMED_MAX ? `; ${problems.length - NAMED_MAX} more` : '');
+
+/** Checks the daemons, the nodes and Service connectivity of a running cluster. */
+export async function checkCluster(
+  context: Context,
+  layout: ClusterLayout,
+  hasRealNodes: boolean,
+): Promise<readonly Check[]> {
+  const daemons = await checkDaemons(layout);
+  const client = adminClient(layout);
+  const withTimeout = (name: string, msMax: number, check: (signal: AbortSignal) => Promise<Check>): Promise<Check> =>
+    check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
+      context.signal.throwIfAborted();
+      return fail(name, `the API request failed: ${describeError(error)}`, 'see "wherry daemon logs apiserver"');
+    });
+  try {
+    const nodes = await withTimeout('nodes', waitLimitMs(context, REQUEST_MS_MAX), (signal) =>
+      checkNodes(client, signal),
+    );
+    const podMsMax = waitLimitMs(context, POD_MS_MAX);
+    const service = hasRealNodes
+      ? await withTimeout('service', podMsMax + REQUEST_MS_MAX, (signal) =>
+          checkService(context, client, podMsMax, signal),
+        )
+      : skip('service', 'no node runs containers');
+    return [daemons, nodes, service];
+  } finally {
+    await client.close();
+  }
+}
+
+export async function checkDaemons(layout: ClusterLayout): Promise<Check> {
+  const daemons = observeDaemons(layout);
+  const found = await Promise.all(daemons.map((daemon) => diagnoseDaemon(layout, daemon)));
+  const problems = found.filter((problem) => problem !== undefined).map(({ name, problem }) => `${name}: ${problem}`);
+  if (problems.length === 0) return ok('daemons', `all ${daemons.length} are healthy`);
+  return fail(
+    'daemons',
+    summarize(problems),
+    '"wherry up" starts and resumes daemons; see "wherry daemon logs <name>"',
+  );
+}
+
+async function checkNodes(client: ApiClient, signal: AbortSignal): Promise<Check> {
+  const { items } = await client.list(resources.nodes, { signal });
+  const problems = items.flatMap((node) => {
+    const reason = notReadyReason(node);
+    return reason === undefined ? [] : [`${node.metadata?.name} is not Ready: ${reason}`];
+  });
+  if (problems.length > 0)
+    return fail('nodes', summarize(problems), 'see "wherry daemon logs kubelet-<node>", or "wherry node start <node>"');
+  return items.length === 0 ? skip('nodes', 'the cluster has none') : ok('nodes', `all ${items.length} are Ready`);
+}
+
+const SERVICE = `kubernetes.default.svc.${clusterDomain}`;
+const NAMESPACE = 'kube-system';
+
+const CONNECT_MS_MAX = 20_000;
+
+const probePod = (root: string): Pod => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { generateName: 'wherry-doctor-', namespace: NAMESPACE },
+  spec: {
+    restartPolicy: 'Never',
+    automountServiceAccountToken: false,
+    terminationGracePeriodSeconds: 1,
+    affinity: {
+      nodeAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: {
+          nodeSelectorTerms: [{ matchExpressions: [{ key: 'type', operator: 'NotIn', values: ['hollow'] }] }],
+        },
+      },
+    },
+    containers: [
+      {
+        name: 'probe',
+        image: 'wherry/echo:1',
+        imagePullPolicy: 'Never',
+        // The trailing dot prevents lookups with the host's search domains.
+        command: ['/bin/node', ...connectArguments(root, `${SERVICE}.`, 443, CONNECT_MS_MAX)],
+        terminationMessagePolicy: 'FallbackToLogsOnError',
+      },
+    ],
+  },
+});
+
+async function checkService(
+  { clock, root }: Context,
+  client: ApiClient,
+  msMax: number,
+  signal: AbortSignal,
+): Promise<Check> {
+  const deadlineMs = clock.monotonicMs() + msMax;
+  let pod = await client.create(resources.pods, probePod(root), { namespace: NAMESPACE, signal });
+  const name = pod.metadata?.name ?? '';
+  try {
+    while (!['Succeeded', 'Failed'].includes(pod.status?.phase ?? '') && clock.monotonicMs() < deadlineMs) {
+      await clock.sleep(POLL_MS, signal);
+      pod = await client.get(resources.pods, name, { namespace: NAMESPACE, signal });
+    }
+    return checkProbeResult(pod);
+  } finally {
+    await client.delete(resources.pods, name, { namespace: NAMESPACE, signal: AbortSignal.timeout(REQUEST_MS_MAX) });
+  }
+}
+
+function checkProbeResult({ spec, status }: Pod): Check {
+  if (status?.phase === 'Succeeded') return ok('service', `a pod on ${spec?.nodeName} reaches ${SERVICE}`);
+  const { terminated, waiting } = status?.containerStatuses?.[0]?.state ?? {};
+  if (terminated !== undefined) {
+    const logs = `see "wherry daemon logs proxy-${spec?.nodeName}" and "wherry daemon logs dns"`;
+    return fail('service', `a pod on ${spec?.nodeName} cannot reach ${SERVICE}: ${terminated.message?.trim()}`, logs);
+  }
+  const why =
+    waiting?.message ??
+    waiting?.reason ??
+    getCondition(status?.conditions, 'PodScheduled')?.message ??
+    'no reason given';
+  const cure =
+    waiting?.reason === 'ErrImageNeverPull' ? 'run "wherry image samples"' : `see "wherry events -n ${NAMESPACE}"`;
+  return fail('service', `the probe pod did not run: ${why}`, cure);
+}

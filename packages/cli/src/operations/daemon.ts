@@ -1,0 +1,87 @@
+import { table } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { killDaemon } from '../daemons/stop.ts';
+import { signalProcess } from '../host/process-identity.ts';
+import { restartDaemon } from '../lifecycle/restart-daemon.ts';
+import { readHostInfo } from '../specs/host-info.ts';
+import { knownSpecs, requireKnown } from '../specs/joined-node.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
+import { setAsideData } from '../store/membership.ts';
+
+export async function list(context: Context, cluster: string): Promise<void> {
+  const layout = clusterLayout(context.home, cluster);
+  requireKnown(layout);
+  const rows = observeDaemons(layout).map(({ record, state }) => [
+    record.spec.name,
+    record.spec.kind,
+    state === 'gone' ? '-' : String(record.process.pid),
+    state,
+    record.startedAt,
+  ]);
+  context.terminal.out(table(['NAME', 'KIND', 'PID', 'STATE', 'STARTED'], rows));
+}
+
+export async function kill(context: Context, cluster: string, name: string, loseData = false): Promise<void> {
+  const daemon = requireRunning(context, cluster, name);
+  const { spec } = daemon.record;
+  if (loseData && spec.kind !== 'store')
+    throw new Failure(`${spec.name} has no data to lose: only store members have data`);
+  await killDaemon(context, daemon);
+  const aside = loseData ? await setAsideData(context, cluster, spec.name) : undefined;
+  context.terminal.out(`${spec.name} killed${aside === undefined ? '' : `; its data is now in ${aside}`}`);
+}
+
+export async function pause(context: Context, cluster: string, name: string): Promise<void> {
+  const daemon = requireRunning(context, cluster, name);
+  signalProcess(daemon.record.process, 'SIGSTOP');
+  context.terminal.out(`${daemon.record.spec.name} paused`);
+}
+
+export async function resume(context: Context, cluster: string, name: string): Promise<void> {
+  const daemon = requireRunning(context, cluster, name);
+  signalProcess(daemon.record.process, 'SIGCONT');
+  context.terminal.out(`${daemon.record.spec.name} resumed`);
+}
+
+/** Starts a stopped daemon. Does nothing if it is running. */
+export async function start(context: Context, cluster: string, name: string): Promise<void> {
+  const layout = clusterLayout(context.home, cluster);
+  const spec = select(knownSpecs(layout, readHostInfo(context)), name, layout);
+  const started = await withLock(layout, context.pid, () => restartDaemon(context, layout, spec));
+  context.terminal.out(`${spec.name} ${started ? 'started' : 'runs already'}`);
+}
+
+/** @throws Failure if the daemon is not running */
+function requireRunning(context: Context, cluster: string, name: string): ObservedDaemon {
+  const layout = clusterLayout(context.home, cluster);
+  const daemons = observeDaemons(layout);
+  const spec = select(
+    daemons.map(({ record }) => record.spec),
+    name,
+    layout,
+  );
+  const daemon = daemons.find(({ record }) => record.spec.name === spec.name);
+  if (daemon === undefined || daemon.state === 'gone') {
+    throw new Failure(`${spec.name} does not run: start it with "wherry daemon start ${spec.name}"`);
+  }
+  return daemon;
+}
+
+/** Finds a daemon by name or kind. @throws Failure if none or several match */
+export function select(specs: readonly DaemonSpec[], name: string, layout: Pick<ClusterLayout, 'name'>): DaemonSpec {
+  const exact = specs.find((spec) => spec.name === name);
+  if (exact !== undefined) return exact;
+  const ofKind = specs.filter((spec) => spec.kind === name);
+  const [only] = ofKind;
+  if (only !== undefined && ofKind.length === 1) return only;
+  const names = (ofKind.length > 0 ? ofKind : specs).map((spec) => spec.name).join(', ');
+  if (ofKind.length > 1)
+    throw new Failure(`Cluster "${layout.name}" has several of kind "${name}": name one of ${names}`);
+  throw new Failure(
+    `Cluster "${layout.name}" has no daemon "${name}"${names === '' ? ': it is down' : `: it has ${names}`}`,
+  );
+}

@@ -1,0 +1,140 @@
+import { Exit } from '@wherry/kubectl/failure';
+import { type Check, describeCheck, fail, ok, skip, warn } from '../checks/check.ts';
+import * as checks from '../checks/machine-checks.ts';
+import * as facts from '../checks/machine-facts.ts';
+import { checkApiReachable } from '../checks/preflight.ts';
+import { ClusterContainer } from '../container/cluster-container.ts';
+import { type ContainerRecord, hostPorts, readContainerRecord } from '../container/record.ts';
+import { accepts } from '../container/tunnel.ts';
+import type { Context } from '../context/context.ts';
+import { readDataPlane } from '../daemons/data-plane.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { decideEngine } from '../engine/decide.ts';
+import { dockerAt, type EngineInfo, probeEngine } from '../engine/docker.ts';
+import { describeEndpoint, findEndpoint } from '../engine/endpoint.ts';
+import { readHostFacts } from '../engine/host-facts.ts';
+import { anchorPid } from '../nodes/anchors.ts';
+import { readJoined } from '../specs/joined-node.ts';
+import { isFree } from '../specs/ports.ts';
+import { type ClusterConfig, defaultPorts, nodeNames, nodeNetwork } from '../state/config.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { readConfig } from '../state/stored-config.ts';
+import { checkCluster, checkDaemons } from './cluster-checks.ts';
+
+export interface DoctorFlags {
+  readonly name: string;
+  readonly output?: 'json';
+}
+
+const FAILED = 2;
+const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
+
+/** `wherry doctor`. @throws Exit when a check has failed */
+export async function doctor(context: Context, { name, output }: DoctorFlags): Promise<void> {
+  const { out } = context.terminal;
+  const found = await runChecks(context, clusterLayout(context.home, name));
+  if (output === 'json') out(JSON.stringify({ checks: found }, undefined, 2));
+  else for (const check of found) out(`${marks[check.verdict]} ${check.name.padEnd(9)} ${describeCheck(check)}`);
+  if (found.some(({ verdict }) => verdict === 'fail')) throw new Exit(FAILED);
+}
+
+async function runChecks(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
+  const [record, config] = [readContainerRecord(layout), readConfig(layout)];
+  const hasRealNodes = config !== undefined && nodeNetwork(config) !== undefined;
+  const endpoint = record?.engine ?? findEndpoint(context);
+  const host = readHostFacts(context);
+  const state = await probeEngine(endpoint, context.signal);
+  const info = state.kind === 'answers' ? state.info : undefined;
+  const decision = decideEngine(host, endpoint, state);
+  const where = `${info?.ServerVersion} at ${describeEndpoint(endpoint)}`;
+  const engine = checks.checkEngine(decision, where, hasRealNodes || record !== undefined);
+  if (record !== undefined && info !== undefined) {
+    const container = new ClusterContainer(context, layout, record);
+    if (await container.isRunning()) return runChecksInContainer(container, where);
+  }
+  const isRunning = config !== undefined && observeDaemons(layout).length > 0;
+  const isOnHost = host.platform === 'linux' && decision.kind !== 'container' && record === undefined;
+  const running = isRunning && hasRealNodes && info !== undefined ? { config, host: endpoint.host } : undefined;
+  const nodeChecks = isOnHost
+    ? [
+        checks.checkKernel(host.kernel),
+        checks.checkPacketFilters(await facts.readPacketFilters(context), await readDataPlane(layout)),
+        checks.checkCgroups(facts.readCgroups()),
+        await checkFirewall(context, running),
+        checks.checkResolver(facts.readResolver()),
+      ]
+    : checksFromEngineInfo(info);
+  const ports = await checkPorts(chosenPorts(config, record), isRunning);
+  const machine = [engine, ...nodeChecks, ports, checks.checkDisk(facts.readDisk(context.home))];
+  if (isRunning) return [...machine, ...(await checkCluster(context, layout, hasRealNodes))];
+  // A joined host has no admin kubeconfig, so only its daemons can be checked.
+  if (readJoined(layout) !== undefined) return [...machine, await checkDaemons(layout)];
+  if (config === undefined && record === undefined)
+    return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
+  return [...machine, warn('cluster', `"${layout.name}" is down`, '"wherry up" resumes it')];
+}
+
+/** Runs the checks inside the container, and substitutes the host's results for the engine and the ports. */
+async function runChecksInContainer(container: ClusterContainer, engine: string): Promise<readonly Check[]> {
+  const output: Buffer[] = [];
+  const code = await container.wherry(['doctor', '-o', 'json'], (bytes) => void output.push(bytes));
+  if (code !== 0 && code !== FAILED) throw new Exit(code);
+  const inside: readonly Check[] = JSON.parse(Buffer.concat(output).toString()).checks;
+  const ports = await checkPorts(hostPorts(container.record), true);
+  const runs = ok('engine', `Docker ${engine}; the cluster runs inside container ${container.record.container}`);
+  return inside.map(
+    (check) => (check.verdict === 'ok' && [runs, ports].find(({ name }) => name === check.name)) || check,
+  );
+}
+
+/** When nodes would run in a container, only the engine's own info is available before it starts. */
+function checksFromEngineInfo(info: EngineInfo | undefined): readonly Check[] {
+  const skipped = (name: string): Check =>
+    skip(
+      name,
+      info === undefined ? 'matters for real nodes only' : "checked inside the cluster's container once it runs",
+    );
+  return [
+    info === undefined ? skipped('kernel') : checks.checkKernel(info.KernelVersion),
+    skipped('nft'),
+    info?.CgroupVersion === undefined
+      ? skipped('cgroups')
+      : ok('cgroups', `v${info.CgroupVersion}, driver ${info.CgroupDriver}`),
+    skipped('firewall'),
+    skipped('resolver'),
+  ];
+}
+
+/** Tests the connection from a node to the API if both are running; otherwise inspects the firewall rules. */
+async function checkFirewall(
+  context: Context,
+  running: { config: ClusterConfig; host: string } | undefined,
+): Promise<Check> {
+  if (running !== undefined && (await accepts(running.config.ports.apiserver))) {
+    for (const node of nodeNames(running.config)) {
+      const anchor = await anchorPid(dockerAt(running.host), running.config.name, node);
+      if (anchor !== undefined) return checkApiReachable(context, running.config, anchor);
+    }
+  }
+  return checks.checkFirewall(await facts.readFirewall(context));
+}
+
+/** The ports that `up` never changes by itself: the API port and the published ones. */
+function chosenPorts(config: ClusterConfig | undefined, record: ContainerRecord | undefined): readonly number[] {
+  if (record !== undefined) return hostPorts(record);
+  return config === undefined
+    ? []
+    : [config.ports.apiserver, ...(config.ports.published ?? []).map(({ port }) => port)];
+}
+
+async function checkPorts(ports: readonly number[], isRunning: boolean): Promise<Check> {
+  const usual = defaultPorts.apiserver;
+  if (ports.length === 0)
+    return ok('ports', (await isFree(usual)) ? `${usual} is free` : `${usual} is in use; "wherry up" takes another`);
+  const areGood = await Promise.all(ports.map((port) => (isRunning ? accepts(port) : port < 1024 || isFree(port))));
+  const bad = ports.filter((_, index) => !areGood[index]).join(', ');
+  if (bad === '') return ok('ports', `${isRunning ? 'listening on' : 'free'}: ${ports.join(', ')}`);
+  return isRunning
+    ? fail('ports', `nothing listens on ${bad} of 127.0.0.1`, 'run "wherry up"')
+    : fail('ports', `another process listens on ${bad}`, 'stop it, or give "wherry up" another --port or --publish');
+}

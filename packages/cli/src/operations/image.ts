@@ -1,0 +1,115 @@
+import { randomUUID } from 'node:crypto';
+import { createReadStream, existsSync } from 'node:fs';
+import { lstat, readdir, readFile, readlink } from 'node:fs/promises';
+import { join, relative, resolve } from 'node:path';
+import { ensureImages, type LayerEntry, readProgress } from '@wherry/images';
+import { Failure } from '@wherry/kubectl/failure';
+import type Docker from 'dockerode';
+import { ClusterContainer } from '../container/cluster-container.ts';
+import { dialIn } from '../container/exec.ts';
+import { readContainerRecord } from '../container/record.ts';
+import type { Context } from '../context/context.ts';
+import { connectEngine, dockerThrough, engineVersion, isLocalSocket, unlessMissing } from '../engine/docker.ts';
+import { findEndpoint } from '../engine/endpoint.ts';
+import { echoImages } from '../images/echo-image.ts';
+import { clusterLayout } from '../state/layout.ts';
+
+/** `wherry image samples`. */
+export async function makeSamples(context: Context, cluster: string): Promise<void> {
+  const engine = await clusterEngine(context, cluster);
+  const sources = await echoImages(context);
+  const built = new Set(await ensureImages(engine, sources));
+  for (const { reference } of sources)
+    context.terminal.out(`${reference} ${built.has(reference) ? 'made' : 'is there already'}`);
+}
+
+/**
+ * Loads a `docker save` archive, or an image from the user's engine, into the nodes' engine.
+ * @param source a file path or, if there is no such file, an image name
+ */
+export async function loadImage(context: Context, cluster: string, source: string): Promise<void> {
+  const engine = await clusterEngine(context, cluster);
+  const archive = existsSync(source) ? createReadStream(source) : await savedImage(context, cluster, source);
+  if (archive === undefined)
+    return context.terminal.out(
+      `${source} is there already for clusters on this host, whose nodes use the same engine`,
+    );
+  try {
+    await readProgress(await engine.loadImage(archive, { quiet: true }), ({ stream }) => {
+      if (stream !== undefined) context.terminal.out(stream.trim());
+    });
+  } catch (cause) {
+    throw new Failure(`Cannot load ${source}`, { cause });
+  }
+}
+
+/** Exports an image from the user's engine. @returns undefined if the nodes share that engine */
+async function savedImage(context: Context, cluster: string, name: string): Promise<NodeJS.ReadableStream | undefined> {
+  const record = readContainerRecord(clusterLayout(context.home, cluster));
+  const image = connectEngine(record?.engine ?? findEndpoint(context)).getImage(name);
+  const isName = /^[a-z0-9][\w.:/@-]*$/i.test(name) && !name.includes('..');
+  const found = isName ? await unlessMissing(image.inspect()) : undefined;
+  if (found === undefined)
+    throw new Failure(`Cannot load ${name}: it is neither a file nor an image of the Docker engine`);
+  return record && image.get();
+}
+
+export interface ImportOptions {
+  readonly entrypoint: readonly string[];
+  readonly env: readonly string[];
+}
+
+/** Builds an image from a folder's contents. */
+export async function importFolder(
+  context: Context,
+  cluster: string,
+  folder: string,
+  reference: string,
+  options: ImportOptions,
+): Promise<void> {
+  const engine = await clusterEngine(context, cluster);
+  const root = resolve(folder);
+  await ensureImages(engine, [
+    {
+      reference,
+      // A folder has no cheap fingerprint, so always rebuild.
+      contentKey: randomUUID(),
+      config: {
+        Env: ['PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin', ...options.env],
+        Entrypoint: options.entrypoint,
+      },
+      layers: async () => [await entriesBelow(root, root)],
+    },
+  ]);
+  context.terminal.out(`${reference} imported from ${root}`);
+}
+
+async function entriesBelow(root: string, folder: string): Promise<readonly LayerEntry[]> {
+  const entries: LayerEntry[] = [];
+  for (const name of (await readdir(folder)).sort()) {
+    const from = join(folder, name);
+    const path = relative(root, from);
+    const found = await lstat(from);
+    const mode = found.mode & 0o7777;
+    if (found.isDirectory()) entries.push({ kind: 'folder', path, mode }, ...(await entriesBelow(root, from)));
+    else if (found.isSymbolicLink()) entries.push({ kind: 'link', path, target: await readlink(from) });
+    else if (found.isFile()) entries.push({ kind: 'file', path, mode, content: await readFile(from) });
+    else throw new Failure(`Cannot import ${from}: it is neither a file, a folder nor a symbolic link`);
+  }
+  return entries;
+}
+
+/** The engine that runs the cluster's pods: the one inside its container, or the user's. */
+async function clusterEngine(context: Context, cluster: string): Promise<Docker> {
+  const layout = clusterLayout(context.home, cluster);
+  const record = readContainerRecord(layout);
+  if (record !== undefined) {
+    const container = new ClusterContainer(context, layout, record);
+    if (!(await container.isRunning())) throw new Failure(`Cluster "${cluster}" is down: "wherry up" resumes it`);
+    return dockerThrough(() => dialIn(container.handle, '/var/run/docker.sock'));
+  }
+  const endpoint = findEndpoint(context);
+  if (isLocalSocket(endpoint.host) && (await engineVersion(endpoint.host)) === undefined)
+    throw new Failure(`No Docker engine answers at ${endpoint.host}: "wherry engine start" provides one`);
+  return connectEngine(endpoint);
+}

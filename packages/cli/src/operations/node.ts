@@ -1,0 +1,53 @@
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { killDaemon } from '../daemons/stop.ts';
+import { dockerAt } from '../engine/docker.ts';
+import { dockerHost } from '../engine/provider.ts';
+import { restartDaemon } from '../lifecycle/restart-daemon.ts';
+import { ensureAnchor } from '../nodes/anchors.ts';
+import { killContainers } from '../nodes/containers.ts';
+import { readHostInfo } from '../specs/host-info.ts';
+import { daemonSpecs } from '../specs/specs.ts';
+import { type ClusterConfig, nodeAddresses, nodeNames } from '../state/config.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
+import { requireConfig } from '../state/stored-config.ts';
+
+/** Simulates a power failure. The daemons are killed first, so that they cannot react to their containers' deaths. */
+export async function killNode(context: Context, cluster: string, node: string): Promise<void> {
+  const { config, layout } = requireNode(context, cluster, node);
+  const daemons = observeDaemons(layout).filter(({ record, state }) => record.spec.node === node && state !== 'gone');
+  await Promise.all(daemons.map((daemon) => killDaemon(context, daemon)));
+  const containers =
+    config.runtime === 'docker' ? await killContainers(dockerAt(dockerHost(context)), cluster, node) : 0;
+  context.terminal.out(`node ${node} killed (${daemons.length} daemons, ${containers} containers)`);
+}
+
+export async function startNode(context: Context, cluster: string, node: string): Promise<void> {
+  const { config, layout } = requireNode(context, cluster, node);
+  const host = dockerHost(context);
+  await withLock(layout, context.pid, async () => {
+    const addresses = nodeAddresses(config, nodeNames(config).indexOf(node));
+    if (addresses.length > 0) await ensureAnchor(dockerAt(host), layout, node, addresses);
+    const specs = daemonSpecs(config, layout, readHostInfo(context)).filter((spec) => spec.node === node);
+    await Promise.all(specs.map((spec) => restartDaemon(context, layout, spec)));
+  });
+  context.terminal.out(`node ${node} started`);
+}
+
+function requireNode(
+  context: Context,
+  cluster: string,
+  node: string,
+): { readonly config: ClusterConfig; readonly layout: ClusterLayout } {
+  const layout = clusterLayout(context.home, cluster);
+  const config = requireConfig(layout);
+  const names = nodeNames(config);
+  if (!names.includes(node)) {
+    throw new Failure(
+      `Cluster "${cluster}" has no node "${node}"${names.length === 0 ? '' : `: it has ${names.join(', ')}`}`,
+    );
+  }
+  return { config, layout };
+}

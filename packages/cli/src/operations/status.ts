@@ -1,0 +1,57 @@
+import { table } from '@wherry/kubectl';
+import { Exit } from '@wherry/kubectl/failure';
+import { hostPorts, readContainerRecord } from '../container/record.ts';
+import type { Context } from '../context/context.ts';
+import { dataPlaneNotes } from '../daemons/data-plane.ts';
+import { daemonStatuses } from '../daemons/health.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { LOOPBACK } from '../specs/addresses.ts';
+import { requireKnown } from '../specs/joined-node.ts';
+import { clusterLayout } from '../state/layout.ts';
+import { readConfig } from '../state/stored-config.ts';
+
+export interface StatusFlags {
+  readonly name: string;
+  readonly output?: 'json';
+}
+
+const NOT_HEALTHY = 2;
+
+/** `wherry status`. @throws Exit unless every daemon is healthy or JSON is asked for */
+export async function showStatus(context: Context, { name, output }: StatusFlags): Promise<void> {
+  const { out } = context.terminal;
+  const layout = clusterLayout(context.home, name);
+  const record = readContainerRecord(layout);
+  if (record === undefined) requireKnown(layout);
+  else {
+    const { ClusterContainer } = await import('../container/cluster-container.ts');
+    const container = new ClusterContainer(context, layout, record);
+    if (await container.isRunning()) {
+      const code = await container.wherry(['status', ...(output === undefined ? [] : ['-o', output])]);
+      const published = hostPorts(record).map((port) => `${LOOPBACK}:${port}`);
+      if (output === undefined)
+        out(
+          `\nThese are processes and addresses inside container ${record.container}. Published: ${published.join(', ')}`,
+        );
+      throw new Exit(code);
+    }
+  }
+  const daemons = await daemonStatuses(observeDaemons(layout));
+  const etcd = readConfig(layout)?.etcd;
+  const healthy = daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
+  if (output === 'json') return out(JSON.stringify({ healthy, daemons, ...(etcd && { etcd }) }, undefined, 2));
+  const rows = daemons.map(({ name, kind, pid, addresses, healthy, leader }) => [
+    name,
+    kind,
+    pid === 0 ? '-' : String(pid),
+    healthy ? 'healthy' : pid === 0 ? 'gone' : 'unhealthy',
+    leader ? 'yes' : '',
+    addresses.join(','),
+  ]);
+  if (rows.length === 0) out(`Cluster "${name}" is down: "wherry up" resumes it`);
+  else out(table(['NAME', 'KIND', 'PID', 'STATUS', 'LEADER', 'ADDRESSES'], rows));
+  if (etcd !== undefined && rows.length > 0)
+    out(`\nObjects are kept below ${etcd.prefix ?? '/registry'} in etcd at ${etcd.servers.join(', ')}`);
+  for (const note of await dataPlaneNotes(layout)) out(`\n${note}`);
+  if (!healthy) throw new Exit(NOT_HEALTHY);
+}

@@ -1,0 +1,27 @@
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { clusterLayout } from '../state/layout.ts';
+
+export interface PkiFolderOptions {
+  /** The cluster's name, also used in its kubeconfigs. */
+  readonly name: string;
+  /** Folder to use instead of the cluster's. */
+  readonly out?: string;
+}
+
+/** The folder that holds `pki/`. */
+export function pkiHome(context: Context, options: PkiFolderOptions): string {
+  return options.out === undefined ? clusterLayout(context.home, options.name).folder : resolve(options.out);
+}
+
+/** @throws Failure if there is no CA yet. Creating one here would yield certificates that nothing trusts. */
+export function requireAuthorities(folder: string): string {
+  const pki = join(folder, 'pki');
+  if (!existsSync(join(pki, 'ca.key')))
+    throw new Failure(
+      `${pki} holds no authority that could sign: make it with "wherry pki init", or name it with --out`,
+    );
+  return pki;
+}

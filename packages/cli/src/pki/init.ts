@@ -1,0 +1,36 @@
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { controlPlaneCertificates, ensureTree, type IssuedCertificate } from '@wherry/pki';
+import type { Context } from '../context/context.ts';
+import { clusterDomain, defaultPorts, serviceIp } from '../state/config.ts';
+import { serverNames } from './addresses.ts';
+import { type PkiFolderOptions, pkiHome } from './folder.ts';
+import { writeKubeconfig } from './kubeconfig.ts';
+
+export interface InitOptions extends PkiFolderOptions {
+  readonly apiserverAddress: readonly string[];
+}
+
+/** Creates the control plane's certificates and the admin kubeconfig, for daemons that are started by hand. */
+export async function initPki(context: Context, options: InitOptions): Promise<void> {
+  const folder = pkiHome(context, options);
+  const pki = join(folder, 'pki');
+  const apiserver = serverNames(options.apiserverAddress);
+  const specs = controlPlaneCertificates({
+    ipAddresses: apiserver.ipAddresses,
+    dnsNames: [hostname().toLowerCase(), ...apiserver.dnsNames],
+    serviceIp,
+    clusterDomain,
+  });
+  report(context, pki, await ensureTree(pki, specs, context.clock.now()));
+  await writeKubeconfig(context, 'admin', {
+    ...options,
+    server: `https://${options.apiserverAddress[0] ?? '127.0.0.1'}:${defaultPorts.apiserver}`,
+    file: join(folder, 'kubeconfig'),
+  });
+}
+
+export function report(context: Context, pki: string, issued: readonly IssuedCertificate[]): void {
+  for (const { name, reason } of issued) context.terminal.out(`${join(pki, name)}: made (${reason})`);
+  if (issued.length === 0) context.terminal.out(`${pki}: all certificates are up to date`);
+}

@@ -1,0 +1,54 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
+import { clientIdentities, nodeClientName, readPair, renderKubeconfig, writeAtomically } from '@wherry/pki';
+import type { Context } from '../context/context.ts';
+import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
+
+export interface KubeconfigOptions extends PkiFolderOptions {
+  /** URL of the API server. */
+  readonly server: string;
+  /** The output path. */
+  readonly file: string;
+}
+
+/** Writes the kubeconfig of one identity with its certificate and key embedded, so that it works on another host. */
+export async function writeKubeconfig(
+  context: Context,
+  identityName: string,
+  options: KubeconfigOptions,
+): Promise<void> {
+  const pki = requireAuthorities(pkiHome(context, options));
+  const { certificate, user } = resolveIdentity(identityName);
+  const identity = await readPair(pki, certificate);
+  if (identity === undefined) {
+    const command = identityName.startsWith(NODE) ? `pki node ${identityName.slice(NODE.length)}` : 'pki init';
+    throw new Failure(`${pki} has no certificate ${certificate}: make it with "wherry ${command}"`);
+  }
+  const authority = await readFile(join(pki, 'ca.crt'), 'utf8');
+  const text = renderKubeconfig({
+    cluster: `wherry-${options.name}`,
+    user,
+    server: options.server,
+    authority,
+    identity,
+  });
+  await writeAtomically(options.file, text, 0o600);
+  context.terminal.out(`${options.file}: written`);
+}
+
+const NODE = 'node/';
+
+/** @throws Failure for an unknown identity */
+function resolveIdentity(identityName: string): { readonly certificate: string; readonly user: string } {
+  if (identityName.startsWith(NODE)) {
+    const node = identityName.slice(NODE.length);
+    return { certificate: nodeClientName(node), user: `system:node:${node}` };
+  }
+  const known = Object.entries(clientIdentities).find(([name]) => name === identityName)?.[1];
+  if (known === undefined) {
+    const names = [...Object.keys(clientIdentities), 'node/<name>'].join(', ');
+    throw new Failure(`Unknown identity "${identityName}": a kubeconfig is for one of ${names}`);
+  }
+  return { certificate: known.name, user: known.commonName };
+}

@@ -1,0 +1,55 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Pod, resources } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
+import type { Context } from '../context/context.ts';
+import { adminClient, waitUntil } from '../lifecycle/wait.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+
+const NAME = 'kube-root-ca.crt';
+/** Kubelets refresh the ConfigMap volumes of running pods every minute. */
+const PUBLISHED_MS_MAX = 180_000;
+
+/** Waits until every namespace has the current ca.crt. @param inPods also wait for the volumes of all local pods */
+export async function waitForPublishedAuthority(
+  context: Context,
+  layout: ClusterLayout,
+  inPods: boolean,
+): Promise<void> {
+  const { signal } = context;
+  const authority = readFileSync(join(layout.pki, 'ca.crt'), 'utf8');
+  const client = adminClient(layout);
+  const wait = { context, layout, needed: () => true, msMax: PUBLISHED_MS_MAX, everyMs: 500, what: NAME };
+  await waitUntil(wait, async () => {
+    const namespace = await findStaleNamespace(client, authority, signal);
+    if (namespace !== undefined) return { done: false, detail: `namespace ${namespace} has an outdated one` };
+    if (!inPods) return { done: true, detail: '' };
+    const { items } = await client.list(resources.pods, { fieldSelector: 'status.phase=Running', signal });
+    const stale = items.find((pod) => hasStaleAuthority(layout, pod, authority))?.metadata;
+    return { done: stale === undefined, detail: `pod ${stale?.namespace}/${stale?.name} has an outdated one` };
+  }).finally(() => client.close());
+}
+
+async function findStaleNamespace(
+  client: ApiClient,
+  authority: string,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const [namespaces, maps] = await Promise.all([
+    client.list(resources.namespaces, { fieldSelector: 'status.phase=Active', signal }),
+    client.list(resources.configmaps, { fieldSelector: `metadata.name=${NAME}`, signal }),
+  ]);
+  const published = new Map(maps.items.map(({ metadata, data }) => [metadata?.namespace, data?.['ca.crt']]));
+  return namespaces.items.map(({ metadata }) => metadata?.name).find((name) => published.get(name) !== authority);
+}
+
+/**
+ * The API does not expose volume contents, so read the kubelet's token volume on disk. Hollow and joined nodes have
+ * none here.
+ */
+function hasStaleAuthority(layout: ClusterLayout, { metadata, spec }: Pod, authority: string): boolean {
+  const volume = spec?.volumes?.find(({ name }) => name.startsWith('kube-api-access-'));
+  if (volume === undefined || metadata?.deletionTimestamp !== undefined) return false;
+  const file = join(layout.data, spec?.nodeName ?? '', 'memory', metadata?.uid ?? '', volume.name, 'ca.crt');
+  return existsSync(file) && readFileSync(file, 'utf8') !== authority;
+}

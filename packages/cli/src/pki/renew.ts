@@ -1,0 +1,62 @@
+import { existsSync } from 'node:fs';
+import { readdir, readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { formatDuration } from '@wherry/formats';
+import { table } from '@wherry/kubectl';
+import { type CertificateInfo, listTree, type Pair, readPair, renew, writeAtomically } from '@wherry/pki';
+import type { Context } from '../context/context.ts';
+import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
+
+export interface RenewOptions extends PkiFolderOptions {
+  readonly validity: number;
+}
+
+const DAY_MS = 86_400_000;
+
+/** Prints when each certificate expires, soonest first. */
+export async function showExpiration(context: Context, options: PkiFolderOptions): Promise<void> {
+  const all = [...(await listTree(requireAuthorities(pkiHome(context, options))))];
+  const nowMs = context.clock.now();
+  const row = ({ name, endsAtMs, signedBy }: CertificateInfo) => {
+    const leftMs = endsAtMs - nowMs;
+    const left = leftMs > DAY_MS ? `${Math.floor(leftMs / DAY_MS)}d` : leftMs > 0 ? formatDuration(leftMs) : 'expired';
+    return [name, new Date(endsAtMs).toISOString(), left, signedBy ?? ''];
+  };
+  const rows = all.sort((a, b) => a.endsAtMs - b.endsAtMs).map(row);
+  context.terminal.out(table(['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY'], rows));
+}
+
+/** @param names the certificates to renew; if empty, all except the CAs */
+export async function renewCertificates(
+  context: Context,
+  names: readonly string[],
+  options: RenewOptions,
+): Promise<void> {
+  const pki = requireAuthorities(pkiHome(context, options));
+  const all = async () =>
+    (await listTree(pki)).filter(({ signedBy }) => signedBy !== undefined).map(({ name }) => name);
+  const wanted = names.length > 0 ? names : await all();
+  for (const name of wanted) {
+    const before = await readPair(pki, name);
+    await renew(pki, name, options.validity, context.clock.now());
+    const after = await readPair(pki, name);
+    if (before !== undefined && after !== undefined) await updateKubeconfigs(dirname(pki), before, after);
+  }
+  context.terminal.out(`${wanted.length === 1 ? wanted[0] : `${wanted.length} certificates`}: renewed`);
+  context.terminal.err('Daemons read them when they start: "wherry up" restarts those whose files have changed.');
+}
+
+/** A cluster's kubeconfigs embed their certificates, so they must be updated too. */
+async function updateKubeconfigs(folder: string, before: Pair, after: Pair): Promise<void> {
+  const conf = join(folder, 'kubeconfigs');
+  const files = existsSync(conf) ? (await readdir(conf)).map((file) => join(conf, file)) : [];
+  const base64 = (text: string) => Buffer.from(text).toString('base64');
+  for (const path of [join(folder, 'kubeconfig'), ...files].filter(existsSync)) {
+    const text = await readFile(path, 'utf8');
+    if (!text.includes(base64(before.cert))) continue;
+    const renewed = text
+      .replace(base64(before.cert), () => base64(after.cert))
+      .replace(base64(before.key), () => base64(after.key));
+    await writeAtomically(path, renewed, 0o600);
+  }
+}

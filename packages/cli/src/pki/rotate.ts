@@ -1,0 +1,81 @@
+import { resources } from '@wherry/api';
+import { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import { advanceRotation, authorities, beginRotation, type RotationPhase, rotationPhases } from '@wherry/pki';
+import type { Context } from '../context/context.ts';
+import { observeDaemons } from '../daemons/records.ts';
+import { stopDaemons } from '../daemons/stop.ts';
+import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
+import { up } from '../lifecycle/up.ts';
+import { adminClient } from '../lifecycle/wait.ts';
+import { hollowNodeNames } from '../specs/hollow-nodes.ts';
+import { type ClusterConfig, nodeNames } from '../state/config.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
+import { requireConfig } from '../state/stored-config.ts';
+import { waitForPublishedAuthority } from './published-authority.ts';
+
+export interface RotateOptions {
+  readonly name: string;
+  /** The phase after which to stop. */
+  readonly until?: RotationPhase;
+  readonly force?: boolean;
+}
+
+const goals: Readonly<Record<RotationPhase, string>> = {
+  trust: 'all daemons trust the old and the new CAs',
+  reissue: 'all daemons have certificates from the new CAs',
+  drop: 'the old CAs are no longer trusted',
+};
+
+/** `wherry pki rotate-ca`. It repeats the current phase, because an earlier run may have been interrupted. */
+export async function rotateAuthorities(context: Context, options: RotateOptions): Promise<void> {
+  const { terminal, clock } = context;
+  const layout = clusterLayout(context.home, options.name);
+  await withLock(layout, context.pid, async () => {
+    const config = requireConfig(layout);
+    // An external etcd may trust `etcd/ca`, and wherry cannot restart it, so that CA is kept.
+    const rotated = authorities.filter(({ name }) => config.etcd === undefined || name !== 'etcd/ca');
+    let phase: RotationPhase | undefined = await beginRotation(layout.pki, rotated, clock.now());
+    for (; phase !== undefined; phase = await advanceRotation(layout.pki)) {
+      terminal.err(`Phase "${phase}", until ${goals[phase]}`);
+      await applyPhase(context, layout, phase).catch((cause: unknown) => {
+        throw new Failure(`Cannot finish phase "${phase}" (run the same command to resume)`, { cause });
+      });
+      if (options.until !== undefined && rotationPhases.indexOf(phase) >= rotationPhases.indexOf(options.until)) {
+        terminal.out(`Stopped after "${phase}": ${goals[phase]}. Run it without --until to continue`);
+        return;
+      }
+      if (phase !== 'drop' && options.force !== true) await rejectJoinedNodes(context, layout, config);
+    }
+    terminal.out(`The authorities are replaced. Copies of ${layout.kubeconfig} have to be made again`);
+  });
+}
+
+/** `up` writes the files of the phase and restarts the daemons whose files changed. */
+async function applyPhase(context: Context, layout: ClusterLayout, phase: RotationPhase): Promise<void> {
+  const progress = new Progress(context.terminal, context.clock);
+  // Stop controller-managers first: they can still release their Lease, and will not mark restarting nodes as dead.
+  const managers = observeDaemons(layout).filter(({ record }) => record.spec.kind === 'controller-manager');
+  await stopDaemons(context, layout, managers);
+  await up(context, layout, {}, progress);
+  await shareKubeconfig(context, layout);
+  // Pods must trust the new CA before the API server presents a certificate from it. Dropping the old one can lag.
+  await progress.step(
+    'publishing kube-root-ca.crt',
+    () => waitForPublishedAuthority(context, layout, phase === 'trust'),
+    () => 'kube-root-ca.crt is published',
+  );
+}
+
+/** The certificates of joined nodes are on other hosts, and cannot be reissued from here. */
+async function rejectJoinedNodes({ signal }: Context, layout: ClusterLayout, config: ClusterConfig): Promise<void> {
+  const client = adminClient(layout);
+  const { items } = await client.list(resources.nodes, { signal }).finally(() => client.close());
+  const own = new Set([...nodeNames(config), ...hollowNodeNames(config)]);
+  const joined = items.map(({ metadata }) => metadata?.name ?? '').filter((name) => !own.has(name));
+  if (joined.length === 0) return;
+  throw new Failure(
+    `Cannot continue without locking out nodes that have joined (${joined.join(', ')}): use --force, and let them join again afterwards`,
+  );
+}

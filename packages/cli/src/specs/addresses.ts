@@ -1,0 +1,48 @@
+import { join } from 'node:path';
+import { type ClusterConfig, nodeNetwork } from '../state/config.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { serverAddress } from '../state/subnet.ts';
+import type { HostInfo } from './host-info.ts';
+
+/** The address at which daemons on this host reach each other. */
+export const LOOPBACK = '127.0.0.1';
+
+export const ALL_ADDRESSES = '0.0.0.0';
+
+/** Loopback, plus the cluster's `--bind-address`. */
+export const localAddresses = ({ bindAddress = LOOPBACK }: Pick<ClusterConfig, 'bindAddress'>): readonly string[] => [
+  ...new Set([LOOPBACK, bindAddress]),
+];
+
+/** The addresses that the API listens on: those of the single API server, or of the balancer. */
+export function apiAddresses(config: ClusterConfig): readonly string[] {
+  if (config.bindAddress === undefined) return [ALL_ADDRESSES];
+  const gateway = nodeNetwork(config)?.gateway;
+  return [...new Set([...localAddresses(config), ...(gateway === undefined ? [] : [gateway])])];
+}
+
+/** The address at which other hosts reach the cluster; loopback if there is none. */
+export const publicAddress = (config: ClusterConfig, host: HostInfo): string =>
+  config.bindAddress ?? host.address ?? LOOPBACK;
+
+/** The API server URL for nodes: their network's gateway, which is this host. */
+export function nodeServer(config: ClusterConfig): string {
+  return `https://${nodeNetwork(config)?.gateway ?? LOOPBACK}:${config.ports.apiserver}`;
+}
+
+export function localServer(config: ClusterConfig): string {
+  return `https://${LOOPBACK}:${config.ports.apiserver}`;
+}
+
+/** For a cluster without its own subnet. On Linux any user can bind all of these addresses. */
+const loopbackSubnet = { cidr: '127.0.0.0/24', gateway: LOOPBACK };
+
+/** One address per API server if there are several; empty for a single one. */
+export function serverAddresses({ apiservers, subnet }: ClusterConfig): readonly string[] {
+  if (apiservers === 1) return [];
+  return Array.from({ length: apiservers }, (_, index) => serverAddress(subnet ?? loopbackSubnet, index));
+}
+
+export function kubeconfigFile(layout: ClusterLayout, identity: string): string {
+  return join(layout.kubeconfigs, `${identity}.conf`);
+}

@@ -1,0 +1,117 @@
+import { readFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { Failure, hasCode } from '@wherry/kubectl/failure';
+import {
+  type CertificateSpec,
+  clientIdentities,
+  controlPlaneCertificates,
+  ensureTree,
+  type IssuedCertificate,
+  nodeCertificates,
+  nodeClientName,
+  readPair,
+  renderKubeconfig,
+  writeAtomically,
+} from '@wherry/pki';
+import {
+  type ClusterConfig,
+  clusterDomain,
+  nodeAddresses,
+  nodeNames,
+  nodeNetworks,
+  serviceIp,
+} from '../state/config.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { ALL_ADDRESSES, kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './addresses.ts';
+import { hollowCertificates, hollowKubeconfigs } from './hollow-nodes.ts';
+import { hostAddresses } from './host-info.ts';
+
+/** Creates missing or outdated certificates and kubeconfigs. @returns the certificates that were issued, and why */
+export async function ensureIdentities(
+  config: ClusterConfig,
+  layout: ClusterLayout,
+  nowMs: number,
+): Promise<readonly IssuedCertificate[]> {
+  const issued = await ensureTree(layout.pki, clusterCertificates(config), nowMs);
+  await writeKubeconfigs(config, layout);
+  return issued;
+}
+
+export function clusterCertificates(config: ClusterConfig): readonly CertificateSpec[] {
+  return [
+    ...controlPlaneCertificates({
+      ipAddresses: [
+        ...nodeNetworks(config).map(({ gateway }) => gateway),
+        ...serverAddresses(config),
+        ...hostAddresses(),
+        // So that the address shown by "wherry status" passes verification.
+        config.bindAddress ?? ALL_ADDRESSES,
+      ],
+      dnsNames: [hostname().toLowerCase()],
+      serviceIp,
+      clusterDomain,
+    }),
+    ...nodeNames(config).flatMap((name, index) => {
+      const ipAddresses = nodeAddresses(config, index);
+      return nodeCertificates({ name, ipAddresses: ipAddresses.length === 0 ? [LOOPBACK] : ipAddresses });
+    }),
+    ...hollowCertificates(config),
+  ];
+}
+
+/** Daemons that run on the same host as the API server. */
+const localClients = [
+  'scheduler',
+  'controller-manager',
+  'dns',
+  'metrics-server',
+  'local-path',
+  'ingress',
+  'vertical-pod-autoscaler',
+] as const;
+
+async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): Promise<void> {
+  const local = localServer(config);
+  const remote = config.runtime === 'docker' ? nodeServer(config) : local;
+  const files = [
+    { path: layout.kubeconfig, user: 'kubernetes-admin', identity: clientIdentities.admin.name, server: local },
+    ...localClients.map((name) => ({
+      path: kubeconfigFile(layout, name),
+      user: clientIdentities[name].commonName,
+      identity: clientIdentities[name].name,
+      server: local,
+    })),
+    {
+      path: kubeconfigFile(layout, 'proxy'),
+      user: clientIdentities.proxy.commonName,
+      identity: clientIdentities.proxy.name,
+      server: remote,
+    },
+    ...nodeNames(config).map((node) => ({
+      path: kubeconfigFile(layout, node),
+      user: `system:node:${node}`,
+      identity: nodeClientName(node),
+      server: remote,
+    })),
+    ...hollowKubeconfigs(config, layout),
+  ];
+  const authority = await readFile(join(layout.pki, 'ca.crt'), 'utf8');
+  await Promise.all(
+    files.map(async ({ path, user, identity, server }) => {
+      const pair = await readPair(layout.pki, identity);
+      if (pair === undefined) throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
+      const text = renderKubeconfig({ cluster: `wherry-${config.name}`, user, server, authority, identity: pair });
+      if ((await readIfExists(path)) !== text) await writeAtomically(path, text, 0o600);
+    }),
+  );
+}
+
+async function readIfExists(path: string): Promise<string | undefined> {
+  try {
+    return await readFile(path, 'utf8');
+  } catch (error) {
+    if (hasCode(error, 'ENOENT')) return undefined;
+    throw error;
+  }
+}

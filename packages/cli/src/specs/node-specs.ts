@@ -1,0 +1,141 @@
+import { join } from 'node:path';
+import { nodeServingName } from '@wherry/pki';
+import { anchorName } from '../nodes/anchor-name.ts';
+import {
+  type ClusterConfig,
+  clusterCidrFlag,
+  clusterDomain,
+  dnsIp,
+  nodeAddresses,
+  nodeNames,
+} from '../state/config.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { kubeconfigFile, LOOPBACK } from './addresses.ts';
+import type { HostInfo } from './host-info.ts';
+import { timings } from './timings.ts';
+
+/** Position of the first node daemon in listings. */
+const ORDER = 100;
+
+export function nodeSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
+  return nodeNames(config)
+    .map((name, index) => nodeEndpoint(config, name, index))
+    .flatMap((node) => [kubelet(config, layout, host, node), ...proxies(config, layout, node)]);
+}
+
+const KUBELET_PORT = 10250;
+const KUBELET_HEALTH_PORT = 10248;
+export const PROXY_HEALTH_PORT = 10256;
+const PROXY_METRICS_PORT = 10249;
+
+/** Where a node listens: on its own address or, with the hollow runtime, on its own ports of this host. */
+interface NodeEndpoint {
+  readonly name: string;
+  readonly order: number;
+  readonly isVirtual: boolean;
+  readonly address: string;
+  /** `address`, plus that of the other IP family in a dual-stack cluster. */
+  readonly addresses: readonly string[];
+  readonly bind: string;
+  readonly port: number;
+  readonly healthPort: number;
+}
+
+function nodeEndpoint(config: ClusterConfig, name: string, index: number): NodeEndpoint {
+  const common = { name, order: ORDER + 2 * index };
+  const addresses = nodeAddresses(config, index);
+  const [address] = addresses;
+  if (address !== undefined) {
+    return {
+      ...common,
+      isVirtual: true,
+      address,
+      addresses,
+      bind: '0.0.0.0',
+      port: KUBELET_PORT,
+      healthPort: KUBELET_HEALTH_PORT,
+    };
+  }
+  const port = config.ports.hollowNodes + 2 * index;
+  return {
+    ...common,
+    isVirtual: false,
+    address: LOOPBACK,
+    addresses: [LOOPBACK],
+    bind: LOOPBACK,
+    port,
+    healthPort: port + 1,
+  };
+}
+
+function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, node: NodeEndpoint): DaemonSpec {
+  const kubeconfig = kubeconfigFile(layout, node.name);
+  const file = (name: string): string => join(layout.pki, name);
+  const serving = file(nodeServingName(node.name));
+  return {
+    name: `kubelet-${node.name}`,
+    kind: 'kubelet',
+    order: node.order,
+    node: node.name,
+    ...(node.isVirtual ? { namespace: node.name } : {}),
+    flags: [
+      `--kubeconfig=${kubeconfig}`,
+      `--hostname-override=${node.name}`,
+      `--node-ip=${node.addresses.join()}`,
+      `--root-dir=${join(layout.data, node.name)}`,
+      `--runtime=${config.runtime}`,
+      ...(node.isVirtual
+        ? [
+            `--container-runtime-endpoint=${host.dockerHost}`,
+            `--node-container=${anchorName(config.name, node.name)}`,
+            `--cluster-cidr=${clusterCidrFlag(config)}`,
+            '--network-policy-wait=30s',
+          ]
+        : []),
+      `--cluster-name=${config.name}`,
+      `--cluster-dns=${dnsIp}`,
+      `--cluster-domain=${clusterDomain}`,
+      `--client-ca-file=${file('ca.crt')}`,
+      `--tls-cert-file=${serving}.crt`,
+      `--tls-private-key-file=${serving}.key`,
+      `--address=${node.bind}`,
+      `--port=${node.port}`,
+      `--healthz-bind-address=${node.bind}`,
+      `--healthz-port=${node.healthPort}`,
+      `--capacity-divisor=${config.nodes}`,
+      `--pod-manifest-path=${join(layout.data, node.name, 'manifests')}`,
+      // A developer's disk is usually mostly full, so evict only when it is nearly out of space.
+      '--eviction-hard=memory.available<100Mi,nodefs.available<1%,nodefs.inodesFree<1%',
+      ...timings[config.profile].kubelet,
+    ],
+    files: [kubeconfig, `${serving}.crt`, file('ca.crt')],
+    addresses: [`${node.address}:${node.port}`],
+    probe: { scheme: 'http', host: node.address, port: node.healthPort },
+  };
+}
+
+/** Nodes of the hollow runtime have no proxy, because their pods receive no traffic. */
+function proxies(config: ClusterConfig, layout: ClusterLayout, node: NodeEndpoint): readonly DaemonSpec[] {
+  if (!node.isVirtual) return [];
+  const kubeconfig = kubeconfigFile(layout, 'proxy');
+  return [
+    {
+      name: `proxy-${node.name}`,
+      kind: 'proxy',
+      order: node.order + 1,
+      node: node.name,
+      namespace: node.name,
+      flags: [
+        `--kubeconfig=${kubeconfig}`,
+        `--hostname-override=${node.name}`,
+        `--cluster-cidr=${clusterCidrFlag(config)}`,
+        `--healthz-bind-address=${node.bind}:${PROXY_HEALTH_PORT}`,
+        `--metrics-bind-address=${node.bind}:${PROXY_METRICS_PORT}`,
+      ],
+      files: [kubeconfig],
+      addresses: [`${node.address}:${PROXY_HEALTH_PORT}`],
+      probe: { scheme: 'http', host: node.address, port: PROXY_HEALTH_PORT },
+    },
+  ];
+}

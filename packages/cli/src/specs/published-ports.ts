@@ -1,0 +1,66 @@
+import { Failure } from '@wherry/kubectl/failure';
+import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork, type PublishedPort } from '../state/config.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
+import { LOOPBACK, localAddresses } from './addresses.ts';
+import { PROXY_HEALTH_PORT } from './node-specs.ts';
+
+/** Each published port needs its own balancer process. */
+const PUBLISHED_MAX = 16;
+/** The balancer's limit. */
+const BACKENDS_MAX = 64;
+const nodePorts = { from: 30_000, to: 32_767 };
+
+export const publisherName = (port: number): string => `publish-${port}`;
+
+/**
+ * Applies `up --publish` values to the recorded ports: `[PORT:]TARGET` adds one, `PORT-` removes one.
+ * @throws Failure for a malformed value
+ */
+export function changePublished<T extends PublishedPort>(
+  recorded: readonly T[],
+  changes: readonly string[],
+): readonly (T | PublishedPort)[] {
+  const ports = new Map<number, T | PublishedPort>(recorded.map((entry) => [entry.port, entry]));
+  for (const change of changes) {
+    const [, first, second = first, removed] = /^(\d{1,5})(?::(\d{1,5})|(-))?$/.exec(change) ?? [];
+    const [port, target] = [Number(first), Number(second)];
+    if (![port, target].every((entry) => entry >= 1 && entry <= 65_535)) {
+      throw new Failure(
+        `Cannot use --publish ${JSON.stringify(change)}: write a TCP port as 30080 or 8080:30080, or 8080- to remove one`,
+      );
+    }
+    if (removed === undefined) ports.set(port, { ...ports.get(port), port, target });
+    else ports.delete(port);
+  }
+  if (ports.size > PUBLISHED_MAX) throw new Failure(`Cannot publish ${ports.size} ports: at most ${PUBLISHED_MAX}`);
+  return [...ports.values()];
+}
+
+/** One balancer per published port: in front of all nodes for a NodePort, otherwise of the ingress controller. */
+export function publisherSpecs(config: ClusterConfig): readonly DaemonSpec[] {
+  const gateway = nodeNetwork(config)?.gateway;
+  if (gateway === undefined) return [];
+  const nodes = nodeNames(config).flatMap((_, index) => nodeAddresses(config, index).slice(0, 1));
+  return (config.ports.published ?? []).map(({ port, target, health }, index) => {
+    const isNodePort = target >= nodePorts.from && target <= nodePorts.to;
+    const backends = isNodePort ? nodes.slice(0, BACKENDS_MAX) : [gateway];
+    const addresses = localAddresses(config).map((address) => `${address}:${port}`);
+    return {
+      name: publisherName(port),
+      kind: 'balancer',
+      order: 80 + index / PUBLISHED_MAX,
+      flags: [
+        `--listen=${addresses.join()}`,
+        ...backends.map((address) => `--backend=${address}:${target}`),
+        // Check the proxy's health port, as a cloud load balancer does; checking the NodePort would reach the pods.
+        `--health-check-tcp-port=${isNodePort ? PROXY_HEALTH_PORT : target}`,
+        '--healthy-threshold=1',
+        '--end-streams-when-down=false',
+        `--healthz-bind-address=${LOOPBACK}:${health}`,
+      ],
+      files: [],
+      addresses,
+      probe: { scheme: 'http', host: LOOPBACK, port: health },
+    };
+  });
+}

@@ -1,0 +1,250 @@
+import { join } from 'node:path';
+import { formatHostPort } from '@wherry/formats';
+import {
+  type ClusterConfig,
+  clusterCidrFlag,
+  clusterDomain,
+  nodeNames,
+  nodeNetwork,
+  nodeNetworks,
+  serviceCidrFlag,
+} from '../state/config.ts';
+import type { DaemonSpec } from '../state/daemon-spec.ts';
+import { withExtraFlags } from '../state/extra-flags.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { loadBalancerCidrs } from '../state/subnet.ts';
+import { kubeconfigFile, LOOPBACK, publicAddress } from './addresses.ts';
+import { hollowSpecs } from './hollow-nodes.ts';
+import type { HostInfo } from './host-info.ts';
+import { nodeSpecs } from './node-specs.ts';
+import { publisherSpecs } from './published-ports.ts';
+import { serverSpecs } from './server-specs.ts';
+import { timings } from './timings.ts';
+
+/** Every daemon of the cluster with its full command line. The result does not depend on what is running. */
+export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
+  const { schedulers, controllerManagers } = config.ports;
+  const specs = [
+    ...serverSpecs(config, layout, host),
+    ...schedulers.map((port, index) => scheduler(config, layout, port, index)),
+    ...controllerManagers.map((port, index) => controllerManager(config, layout, port, index)),
+    ...dns(config, layout),
+    ...metricsServer(config, layout, host),
+    ...localPath(config, layout),
+    ...ingress(config, layout),
+    ...verticalPodAutoscaler(config, layout),
+    ...publisherSpecs(config),
+    ...nodeSpecs(config, layout, host),
+    ...hollowSpecs(config, layout, host),
+  ].map((spec) => withExtraFlags(spec, config.extraFlags));
+  if (config.faultInjection !== true) return specs;
+  return specs.map((spec) => {
+    const flag = `--enable-fault-injection=${faultSocket(layout, spec.name)}`;
+    return { ...spec, flags: [...spec.flags, flag] };
+  });
+}
+
+/** The Unix socket of a daemon's fault injection API. */
+export const faultSocket = (layout: ClusterLayout, daemon: string): string => join(layout.run, `${daemon}.sock`);
+
+/** Whether other daemons need this one to reach the API. */
+export function isServer(spec: DaemonSpec): boolean {
+  return spec.kind === 'store' || spec.kind === 'apiserver' || spec.name === 'balancer';
+}
+
+const leaderMetric = 'leader_election_master_status';
+
+function scheduler(config: ClusterConfig, layout: ClusterLayout, port: number, index: number): DaemonSpec {
+  const kubeconfig = kubeconfigFile(layout, 'scheduler');
+  const file = (name: string): string => join(layout.pki, name);
+  return {
+    name: `scheduler-${index + 1}`,
+    kind: 'scheduler',
+    order: 30 + index,
+    flags: [
+      `--kubeconfig=${kubeconfig}`,
+      `--bind-address=${LOOPBACK}`,
+      `--secure-port=${port}`,
+      `--tls-cert-file=${file('scheduler.crt')}`,
+      `--tls-private-key-file=${file('scheduler.key')}`,
+      `--client-ca-file=${file('ca.crt')}`,
+      '--leader-elect=true',
+      ...timings[config.profile].leaderElection,
+    ],
+    files: [kubeconfig, file('scheduler.crt'), file('ca.crt')],
+    addresses: [`${LOOPBACK}:${port}`],
+    probe: { scheme: 'https', host: LOOPBACK, port, leaderMetric },
+  };
+}
+
+function controllerManager(config: ClusterConfig, layout: ClusterLayout, port: number, index: number): DaemonSpec {
+  const kubeconfig = kubeconfigFile(layout, 'controller-manager');
+  const file = (name: string): string => join(layout.pki, name);
+  const networks = nodeNetworks(config);
+  return {
+    name: `controller-manager-${index + 1}`,
+    kind: 'controller-manager',
+    order: 40 + index,
+    flags: [
+      `--kubeconfig=${kubeconfig}`,
+      `--bind-address=${LOOPBACK}`,
+      `--secure-port=${port}`,
+      '--leader-elect=true',
+      '--controllers=*,bootstrapsigner,tokencleaner',
+      '--allocate-node-cidrs=true',
+      `--cluster-cidr=${clusterCidrFlag(config)}`,
+      ...(config.ipv6 === undefined
+        ? ['--node-cidr-mask-size=24']
+        : ['--node-cidr-mask-size-ipv4=24', '--node-cidr-mask-size-ipv6=64']),
+      `--service-cluster-ip-range=${serviceCidrFlag(config)}`,
+      ...(networks.length === 0
+        ? []
+        : ['--configure-cloud-routes=true', `--load-balancer-cidrs=${networks.flatMap(loadBalancerCidrs).join()}`]),
+      `--root-ca-file=${file('ca.crt')}`,
+      `--service-account-private-key-file=${file('sa.key')}`,
+      `--cluster-signing-cert-file=${file('ca.crt')}`,
+      `--cluster-signing-key-file=${file('ca.key')}`,
+      ...timings[config.profile].leaderElection,
+      ...timings[config.profile].controllerManager,
+    ],
+    files: [kubeconfig, file('ca.crt'), file('sa.pub')],
+    addresses: [`${LOOPBACK}:${port}`],
+    probe: { scheme: 'http', host: LOOPBACK, port, leaderMetric },
+  };
+}
+
+/** DNS runs only if pods have a network. Each server adds itself to the endpoints of the kube-dns Service. */
+function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
+  const addresses = nodeNetworks(config).map(({ gateway }) => gateway);
+  if (addresses.length === 0) return [];
+  const { dns: first, dnsHealth, moreDns = [] } = config.ports;
+  const kubeconfig = kubeconfigFile(layout, 'dns');
+  return [{ port: first, health: dnsHealth }, ...moreDns].slice(0, config.dns ?? 1).map(({ port, health }, index) => ({
+    name: index === 0 ? 'dns' : `dns-${index + 1}`,
+    kind: 'dns',
+    order: 50 + index / 10,
+    flags: [
+      `--kubeconfig=${kubeconfig}`,
+      `--bind-address=${addresses.join()}`,
+      `--port=${port}`,
+      `--cluster-domain=${clusterDomain}`,
+      `--healthz-bind-address=${LOOPBACK}:${health}`,
+      ...(index === 0 ? [] : [`--publish-name=kube-dns-wherry-${index + 1}`]),
+    ],
+    files: [kubeconfig],
+    addresses: addresses.map((address) => formatHostPort(address, port)),
+    probe: { scheme: 'http', host: LOOPBACK, port: health },
+  }));
+}
+
+/**
+ * Up to this many nodes are scraped every 15 s. Larger clusters use upstream's 60 s, since each scrape is a TLS
+ * handshake.
+ */
+const FAST_SCRAPE_NODES_MAX = 100;
+
+/** Runs only if the cluster has nodes. */
+function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
+  const address = nodeNetwork(config)?.gateway ?? publicAddress(config, host);
+  const nodes = config.nodes + (config.hollowNodes ?? 0);
+  const port = config.ports.metricsServer;
+  if (nodes === 0 || port === undefined) return [];
+  const kubeconfig = kubeconfigFile(layout, 'metrics-server');
+  const file = (name: string): string => join(layout.pki, name);
+  return [
+    {
+      name: 'metrics-server',
+      kind: 'metrics-server',
+      order: 55,
+      flags: [
+        `--kubeconfig=${kubeconfig}`,
+        `--bind-address=${address}`,
+        `--secure-port=${port}`,
+        `--tls-cert-file=${file('metrics-server.crt')}`,
+        `--tls-private-key-file=${file('metrics-server.key')}`,
+        ...(nodes > FAST_SCRAPE_NODES_MAX ? ['--metric-resolution=60s'] : timings[config.profile].metricsServer),
+      ],
+      files: [kubeconfig, file('metrics-server.crt')],
+      addresses: [`${address}:${port}`],
+      probe: { scheme: 'https', host: address, port },
+    },
+  ];
+}
+
+/**
+ * Provisions volumes as directories, which all nodes can see because they share this host. It also serves hollow nodes,
+ * whose pods would otherwise stay Pending.
+ */
+function localPath(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
+  const port = config.ports.localPath;
+  if (port === undefined || (config.nodes === 0 && config.hollowNodes === undefined)) return [];
+  const kubeconfig = kubeconfigFile(layout, 'local-path');
+  return [
+    {
+      name: 'local-path',
+      kind: 'local-path',
+      order: 60,
+      flags: [
+        `--kubeconfig=${kubeconfig}`,
+        `--path=${join(layout.data, 'local-path')}`,
+        ...(config.hollowNodes === undefined ? [`--nodes=${nodeNames(config).join()}`] : []),
+        `--healthz-port=${port}`,
+      ],
+      files: [kubeconfig],
+      addresses: [`${LOOPBACK}:${port}`],
+      probe: { scheme: 'http', host: LOOPBACK, port },
+    },
+  ];
+}
+
+/** Listens on the gateway addresses of the nodes' networks, so that every cluster can use ports 80 and 443. */
+function ingress(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
+  const addresses = nodeNetworks(config).map(({ gateway }) => gateway);
+  const ports = config.ports.ingress;
+  if (addresses.length === 0 || ports === undefined) return [];
+  const kubeconfig = kubeconfigFile(layout, 'ingress');
+  return [
+    {
+      name: 'ingress',
+      kind: 'ingress',
+      order: 65,
+      flags: [
+        `--kubeconfig=${kubeconfig}`,
+        `--bind-address=${addresses.join()}`,
+        `--http-port=${ports.http}`,
+        `--https-port=${ports.https}`,
+        `--healthz-bind-address=${LOOPBACK}:${ports.health}`,
+      ],
+      files: [kubeconfig],
+      addresses: addresses.flatMap((address) => [ports.http, ports.https].map((port) => formatHostPort(address, port))),
+      probe: { scheme: 'http', host: LOOPBACK, port: ports.health },
+    },
+  ];
+}
+
+/** Optional. Its webhook listens on loopback, because all API servers run on this host. */
+function verticalPodAutoscaler(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
+  const port = config.ports.verticalPodAutoscaler;
+  if (config.verticalPodAutoscaler !== true || port === undefined) return [];
+  const kubeconfig = kubeconfigFile(layout, 'vertical-pod-autoscaler');
+  const file = (name: string): string => join(layout.pki, name);
+  return [
+    {
+      name: 'vertical-pod-autoscaler',
+      kind: 'vertical-pod-autoscaler',
+      order: 70,
+      flags: [
+        `--kubeconfig=${kubeconfig}`,
+        `--bind-address=${LOOPBACK}`,
+        `--port=${port}`,
+        `--tls-cert-file=${file('vertical-pod-autoscaler.crt')}`,
+        `--tls-private-key=${file('vertical-pod-autoscaler.key')}`,
+        `--client-ca-file=${file('ca.crt')}`,
+        ...timings[config.profile].verticalPodAutoscaler,
+      ],
+      files: [kubeconfig, file('vertical-pod-autoscaler.crt'), file('ca.crt')],
+      addresses: [`${LOOPBACK}:${port}`],
+      probe: { scheme: 'https', host: LOOPBACK, port },
+    },
+  ];
+}

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { DaemonSpec } from './daemon-spec.ts';
+import { changeExtraFlags, withExtraFlags } from './extra-flags.ts';
+
+test.each([
+  [{}, { store: { v: '4' } }],
+  [{ etcdArg: ['v=5', '--pre-vote=false'] }, { store: { v: '5', 'pre-vote': 'false' } }],
+  [{ kubeletArg: ['node-labels=a=b-'] }, { store: { v: '4' }, kubelet: { 'node-labels': 'a=b-' } }],
+  [{ etcdArg: ['v='] }, { store: { v: '' } }],
+  [{ etcdArg: ['v-', 'never-given-'] }, undefined],
+])('changeExtraFlags: %j', (changes, wanted) => {
+  expect(changeExtraFlags({ store: { v: '4' } }, changes)).toEqual(wanted);
+});
+
+test.each([
+  ['pre-vote', 'write flag=value'],
+  ['=1', 'write flag=value'],
+  ['data-dir=/tmp', 'manages the identity and data location'],
+])('changeExtraFlags refuses %s', (change, why) => {
+  expect(() => changeExtraFlags(undefined, { etcdArg: [change] })).toThrow(why);
+});
+
+test('withExtraFlags replaces flags of the same name, for that kind alone', () => {
+  const spec: DaemonSpec = {
+    name: 'apiserver-1',
+    kind: 'apiserver',
+    order: 0,
+    flags: ['--mode=a,b', '--mode-file=f', '--bare'],
+    files: [],
+    addresses: [],
+    probe: { scheme: 'http', host: 'localhost', port: 1 },
+  };
+  const { flags } = withExtraFlags(spec, { apiserver: { mode: 'c', bare: 'false' }, store: { v: '4' } });
+  expect(flags).toEqual(['--mode-file=f', '--mode=c', '--bare=false']);
+});

@@ -1,0 +1,208 @@
+import { resolve } from 'node:path';
+import { table } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { type ConnectionFlags, storeConnection } from './connection.ts';
+import { recordAddedMember, recordRemovedMember, setAsideData } from './membership.ts';
+import { operate } from './operate.ts';
+
+interface Member {
+  readonly id: string;
+  readonly name: string;
+  readonly peerUrls: readonly string[];
+  readonly clientUrls: readonly string[];
+  readonly isLearner: boolean;
+}
+
+interface Members {
+  readonly members: readonly Member[];
+}
+
+interface MemberStatus {
+  readonly endpoint: string;
+  readonly member: string;
+  readonly version: string;
+  readonly dbSizeBytes: number;
+  readonly leader: boolean;
+  readonly isLearner: boolean;
+  readonly revision: number;
+  readonly raftTerm: number;
+  readonly raftIndex: number;
+  readonly raftAppliedIndex: number;
+  readonly errors: readonly string[];
+  /** Set if the member did not respond; the other fields are then absent. */
+  readonly error?: string;
+}
+
+export function printEnvironment(context: Context, flags: ConnectionFlags): void {
+  const { endpoints, ca, cert, key } = storeConnection(context, flags);
+  const values = {
+    ETCDCTL_API: '3',
+    ETCDCTL_ENDPOINTS: endpoints.join(','),
+    ETCDCTL_CACERT: ca,
+    ETCDCTL_CERT: cert,
+    ETCDCTL_KEY: key,
+  };
+  for (const [name, value] of Object.entries(values)) context.terminal.out(`export ${name}=${quoted(value)}`);
+}
+
+/** Quotes for a POSIX shell, where only the quote itself is special inside single quotes. */
+export function quoted(text: string): string {
+  return `'${text.replaceAll("'", `'\\''`)}'`;
+}
+
+export async function showStatus(context: Context, flags: ConnectionFlags, output?: 'json'): Promise<void> {
+  const request = { kind: 'status', connection: storeConnection(context, flags) };
+  const result = await operate<{ members: readonly MemberStatus[] }>(context, request);
+  if (output === 'json') context.terminal.out(JSON.stringify(result, undefined, 2));
+  else {
+    const header = ['MEMBER', 'ENDPOINT', 'ROLE', 'REVISION', 'TERM', 'INDEX', 'APPLIED', 'SIZE', 'VERSION', 'ERRORS'];
+    context.terminal.out(table(header, result.members.map(statusRow)));
+  }
+  if (result.members.every(({ error }) => error !== undefined)) throw new Failure('No member of the store answers');
+}
+
+function statusRow(member: MemberStatus): readonly string[] {
+  const { endpoint, error } = member;
+  if (error !== undefined) return ['', endpoint, '', '', '', '', '', '', '', error];
+  const { revision, raftTerm, raftIndex, raftAppliedIndex, dbSizeBytes, version, errors } = member;
+  const role = member.leader ? 'leader' : member.isLearner ? 'learner' : 'follower';
+  const numbers = [revision, raftTerm, raftIndex, raftAppliedIndex].map(String);
+  return [member.member, endpoint, role, ...numbers, formatSize(dbSizeBytes), version, errors.join(', ')];
+}
+
+function formatSize(bytes: number): string {
+  return bytes < 2 ** 20 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 2 ** 20).toFixed(1)} MiB`;
+}
+
+export async function moveLeader(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
+  const request = { kind: 'moveLeader', connection: storeConnection(context, flags), member };
+  const { leader } = await operate<{ leader: string }>(context, request);
+  context.terminal.out(`${leader} leads the store`);
+}
+
+export async function compactStore(context: Context, flags: ConnectionFlags, wanted?: number): Promise<void> {
+  const connection = storeConnection(context, flags);
+  const request = { kind: 'compact', connection, ...(wanted === undefined ? {} : { revision: wanted }) };
+  const { revision } = await operate<{ revision: number }>(context, request);
+  context.terminal.out(`Compacted the history before revision ${revision}`);
+}
+
+interface Alarms {
+  readonly alarms: readonly { readonly member: string; readonly alarm: string }[];
+}
+
+export async function listAlarms(context: Context, flags: ConnectionFlags): Promise<void> {
+  const { alarms } = await operate<Alarms>(context, {
+    kind: 'alarmList',
+    connection: storeConnection(context, flags),
+  });
+  const rows = alarms.map(({ member, alarm }) => [member, alarm]);
+  context.terminal.out(rows.length === 0 ? 'No alarm is on' : table(['MEMBER', 'ALARM'], rows));
+}
+
+export async function disarmAlarms(context: Context, flags: ConnectionFlags): Promise<void> {
+  const request = { kind: 'alarmDisarm', connection: storeConnection(context, flags) };
+  const { alarms } = await operate<Alarms>(context, request);
+  for (const { member, alarm } of alarms) context.terminal.out(`Lifted ${alarm} of ${member}`);
+  if (alarms.length === 0) context.terminal.out('No alarm was on');
+}
+
+export async function listMembers(context: Context, flags: ConnectionFlags, output?: 'json'): Promise<void> {
+  const result = await operate<Members>(context, { kind: 'memberList', connection: storeConnection(context, flags) });
+  if (output === 'json') context.terminal.out(JSON.stringify(result, undefined, 2));
+  else showMembers(context, result);
+}
+
+export async function addMember(
+  context: Context,
+  flags: ConnectionFlags,
+  peerUrl: string,
+  isLearner: boolean,
+): Promise<void> {
+  const request = { kind: 'memberAdd', connection: storeConnection(context, flags), peerUrls: [peerUrl], isLearner };
+  const result = await operate<Members & { readonly added: string }>(context, request);
+  showMembers(context, result);
+  const own = flags.endpoints === undefined ? await recordAddedMember(context, flags.name, peerUrl) : undefined;
+  if (own !== undefined) {
+    const aside = await setAsideData(context, flags.name, own);
+    if (aside !== undefined) context.terminal.err(`The removed member's data is now in ${aside}`);
+    const cluster = flags.name === 'default' ? '' : ` --name ${flags.name}`;
+    context.terminal.err(`Start it with: wherry daemon start ${own}${cluster}`);
+    return;
+  }
+  const known = result.members.map(({ id, name, peerUrls }) => `${id === result.added ? 'NAME' : name}=${peerUrls[0]}`);
+  context.terminal.err(
+    `Start it with: wherry daemon exec store --name=NAME --initial-advertise-peer-urls=${peerUrl} --initial-cluster-state=existing --initial-cluster=${known.join(',')} …`,
+  );
+}
+
+export async function removeMember(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
+  const request = { kind: 'memberRemove', connection: storeConnection(context, flags), member };
+  const result = await operate<Members>(context, request);
+  showMembers(context, result);
+  const remaining = result.members.flatMap(({ peerUrls }) => peerUrls);
+  if (flags.endpoints === undefined) await recordRemovedMember(context, flags.name, remaining);
+}
+
+export async function updateMember(
+  context: Context,
+  flags: ConnectionFlags,
+  member: string,
+  peerUrl: string,
+): Promise<void> {
+  const request = { kind: 'memberUpdate', connection: storeConnection(context, flags), member, peerUrls: [peerUrl] };
+  showMembers(context, await operate<Members>(context, request));
+}
+
+export async function promoteMember(context: Context, flags: ConnectionFlags, member: string): Promise<void> {
+  const request = { kind: 'memberPromote', connection: storeConnection(context, flags), member };
+  showMembers(context, await operate<Members>(context, request));
+}
+
+function showMembers(context: Context, { members }: Members): void {
+  const rows = members.map(({ id, name, peerUrls, clientUrls, isLearner }) => [
+    id,
+    name,
+    // As in etcdctl: an added member has no name until it starts.
+    name === '' ? 'unstarted' : 'started',
+    isLearner ? 'learner' : 'voter',
+    peerUrls.join(','),
+    clientUrls.join(','),
+  ]);
+  context.terminal.out(table(['ID', 'NAME', 'STATUS', 'ROLE', 'PEER URLS', 'CLIENT URLS'], rows));
+}
+
+export async function saveSnapshot(context: Context, flags: ConnectionFlags, file: string): Promise<void> {
+  const request = { kind: 'snapshotSave', connection: storeConnection(context, flags), file: resolve(file) };
+  const saved = await operate<{ revision: number; sizeBytes: number }>(context, request);
+  context.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
+}
+
+interface SnapshotStatus {
+  readonly hash: number;
+  readonly revision: number;
+  readonly totalKey: number;
+  readonly totalSize: number;
+}
+
+export async function showSnapshot(
+  context: Context,
+  file: string,
+  skipHashCheck: boolean,
+  output?: 'json',
+): Promise<void> {
+  const request = { kind: 'snapshotStatus', file: resolve(file), skipHashCheck };
+  const status = await operate<SnapshotStatus>(context, request);
+  if (output === 'json') {
+    context.terminal.out(JSON.stringify(status));
+    return;
+  }
+  const row = [
+    status.hash.toString(16),
+    String(status.revision),
+    String(status.totalKey),
+    formatSize(status.totalSize),
+  ];
+  context.terminal.out(table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], [row]));
+}

@@ -1,0 +1,47 @@
+import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { clusterLayout } from '../state/layout.ts';
+import { requireConfig } from '../state/stored-config.ts';
+
+export interface ConnectionFlags {
+  readonly name: string;
+  readonly endpoints?: string;
+  readonly cacert?: string;
+  readonly cert?: string;
+  readonly key?: string;
+}
+
+/** The store's endpoints, and the paths of the PEM files for connecting to it. */
+export interface StoreConnection {
+  readonly endpoints: readonly string[];
+  readonly ca: string;
+  readonly cert: string;
+  readonly key: string;
+}
+
+/**
+ * The connection to a local cluster's store, with overrides from the flags.
+ * @throws Failure if there is no such cluster and the flags are incomplete
+ */
+export function storeConnection(context: Context, flags: ConnectionFlags): StoreConnection {
+  const layout = clusterLayout(context.home, flags.name);
+  const pki = (file: string): string => join(layout.pki, 'etcd', file);
+  const { cacert, cert, key } = flags;
+  const isComplete = [flags.endpoints, cacert, cert, key].every((value) => value !== undefined);
+  const config = isComplete ? undefined : requireConfig(layout);
+  const etcd = config?.etcd;
+  if (etcd !== undefined && (etcd.cafile === undefined || etcd.certfile === undefined || etcd.keyfile === undefined)) {
+    throw new Failure(`The etcd of cluster "${flags.name}" is not reached by certificates: use etcdctl`);
+  }
+  const endpoints =
+    flags.endpoints?.split(',').map((url) => url.trim()) ??
+    etcd?.servers ??
+    (config?.ports.stores ?? []).map(({ client }) => `https://127.0.0.1:${client}`);
+  return {
+    endpoints,
+    ca: cacert ?? etcd?.cafile ?? pki('ca.crt'),
+    cert: cert ?? etcd?.certfile ?? pki('healthcheck-client.crt'),
+    key: key ?? etcd?.keyfile ?? pki('healthcheck-client.key'),
+  };
+}

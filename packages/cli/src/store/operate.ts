@@ -1,0 +1,30 @@
+import { spawn } from 'node:child_process';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { daemonProgram } from '../daemons/start.ts';
+
+/**
+ * Runs an operation in the store's own program, which alone knows the store's protocols and file formats.
+ * @param request one of the operator requests that packages/store defines
+ * @throws Failure with the program's error message
+ */
+export async function operate<T extends object>(context: Context, request: object): Promise<T> {
+  const program = await daemonProgram(context, 'store');
+  const child = spawn(context.node, [program, 'operate', JSON.stringify(request)], {
+    env: { ...context.environment },
+    stdio: ['ignore', 'pipe', 'inherit'],
+    signal: context.signal,
+  });
+  let out = '';
+  child.stdout.setEncoding('utf8').on('data', (text: string) => {
+    out += text;
+  });
+  const code = await new Promise<number | null>((resolve, reject) => {
+    child.once('error', reject);
+    child.once('close', resolve);
+  });
+  if (code !== 0) throw new Failure(`The store's program ended with ${code ?? 'a signal'}`);
+  const result = JSON.parse(out) as T & { readonly error?: string };
+  if (result.error !== undefined) throw new Failure(result.error);
+  return result;
+}

@@ -1,0 +1,59 @@
+import type { ApiObject, Resource } from '@wherry/api';
+import { causalChain, readLogs, type TimelineEvent, withCauses } from '@wherry/lab';
+import { listLogs } from '../lab/sites/lab-cluster.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+
+/** A change to an object followed by its causes, nearest first. */
+export type Change = readonly TimelineEvent[];
+
+const SHOWN = 5;
+
+/**
+ * The changes to an object, oldest first, from the logs of this machine's daemons.
+ * @param layout undefined for a cluster whose daemons run elsewhere
+ */
+export async function objectHistory(
+  layout: ClusterLayout | undefined,
+  { resource }: Pick<Resource, 'resource'>,
+  { metadata }: ApiObject,
+): Promise<readonly Change[]> {
+  if (layout === undefined) return [];
+  const events = withCauses(await readLogs(listLogs(layout)));
+  const key = [resource, metadata?.namespace, metadata?.name].filter((part) => part !== undefined).join('/');
+  // Exclude an earlier object of the same name, even if it was deleted within the same second.
+  const createdMs = Math.floor(Date.parse(metadata?.creationTimestamp ?? '') / 1000) * 1000;
+  const changes = events.filter(({ objects = [], atMs }) => objects.includes(key) && atMs >= createdMs);
+  const creation = changes.findLast((change) => isCreation(change, key));
+  if (creation === undefined) return changes.map((event) => causalChain(events, event));
+  // Compare revisions, not times: a plan is logged when it completes, possibly after reactions to its writes.
+  const later = changes.filter((change) => change !== creation && revisionOf(change) > revisionOf(creation));
+  return [creation, ...later].map((event) => causalChain(events, event));
+}
+
+const isCreation = ({ kind, text, details = [] }: TimelineEvent, key: string): boolean =>
+  kind === 'request' ? text.endsWith(`: create ${key}`) : details.some((line) => line.startsWith(`create ${key} →`));
+
+/** An event without a revision counts as later than the creation. */
+const revisionOf = ({ wrote: [revision] = [] }: TimelineEvent): number =>
+  revision === undefined ? Number.MAX_SAFE_INTEGER : Number(revision);
+
+/** Shows the creation with its full chain of causes, then the most recent changes. */
+export function historyText(history: readonly Change[], all: boolean): readonly string[] {
+  const [first, ...later] = history;
+  if (first === undefined) return ['The logs on this machine record no changes to it'];
+  const shown = all ? later : later.slice(-SHOWN);
+  const skipped = later.length - shown.length;
+  return [
+    'Changes:',
+    ...changeText(first),
+    ...(skipped === 0 ? [] : [`  … ${skipped} more (--all shows them)`]),
+    ...shown.flatMap((change) => changeText(all ? change : change.slice(0, 2))),
+  ];
+}
+
+const changeText = (chain: Change): readonly string[] =>
+  chain.map(({ atMs, lane, kind, text }, depth) => {
+    const time = new Date(atMs).toISOString().slice(11, 23);
+    const who = kind === 'request' ? '' : `${lane}: `;
+    return `  ${time}  ${'   '.repeat(Math.max(0, depth - 1))}${depth === 0 ? '' : '└─ because '}${who}${text}`;
+  });
