@@ -12,6 +12,6 @@ it('a server with an address of each family has a slice for each', () => {
 it.each([
   [['0.0.0.0'], '--publish-address must name'],
   [['::'], '--publish-address must name'],
-  [['localhost'], 'no IP address'],
+  [['localhost'], 'not an IP address'],
   [['10.0.0.1', '10.0.0.2'], 'one address of each IP family'],
 ])('refuses to publish %j', (texts, why) => expect(() => publishedAddresses(texts)).toThrow(why));
