@@ -1,4 +1,5 @@
 import { configDefaults, defineConfig } from 'vitest/config';
+import { nativeImports } from './tests/harness/suite-config.ts';
 
 export default defineConfig({
   test: {
@@ -6,6 +7,7 @@ export default defineConfig({
     // These need root, a kernel or an engine: the suites kubelet and netns run them. The long ones are test:long's.
     exclude: [...configDefaults.exclude, '**/*.{docker,netns,long}.test.ts'],
     pool: 'forks',
+    experimental: nativeImports,
     // Loading the code anew for each file took three quarters of the time. Nothing here keeps state in modules.
     isolate: false,
     testTimeout: 20_000,

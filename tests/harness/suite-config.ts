@@ -1,6 +1,9 @@
 import { configDefaults, defineConfig, type TestUserConfig, type ViteUserConfig } from 'vitest/config';
 import { repository } from './repository.ts';
 
+/** Node runs the TypeScript itself, from its compile cache. Vite would transform every module again for each suite. */
+export const nativeImports = { viteModuleRunner: false, nodeLoader: false };
+
 /** A suite's vitest configuration. Its files run one after another unless it says otherwise. */
 export function suiteConfig({ exclude = [], ...test }: TestUserConfig): ViteUserConfig {
   return defineConfig({
@@ -8,6 +11,7 @@ export function suiteConfig({ exclude = [], ...test }: TestUserConfig): ViteUser
     test: {
       pool: 'forks',
       fileParallelism: false,
+      experimental: nativeImports,
       exclude: [...configDefaults.exclude, '**/*.long.test.ts', ...exclude],
       // The reaper of testcontainers is an image from a registry; tests remove their containers themselves.
       env: { TESTCONTAINERS_RYUK_DISABLED: 'true' },
