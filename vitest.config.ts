@@ -3,7 +3,11 @@ import { nativeImports } from './tests/harness/suite-config.ts';
 
 export default defineConfig({
   test: {
-    include: ['packages/*/src/**/*.test.ts', 'tests/{structure,linearizability}/**/*.test.ts', 'scripts/**/*.test.ts'],
+    include: [
+      'packages/*/{src,generate}/**/*.test.ts',
+      'tests/{structure,linearizability}/**/*.test.ts',
+      'scripts/**/*.test.ts',
+    ],
     // These need root, a kernel or an engine: the suites kubelet and netns run them. The long ones are test:long's.
     exclude: [...configDefaults.exclude, '**/*.{docker,netns,long}.test.ts'],
     pool: 'forks',

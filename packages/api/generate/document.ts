@@ -1,4 +1,4 @@
-// The official OpenAPI document, read into the few shapes the generator needs.
+// Reads the OpenAPI documents of a Kubernetes checkout (api/openapi-spec).
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -62,11 +62,11 @@ export function readJson<T>(path: string): T {
   try {
     return JSON.parse(readFileSync(path, 'utf8')) as T;
   } catch (cause) {
-    throw new Error(`Cannot read ${path}: it must be a JSON document of the official API`, { cause });
+    throw new Error(`Cannot read ${path}: the checkout must have this JSON document`, { cause });
   }
 }
 
-/** @param later properties by definition that the documents do not have yet */
+/** @param later gives the properties of a definition that the documents lack */
 export function readDefinitions(
   folder: string,
   later: (definition: string) => Readonly<Record<string, SchemaDocument>>,
@@ -83,15 +83,15 @@ export function readDefinitions(
     const kinds = schema['x-kubernetes-group-version-kind'] ?? [];
     all.set(fullName, { fullName, package: packageName, name: fullName.slice(cut + 1), schema, kinds });
     const known = packages.get(packageName);
-    const own = kinds.length === 1 ? kinds[0] : undefined;
-    if (known === undefined || (known.group === '' && own !== undefined)) {
-      packages.set(packageName, describePackage(packageName, own?.group ?? ''));
+    const ownKind = kinds.length === 1 ? kinds[0] : undefined;
+    if (known === undefined || (known.group === '' && ownKind !== undefined)) {
+      packages.set(packageName, describePackage(packageName, ownKind?.group ?? ''));
     }
   }
   return { all, packages };
 }
 
-/** In order of their names, as in the documents. */
+/** Sorted by name, as in the documents. */
 function propertiesOf(
   { properties }: SchemaDocument,
   later: Readonly<Record<string, SchemaDocument>>,

@@ -1,4 +1,4 @@
-// Prints the field facts of every definition as one compact text that is parsed lazily, definition by definition.
+// Prints the field facts of every definition as a compact text with one definition on each line, which is parsed on first use.
 import { type Definition, type Definitions, refName, type SchemaDocument } from './document.ts';
 import type { Writing } from './go-fields.ts';
 import { header } from './types.ts';
@@ -57,8 +57,14 @@ export function factsFile(
     lines.push(definitionLine(definition, lineOf, defaults, writingOf));
   }
   const everywhere = [...definitions.all.values()].find((d) => d.kinds.length > 1)?.kinds ?? [];
-  const groups = everywhere.map(({ group, version }) => `${group}/${version}`).join(' ');
-  return `${header}\n/** Format: see packages/api/generate/facts.ts. */\nexport const factsText =\n  ${quote(lines.join('\n'))};\n\n/** Group/versions in which the kinds that exist everywhere (DeleteOptions, WatchEvent) are known. */\nexport const everyGroupVersion =\n  ${quote(groups)};\n`;
+  const groups = everywhere.map(({ group, version }) => `  '${group}/${version}',\n`).join('');
+  return `${header}
+/** The format is described in packages/api/generate/facts.ts. */
+export const factsText = \`${lines.join('\n').replace(/[\\`]|\$\{/g, '\\$&')}\`;
+
+/** The group versions that have DeleteOptions and WatchEvent, separated by spaces. */
+export const everyGroupVersion = [\n${groups}].join(' ');
+`;
 }
 
 function definitionLine(
@@ -124,8 +130,4 @@ function typeCode(schema: SchemaDocument, lineOf: ReadonlyMap<string, number>): 
     default:
       return '*';
   }
-}
-
-function quote(text: string): string {
-  return `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n')}'`;
 }

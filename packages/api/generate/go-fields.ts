@@ -1,22 +1,9 @@
-// How Go writes fields as JSON: what the OpenAPI documents do not say.
+// When Go's JSON encoder writes a field, which the OpenAPI documents do not say.
 import { join } from 'node:path';
 import { readJson, type SchemaDocument } from './document.ts';
+import type { MessageField, Messages } from './extract-fields.ts';
 
-interface MessageField {
-  /** Full name of a message, or a scalar's. */
-  readonly t: string;
-  readonly json?: string;
-  readonly omitempty?: 1;
-  readonly omitzero?: 1;
-  readonly pointer?: 1;
-  readonly repeated?: 1;
-  /** Its fields stand among those of the message. */
-  readonly inline?: 1;
-}
-
-type Messages = Readonly<Record<string, Readonly<Record<string, MessageField>>>>;
-
-/** Fields of the version we follow that its official documents did not have yet when they were taken; in fields.json's form. */
+/** Fields that the checkout lacks and the served version has. A checkout of the final release needs none. */
 function readLaterFields(): Messages {
   return readJson<Messages>(join(import.meta.dirname, 'later-fields.json'));
 }
@@ -26,7 +13,7 @@ const schemaTypes = new Map([
   ['string', 'string'],
 ]);
 
-/** Their schemas, by definition. @throws when one is of a type that nobody needed yet */
+/** The OpenAPI schemas of the later fields, by definition. @throws when one is neither a bool nor a string */
 export function laterProperties(): (definition: string) => Readonly<Record<string, SchemaDocument>> {
   const messages = readLaterFields();
   return (definition) =>
@@ -39,19 +26,18 @@ export function laterProperties(): (definition: string) => Readonly<Record<strin
     );
 }
 
-/** `always`: also when it is empty; `unlessZero`: never when it is; `ifGiven`: whatever it is. */
+/** When a field is written. `always`: even if empty; `unlessZero`: only if not empty; `ifGiven`: whenever it is set. */
 export type Writing = 'always' | 'unlessZero' | 'ifGiven';
 
-/** Reads the facts that were extracted from upstream's .proto files and struct tags. */
-export function readGoFields(path: string): (definition: string, field: string) => Writing | undefined {
-  const messages = withLater(readJson<Messages>(path));
+/** Looks up when a field of an OpenAPI definition is written. */
+export function goFields(messages: Messages): (definition: string, field: string) => Writing | undefined {
   return (definition, field) => {
     const found = findField(messages, messageOf(definition), field);
     return found === undefined ? undefined : writingOf(messages, found);
   };
 }
 
-function withLater(messages: Messages): Messages {
+export function withLaterFields(messages: Messages): Messages {
   const later = Object.entries(readLaterFields()).map(([name, fields]) => [name, { ...messages[name], ...fields }]);
   return { ...messages, ...Object.fromEntries(later) };
 }

@@ -1,45 +1,47 @@
-// npm run generate -- <folder with swagger.json, v3/*.json, discovery-core-v1.json and discovery-aggregated-v2.json>
-//   <fields.json extracted from upstream's .proto files>
+// npm run generate -- <checkout of Kubernetes' source>
+// Writes the API types, the field facts, the table of resources and the protobuf tables. See CONTRIBUTING.md.
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { readDefaults, readDefinitions } from './document.ts';
-import { factsFile } from './facts.ts';
-import { laterProperties, readGoFields } from './go-fields.ts';
-import { flatNames } from './names.ts';
-import { readResources, resourceFile, versionRanks } from './resources.ts';
-import { typeFiles } from './types.ts';
+import { dirname, join, resolve } from 'node:path';
+import { extractFields } from './extract-fields.ts';
+import { generatedFiles } from './files.ts';
+import { withLaterFields } from './go-fields.ts';
 
-const [, , input, messages] = process.argv;
-if (input === undefined || messages === undefined) {
-  console.error('Cannot generate: name the folder of the official OpenAPI documents, then fields.json');
-  process.exit(2);
+const root = resolve(import.meta.dirname, '../../..');
+
+function generate(checkout: string): void {
+  const messages = withLaterFields(extractFields(checkout));
+  const fieldsFile = join(root, '.cache/fields.json');
+  write(fieldsFile, `${JSON.stringify(messages, undefined, 1)}\n`);
+  console.log(`Extracted the fields of ${Object.keys(messages).length} messages to ${fieldsFile}`);
+
+  const files = generatedFiles(checkout, messages);
+  const output = join(root, 'packages/api/src/generated');
+  rmSync(output, { recursive: true, force: true });
+  for (const [name, text] of files) write(join(output, name), text);
+  console.log(`Wrote ${files.size} files to ${output}`);
+
+  // Separate processes, because the second script imports what this one and the first have written.
+  runScript('protobuf.ts', fieldsFile);
+  runScript('protobuf-fixture.ts', join(checkout, 'staging/src/k8s.io/api/testdata/HEAD'));
 }
-const output = join(import.meta.dirname, '..', 'src', 'generated');
 
-const definitions = readDefinitions(input, laterProperties());
-const served = readResources(input);
-const flat = flatNames(definitions, versionRanks(served));
-const typeNames = new Map<string, string>();
-for (const { fullName, kinds } of definitions.all.values()) {
-  for (const { group, version, kind } of kinds) typeNames.set(`${group}/${version}/${kind}`, flat.get(fullName) ?? '');
-}
-
-const files = new Map(typeFiles(definitions, flat));
-files.set(
-  // Outside src/generated: it imports src/meta, which imports the generated types.
-  '../resources/generated/table.ts',
-  resourceFile(served, (group, version, kind) => {
-    const name = typeNames.get(`${group}/${version}/${kind}`);
-    if (name === undefined) throw new Error(`No definition for the served kind ${group}/${version} ${kind}`);
-    return name;
-  }),
-);
-files.set('facts.ts', factsFile(definitions, readDefaults(input), readGoFields(messages)));
-
-rmSync(output, { recursive: true, force: true });
-for (const [name, text] of files) {
-  const path = join(output, name);
+function write(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
 }
-console.log(`${files.size} files for ${definitions.all.size} definitions and ${served.length} resources in ${output}`);
+
+function runScript(name: string, input: string): void {
+  execFileSync(process.execPath, [join(root, 'packages/apiserver/generate', name), input], { stdio: 'inherit' });
+}
+
+const [checkout, ...rest] = process.argv.slice(2);
+try {
+  if (checkout === undefined || rest.length > 0) throw new Error("Usage: npm run generate -- <Kubernetes' source>");
+  // npm runs scripts in the repository's root, and names the caller's directory in INIT_CWD.
+  generate(resolve(process.env['INIT_CWD'] ?? '.', checkout));
+} catch (error) {
+  if (!(error instanceof Error)) throw error;
+  console.error(error.message);
+  process.exitCode = 1;
+}

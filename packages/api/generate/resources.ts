@@ -53,10 +53,11 @@ interface AggregatedGroup {
 }
 
 /** All served resources, in discovery order: the core group first, the preferred version of each group first. */
-export function readResources(folder: string): readonly ServedResource[] {
-  const core = readJson<{ resources: readonly CoreResource[] }>(join(folder, 'discovery-core-v1.json'));
-  const groups = readJson<{ items: readonly AggregatedGroup[] }>(join(folder, 'discovery-aggregated-v2.json'));
-  const returning = kindsReturnedByDelete(folder);
+export function readResources(checkout: string): readonly ServedResource[] {
+  const folder = join(checkout, 'api/discovery');
+  const core = readJson<{ resources: readonly CoreResource[] }>(join(folder, 'api__v1.json'));
+  const groups = readJson<{ items: readonly AggregatedGroup[] }>(join(folder, 'aggregated_v2.json'));
+  const returning = kindsReturnedByDelete(join(checkout, 'api/openapi-spec'));
   return [...coreResources(core.resources), ...groups.items.flatMap(groupResources)].map((resource) => {
     return { ...resource, returnsDeleted: returning.has(`${resource.group}/${resource.version}/${resource.kind}`) };
   });
@@ -68,7 +69,7 @@ interface OperationDocument {
   readonly responses: Readonly<Record<string, { readonly schema?: { readonly $ref?: string } }>>;
 }
 
-/** Deleting an object answers a Status, except for these kinds, where it answers the object. */
+/** The kinds for which DELETE returns the object instead of a Status. */
 function kindsReturnedByDelete(folder: string): ReadonlySet<string> {
   const kinds = new Set<string>();
   const { paths } = readJson<{ paths: Record<string, { delete?: OperationDocument }> }>(join(folder, 'swagger.json'));
@@ -154,7 +155,7 @@ export function resourceFile(
     const holder = taken.get(entry.resource);
     if (holder !== undefined && holder.group === entry.group) continue;
     const key = holder === undefined ? entry.resource : entry.resource + capitalize(entry.version);
-    if (taken.has(key)) throw new Error(`Two resources want the constant resources.${key}`);
+    if (taken.has(key)) throw new Error(`Two resources have the constant resources.${key}`);
     taken.set(key, entry);
     const type = typeName(entry.group, entry.version, entry.kind);
     used.add(type);

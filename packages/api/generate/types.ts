@@ -4,7 +4,7 @@ import { inlined } from './names.ts';
 
 export const header = '// Generated from the official OpenAPI document by `npm run generate`. Do not edit.\n';
 
-/** int64 fields that validation or their meaning keeps below 2^53. All others may hold a bigint (src/go-json/int64.ts). */
+/** int64 fields that validation or their meaning keeps below 2^53. All others may hold a bigint (`parseJson` of @wherry/formats). */
 const smallIntegers: ReadonlySet<string> = new Set([
   ...['generation', 'observedGeneration', 'remainingItemCount', 'expirationSeconds', 'PodSpec.activeDeadlineSeconds'],
   ...['uid', 'gid', 'runAsUser', 'runAsGroup', 'fsGroup', 'NodeSwapStatus.capacity'],

@@ -1,6 +1,5 @@
-// Holds the codec against upstream's test data, both ways, and writes down a checksum of each kind's bytes for the unit
-// tests, which cannot read that data. Run by hand when upstream's API changes:
-//   node packages/apiserver/generate/protobuf-fixture.ts <folder of KIND.json and KIND.pb pairs made by upstream>
+// Checks the codec against upstream's test data in both directions, and writes a checksum of each kind's bytes for the unit
+// tests, which do not have that data. `npm run generate` runs it with the folder of upstream's KIND.json and KIND.pb files.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
