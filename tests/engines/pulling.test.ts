@@ -1,7 +1,7 @@
 // A kubelet and its engine against a real registry on loopback.
 import Docker from 'dockerode';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { hollowWiring } from '../../packages/kubelet/src/hollow/adapters.ts';
+import { hollowNetworkPlugin } from '../../packages/kubelet/src/hollow/adapters.ts';
 import { DockerNode } from '../../packages/kubelet/src/testing/docker-node.ts';
 import { containerOf, isReady, putPod, type TestKubelet } from '../../packages/kubelet/src/testing/test-kubelet.ts';
 import { account, startRegistry } from './registry.ts';
@@ -14,7 +14,7 @@ const patience = { timeout: 60_000 };
 beforeAll(async () => {
   registry = await startRegistry();
   node = await DockerNode.start();
-  ({ api } = await node.kubelet({ adapters: { wiring: hollowWiring } }));
+  ({ api } = await node.kubelet({ adapters: { networkPlugin: hollowNetworkPlugin } }));
   putSecret('right', { [registry.host]: account });
 });
 
@@ -86,7 +86,7 @@ it('tries each matching credential, the most specific first, until one works', a
   start('several', image.name, ['broken', 'pattern', 'stale', 'team']);
   await runs('several');
   expect([...new Set(registry.refused(from))]).toEqual(['team', 'host']);
-  expect(eventsOf('several').join('\n')).toContain('Image pull secret "broken" is no valid Docker configuration');
+  expect(eventsOf('several').join('\n')).toContain('Image pull secret "broken" is not a valid Docker configuration');
   expect(JSON.stringify(api.list('events'))).not.toMatch(/hunter2|first-password/);
 });
 

@@ -50,7 +50,7 @@ test('a kubelet holds the machine, hears that it goes off, and lets go', async (
 
   const heard: boolean[] = [];
   const end = new AbortController();
-  const following = logind.follow((isGoingOff) => heard.push(isGoingOff), end.signal);
+  const following = logind.follow((isShuttingDown) => heard.push(isShuttingDown), end.signal);
   await eventually('it hears what is said', async () => {
     await call(mock, 'EmitSignal', 'sssav', manager, 'PrepareForShutdown', 'b', '1', 'b', 'true');
     expect(heard).toContain(true);

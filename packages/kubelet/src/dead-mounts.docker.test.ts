@@ -1,4 +1,4 @@
-// File systems whose other end has died: FUSE ones that nobody serves, on which every call waits for ever.
+// Unresponsive file systems: FUSE mounts without a server, on which every call blocks forever.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, rmdirSync } from 'node:fs';
@@ -29,7 +29,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   for (const { path, connection } of mounted.splice(0)) {
-    // Without its other end everybody who waits is told so.
+    // Closing the server's end fails all blocked calls.
     closeSync(connection);
     await runCommand('umount', ['--force', path]).catch(() => undefined);
   }
@@ -39,7 +39,7 @@ afterAll(removeNodeRules);
 
 const sleeper = { args: ['sh', '-c', 'trap "exit 0" TERM; while true; do sleep 0.1; done'] };
 
-it('hold up the pods that want them, and nobody else', async () => {
+it('block only the pods that use them', async () => {
   const dead = mkdtempSync(join(tmpdir(), 'wherry-dead-'));
   await mountDead(dead);
   const test = await node.kubelet();

@@ -1,4 +1,4 @@
-// A node that runs out of disk: who has to go, and that it helps.
+// Evictions on a node that runs out of disk.
 import { existsSync } from 'node:fs';
 import { mkdtemp, rm, statfs } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -37,7 +37,7 @@ const writes = (mebibytes: number) => ({
 });
 const volumes = [{ name: 'v', emptyDir: {} }];
 
-it('a node short of disk evicts who fills it, has its space back, and leaves the others alone', async () => {
+it('a node under disk pressure evicts only the pod that fills the disk, and gets the space back', async () => {
   const eviction = { thresholds: parseThresholds(['nodefs.available<50%']), transitionMs: 0, softGraceMs: 0 };
   const test = await node.kubelet({ rootDirectory, config: { eviction } });
   const { api } = test;
@@ -48,7 +48,7 @@ it('a node short of disk evicts who fills it, has its space back, and leaves the
     'one runs and one has ended',
     () => isReady(api, 'modest') && statusOf(api, 'done').phase === 'Succeeded',
   );
-  // Whoever has ended needs its volumes no more, though it is still there.
+  // A terminated pod's volumes are released while its object still exists.
   const ofDone = podPaths(rootDirectory, done.metadata?.uid ?? '').volumes;
   await expect.poll(() => existsSync(ofDone)).toBe(false);
   putPod(api, { name: 'greedy', spec: { volumes }, container: writes(40) });
@@ -59,7 +59,7 @@ it('a node short of disk evicts who fills it, has its space back, and leaves the
     return bavail / blocks;
   };
   await expect.poll(freeShare).toBeGreaterThan(0.9);
-  // What has ended makes room first: its containers go, and what is known of them stays.
+  // Containers of terminated pods are removed first. Their statuses stay.
   expect((await node.runtime.list()).map(({ name }) => name)).not.toContain('done');
   expect(containerOf(api, 'done')?.state?.terminated?.reason).toBe('Completed');
   await systemClock.sleep(11_000);
@@ -76,7 +76,7 @@ it('a pod that writes more than its limits allow is evicted', async () => {
   const layer = { args: ['sh', '-c', 'dd if=/dev/zero of=/file bs=1M count=3; sleep 1000'] };
   putPod(api, { name: 'layer', container: { ...layer, resources } });
   const reasons = () => ['volume', 'layer'].map((name) => statusOf(api, name).reason);
-  // What was measured before they wrote counts for a minute.
+  // The measurement from before the write is cached for a minute.
   await until('both are evicted', () => reasons().every((reason) => reason === 'Evicted'), 100_000);
   expect(statusOf(api, 'volume').message).toBe('Usage of EmptyDir volume "v" exceeds the limit "1Mi". ');
   expect(statusOf(api, 'layer').message).toBe(

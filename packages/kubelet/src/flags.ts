@@ -1,4 +1,4 @@
-// The kubelet's command line: upstream's names where upstream has them, and what virtual nodes need besides.
+// The kubelet's flags. They have upstream's names where upstream has them; the others serve virtual nodes.
 import type { FlagSpec } from '@wherry/daemon';
 
 export const kubeletFlags = {
@@ -6,17 +6,17 @@ export const kubeletFlags = {
   'bootstrap-kubeconfig': {
     kind: 'string',
     optional: true,
-    help: 'kubeconfig with a bootstrap token, to ask for a client certificate with; then --kubeconfig is written',
+    help: 'kubeconfig with a bootstrap token, used to request a client certificate; --kubeconfig is then written',
   },
   'cert-dir': {
     kind: 'string',
     optional: true,
-    help: 'directory of certificates that this node asks for or makes; by default pki in --root-dir',
+    help: 'directory for the certificates of this node; by default pki in --root-dir',
   },
   'rotate-certificates': {
     kind: 'boolean',
     default: false,
-    help: 'ask for a new client certificate before the one in use ends',
+    help: 'request a new client certificate before the current one expires',
   },
   'rotate-server-certificates': {
     kind: 'boolean',
@@ -40,33 +40,45 @@ export const kubeletFlags = {
     default: '/var/lib/wherry/kubelet',
     help: 'directory for volumes and other files of pods',
   },
-  'resolv-conf': { kind: 'string', default: '/etc/resolv.conf', help: 'resolver configuration that pods start from' },
+  'resolv-conf': {
+    kind: 'string',
+    default: '/etc/resolv.conf',
+    help: 'resolver configuration that DNS settings of pods are based on',
+  },
   'cluster-dns': { kind: 'list', default: [], help: 'addresses of the cluster DNS' },
   'cluster-domain': { kind: 'string', default: 'cluster.local', help: 'domain of the cluster' },
   'cluster-cidr': {
     kind: 'string',
     optional: true,
-    help: 'network of all pods, or one of each family; never masqueraded',
+    help: 'CIDR of all pods, or one for each IP family; traffic to it is not masqueraded',
   },
   'network-policy-wait': {
     kind: 'duration',
     default: 0,
-    help: 'how long the first pod waits for kube-proxy to know the network policies; 0: not at all',
+    help: 'how long the first pod waits for kube-proxy to enforce network policies; 0 disables the wait',
   },
   'pod-cidr': {
     kind: 'string',
     optional: true,
-    help: 'network of the pods of this node, or one of each family; by default those of its Node object',
+    help: 'CIDR of the pods of this node, or one for each IP family; by default from the Node object',
   },
-  'max-pods': { kind: 'integer', default: 110, min: 1, max: 1000, help: 'pods that may run here' },
+  'max-pods': { kind: 'integer', default: 110, min: 1, max: 1000, help: 'maximum number of pods on this node' },
   runtime: {
     kind: 'string',
     default: 'docker',
     choices: ['docker', 'hollow'],
-    help: 'real containers, or simulated ones',
+    help: 'docker runs real containers, hollow simulates them',
   },
-  'container-runtime-endpoint': { kind: 'string', default: 'unix:///var/run/docker.sock', help: 'the Docker engine' },
-  'cluster-name': { kind: 'string', default: 'default', help: 'only containers with this label are touched' },
+  'container-runtime-endpoint': {
+    kind: 'string',
+    default: 'unix:///var/run/docker.sock',
+    help: 'address of the Docker engine',
+  },
+  'cluster-name': {
+    kind: 'string',
+    default: 'default',
+    help: 'name of the cluster; the kubelet manages only containers labelled with it',
+  },
   'node-container': {
     kind: 'string',
     optional: true,
@@ -78,7 +90,7 @@ export const kubeletFlags = {
     kind: 'integer',
     default: 1,
     min: 1,
-    help: 'virtual nodes that share the capacity of this host',
+    help: 'number of virtual nodes that share the capacity of this host',
   },
   address: { kind: 'string', default: '0.0.0.0', help: 'address to serve on; 0.0.0.0 and :: are all of both families' },
   port: { kind: 'integer', default: 10250, min: 0, max: 65_535, help: 'port to serve on' },
@@ -91,27 +103,27 @@ export const kubeletFlags = {
   'tls-cert-file': {
     kind: 'string',
     optional: true,
-    help: 'certificate to serve with; without it the node makes one or, with --rotate-server-certificates, asks for one',
+    help: 'certificate to serve with; by default self-signed, or requested with --rotate-server-certificates',
   },
-  'tls-private-key-file': { kind: 'string', optional: true, help: 'its key' },
-  'client-ca-file': { kind: 'string', help: 'CA of those who may call' },
-  'node-status-update-frequency': { kind: 'duration', default: 10_000, help: 'how often the node is looked at' },
+  'tls-private-key-file': { kind: 'string', optional: true, help: 'private key of --tls-cert-file' },
+  'client-ca-file': { kind: 'string', help: 'CA that client certificates are verified against' },
+  'node-status-update-frequency': { kind: 'duration', default: 10_000, help: 'how often the node status is computed' },
   'node-lease-duration-seconds': {
     kind: 'integer',
     default: 40,
     min: 1,
-    help: 'life of the node lease; renewed in a quarter of it',
+    help: 'duration of the node lease, which is renewed every quarter of it',
   },
   'allowed-unsafe-sysctls': {
     kind: 'list',
     default: [],
-    help: 'kernel settings that pods may have beyond the safe ones; patterns end in *',
+    help: 'unsafe sysctls that pods may set; patterns end in *',
   },
   'pod-max-pids': {
     kind: 'integer',
     default: -1,
     min: -1,
-    help: 'processes that a pod may have; -1: as many as the node allows',
+    help: 'maximum number of processes in a pod; -1 for the limit of the node',
   },
   'pod-manifest-path': {
     kind: 'string',
@@ -123,51 +135,55 @@ export const kubeletFlags = {
     default: 100,
     min: 0,
     max: 100,
-    help: 'percent of the disk in use from which on unused images are removed; 100: never, for engines that others use too',
+    help: 'disk usage in percent at which unused images are removed; 100 disables this, for shared engines',
   },
   'image-gc-low-threshold': {
     kind: 'integer',
     default: 80,
     min: 0,
     max: 100,
-    help: 'percent of the disk in use at which that ends',
+    help: 'disk usage in percent at which image garbage collection stops',
   },
-  'minimum-image-ttl-duration': { kind: 'duration', default: 120_000, help: 'images younger than this are kept' },
+  'minimum-image-ttl-duration': {
+    kind: 'duration',
+    default: 120_000,
+    help: 'minimum age of an unused image before it is removed',
+  },
   'eviction-hard': {
     kind: 'list',
     default: ['memory.available<100Mi', 'nodefs.available<10%', 'nodefs.inodesFree<5%'],
-    help: 'pods are evicted at once when less than this is available; also pid.available. 0% switches one off',
+    help: 'thresholds that evict pods at once; pid.available is also a signal, and 0% disables a threshold',
   },
-  'eviction-soft': { kind: 'list', default: [], help: 'the same once it has lasted for --eviction-soft-grace-period' },
+  'eviction-soft': { kind: 'list', default: [], help: 'thresholds that evict pods after --eviction-soft-grace-period' },
   'eviction-soft-grace-period': {
     kind: 'list',
     default: [],
-    help: 'how long a soft threshold may be met, signal=duration',
+    help: 'how long a soft threshold must be met before an eviction, signal=duration',
   },
   'eviction-max-pod-grace-period': {
     kind: 'integer',
     default: 0,
     min: 0,
-    help: 'seconds that a pod gets when a soft threshold evicts it',
+    help: 'maximum grace period in seconds of a pod that a soft threshold evicts',
   },
   'eviction-pressure-transition-period': {
     kind: 'duration',
     default: 300_000,
-    help: 'how long a condition of pressure stays after it was last true',
+    help: 'how long a pressure condition stays after its threshold was last met',
   },
   'shutdown-grace-period': {
     kind: 'duration',
     default: 0,
-    help: 'how long a machine that goes off waits for its pods to end; needs systemd. 0 switches it off',
+    help: 'how long a node shutdown is delayed for pods to terminate; needs systemd. 0 disables it',
   },
   'shutdown-grace-period-critical-pods': {
     kind: 'duration',
     default: 0,
-    help: 'the part of it that is kept for critical pods, which end last',
+    help: 'part of --shutdown-grace-period that is reserved for critical pods, which terminate last',
   },
   'service-drain-period': {
     kind: 'duration',
     default: 2_000,
-    help: 'SIGTERM is held back so long for ready pods behind a Service, so that proxies turn away first; 0s as upstream',
+    help: 'delay of SIGTERM for ready pods behind a Service, so that proxies remove them first; 0s behaves as upstream',
   },
 } as const satisfies FlagSpec;

@@ -56,7 +56,7 @@ it('shows a pod the files of an image, in whole and in part, to be read only', a
   });
   await until('it runs', () => isReady(api, 'reader'));
   const log = await node.log(test, 'reader', 'end');
-  // Complaints come by another pipe, in between.
+  // Errors arrive on another pipe, interleaved.
   expect(log.match(/^\d$/gm)).toEqual(['2', '1']);
   expect(log).not.toContain('removed');
   expect(log).toContain('Read-only file system');
@@ -95,7 +95,7 @@ it('has the same files by way of an archive, for engines that show no layers', a
   }
 });
 
-it('keeps a container waiting for an image that cannot be had, and says why', async () => {
+it('keeps a container waiting for an image that cannot be pulled, with the reason', async () => {
   const test = await node.kubelet();
   putPod(test.api, {
     name: 'waiting',

@@ -152,7 +152,7 @@ describe('kubelet on Docker', () => {
     await end(test);
   });
 
-  it('serves, is ready by its probe, serves on while it ends, and lets nobody notice a restart of the kubelet', async () => {
+  it('becomes ready by its probe, keeps serving while it terminates, and is undisturbed by a kubelet restart', async () => {
     const test = await startReal();
     const { api } = test;
     const readinessProbe = { httpGet: { port: 80, path: '/index.html' }, periodSeconds: 1 };
@@ -182,7 +182,7 @@ describe('kubelet on Docker', () => {
     await end(again);
   });
 
-  it('restarts what fails its liveness probe, with the words of its end', async () => {
+  it('restarts a container that fails its liveness probe, and keeps its termination message', async () => {
     const test = await startReal();
     const { api } = test;
     const livenessProbe = {
@@ -287,7 +287,7 @@ describe('kubelet on Docker', () => {
     });
     await until('it runs', () => isReady(api, 'reader'));
     api.put('configmaps', { metadata: { name: 'cfg', namespace: 'default' }, data: { color: 'red', shade: 'dark' } });
-    // Answers are shared for five seconds; any look at the pod after that brings the volume up to date.
+    // Responses are cached for five seconds; any later sync of the pod refreshes the volume.
     await systemClock.sleep(5_100);
     const current = podOf(api, 'reader') ?? pod;
     api.put('pods', { ...current, metadata: { ...current.metadata, labels: { touched: 'yes' } } });
@@ -317,7 +317,7 @@ describe('kubelet on Docker', () => {
     await end(test);
   });
 
-  it('tells its address before its first container is up: network policies let nobody else talk', async () => {
+  it('reports its address before its first container starts, for network policies', async () => {
     const test = await startReal();
     const { api } = test;
     const postStart = { exec: { command: ['/busybox', 'sh', '-c', 'while [ ! -e /go ]; do sleep 0.1; done'] } };

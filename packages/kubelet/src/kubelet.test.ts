@@ -32,7 +32,7 @@ const newRuntime = () =>
   new HollowRuntime({ clock: systemClock, random: systemRandom, missingImages: new Set(['gone:1']) });
 const reasons = (api: FakeApi) => api.list('events').map((event) => String(event['reason']));
 
-/** `until` for what has to be asked. */
+/** `until` for an asynchronous condition. */
 async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
   for (let tries = 0; !(await holds()); tries++) {
     if (tries > 2_000) throw new Error(`timed out waiting until ${what}`);
@@ -112,7 +112,7 @@ describe('kubelet', () => {
     expect(await runtime.list()).toEqual([]);
   });
 
-  it('says again that a pod is ready when somebody else has marked it as not ready', async () => {
+  it('restores the Ready condition after another client has cleared it', async () => {
     const { api } = await start({ runtime: newRuntime() });
     putPod(api, { name: 'a' });
     await until('the pod is ready', () => isReady(api, 'a'));
@@ -176,7 +176,7 @@ describe('kubelet', () => {
     expect(api.requests.filter((line) => line.startsWith('PATCH') && line.includes('/pods/'))).toEqual([]);
   });
 
-  it('ends pods that the API does not have, and leaves them alone until it knows', async () => {
+  it('terminates orphaned pods, but only after the first pod list', async () => {
     const runtime = newRuntime();
     const first = await start({ runtime });
     const { api } = first;
@@ -227,7 +227,7 @@ describe('kubelet', () => {
     await until('the name is bad', () => containerOf(api, 'c')?.state?.waiting?.reason === 'InvalidImageName');
   });
 
-  it('tells of pull secrets that are not there, and of resolvers that nobody would read', async () => {
+  it('reports missing pull secrets and resolver settings beyond the limits', async () => {
     const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), adapters: { stubs: undefined } });
     const nameservers = ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4'];
     const spec = { imagePullSecrets: [{ name: 'later' }], dnsConfig: { nameservers } };
@@ -268,7 +268,7 @@ describe('kubelet', () => {
     });
   });
 
-  it('refuses what the node has no room for, keeps it refused, and lets it go', async () => {
+  it('rejects a pod that does not fit, keeps it rejected, and lets it be deleted', async () => {
     const runtime = newRuntime();
     const { api } = await start({ runtime });
     const asks = (cpu: string) => ({ container: { resources: { requests: { cpu } } } });
@@ -282,7 +282,7 @@ describe('kubelet', () => {
       observedGeneration: 1,
     });
     await until('an event says so', () => reasons(api).includes('OutOfcpu'));
-    // What is refused takes no room.
+    // A rejected pod occupies nothing.
     putPod(api, { name: 'c', ...asks('500m') });
     await until('the third runs', () => isReady(api, 'c'));
     await running[0]?.stop();
@@ -292,7 +292,7 @@ describe('kubelet', () => {
     expect(isReady(api, 'a')).toBe(true);
   });
 
-  it('makes room for pods of the system', async () => {
+  it('preempts pods for a critical pod', async () => {
     const { api } = await start({ runtime: newRuntime() });
     const asks = (cpu: string) => ({ container: { resources: { requests: { cpu } } } });
     putPod(api, { name: 'a', ...asks('1500m') });
@@ -304,7 +304,7 @@ describe('kubelet', () => {
     expect(disruption).toMatchObject({ status: 'True', reason: 'TerminationByKubelet' });
   });
 
-  it('defers a resize until there is room for it', async () => {
+  it('defers a resize until it fits', async () => {
     const runtime = newRuntime();
     const { api } = await start({ runtime });
     const asks = (cpu: string) => ({ container: { resources: { requests: { cpu } } } });
@@ -351,7 +351,7 @@ describe('kubelet', () => {
       `{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {hostNetwork: true, terminationGracePeriodSeconds: 1, containers: [{name: c, image: "${image}"}]}}`;
     await writeFile(file, manifest('x:1'));
     const runtime = newRuntime();
-    // As a real engine: what runs it knows by itself, not from the API.
+    // Like a real engine, it keeps its own state instead of recovering it from the API.
     Object.defineProperty(runtime, 'follow', { value: undefined });
     const api = new FakeApi();
     api.away = true;
@@ -395,7 +395,7 @@ describe('kubelet', () => {
     expect(isReady(api, 'a')).toBe(true);
   });
 
-  it('tells which containers still run while a pod ends', async () => {
+  it('reports which containers still run while a pod terminates', async () => {
     const runtime = newRuntime();
     const { api } = await start({ runtime });
     const slow = { name: 'slow', image: 'x:1', lifecycle: { preStop: { sleep: { seconds: 600 } } } };
@@ -410,7 +410,7 @@ describe('kubelet', () => {
     await until('the pod is gone', () => podOf(api, 'a') === undefined);
   });
 
-  it('shows that it knows of a deletion while the pod still ends', async () => {
+  it('reports the observed generation of a deletion while the pod terminates', async () => {
     const { api } = await start({ runtime: newRuntime() });
     const containers = [{ name: 'slow', image: 'x:1', lifecycle: { preStop: { sleep: { seconds: 600 } } } }];
     putPod(api, { name: 'a', spec: { containers, terminationGracePeriodSeconds: 900 } });
@@ -423,7 +423,7 @@ describe('kubelet', () => {
     await until('the pod is gone', () => podOf(api, 'a') === undefined);
   });
 
-  it('lets a pod that is done succeed, and removes it only when told', async () => {
+  it('lets a completed pod succeed, and removes it only when it is deleted', async () => {
     const runtime = newRuntime();
     const { api } = await start({ runtime });
     putPod(api, { name: 'a', spec: { restartPolicy: 'OnFailure' } });

@@ -1,23 +1,24 @@
-// Puts a kubelet together from its adapters and starts it. The order matters: files and containers of pods are only
-// touched once the API has said which pods there are.
+// Assembles a kubelet from its adapters and starts it. The order matters: no pod's files or containers are touched
+// before the API server has listed the node's pods.
+// Upstream: pkg/kubelet/kubelet.go, NewMainKubelet and Run.
 
 import { mkdir } from 'node:fs/promises';
 import { type Pod, resources } from '@wherry/api';
 import { EventRecorder, InformerFactory } from '@wherry/client';
 import { Health } from '@wherry/daemon';
 import { assemble } from './assembly/assemble.ts';
-import { relievePressure } from './assembly/eviction.ts';
+import { startEviction } from './assembly/eviction.ts';
 import { describeNode, type KubeletAdapters, type KubeletConfig } from './config/kubelet-config.ts';
 import { hasAppArmor, systemInfo } from './host/machine-info.ts';
 import { primaryFirst } from './network/plan/ip-family.ts';
 import { podCidrsOf } from './network/plan/node-routes.ts';
-import { followNodes } from './network/sync-routes.ts';
+import { syncRoutes } from './network/sync-routes.ts';
 import { keepNodeLease } from './node/node-lease.ts';
-import { NodeAgent } from './node/node-status-manager.ts';
+import { NodeStatusManager } from './node/node-status-manager.ts';
 import { newNode, nodeResources } from './node/plan/node-object.ts';
-import { PodsOfNode } from './pods/merged-pod-source.ts';
+import { MergedPodSource } from './pods/merged-pod-source.ts';
 import { keepMirrorPods } from './pods/mirror-pods.ts';
-import type { RuntimeCache } from './pods/pleg.ts';
+import type { Pleg } from './pods/pleg.ts';
 import { PodAdmission } from './pods/pod-admission.ts';
 import type { PodDirectory } from './pods/pod-directory.ts';
 import { RunningCounts } from './pods/running-counts.ts';
@@ -33,11 +34,11 @@ export interface Kubelet {
   readonly stats: NodeStats;
 }
 
-/** Starts everything and returns at once: the API server may come later. */
+/** Returns without waiting for the API server, which may come up later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
   const { client, runtime, clock, random, logger } = adapters;
   const isHollow = adapters.stubs !== undefined;
-  // Whatever goes wrong with one pod, one probe or one event must not end the kubelet and with it all others.
+  // A failure in one pod, probe or event is logged; it must not stop the kubelet.
   const scope = adapters.scope.child('kubelet', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
   );
@@ -52,16 +53,16 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const events = new EventRecorder({ client, clock, logger, scope, component: 'kubelet', host: config.nodeName });
   const { manifestPath: path, nodeName } = config;
   const statics = path === undefined ? undefined : new StaticPods({ path, nodeName, clock, logger });
-  const pods = statics === undefined ? informers.pods : new PodsOfNode(informers.pods, statics);
+  const pods = statics === undefined ? informers.pods : new MergedPodSource(informers.pods, statics);
   const uidInApi = (key: string) =>
     statics?.get(key) === undefined ? undefined : informers.pods.get(key)?.metadata?.uid;
   const status = new StatusManager({ client: () => client, pods, uidInApi, clock, logger, scope });
   let pressures = (): readonly string[] => [];
-  let isGoingOff = (): boolean => false;
-  const surroundings = {
+  let isShuttingDown = (): boolean => false;
+  const shared = {
     pods,
     statics,
-    // Their variables need the services.
+    // Service environment variables need the list of Services.
     apiReady: (signal: AbortSignal) => informers.services.synced(signal),
     services: () => informers.services.list(),
     events,
@@ -73,17 +74,17 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
       allowedUnsafeSysctls: config.allowedUnsafeSysctls,
       hasAppArmor: await hasAppArmor(),
       pressures: () => pressures(),
-      isGoingOff: () => isGoingOff(),
+      isShuttingDown: () => isShuttingDown(),
     }),
   };
   const { workers, cache, network, probes, devices, volumes } = await assemble(
     config,
     adapters,
     description,
-    surroundings,
+    shared,
     scope,
   );
-  const agent = new NodeAgent({
+  const nodeStatus = new NodeStatusManager({
     client,
     nodes: informers.nodes,
     runtime,
@@ -96,51 +97,51 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     systemInfo: async () => systemInfo(await runtime.version()),
     volumesInUse: () => volumes.inUse,
     ...(devices !== undefined && { devices: () => devices.amounts }),
-    facts: () =>
+    health: () =>
       Promise.resolve({
         pressures: pressures(),
-        problems: [network.problem, cache.problem, isGoingOff() ? 'node is shutting down' : undefined].filter(
+        problems: [network.problem, cache.problem, isShuttingDown() ? 'node is shutting down' : undefined].filter(
           (problem) => problem !== undefined,
         ),
       }),
   });
-  if (devices !== undefined) devices.onChange = () => agent.checkNow();
+  if (devices !== undefined) devices.onChange = () => nodeStatus.checkNow();
   if (!isHollow) {
-    const onConditions = () => agent.checkNow();
-    pressures = relievePressure(config, adapters, { workers, cache, events, onConditions, scope });
+    const onConditions = () => nodeStatus.checkNow();
+    pressures = startEviction(config, adapters, { workers, cache, events, onConditions, scope });
   }
-  if (adapters.machine !== undefined) {
+  if (adapters.inhibitor !== undefined) {
     const shutdown = new GracefulShutdown({
-      machine: adapters.machine,
+      inhibitor: adapters.inhibitor,
       grace: config.shutdown,
       workers,
-      onChange: () => agent.checkNow(),
+      onChange: () => nodeStatus.checkNow(),
       clock,
       logger,
     });
-    isGoingOff = () => shutdown.isGoingOff;
-    scope.run('the end of the machine', (signal) => shutdown.run(signal));
+    isShuttingDown = () => shutdown.isShuttingDown;
+    scope.run('graceful node shutdown', (signal) => shutdown.run(signal));
   }
   await network.start();
   const podCidrs = () => {
-    const cidrs = config.podCidrs.length > 0 ? config.podCidrs : podCidrsOf(agent.node ?? {});
+    const cidrs = config.podCidrs.length > 0 ? config.podCidrs : podCidrsOf(nodeStatus.node ?? {});
     return primaryFirst(cidrs, config.nodeIps[0] ?? '');
   };
   const onReady = () => {
-    agent.checkNow();
+    nodeStatus.checkNow();
     workers.wakeAll();
   };
-  followNodes({ nodeName: config.nodeName, network, nodes: informers.nodes, podCidrs, onReady, clock, logger, scope });
-  const lease = { nodeName: config.nodeName, durationSeconds: config.leaseSeconds, node: () => agent.node };
-  scope.run('node status', (signal) => agent.run(signal));
+  syncRoutes({ nodeName: config.nodeName, network, nodes: informers.nodes, podCidrs, onReady, clock, logger, scope });
+  const lease = { nodeName: config.nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
+  scope.run('node status', (signal) => nodeStatus.run(signal));
   scope.run('node lease', async (signal) => {
-    await agent.registered;
+    await nodeStatus.registered;
     await keepNodeLease({ client, clock, logger, ...lease }, signal);
   });
   status.start();
   cache.start();
   if (statics !== undefined) {
-    keepMirrorPods({ client, pods: informers.pods, statics, node: () => agent.node, clock, logger, scope });
+    keepMirrorPods({ client, pods: informers.pods, statics, node: () => nodeStatus.node, clock, logger, scope });
     scope.run('static pods', (signal) => statics.run(signal));
   }
   scope.run('pods', (signal) => workers.start(signal));
@@ -153,7 +154,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const persistent = (podUid: string) => volumes.persistent(podUid);
   const place = isHollow ? undefined : { rootDirectory, persistent, machine: linuxMachine(clock), run: adapters.run };
   const stats = nodeStats({ description, directory, runtime, clock, probes: () => probes.families(), place });
-  return { health: healthOf(cache), directory, stats };
+  return { health: createHealth(cache), directory, stats };
 }
 
 function withStatus(pod: Pod, status: StatusManager): Pod {
@@ -161,7 +162,7 @@ function withStatus(pod: Pod, status: StatusManager): Pod {
   return reported === undefined ? pod : { ...pod, status: { ...pod.status, ...reported } };
 }
 
-function healthOf(cache: RuntimeCache): Health {
+function createHealth(cache: Pleg): Health {
   const health = new Health();
   health.addLive('runtime', () => cache.problem);
   return health;

@@ -1,4 +1,4 @@
-// The kubelet as a process.
+// The kubelet's entry point: reads the flags and builds the real adapters.
 import { mkdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { DelegatedAccess } from '@wherry/client';
@@ -7,7 +7,7 @@ import { connectToApi } from './certificates/client-credentials.ts';
 import { type ServingCredentials, servingCredentials } from './certificates/serving-credentials.ts';
 import { cpuShares } from './cgroups/plan/container-cgroup.ts';
 import { describeNode, type KubeletAdapters, type KubeletConfig } from './config/kubelet-config.ts';
-import { shownConfiguration } from './config/plan/configz.ts';
+import { configz } from './config/plan/configz.ts';
 import { listOf, parseLabels, parseNodeIps, parseTaint } from './config/plan/node-flags.ts';
 import { parseThresholds } from './eviction/plan/eviction.ts';
 import { kubeletFlags } from './flags.ts';
@@ -15,9 +15,9 @@ import { hollowAdapters } from './hollow/adapters.ts';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { runCommand } from './host/commands.ts';
 import { startKubelet } from './kubelet.ts';
-import { KernelWiring } from './network/kernel-plugin.ts';
+import { KernelNetworkPlugin } from './network/kernel-plugin.ts';
 import { NodeFirewall } from './network/node-firewall.ts';
-import { policiesFirst } from './network/wait-for-policies.ts';
+import { waitForPolicies } from './network/wait-for-policies.ts';
 import { realProber } from './probes/prober.ts';
 import { connectDocker } from './runtime/docker/connect.ts';
 import type { Runtime } from './runtime/runtime.ts';
@@ -30,7 +30,7 @@ type Flags = FlagValues<typeof kubeletFlags>;
 runDaemon({ name: 'kubelet', flags: kubeletFlags, start });
 
 const LOG_FOLDER = '/var/log';
-/** How long to wait before an engine that does not answer is asked again. */
+/** Interval between attempts to connect to the engine. */
 const engineRetryMs = 1_000;
 
 function configOf(flags: Flags): KubeletConfig {
@@ -56,7 +56,7 @@ function configOf(flags: Flags): KubeletConfig {
     drainMs: flags['service-drain-period'],
     allowedUnsafeSysctls: flags['allowed-unsafe-sysctls'],
     manifestPath: flags['pod-manifest-path'],
-    imageGarbage: {
+    imageGc: {
       high: flags['image-gc-high-threshold'] / 100,
       low: flags['image-gc-low-threshold'] / 100,
       ageMsMin: flags['minimum-image-ttl-duration'],
@@ -73,7 +73,7 @@ function configOf(flags: Flags): KubeletConfig {
   };
 }
 
-/** The engine may be restarting: a kubelet waits for it. */
+/** Retries until the engine answers, since it may be restarting. */
 async function dockerRuntime(flags: Flags, config: KubeletConfig, host: Host): Promise<Runtime> {
   const { cpuMillis, memoryBytes } = await describeNode(config);
   const owner = { cluster: flags['cluster-name'], node: flags['hostname-override'] };
@@ -96,7 +96,7 @@ async function dockerRuntime(flags: Flags, config: KubeletConfig, host: Host): P
   }
 }
 
-async function adaptersOf(flags: Flags, config: KubeletConfig, host: Host): Promise<KubeletAdapters> {
+async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): Promise<KubeletAdapters> {
   const { clock, random, logger, metrics, scope } = host;
   const client = await connectToApi({
     faults: host.faults,
@@ -119,14 +119,14 @@ async function adaptersOf(flags: Flags, config: KubeletConfig, host: Host): Prom
   return {
     ...common,
     runtime,
-    wiring: policiesFirst(new KernelWiring(runCommand, new NodeFirewall(commandRunner(), logger)), {
+    networkPlugin: waitForPolicies(new KernelNetworkPlugin(runCommand, new NodeFirewall(commandRunner(), logger)), {
       run: commandRunner(),
       waitMs: flags['network-policy-wait'],
       clock,
       logger,
     }),
     prober: realProber(runtime, clock),
-    ...(flags['shutdown-grace-period'] > 0 && { machine: new Logind(runCommand) }),
+    ...(flags['shutdown-grace-period'] > 0 && { inhibitor: new Logind(runCommand) }),
   };
 }
 
@@ -134,7 +134,7 @@ function certificateDirectory(flags: Flags): string {
   return resolve(flags['cert-dir'] ?? join(flags['root-dir'], 'pki'));
 }
 
-function servingOf(
+function loadServingCredentials(
   flags: Flags,
   { client, clock, random, logger, scope }: KubeletAdapters,
 ): Promise<ServingCredentials> {
@@ -157,11 +157,11 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const config = configOf(flags);
   await mkdir(config.rootDirectory, { recursive: true });
   const clientCa = await readFile(flags['client-ca-file'], 'utf8');
-  const adapters = await adaptersOf(flags, config, host);
-  const serving = await servingOf(flags, adapters);
+  const adapters = await createAdapters(flags, config, host);
+  const serving = await loadServingCredentials(flags, adapters);
   const kubelet = await startKubelet(config, adapters);
   const { clock, logger, metrics, scope } = host;
-  const configuration = shownConfiguration(config);
+  const configuration = configz(config);
   const isHollow = flags.runtime === 'hollow';
   const server = new KubeletServer({
     address: flags.address,

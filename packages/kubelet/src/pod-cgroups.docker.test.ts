@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Pod, ResourceRequirements } from '@wherry/api';
 import { systemClock } from '@wherry/daemon';
 import { afterAll, afterEach, expect, it } from 'vitest';
-import { cgroupMounts, cgroupPlace } from './cgroups/plan/resource-usage.ts';
+import { cgroupMounts, cgroupPaths } from './cgroups/plan/resource-usage.ts';
 import { parseThresholds } from './eviction/plan/eviction.ts';
 import { runCommand } from './host/commands.ts';
 import { busybox, DockerNode, removeNodeRules } from './testing/docker-node.ts';
@@ -20,12 +20,12 @@ const mebibyte = 1 << 20;
 /** Folders of a pod's group, by a process of the pod. */
 function foldersOf(pid: number): readonly string[] {
   const mounts = cgroupMounts(readFileSync('/proc/self/mountinfo', 'utf8'));
-  const place = cgroupPlace(mounts, readFileSync(`/proc/${pid}/cgroup`, 'utf8'));
+  const place = cgroupPaths(mounts, readFileSync(`/proc/${pid}/cgroup`, 'utf8'));
   if (place === undefined) throw new Error('no control groups');
   return (place.version === 1 ? [place.cpu, place.memory] : [place.path]).map((folder) => dirname(folder));
 }
 
-/** The pod's groups, in systemd's words too, which has no dashes in names. */
+/** The pod's cgroups, also under systemd's names, which have no dashes. */
 async function groupsLeft(uid: string): Promise<string> {
   const pattern = `*pod${uid.replaceAll('-', '?')}*`;
   return (await runCommand('find', ['/sys/fs/cgroup', '-type', 'd', '-name', pattern])).trim();

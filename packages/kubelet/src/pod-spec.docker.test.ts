@@ -1,4 +1,4 @@
-// What containers find of what their pods' specs ask for, and what becomes of pods that nobody could run.
+// Pod spec fields as a container sees them, and pods that cannot run.
 import { readlinkSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -229,7 +229,7 @@ describe('a container has', () => {
 });
 
 describe('a pod that asks for', () => {
-  it.each(refused)('$name is told why it has to wait', async (one) => {
+  it.each(refused)('$name waits with the reason', async (one) => {
     const name = nameOf(refused, one, 'refused');
     const waiting = () => containerOf(test.api, name)?.state?.waiting?.reason;
     await until(`it waits for ${one.waiting}`, () => waiting() === one.waiting, 60_000);
@@ -246,7 +246,7 @@ it.each([
   ['fails', 'echo logged; exit 1', 'logged\n'],
   ['succeeds', 'echo logged', undefined],
   ['writes', 'echo logged; echo written > /dev/termination-log; exit 1', 'written\n'],
-])('with FallbackToLogsOnError, the last words of one that %s', async (name, script, message) => {
+])('with FallbackToLogsOnError, the termination message of one that %s', async (name, script, message) => {
   const container = { ...shell(script), terminationMessagePolicy: 'FallbackToLogsOnError' };
   putPod(test.api, { name, spec: { restartPolicy: 'Never' }, container });
   const end = () => containerOf(test.api, name)?.state?.terminated;
@@ -254,7 +254,7 @@ it.each([
   expect(end()?.message).toBe(message);
 });
 
-it('hooks that never end hold up nobody but their pod, and that for its grace period', async () => {
+it('a hook that never ends blocks only its own pod, and only for the grace period', async () => {
   const { api } = test;
   const forever = { exec: { command: ['/busybox', 'sleep', '1000'] } };
   const spec = { terminationGracePeriodSeconds: 2 };

@@ -1,6 +1,5 @@
-// ConfigMaps and Secrets that pods refer to. Read on demand and shared: an answer serves every pod that asked before
-// it arrived, and running pods read again once it is a sync period old. The API server allows a node no more than the
-// objects its own pods name, so there is no informer over all of them.
+// Reads the objects that pods refer to, on demand. Concurrent readers share a request, and each reader says how old a
+// response may be. There is no informer, because the Node authorizer allows a node only the objects that its pods name.
 import {
   type ApiObject,
   type ConfigMap,
@@ -15,14 +14,14 @@ import type { Clock } from '@wherry/daemon';
 import { withDeadline } from '../concurrency/deadline.ts';
 
 interface Entry<T> {
-  /** When the request was sent: what was written before that is in the answer. */
-  readonly askedAtMs: number;
-  readonly answer: Promise<T | undefined>;
+  /** When the request was sent. The response includes all writes before that. */
+  readonly requestedAtMs: number;
+  readonly response: Promise<T | undefined>;
 }
 
-/** An API server that takes longer is as good as away. */
-const answerMsMax = 5_000;
-/** Objects kept at most; the oldest answers go first. */
+/** After this time the API server counts as unreachable. */
+const requestMsMax = 5_000;
+/** Maximum of cached objects; the oldest is dropped first. */
 const entriesMax = 2_000;
 
 /** Objects of one resource by key; `notOlderThanMs` is on the clock's monotonic reading. */
@@ -38,29 +37,29 @@ export class ObjectCache<T extends ApiObject> {
     this.#resource = resource;
   }
 
-  /** @param namespace '' for objects without */
+  /** @param namespace '' for a cluster-scoped object */
   get(namespace: string, name: string, notOlderThanMs: number): Promise<T | undefined> {
     const key = `${namespace}/${name}`;
     const known = this.#entries.get(key);
-    if (known !== undefined && known.askedAtMs >= notOlderThanMs) return known.answer;
-    const entry = { askedAtMs: this.#clock.monotonicMs(), answer: this.#fetch(namespace, name, known?.answer) };
+    if (known !== undefined && known.requestedAtMs >= notOlderThanMs) return known.response;
+    const entry = { requestedAtMs: this.#clock.monotonicMs(), response: this.#fetch(namespace, name, known?.response) };
     this.#entries.delete(key);
     this.#entries.set(key, entry);
-    // A failure is told to those who wait, and asked again by the next.
-    entry.answer.catch(() => {
+    // Failures are not cached: current readers get the error, and the next one tries again.
+    entry.response.catch(() => {
       if (this.#entries.get(key) !== entry) return;
       this.#entries.delete(key);
       if (known !== undefined) this.#entries.set(key, known);
     });
     const oldest = this.#entries.keys().next().value;
     if (this.#entries.size > entriesMax && oldest !== undefined) this.#entries.delete(oldest);
-    return entry.answer;
+    return entry.response;
   }
 
-  /** While the API server is away the last answer serves: a container must be able to start again without it. */
+  /** Falls back to the last response while the API server is unreachable, so that containers can still restart. */
   async #fetch(namespace: string, name: string, last: Promise<T | undefined> | undefined): Promise<T | undefined> {
     try {
-      return await withDeadline(this.#clock, answerMsMax, undefined, (signal) =>
+      return await withDeadline(this.#clock, requestMsMax, undefined, (signal) =>
         this.#client.get(this.#resource, name, namespace === '' ? { signal } : { namespace, signal }),
       );
     } catch (error) {

@@ -1,10 +1,10 @@
-// Events about pods and their containers, in upstream's words.
+// Records events about pods and their containers.
 import type { ObjectReference, Pod } from '@wherry/api';
 import { fieldOfContainer } from '../podspec/pod-containers.ts';
 
 export type EventType = 'Normal' | 'Warning';
 
-/** The part of an EventRecorder that is needed here. */
+/** The part of EventRecorder that the kubelet uses. */
 export interface EventSink {
   event(regarding: ObjectReference, type: EventType, reason: string, message: string): void;
 }

@@ -1,5 +1,5 @@
 import type { Pod } from '@wherry/api';
 import type { Informer } from '@wherry/client';
 
-/** The pods of this node as the API shows them: an informer, or one node's share of an informer of many nodes. */
+/** This node's pods in the API: an informer, or one node's part of an informer that many nodes share. */
 export type PodSource = Pick<Informer<Pod>, 'get' | 'list' | 'onChange' | 'synced'>;

@@ -1,4 +1,4 @@
-// Builds everything that works on the pods of one node and joins it together.
+// Builds the components that run the pods of one node, and connects them. Real and hollow nodes both start here.
 import { join } from 'node:path';
 import type { Container, Pod, Service } from '@wherry/api';
 import type { Scope } from '@wherry/daemon';
@@ -8,12 +8,12 @@ import type { PodSource } from '../apiclient/pod-source.ts';
 import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
 import { DeviceManager } from '../devices/device-manager.ts';
 import { ImagePuller } from '../images/image-puller.ts';
-import { ImageKeys } from '../images/pull-records.ts';
+import { PullRecords } from '../images/pull-records.ts';
 import { readHostResolver } from '../network/host-resolver.ts';
 import { PodNetwork } from '../network/pod-network.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';
-import { containerSpec, type NodePlace } from '../pods/container-spec.ts';
-import { RuntimeCache } from '../pods/pleg.ts';
+import { containerSpec, type NodeHost } from '../pods/container-spec.ts';
+import { Pleg } from '../pods/pleg.ts';
 import type { PodAdmission } from '../pods/pod-admission.ts';
 import type { ContainerServices, PodEnvironment } from '../pods/pod-environment.ts';
 import { PodWorkers } from '../pods/pod-workers.ts';
@@ -29,11 +29,11 @@ import { CsiVolumes } from '../volumes/csi/csi-volumes.ts';
 import { PluginRegistry, type RegisteredDriver } from '../volumes/csi/plugin-registry.ts';
 import { ServiceAccountTokens } from '../volumes/objects/service-account-tokens.ts';
 import { apiStorageObjects } from '../volumes/objects/storage-objects.ts';
-import { StoredVolumes } from '../volumes/persistent-volumes.ts';
+import { PersistentVolumes } from '../volumes/persistent-volumes.ts';
 import { DiskVolumes, type PodVolumes } from '../volumes/pod-volumes.ts';
 
-/** What a node shares with the other nodes of its process, if there are any. */
-export interface Surroundings {
+/** Dependencies that all nodes of one process share. */
+export interface SharedDependencies {
   readonly pods: PodSource;
   readonly services: () => readonly Service[];
   readonly events: EventSink;
@@ -41,13 +41,13 @@ export interface Surroundings {
   readonly counts: RunningCounts;
   readonly statics?: StaticPods | undefined;
   readonly apiReady?: (signal: AbortSignal) => Promise<void>;
-  /** undefined: pods are taken as they are bound. */
+  /** Undefined when every bound pod is accepted (hollow nodes). */
   readonly admission: PodAdmission | undefined;
 }
 
 export interface Parts {
   readonly workers: PodWorkers;
-  readonly cache: RuntimeCache;
+  readonly cache: Pleg;
   readonly network: PodNetwork;
   readonly probes: ProbeManager;
   /** Undefined on hollow nodes. */
@@ -62,19 +62,19 @@ export async function assemble(
   config: KubeletConfig,
   adapters: KubeletAdapters,
   description: NodeDescription,
-  surroundings: Surroundings,
+  shared: SharedDependencies,
   scope: Scope,
 ): Promise<Parts> {
   const { runtime, clock, random, logger, stubs } = adapters;
   const isHollow = stubs !== undefined;
-  const { services, status, counts } = surroundings;
-  const events = podEvents(surroundings.events);
-  const place: NodePlace = {
+  const { services, status, counts } = shared;
+  const events = podEvents(shared.events);
+  const place: NodeHost = {
     hostIps: config.nodeIps,
     rootDirectory: isHollow ? undefined : config.rootDirectory,
   };
   const wake = (uid: string): void => workers.wake(uid);
-  const cache = new RuntimeCache({
+  const cache = new Pleg({
     runtime,
     clock,
     logger,
@@ -84,7 +84,7 @@ export async function assemble(
     onChange: wake,
   });
   const network = new PodNetwork({
-    wiring: adapters.wiring,
+    networkPlugin: adapters.networkPlugin,
     nodeName: config.nodeName,
     clusterCidrs: config.clusterCidrs,
     stateFile: isHollow ? undefined : join(config.rootDirectory, 'last-pod-address'),
@@ -97,7 +97,7 @@ export async function assemble(
     await devices.start();
     containerServices = await realServices(config, adapters, description, place, services, events, devices, scope);
   }
-  const probes = new ProbeManager({ run: adapters.prober, events, clock, random, logger, scope, onVerdict: wake });
+  const probes = new ProbeManager({ run: adapters.prober, events, clock, random, logger, scope, onStatusChange: wake });
   const environment: PodEnvironment = {
     runtime,
     cache,
@@ -113,9 +113,9 @@ export async function assemble(
     dns: { nameservers: config.clusterDns, domain: config.clusterDomain },
     hostResolver: () => readHostResolver(config.resolvConf),
     drainMs: config.drainMs,
-    admission: surroundings.admission,
+    admission: shared.admission,
   };
-  const { pods, statics, apiReady } = surroundings;
+  const { pods, statics, apiReady } = shared;
   const workers: PodWorkers = new PodWorkers(
     { pods, statics, ...(apiReady !== undefined && { apiReady }), scope, podsMax: config.podsMax },
     environment,
@@ -127,7 +127,7 @@ async function realServices(
   config: KubeletConfig,
   adapters: KubeletAdapters,
   description: NodeDescription,
-  place: NodePlace,
+  place: NodeHost,
   services: () => readonly Service[],
   events: PodEnvironment['events'],
   devices: DeviceManager,
@@ -146,9 +146,9 @@ async function realServices(
     allocatable,
     memoryCapacityBytes: memoryBytes,
     run,
-    devices: (pod: Pod, container: Container) => devices.grant(pod, container),
+    devices: (pod: Pod, container: Container) => devices.allocate(pod, container),
   };
-  const keys = new ImageKeys(join(config.rootDirectory, 'image-keys.json'));
+  const keys = new PullRecords(join(config.rootDirectory, 'image-keys.json'));
   return {
     volumes: await diskVolumes(config, adapters, allocatable, references, scope),
     puller: new ImagePuller({ runtime, references, events, clock, keys }),
@@ -174,8 +174,8 @@ async function diskVolumes(
   const publish = (drivers: readonly RegisteredDriver[]) => publishDrivers(client, nodeName, drivers);
   const registry = new PluginRegistry({ rootDirectory, publish, clock, logger, scope });
   const csi = new CsiVolumes({ rootDirectory, nodeName, registry, references, objects, tokens, run });
-  const stored = new StoredVolumes({ rootDirectory, objects, csi, run });
-  const volumes = new DiskVolumes({ rootDirectory, sources, csi, stored, runtime, run, clock, logger });
+  const persistentVolumes = new PersistentVolumes({ rootDirectory, objects, csi, run });
+  const volumes = new DiskVolumes({ rootDirectory, sources, csi, persistentVolumes, runtime, run, clock, logger });
   await volumes.prepare();
   await registry.start();
   return volumes;

@@ -1,13 +1,13 @@
-// Evictions and image garbage, put together with what this machine can tell.
+// Connects the eviction manager and image garbage collection to this machine's statistics.
 import type { Pod } from '@wherry/api';
 import type { Scope } from '@wherry/daemon';
 import type { EventSink } from '../apiclient/pod-events.ts';
 import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
 import { EvictionManager } from '../eviction/eviction-manager.ts';
-import { memoryRoom, type Observations } from '../eviction/plan/eviction.ts';
-import { measure } from '../host/machine-info.ts';
-import { ImageCollector } from '../images/image-gc-manager.ts';
-import type { RuntimeCache } from '../pods/pleg.ts';
+import { memoryObservation, type Observations } from '../eviction/plan/eviction.ts';
+import { measureHost } from '../host/machine-info.ts';
+import { ImageGcManager } from '../images/image-gc-manager.ts';
+import type { Pleg } from '../pods/pleg.ts';
 import type { PodWorkers } from '../pods/pod-workers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { DiskUsage } from '../stats/disk-usage.ts';
@@ -16,9 +16,9 @@ import { podUsage } from '../stats/pod-disks.ts';
 import { VolumeMeter } from '../stats/volume-meter.ts';
 
 async function observe(directory: string, runtime: Runtime): Promise<Observations> {
-  const use = await measure(directory);
+  const use = await measureHost(directory);
   return {
-    'memory.available': memoryRoom(
+    'memory.available': memoryObservation(
       { available: use.memoryAvailableBytes, capacity: use.memoryCapacityBytes },
       runtime.podsMemory(),
     ),
@@ -28,36 +28,36 @@ async function observe(directory: string, runtime: Runtime): Promise<Observation
   };
 }
 
-export interface PressureParts {
+export interface EvictionDependencies {
   readonly workers: PodWorkers;
-  readonly cache: RuntimeCache;
+  readonly cache: Pleg;
   readonly events: EventSink;
-  /** The node's conditions have changed. */
+  /** Called when the node's pressure conditions change. */
   readonly onConditions: () => void;
   readonly scope: Scope;
 }
 
-function imageCollector(config: KubeletConfig, adapters: KubeletAdapters, events: EventSink): ImageCollector {
-  const { nodeName, rootDirectory, imageGarbage: limits } = config;
+function newImageGcManager(config: KubeletConfig, adapters: KubeletAdapters, events: EventSink): ImageGcManager {
+  const { nodeName, rootDirectory, imageGc: limits } = config;
   const { runtime, clock, logger } = adapters;
   const disk = async () => {
-    const { diskCapacityBytes, diskAvailableBytes } = await measure(rootDirectory);
+    const { diskCapacityBytes, diskAvailableBytes } = await measureHost(rootDirectory);
     return { usedBytes: diskCapacityBytes - diskAvailableBytes, capacityBytes: diskCapacityBytes };
   };
-  return new ImageCollector({ limits, runtime, disk, events, nodeName, clock, logger });
+  return new ImageGcManager({ limits, runtime, disk, events, nodeName, clock, logger });
 }
 
-/** Begins to watch what the node has left. @returns which conditions of pressure hold, asked at any time */
-export function relievePressure(
+/** Starts the eviction manager and image garbage collection. @returns a getter for the current pressure conditions */
+export function startEviction(
   config: KubeletConfig,
   adapters: KubeletAdapters,
-  parts: PressureParts,
+  parts: EvictionDependencies,
 ): () => readonly string[] {
   const { runtime, run, clock, logger } = adapters;
   const { workers, cache, events, onConditions, scope } = parts;
   const { nodeName, rootDirectory, eviction } = config;
-  const images = imageCollector(config, adapters, events);
-  // Nothing is won by evicting a pod whose volumes stay.
+  const images = newImageGcManager(config, adapters, events);
+  // Persistent volumes are left out: evicting a pod does not free them.
   const persistent = () => new Map();
   const volumes = new VolumeMeter(run, clock);
   const disks = { rootDirectory, persistent, usage: new DiskUsage(clock), volumes, runtime, clock };
@@ -74,8 +74,8 @@ export function relievePressure(
     usage,
     evict: (uid, verdict, graceMs) => workers.evict(uid, verdict, graceMs),
     reclaimDisk: async () => {
-      // In this order: an image is in use for as long as a container has it.
-      const hadEnded = await workers.removeEnded();
+      // Containers first, because a container keeps its image in use.
+      const hadEnded = await workers.removeTerminated();
       return (await images.removeUnused()) || hadEnded;
     },
     onConditions,
@@ -84,7 +84,7 @@ export function relievePressure(
     clock,
     logger,
   });
-  scope.run('image garbage', (signal) => images.run(signal));
+  scope.run('image garbage collection', (signal) => images.run(signal));
   scope.run('evictions', (signal) => manager.run(signal));
   return () => manager.pressures();
 }

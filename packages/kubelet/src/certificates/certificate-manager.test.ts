@@ -7,7 +7,7 @@ import { testAuthority } from '../testing/certificates.ts';
 import { SigningApi } from '../testing/signing-api.ts';
 import { CertificateManager } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
-import type { KnownPair } from './key-pair.ts';
+import type { ParsedKeyPair } from './key-pair.ts';
 
 const template = { commonName: 'system:node:n1', organization: 'system:nodes', ipAddresses: ['10.0.0.1'] };
 const DAY_MS = 86_400_000;
@@ -16,8 +16,8 @@ let folder: string;
 let clock: VirtualClock;
 let api: SigningApi;
 let scope: Scope;
-const changes: KnownPair[] = [];
-const asked: (KnownPair | undefined)[] = [];
+const changes: ParsedKeyPair[] = [];
+const asked: (ParsedKeyPair | undefined)[] = [];
 
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wherry-certificates-'));
@@ -36,7 +36,7 @@ afterEach(async () => {
 
 const storeOf = () => new CertificateStore(join(folder, 'pki'), 'kubelet-client', clock);
 
-function start(current?: KnownPair): CertificateManager {
+function start(current?: ParsedKeyPair): CertificateManager {
   const manager = new CertificateManager(
     {
       name: 'client',
@@ -44,7 +44,7 @@ function start(current?: KnownPair): CertificateManager {
       template,
       signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
       usages: ['digital signature', 'client auth'],
-      asking: (pair, work) => {
+      withClient: (pair, work) => {
         asked.push(pair);
         return work(api.client);
       },
@@ -59,7 +59,7 @@ function start(current?: KnownPair): CertificateManager {
   return manager;
 }
 
-/** Keys are made outside of the virtual clock's sight. */
+/** Key generation takes real time, which the virtual clock does not cover. */
 async function until(what: string, holds: () => boolean, stepMs = 100): Promise<void> {
   const deadlineMs = systemClock.monotonicMs() + 10_000;
   while (!holds()) {
@@ -70,14 +70,14 @@ async function until(what: string, holds: () => boolean, stepMs = 100): Promise<
 }
 
 describe('a certificate', () => {
-  it('is asked for as upstream does, kept in one file with its key, and linked', async () => {
+  it('is requested as upstream does, stored in one file with its key, and symlinked', async () => {
     start();
     await until('it is there', () => changes.length === 1);
     expect(api.requests[0]?.spec).toMatchObject({
       signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
       usages: ['digital signature', 'client auth'],
     });
-    expect(changes[0]?.facts).toMatchObject({
+    expect(changes[0]?.info).toMatchObject({
       commonName: 'system:node:n1',
       organizations: ['system:nodes'],
       ipAddresses: ['10.0.0.1'],
@@ -88,12 +88,12 @@ describe('a certificate', () => {
     expect((await storeOf().current())?.cert.trim()).toBe(changes[0]?.cert.trim());
   });
 
-  it('is renewed between 70 and 90 % of its life, with itself as the proof', async () => {
+  it('is rotated between 70 and 90 % of its lifetime, authenticating with itself', async () => {
     api.lifeMs = 100 * DAY_MS;
     start();
     await until('it is there', () => changes.length === 1);
     const [first] = changes;
-    const bornMs = first?.facts.notBeforeMs ?? 0;
+    const bornMs = first?.info.notBeforeMs ?? 0;
     await clock.advance(bornMs + 69 * DAY_MS - clock.now());
     expect(api.requests).toHaveLength(1);
     await until('it is renewed', () => changes.length === 2, DAY_MS / 4);
@@ -103,7 +103,7 @@ describe('a certificate', () => {
     expect((await readdir(join(folder, 'pki'))).length).toBe(3);
   });
 
-  it('that is in use already is left alone until its time', async () => {
+  it('that is in use is kept until its rotation is due', async () => {
     start();
     await until('it is there', () => changes.length === 1);
     start(changes[0]);
@@ -111,17 +111,17 @@ describe('a certificate', () => {
     expect(api.requests).toHaveLength(1);
   });
 
-  it('that has expired is no proof any more', async () => {
+  it('that has expired is not used to authenticate', async () => {
     start();
     await until('it is there', () => changes.length === 1);
     api.decision = 'refuse';
-    await until('it has expired', () => clock.now() > (changes[0]?.facts.notAfterMs ?? 0), 10_000);
+    await until('it has expired', () => clock.now() > (changes[0]?.info.notAfterMs ?? 0), 10_000);
     api.decision = 'sign';
     await until('there is another', () => changes.length === 2, 1_000);
     expect(asked.at(-1)).toBeUndefined();
   });
 
-  it.each(['deny', 'refuse'] as const)('is asked for again when the cluster would %s', async (decision) => {
+  it.each(['deny', 'refuse'] as const)('is requested again when the cluster would %s', async (decision) => {
     api.decision = decision;
     start();
     await until('it was asked for', () => asked.length >= 2);
@@ -130,7 +130,7 @@ describe('a certificate', () => {
     await until('it is there', () => changes.length === 1);
   });
 
-  it('may wait for a person’s approval, with one request', async () => {
+  it('waits for a manual approval with a single request', async () => {
     api.decision = 'wait';
     start();
     await until('it was asked for', () => api.requests.length === 1);

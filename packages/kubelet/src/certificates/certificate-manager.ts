@@ -1,8 +1,9 @@
+// Upstream: staging/src/k8s.io/client-go/util/certificate/certificate_manager.go.
 import type { ApiClient } from '@wherry/client';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import type { CertificateStore } from './certificate-store.ts';
-import { type KnownPair, readPair } from './key-pair.ts';
+import { type ParsedKeyPair, readPair } from './key-pair.ts';
 import { type CertificateTemplate, renewAtMs } from './plan/rotation.ts';
 import { requestCertificate } from './signing-request.ts';
 
@@ -17,36 +18,36 @@ export interface CertificateManagerOptions {
    * Runs `work` with a client that may ask for a certificate.
    * @param current the certificate in use, unless it has expired
    */
-  readonly asking: <T>(current: KnownPair | undefined, work: (client: ApiClient) => Promise<T>) => Promise<T>;
-  readonly onChange: (pair: KnownPair) => void;
+  readonly withClient: <T>(current: ParsedKeyPair | undefined, work: (client: ApiClient) => Promise<T>) => Promise<T>;
+  readonly onChange: (pair: ParsedKeyPair) => void;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
 }
 
-/** The system's timers take no more than 24 days, and its wall clock may jump: look again at least this often. */
+/** Timers are limited to 24 days and the wall clock may jump, so the deadline is checked at least this often. */
 const SLEEP_MS_MAX = 3_600_000;
 const RETRY_MS_MIN = 2_000;
 const RETRY_MS_MAX = 32_000;
-/** However short certificates live: a signer is not asked more often. */
+/** Minimum interval between two requests to the signer, even for very short-lived certificates. */
 const BETWEEN_RENEWALS_MS = 1_000;
-/** Tells nodes that fail together apart. */
+/** Spreads the retries of nodes that failed at the same time. */
 const RETRY_JITTER = 0.1;
 
-/** Keeps one certificate of the node: asks for the first one, and for the next before the one in use ends. */
+/** Manages one certificate of the node: requests the first one, and rotates it before it expires. */
 export class CertificateManager {
   readonly #options: CertificateManagerOptions;
-  #current: KnownPair | undefined;
+  #current: ParsedKeyPair | undefined;
   #renewAtMs: number;
 
-  /** @param current what is in use already; it is renewed in time if it fits, and at once if not */
-  constructor(options: CertificateManagerOptions, current: KnownPair | undefined) {
+  /** @param current the certificate in use; it is rotated at once if it does not match the template */
+  constructor(options: CertificateManagerOptions, current: ParsedKeyPair | undefined) {
     this.#options = options;
     this.#current = current;
-    this.#renewAtMs = renewAtMs(current?.facts, options.template, options.random.next());
+    this.#renewAtMs = renewAtMs(current?.info, options.template, options.random.next());
   }
 
-  /** Renews again and again, until the signal. */
+  /** Rotates the certificate until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock } = this.#options;
     while (!signal.aborted) {
@@ -56,7 +57,7 @@ export class CertificateManager {
     }
   }
 
-  /** Asks until there is a certificate; a server that is away, or a person who must approve, may take their time. */
+  /** Retries until a certificate is issued. The API server may be down, or the approval may be manual. */
   async obtain(signal: AbortSignal): Promise<void> {
     const { name, clock, random, logger } = this.#options;
     for (let waitMs = RETRY_MS_MIN; !signal.aborted; waitMs = Math.min(waitMs * 2, RETRY_MS_MAX)) {
@@ -72,22 +73,22 @@ export class CertificateManager {
   }
 
   async #renew(signal: AbortSignal): Promise<void> {
-    const { name, store, template, signerName, usages, asking, onChange, clock, random, logger } = this.#options;
+    const { name, store, template, signerName, usages, withClient, onChange, clock, random, logger } = this.#options;
     const { newRequest } = await import('./generate.ts');
     const { request, key } = await newRequest(template);
-    const usable = this.#current !== undefined && this.#current.facts.notAfterMs > clock.now();
-    const wish = { request, signerName, usages };
-    const cert = await asking(usable ? this.#current : undefined, (client) =>
-      requestCertificate(client, wish, clock, signal),
+    const usable = this.#current !== undefined && this.#current.info.notAfterMs > clock.now();
+    const spec = { request, signerName, usages };
+    const cert = await withClient(usable ? this.#current : undefined, (client) =>
+      requestCertificate(client, spec, clock, signal),
     );
     const pair = readPair({ cert, key });
-    const renewAt = renewAtMs(pair.facts, template, random.next());
-    // A signer that gives something else than was asked for would otherwise be asked without end.
-    if (renewAt === Number.NEGATIVE_INFINITY) throw new Error('the certificate is not what was asked for');
+    const renewAt = renewAtMs(pair.info, template, random.next());
+    // Without this check, a signer that ignores the template would be asked in a tight loop.
+    if (renewAt === Number.NEGATIVE_INFINITY) throw new Error('the certificate does not match the request');
     await store.update(pair);
     this.#current = pair;
     this.#renewAtMs = Math.max(renewAt, clock.now() + BETWEEN_RENEWALS_MS);
-    const [until, next] = [rfc3339(pair.facts.notAfterMs), rfc3339(this.#renewAtMs)];
+    const [until, next] = [rfc3339(pair.info.notAfterMs), rfc3339(this.#renewAtMs)];
     logger.info({ certificate: name, until, renewAt: next }, 'got a certificate');
     onChange(pair);
   }

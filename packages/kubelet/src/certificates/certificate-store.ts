@@ -1,10 +1,11 @@
-// Where a node keeps a certificate that it renews, laid out as upstream does: one file with certificate and key for
-// each renewal, named by its time, and a link to the one in use.
+// Stores a rotated certificate on disk: one timestamped PEM file with certificate and key for each rotation, and a
+// symlink to the current one.
+// Upstream: staging/src/k8s.io/client-go/util/certificate/certificate_store.go.
 import { mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Clock } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { type KnownPair, type Pair, readPair, splitPair } from './key-pair.ts';
+import { type Pair, type ParsedKeyPair, readPair, splitPair } from './key-pair.ts';
 
 export class CertificateStore {
   readonly #directory: string;
@@ -18,13 +19,13 @@ export class CertificateStore {
     this.#clock = clock;
   }
 
-  /** The link; kubeconfigs name it. */
+  /** Path of the symlink, which kubeconfigs refer to. */
   get path(): string {
     return join(this.#directory, `${this.#name}-current.pem`);
   }
 
-  /** @returns undefined when there is none yet. @throws when there is one that cannot be used */
-  async current(): Promise<KnownPair | undefined> {
+  /** @returns undefined before the first certificate. @throws when the stored one is invalid */
+  async current(): Promise<ParsedKeyPair | undefined> {
     let text: string;
     try {
       text = await readFile(this.path, 'utf8');
@@ -39,7 +40,7 @@ export class CertificateStore {
     }
   }
 
-  /** Makes this pair the one in use; whoever reads the link sees the old one or the new one. */
+  /** Makes `pair` the current certificate. The symlink is replaced atomically. */
   async update(pair: Pair): Promise<void> {
     await mkdir(this.#directory, { recursive: true, mode: 0o700 });
     const stamp = rfc3339(this.#clock.now()).slice(0, 19).replaceAll(/[T:]/g, '-');

@@ -18,7 +18,7 @@ let api: SigningApi;
 let server: Server;
 let folder: string;
 let scope: Scope;
-/** Who asked for what: the name in a certificate, or the token. */
+/** Each request with its caller: the certificate's name, or the token. */
 let calls: { readonly who: string; readonly method: string; readonly fingerprint: string | undefined }[];
 
 beforeEach(async () => {
@@ -86,7 +86,7 @@ const asNode = async (client: Awaited<ReturnType<typeof connect>>) => {
   return calls.at(-1)?.who;
 };
 
-it('asks with the token once, and is the node from then on, also after a restart', async () => {
+it('bootstraps with the token once and then uses its certificate, also after a restart', async () => {
   expect(await asNode(await connect())).toBe('system:node:n1');
   expect(calls[0]).toMatchObject({ who: 'Bearer abcdef.0123456789abcdef', method: 'POST' });
   const text = await readFile(kubeconfigFile(), 'utf8');
@@ -95,14 +95,14 @@ it('asks with the token once, and is the node from then on, also after a restart
   expect([connection.ca, connection.token]).toEqual([authority.cert, undefined]);
   const posts = () => calls.filter(({ method }) => method === 'POST').length;
   expect(await asNode(await connect())).toBe('system:node:n1');
-  // Whoever joined needs the token no more.
+  // A node that has joined no longer needs the token.
   await rm(bootstrapFile());
   expect(await asNode(await connect())).toBe('system:node:n1');
   expect(await asNode(await connect({ rotate: false, bootstrapKubeconfig: undefined }))).toBe('system:node:n1');
   expect(posts()).toBe(1);
 });
 
-it('asks again with the token when its certificate has expired', async () => {
+it('bootstraps again when its certificate has expired', async () => {
   api.lifeMs = 1_000;
   const before = await connect({ rotate: false });
   expect(await asNode(before)).toBe('system:node:n1');
@@ -115,7 +115,7 @@ it('asks again with the token when its certificate has expired', async () => {
   ]);
 });
 
-it('renews a certificate that a kubeconfig brought, and prefers the renewed one', async () => {
+it('rotates the certificate of a kubeconfig, and prefers the rotated one', async () => {
   await rm(bootstrapFile());
   const nowMs = systemClock.now();
   const { newRequest } = await import('./generate.ts');
@@ -139,7 +139,7 @@ it('renews a certificate that a kubeconfig brought, and prefers the renewed one'
   expect(calls.at(-1)?.fingerprint).toBe(new X509Certificate(await stored()).fingerprint256);
 });
 
-it('says so when there is nothing to begin with', async () => {
+it('fails without any usable kubeconfig', async () => {
   await rm(bootstrapFile());
   await expect(connect({ bootstrapKubeconfig: undefined })).rejects.toThrow('kubelet.conf');
 });

@@ -1,4 +1,5 @@
-// The kubelet's own identity as a client of the API: from its kubeconfig, or asked for with a bootstrap token.
+// The kubelet's client certificate: read from its kubeconfig, or requested with a bootstrap token (TLS bootstrapping).
+// Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go, LoadClientCert.
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
@@ -14,7 +15,7 @@ import type { Clock, FaultInjector, Logger, Metrics, Random, Scope } from '@wher
 import { dump } from 'js-yaml';
 import { CertificateManager } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
-import { type KnownPair, readPair, splitPair } from './key-pair.ts';
+import { type ParsedKeyPair, readPair, splitPair } from './key-pair.ts';
 import type { CertificateTemplate } from './plan/rotation.ts';
 
 export interface ClientCredentialsOptions {
@@ -34,74 +35,77 @@ export interface ClientCredentialsOptions {
 const USAGES = ['digital signature', 'client auth'];
 
 /**
- * A client of the API server whose certificate is renewed while it is used. Without a valid one it is asked for with
- * the bootstrap kubeconfig first, however long that takes; the kubeconfig is then written.
+ * Returns an API client whose certificate is rotated while in use. Without a valid certificate it first requests one
+ * with the bootstrap kubeconfig, however long that takes, and then writes the kubeconfig.
  * @throws when there is neither a usable kubeconfig nor a bootstrap kubeconfig
  */
 export async function connectToApi(options: ClientCredentialsOptions): Promise<ApiClient> {
   const { kubeconfig, clock, scope, logger, rotate, faults } = options;
   const store = new CertificateStore(options.certificateDirectory, 'kubelet-client', clock);
-  const found = await startingPoint(options, store);
+  const found = await initialCredentials(options, store);
   if (found.kind === 'ready' && !rotate) {
     const client = createClient({ ...found.connection, faults }, options.metrics);
     scope.onClose(() => client.close());
     return client;
   }
   let transport: SwitchingTransport | undefined;
-  const manager = managerOf(options, store, found, (pair) =>
+  const manager = newCertificateManager(options, store, found, (pair) =>
     transport?.use({ ...withPair(found.connection, pair), faults }),
   );
   if (found.kind === 'bootstrap') {
-    logger.info({ server: found.connection.server }, 'asking for a client certificate with the bootstrap kubeconfig');
+    logger.info({ server: found.connection.server }, 'requesting a client certificate with the bootstrap kubeconfig');
     await manager.obtain(scope.signal);
     scope.signal.throwIfAborted();
     await writeKubeconfig(kubeconfig, found.connection, store.path);
   }
   const first = found.kind === 'ready' ? found.connection : readConnection(kubeconfig);
-  const made = new SwitchingTransport({ ...first, faults }, clock);
-  transport = made;
-  scope.onClose(() => made.close());
+  const switching = new SwitchingTransport({ ...first, faults }, clock);
+  transport = switching;
+  scope.onClose(() => switching.close());
   if (rotate) scope.run('client certificate', (signal) => manager.run(signal));
-  return new ApiClient(countedTransport(made, first.server, options.metrics));
+  return new ApiClient(countedTransport(switching, first.server, options.metrics));
 }
 
-type StartingPoint =
-  | { readonly kind: 'ready'; readonly connection: ServerConnection; readonly pair: KnownPair | undefined }
-  /** Nothing of its own yet: the connection is the bootstrapper's. */
+type InitialCredentials =
+  | { readonly kind: 'ready'; readonly connection: ServerConnection; readonly pair: ParsedKeyPair | undefined }
+  /** The node has no certificate yet: `connection` comes from the bootstrap kubeconfig. */
   | { readonly kind: 'bootstrap'; readonly connection: ServerConnection; readonly pair: undefined };
 
-async function startingPoint(options: ClientCredentialsOptions, store: CertificateStore): Promise<StartingPoint> {
+async function initialCredentials(
+  options: ClientCredentialsOptions,
+  store: CertificateStore,
+): Promise<InitialCredentials> {
   const { kubeconfig, bootstrapKubeconfig, logger } = options;
   if (bootstrapKubeconfig === undefined || existsSync(kubeconfig)) {
     try {
       return await ownCredentials(options, store);
     } catch (error) {
       if (bootstrapKubeconfig === undefined || !existsSync(bootstrapKubeconfig)) throw error;
-      logger.warn({ err: error, kubeconfig }, 'cannot use the credentials that are there, asking for new ones');
+      logger.warn({ err: error, kubeconfig }, 'cannot use the existing credentials, requesting new ones');
     }
   }
   return { kind: 'bootstrap', connection: readConnection(bootstrapKubeconfig), pair: undefined };
 }
 
-/** A certificate that was renewed counts more than what the kubeconfig itself holds. */
-async function ownCredentials(options: ClientCredentialsOptions, store: CertificateStore): Promise<StartingPoint> {
+/** A rotated certificate takes precedence over the one in the kubeconfig. */
+async function ownCredentials(options: ClientCredentialsOptions, store: CertificateStore): Promise<InitialCredentials> {
   const { kubeconfig, bootstrapKubeconfig, rotate, clock } = options;
   const connection = readConnection(kubeconfig);
   const { cert, key } = connection;
   const named = cert === undefined || key === undefined ? undefined : readPair(splitPair(`${cert}\n${key}`));
   const renewed = rotate ? await store.current() : undefined;
-  const pair = renewed !== undefined && renewed.facts.notAfterMs > clock.now() ? renewed : named;
-  if (bootstrapKubeconfig !== undefined && pair !== undefined && pair.facts.notAfterMs <= clock.now()) {
+  const pair = renewed !== undefined && renewed.info.notAfterMs > clock.now() ? renewed : named;
+  if (bootstrapKubeconfig !== undefined && pair !== undefined && pair.info.notAfterMs <= clock.now()) {
     throw new Error(`the client certificate of ${kubeconfig} has expired`);
   }
   return { kind: 'ready', connection: pair === undefined ? connection : withPair(connection, pair), pair };
 }
 
-function managerOf(
+function newCertificateManager(
   options: ClientCredentialsOptions,
   store: CertificateStore,
-  found: StartingPoint,
-  onChange: (pair: KnownPair) => void,
+  found: InitialCredentials,
+  onChange: (pair: ParsedKeyPair) => void,
 ): CertificateManager {
   const { nodeName, bootstrapKubeconfig, clock, random, logger } = options;
   const template: CertificateTemplate = {
@@ -109,8 +113,8 @@ function managerOf(
     organization: 'system:nodes',
     ipAddresses: [],
   };
-  /** With the certificate in use; with the bootstrapper's token when there is none, or it has expired. */
-  const connectionFor = (current: KnownPair | undefined): ServerConnection => {
+  /** Uses the current certificate, or the bootstrap token if there is no valid one. */
+  const connectionFor = (current: ParsedKeyPair | undefined): ServerConnection => {
     if (current !== undefined) return withPair(found.connection, current);
     return bootstrapKubeconfig !== undefined && existsSync(bootstrapKubeconfig)
       ? readConnection(bootstrapKubeconfig)
@@ -123,7 +127,7 @@ function managerOf(
       template,
       signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
       usages: USAGES,
-      asking: async (current, work) => {
+      withClient: async (current, work) => {
         const client = createClient({ ...connectionFor(current), faults: options.faults });
         try {
           return await work(client);
@@ -144,16 +148,16 @@ function readConnection(path: string): ServerConnection {
   const base = dirname(resolve(path));
   const read = (file: string) => readFileSync(resolve(base, file), 'utf8');
   const { connection } = loadKubeconfig(readFileSync(path), read);
-  // Also the name under which the server notes what kubelets write.
+  // The API server also uses the user agent as the default field manager.
   return { ...connection, userAgent: 'kubelet' };
 }
 
-/** A certificate stands instead of a token, not beside it. */
-function withPair({ token: _, ...connection }: ServerConnection, pair: KnownPair): ServerConnection {
+/** The certificate replaces a token. */
+function withPair({ token: _, ...connection }: ServerConnection, pair: ParsedKeyPair): ServerConnection {
   return { ...connection, cert: pair.cert, key: pair.key };
 }
 
-/** It names the link to the certificate in use, so it stays right when that is renewed. */
+/** The kubeconfig refers to the symlink of the current certificate, so it stays valid after a rotation. */
 async function writeKubeconfig(path: string, connection: ServerConnection, pemPath: string): Promise<void> {
   const { server, ca, tlsServerName, insecureSkipTlsVerify } = connection;
   const pem = resolve(pemPath);

@@ -1,5 +1,5 @@
-// Keys, requests and the certificate that a node makes for itself. The library is large and seldom needed: whoever
-// wants this file imports it when the time has come. It looks its parts up through reflection metadata.
+// Generates keys, signing requests and self-signed certificates. The X.509 library is large and rarely needed, so this
+// module is imported on demand. The library needs reflect-metadata for its dependency injection.
 import 'reflect-metadata';
 import { webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
@@ -10,7 +10,7 @@ import type { CertificateTemplate } from './plan/rotation.ts';
 const curve = { name: 'ECDSA', namedCurve: 'P-256' } as const;
 const signature = { name: 'ECDSA', hash: 'SHA-256' } as const;
 const YEAR_MS = 365 * 24 * 3_600_000;
-/** Certificates begin a little earlier than now, for hosts whose clocks are behind. */
+/** Certificates are backdated, for hosts whose clocks are behind. */
 const CLOCK_SKEW_MS = 5 * 60_000;
 const SERIAL_BYTES = 16;
 
@@ -23,12 +23,12 @@ export async function newRequest(
     name: subjectOf(template),
     keys,
     signingAlgorithm: signature,
-    extensions: namesOf(template),
+    extensions: altNameExtensions(template),
   });
   return { request: `${request.toString('pem')}\n`, key: await keyPem(keys) };
 }
 
-/** What a node serves with until somebody whom others trust has signed something better. */
+/** The serving certificate that a node uses until the cluster has signed one. */
 export async function newSelfSigned(template: CertificateTemplate, nowMs: number, random: Random): Promise<Pair> {
   const keys = await newKeys();
   const serial = random.bytes(SERIAL_BYTES);
@@ -42,7 +42,7 @@ export async function newSelfSigned(template: CertificateTemplate, nowMs: number
     extensions: [
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
       new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth]),
-      ...namesOf(template),
+      ...altNameExtensions(template),
     ],
   });
   return { cert: `${certificate.toString('pem')}\n`, key: await keyPem(keys) };
@@ -52,7 +52,7 @@ function subjectOf({ organization, commonName }: CertificateTemplate): x509.Json
   return [{ O: [organization] }, { CN: [commonName] }];
 }
 
-function namesOf({ ipAddresses }: CertificateTemplate): x509.Extension[] {
+function altNameExtensions({ ipAddresses }: CertificateTemplate): x509.Extension[] {
   if (ipAddresses.length === 0) return [];
   return [new x509.SubjectAlternativeNameExtension(ipAddresses.map((value) => ({ type: 'ip', value })))];
 }

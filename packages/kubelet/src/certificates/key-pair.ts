@@ -1,6 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import ipaddr from 'ipaddr.js';
-import type { CertificateFacts } from './plan/rotation.ts';
+import type { CertificateInfo } from './plan/rotation.ts';
 
 /** A certificate and its key, as PEM. */
 export interface Pair {
@@ -8,13 +8,13 @@ export interface Pair {
   readonly key: string;
 }
 
-/** A pair that was read and fits together. */
-export interface KnownPair extends Pair {
-  readonly facts: CertificateFacts;
+/** A parsed pair whose key matches its certificate. */
+export interface ParsedKeyPair extends Pair {
+  readonly info: CertificateInfo;
 }
 
-/** @throws when either part cannot be read, or they do not belong together */
-export function readPair(pair: Pair): KnownPair {
+/** @throws when either part cannot be parsed, or the key does not match */
+export function readPair(pair: Pair): ParsedKeyPair {
   const certificate = new X509Certificate(pair.cert);
   if (!certificate.checkPrivateKey(createPrivateKey(pair.key)))
     throw new Error('the key does not belong to the certificate');
@@ -24,10 +24,10 @@ export function readPair(pair: Pair): KnownPair {
   const names = certificate.subjectAltName?.split(', ') ?? [];
   return {
     ...pair,
-    facts: {
+    info: {
       commonName: all('CN')[0] ?? '',
       organizations: all('O'),
-      // Those of IPv6 are written in full there.
+      // Node prints IPv6 addresses uncompressed.
       ipAddresses: names
         .filter((name) => name.startsWith('IP Address:'))
         .map((name) => ipaddr.parse(name.slice('IP Address:'.length)).toString()),
@@ -40,7 +40,7 @@ export function readPair(pair: Pair): KnownPair {
 const certificateBlock = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----\n?/g;
 const keyBlock = /-----BEGIN (?:[A-Z]+ )?PRIVATE KEY-----[\s\S]+?-----END (?:[A-Z]+ )?PRIVATE KEY-----\n?/;
 
-/** Takes apart a file that holds both. @throws when it lacks one */
+/** Splits a PEM file into certificates and key. @throws when either is missing */
 export function splitPair(pem: string): Pair {
   const cert = pem.match(certificateBlock)?.join('');
   const key = keyBlock.exec(pem)?.[0];

@@ -35,7 +35,7 @@ const serve = (api: SigningApi, more: Partial<Parameters<typeof servingCredentia
     ...more,
   });
 
-it('serves with what it was given', async () => {
+it('serves with the given certificate', async () => {
   const { cert, key } = await (await testAuthority()).issue('n1');
   const files = { cert: join(folder, 'a.crt'), key: join(folder, 'a.key') };
   await writeFile(files.cert, cert);
@@ -44,7 +44,7 @@ it('serves with what it was given', async () => {
   expect((await serve(api, { given: files })).pair).toEqual({ cert, key });
 });
 
-it('serves with what it signed itself, the same after a restart, another under another address', async () => {
+it('reuses its self-signed certificate after a restart, unless the address has changed', async () => {
   const api = new SigningApi(await testAuthority(), systemClock);
   const { pair } = await serve(api);
   expect(new X509Certificate(pair.cert).checkIP('10.0.0.1')).toBe('10.0.0.1');
@@ -54,7 +54,7 @@ it('serves with what it signed itself, the same after a restart, another under a
   expect(api.requests).toEqual([]);
 });
 
-it('serves with what the cluster signed, as soon as it has', async () => {
+it('switches to the certificate that the cluster signed', async () => {
   const authority = await testAuthority();
   const api = new SigningApi(authority, systemClock);
   const first = await serve(api, { rotate: true });

@@ -1,12 +1,12 @@
-// What the kubelet's own port serves with: files that were given, a certificate that the cluster signs, or one that the
-// node signs itself.
+// The serving certificate of the kubelet's port: given as files, signed by the cluster, or self-signed.
+// Upstream: pkg/kubelet/certificate/kubelet.go, NewKubeletServerCertificateManager.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
 import { CertificateManager } from './certificate-manager.ts';
 import { CertificateStore } from './certificate-store.ts';
-import { type KnownPair, type Pair, readPair } from './key-pair.ts';
+import { type Pair, type ParsedKeyPair, readPair } from './key-pair.ts';
 import type { CertificateTemplate } from './plan/rotation.ts';
 
 export interface ServingCredentialsOptions {
@@ -23,10 +23,10 @@ export interface ServingCredentialsOptions {
   readonly scope: Scope;
 }
 
-/** The pair to serve with now, and whoever is told of later ones. */
+/** The current serving certificate, and a way to subscribe to rotations. */
 export interface ServingCredentials {
   readonly pair: Pair;
-  /** Begins to ask for certificates; to be called once the server can take them. */
+  /** Starts the rotation. Call it once the server can accept a new certificate. */
   follow(onChange: (pair: Pair) => void): void;
 }
 
@@ -42,24 +42,24 @@ export async function servingCredentials(options: ServingCredentialsOptions): Pr
   const template: CertificateTemplate = {
     commonName: `system:node:${options.nodeName}`,
     organization: 'system:nodes',
-    // Its addresses alone: the cluster approves no names, and the API server calls nodes by address.
+    // Only IP addresses: the cluster does not approve DNS names, and the API server dials nodes by address.
     ipAddresses: options.nodeIps,
   };
   if (!options.rotate) return { pair: await selfSigned(options, template), follow: () => undefined };
   const store = new CertificateStore(options.certificateDirectory, 'kubelet-server', options.clock);
   const stored = await store.current();
-  const current = stored !== undefined && stored.facts.notAfterMs > options.clock.now() ? stored : undefined;
+  const current = stored !== undefined && stored.info.notAfterMs > options.clock.now() ? stored : undefined;
   return {
     pair: current ?? (await selfSigned(options, template)),
-    follow: (onChange) => keepSigned(options, template, store, current, onChange),
+    follow: (onChange) => startRotation(options, template, store, current, onChange),
   };
 }
 
-function keepSigned(
+function startRotation(
   options: ServingCredentialsOptions,
   template: CertificateTemplate,
   store: CertificateStore,
-  current: KnownPair | undefined,
+  current: ParsedKeyPair | undefined,
   onChange: (pair: Pair) => void,
 ): void {
   const { client, clock, random, logger, scope } = options;
@@ -70,7 +70,7 @@ function keepSigned(
       template,
       signerName: SIGNER,
       usages: USAGES,
-      asking: (_, work) => work(client),
+      withClient: (_, work) => work(client),
       onChange,
       clock,
       random,
@@ -81,15 +81,15 @@ function keepSigned(
   scope.run('serving certificate', (signal) => manager.run(signal));
 }
 
-/** Kept in upstream's files, so that who has come to know it finds it again after a restart. */
+/** Stored under upstream's file names, so clients that pinned the certificate still accept it after a restart. */
 async function selfSigned(options: ServingCredentialsOptions, template: CertificateTemplate): Promise<Pair> {
   const { certificateDirectory, clock, random } = options;
   const [certPath, keyPath] = ['kubelet.crt', 'kubelet.key'].map((name) => join(certificateDirectory, name));
   const found = await readIfUsable(certPath ?? '', keyPath ?? '');
   const fits =
     found !== undefined &&
-    found.facts.notAfterMs > clock.now() &&
-    template.ipAddresses.every((address) => found.facts.ipAddresses.includes(address));
+    found.info.notAfterMs > clock.now() &&
+    template.ipAddresses.every((address) => found.info.ipAddresses.includes(address));
   if (fits) return found;
   const { newSelfSigned } = await import('./generate.ts');
   const pair = await newSelfSigned(template, clock.now(), random);
@@ -99,11 +99,11 @@ async function selfSigned(options: ServingCredentialsOptions, template: Certific
   return pair;
 }
 
-async function readIfUsable(certPath: string, keyPath: string): Promise<KnownPair | undefined> {
+async function readIfUsable(certPath: string, keyPath: string): Promise<ParsedKeyPair | undefined> {
   try {
     return readPair({ cert: await readFile(certPath, 'utf8'), key: await readFile(keyPath, 'utf8') });
   } catch {
-    // Missing or damaged: a new one costs nothing, for nobody trusts this one by its name.
+    // The files are missing or damaged. No CA vouches for this certificate, so a new one is just as good.
     return undefined;
   }
 }

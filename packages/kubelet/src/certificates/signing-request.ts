@@ -2,12 +2,12 @@ import { type CertificateSigningRequest, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 
-/** So long is waited for somebody's approval before a new request is made (upstream's). */
+/** How long to wait for approval before a new request is created (upstream's value). */
 const WAIT_MS_MAX = 15 * 60_000;
-const LOOK_MS_MIN = 100;
-const LOOK_MS_MAX = 5_000;
+const POLL_MS_MIN = 100;
+const POLL_MS_MAX = 5_000;
 
-export interface SigningWish {
+export interface SigningRequestSpec {
   /** PKCS#10, PEM. */
   readonly request: string;
   readonly signerName: string;
@@ -15,13 +15,13 @@ export interface SigningWish {
 }
 
 /**
- * Asks the cluster to sign, and waits until it has.
+ * Creates a CertificateSigningRequest and waits for its certificate.
  * @returns the certificate, PEM
- * @throws StatusError when the server refuses the request; Error when it is denied, failed or forgotten
+ * @throws StatusError when the API server rejects the request; Error when it is denied, fails or times out
  */
 export async function requestCertificate(
   client: ApiClient,
-  wish: SigningWish,
+  spec: SigningRequestSpec,
   clock: Clock,
   signal: AbortSignal,
 ): Promise<string> {
@@ -30,15 +30,15 @@ export async function requestCertificate(
     kind: 'CertificateSigningRequest',
     metadata: { generateName: 'csr-' },
     spec: {
-      request: Buffer.from(wish.request).toString('base64'),
-      signerName: wish.signerName,
-      usages: wish.usages,
+      request: Buffer.from(spec.request).toString('base64'),
+      signerName: spec.signerName,
+      usages: spec.usages,
     },
   };
   const created = await client.create(resources.certificatesigningrequests, request, { signal });
   const name = created.metadata?.name ?? '';
   const deadlineMs = clock.monotonicMs() + WAIT_MS_MAX;
-  for (let waitMs = LOOK_MS_MIN; ; waitMs = Math.min(waitMs * 2, LOOK_MS_MAX)) {
+  for (let waitMs = POLL_MS_MIN; ; waitMs = Math.min(waitMs * 2, POLL_MS_MAX)) {
     const seen = await client.get(resources.certificatesigningrequests, name, { signal });
     const refusal = seen.status?.conditions?.find(({ type }) => type === 'Denied' || type === 'Failed');
     if (refusal !== undefined) {

@@ -1,20 +1,22 @@
-// What containers use, read from the kernel's own files: the engine's stats call takes ten times as long for one container
-// as this takes for a whole node.
+// Reads resource usage from cgroup files. The engine's stats call takes ten times as long for one container as this
+// takes for a whole node.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   type CgroupMount,
-  type CgroupPlace,
+  type CgroupPaths,
   cgroupMounts,
-  cgroupPlace,
-  containerPlace,
-  cpuNanosOfVersion2,
-  memoryOfVersion1,
-  memoryOfVersion2,
+  cgroupPaths,
+  ownContainerCgroups,
+  parseCpuNanosV2,
+  parseMemoryV1,
+  parseMemoryV2,
   type ResourceUsage,
 } from './plan/resource-usage.ts';
 
-/** These files are in memory: a read takes some 10 µs, a tenth of what sending it to another thread would. */
+/**
+ * Synchronous, because these files are in memory: a read takes about 10 µs, a tenth of a trip through the thread pool.
+ */
 export function read(folder: string, name: string): string {
   return readFileSync(join(folder, name), 'utf8');
 }
@@ -23,10 +25,10 @@ export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
   return error instanceof Error && 'code' in error && codes.includes(String(error.code));
 }
 
-/** @returns undefined when the cgroup is gone, or goes meanwhile */
-export function ifThere<T>(look: () => T): T | undefined {
+/** @returns undefined when the cgroup does not exist, or is removed during the read */
+export function ifThere<T>(readFiles: () => T): T | undefined {
   try {
-    return look();
+    return readFiles();
   } catch (error) {
     if (hasCode(error, 'ENOENT', 'ENODEV', 'ESRCH')) return undefined;
     throw error;
@@ -50,12 +52,12 @@ function processesIn(folder: string): number {
   return text === '' ? 0 : text.split('\n').length - 1;
 }
 
-export function usageAt(place: CgroupPlace): Omit<ResourceUsage, 'atMs'> {
+export function usageAt(place: CgroupPaths): Omit<ResourceUsage, 'atMs'> {
   if (place.version === 1) {
     const { cpu, memory } = place;
     return {
       cpuNanos: Number(read(cpu, 'cpuacct.usage')),
-      memory: memoryOfVersion1(
+      memory: parseMemoryV1(
         read(memory, 'memory.usage_in_bytes'),
         read(memory, 'memory.limit_in_bytes'),
         read(memory, 'memory.stat'),
@@ -65,17 +67,17 @@ export function usageAt(place: CgroupPlace): Omit<ResourceUsage, 'atMs'> {
   }
   const { path } = place;
   return {
-    cpuNanos: cpuNanosOfVersion2(read(path, 'cpu.stat')),
-    memory: memoryOfVersion2(read(path, 'memory.current'), read(path, 'memory.max'), read(path, 'memory.stat')),
+    cpuNanos: parseCpuNanosV2(read(path, 'cpu.stat')),
+    memory: parseMemoryV2(read(path, 'memory.current'), read(path, 'memory.max'), read(path, 'memory.stat')),
     processes: processesIn(path),
   };
 }
 
-export class ControlGroups {
+export class CgroupReader {
   #mounts: readonly CgroupMount[] | undefined;
-  readonly #places = new Map<string, CgroupPlace>();
+  readonly #places = new Map<string, CgroupPaths>();
 
-  /** @returns undefined when the process has gone, or nothing counts for it */
+  /** @returns undefined when the process has exited, or its cgroups are not mounted */
   usage(id: string, pid: number, atMs: number): ResourceUsage | undefined {
     try {
       const place = this.#places.get(id) ?? this.#find(pid);
@@ -84,16 +86,19 @@ export class ControlGroups {
       return { atMs, ...usageAt(place) };
     } catch (error) {
       this.#places.delete(id);
-      // ESRCH, ENODEV: it went while it was read.
+      // ESRCH or ENODEV: the cgroup was removed during the read.
       if (error instanceof Error && 'code' in error) return undefined;
       throw error;
     }
   }
 
-  /** @returns what everything in this container uses; undefined outside of one: the machine's topmost group has no figures of memory */
+  /**
+   * @returns the usage of the container that this process runs in; undefined outside one, since the root cgroup has no
+   * memory statistics
+   */
   container(atMs: number): ResourceUsage | undefined {
     try {
-      const place = containerPlace(this.#allMounts());
+      const place = ownContainerCgroups(this.#allMounts());
       return place && { atMs, ...usageAt(place) };
     } catch (error) {
       if (error instanceof Error && 'code' in error) return undefined;
@@ -105,8 +110,8 @@ export class ControlGroups {
     this.#places.delete(id);
   }
 
-  #find(pid: number): CgroupPlace | undefined {
-    return cgroupPlace(this.#allMounts(), read(`/proc/${pid}`, 'cgroup'));
+  #find(pid: number): CgroupPaths | undefined {
+    return cgroupPaths(this.#allMounts(), read(`/proc/${pid}`, 'cgroup'));
   }
 
   #allMounts(): readonly CgroupMount[] {

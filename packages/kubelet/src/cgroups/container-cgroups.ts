@@ -1,37 +1,37 @@
-// Which pod's control group each container is in. Docker remembers it (CgroupParent), so a restarted kubelet knows; pods that
-// were made before there were groups go on without.
+// Maps containers to their pods' cgroups. Docker stores the mapping as CgroupParent, so it survives a kubelet restart.
+// Pods of releases without pod cgroups keep running without one.
 
 import type { OomFolders } from './oom-kills.ts';
 import type { CgroupLimits } from './plan/container-cgroup.ts';
-import type { GroupState, PodCgroup } from './plan/pod-cgroup.ts';
+import type { CgroupState, PodCgroup } from './plan/pod-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from './plan/resource-usage.ts';
-import type { PodGroups } from './pod-cgroups.ts';
+import type { PodCgroups } from './pod-cgroups.ts';
 
-export class ContainerGroups {
-  /** undefined where pods have none of their own. */
-  #groups: PodGroups | undefined;
+export class ContainerCgroups {
+  /** Undefined when pods have no cgroups of their own. */
+  #groups: PodCgroups | undefined;
   #opened = Promise.resolve();
-  /** Name of the pod's group by container id, until the container is removed. */
+  /** The pod's cgroup name by container ID, until the container is removed. */
   readonly #names = new Map<string, string>();
 
-  /** The node is there meanwhile; only its first pod waits. @param opening never rejects */
-  open(opening: Promise<PodGroups | undefined>): void {
+  /** Only pods wait for the setup; the node registers meanwhile. @param opening never rejects */
+  open(opening: Promise<PodCgroups | undefined>): void {
     this.#opened = opening.then((groups) => {
       this.#groups = groups;
     });
   }
 
-  /** Resolves when it is known whether pods have groups. */
+  /** Resolves when it is known whether pods have cgroups. */
   get opened(): Promise<void> {
     return this.#opened;
   }
 
-  /** @param group undefined or empty: none of the pod's own */
+  /** @param group undefined or empty if the pod has no cgroup */
   note(containerId: string, group: string | undefined): void {
     if (group) this.#names.set(containerId, group);
   }
 
-  /** Containers that are known now. */
+  /** IDs of the tracked containers. */
   get containers(): readonly string[] {
     return [...this.#names.keys()];
   }
@@ -40,7 +40,7 @@ export class ContainerGroups {
     return this.#names.get(containerId);
   }
 
-  /** For the sandbox of a new pod. */
+  /** The CgroupParent for a new pod's sandbox. */
   async newName(pod: PodCgroup, podUid: string): Promise<string | undefined> {
     await this.#opened;
     return this.#groups?.nameOf(pod, podUid);
@@ -55,7 +55,7 @@ export class ContainerGroups {
     if (name !== undefined) await this.#groups?.resize(name, limits);
   }
 
-  state(containerId: string): GroupState | undefined {
+  state(containerId: string): CgroupState | undefined {
     const name = this.nameOf(containerId);
     return name === undefined ? undefined : this.#groups?.state(name);
   }
@@ -78,7 +78,7 @@ export class ContainerGroups {
     return this.#groups?.usageOfAll(atMs)?.memory;
   }
 
-  /** Removes the group if this was the last container that ran in it. */
+  /** Removes the pod's cgroup if this was its last running container. */
   async ended(containerId: string): Promise<void> {
     const name = this.nameOf(containerId);
     if (name === undefined) return;

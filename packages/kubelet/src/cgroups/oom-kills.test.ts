@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { VirtualClock } from '@wherry/daemon';
 import type { ContainerInspectInfo } from 'dockerode';
 import { expect, it, onTestFinished } from 'vitest';
-import { EndCauses } from '../runtime/docker/exit-causes.ts';
+import { ExitCauses } from '../runtime/docker/exit-causes.ts';
 import { OomKills } from './oom-kills.ts';
 
 function podCgroup() {
@@ -15,7 +15,7 @@ function podCgroup() {
   let podKills = 0;
   writeFileSync(join(pod, 'memory.events'), events(0));
   const kills = new OomKills();
-  const causes = new EndCauses(new VirtualClock(), kills);
+  const causes = new ExitCauses(new VirtualClock(), kills);
   return {
     kills,
     causes,

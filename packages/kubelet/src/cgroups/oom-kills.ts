@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { ifThere, read } from './cgroup-files.ts';
 import { oomKillsOf } from './plan/resource-usage.ts';
 
-/** Folders in the unified hierarchy. */
+/** Directories in the unified hierarchy. */
 export interface OomFolders {
   readonly pod: string;
   readonly container: string;
@@ -13,7 +13,7 @@ export interface OomFolders {
 
 interface Tracked {
   readonly folders: OomFolders;
-  /** OOM kills in the pod at the last moment at which none of them was this container's. */
+  /** The pod's OOM kill count at the last moment when this container had none. */
   podKills: number;
 }
 
@@ -49,7 +49,10 @@ export class OomKills {
     return false;
   }
 
-  /** Whether the pod had an OOM kill since the container was last seen unharmed. The pod's counter outlives containers. */
+  /**
+   * Whether the pod had an OOM kill since the container was last seen without one. The pod's counter outlives its
+   * containers.
+   */
   happenedInPod(id: string): boolean {
     const tracked = this.#tracked.get(id);
     return tracked !== undefined && (killsInPod(tracked.folders) ?? 0) > tracked.podKills;

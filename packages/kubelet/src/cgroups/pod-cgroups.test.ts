@@ -5,19 +5,19 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { pageBytes } from './cgroup-files.ts';
 import { folderNames, sliceNames } from './plan/cgroup-names.ts';
-import { PodGroups } from './pod-cgroups.ts';
+import { PodCgroups } from './pod-cgroups.ts';
 import { Slices } from './systemd-slices.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-groups-'));
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-it('hands controllers down to a pod’s group in version 2, and shares the CPU out between classes', async () => {
-  // Version 1 and real groups: kubelet.docker.test.ts. Here the files are the kernel's in name only.
+it('enables controllers down to a pod’s cgroup under v2, and divides the CPU between QoS classes', async () => {
+  // Plain files stand in for the kernel's. kubelet.docker.test.ts covers v1 and real cgroups.
   for (const path of ['', 'n', 'n/kubepods', 'n/kubepods/burstable']) {
     mkdirSync(join(folder, path), { recursive: true });
     writeFileSync(join(folder, path, 'cgroup.subtree_control'), 'cpu memory');
   }
-  const groups = new PodGroups({
+  const groups = new PodCgroups({
     mounts: [{ controllers: [], root: '/', path: folder }],
     names: folderNames('/n'),
     slices: undefined,
@@ -55,7 +55,7 @@ it('gives systemd and the kernel the same CPU quota, so that a reload changes no
   const limits = { cpuShares: 261, cpuQuotaMicros: 25_500, memoryBytes: 0 };
   const mounts = [{ controllers: [], root: '/', path: folder }];
   const slices = new Slices(run, 2);
-  const groups = new PodGroups({ mounts, names, slices, pageBytes: 4096, podPidsMax: 0, node: limits });
+  const groups = new PodCgroups({ mounts, names, slices, pageBytes: 4096, podPidsMax: 0, node: limits });
   await groups.make({ qos: 'Guaranteed', limits }, 'u');
   expect(readFileSync(join(pod, 'cpu.max'), 'utf8')).toBe('26000 100000');
   expect(calls.join()).toContain('CPUQuotaPerSecUSec t 260000');

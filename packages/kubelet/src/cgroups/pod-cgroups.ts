@@ -1,61 +1,62 @@
-// The control groups of pods and of their classes: made before a pod's first container, removed after its last one.
+// The pod and QoS cgroups. A pod's cgroup is created before its first container and removed after its last.
+// Upstream: pkg/kubelet/cm/pod_container_manager_linux.go and qos_container_manager_linux.go.
 import { mkdirSync, readdirSync, rmdirSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { QosClass } from '../podspec/qos.ts';
 import { hasCode, ifThere, read, usageAt } from './cgroup-files.ts';
 import type { OomFolders } from './oom-kills.ts';
-import type { GroupNames } from './plan/cgroup-names.ts';
+import type { CgroupNames } from './plan/cgroup-names.ts';
 import { type CgroupLimits, roundedQuota, sharesWithin, systemdQuotaStepMicros } from './plan/container-cgroup.ts';
 import {
-  classGroups,
-  type GroupFile,
-  type GroupLimits,
-  type GroupState,
-  type GroupVersion,
-  groupFiles,
+  type CgroupFile,
+  type CgroupState,
+  type CgroupUpdate,
+  type CgroupVersion,
+  cgroupFiles,
+  kubepodsCgroup,
   type PodCgroup,
-  podGroup,
-  podsGroup,
-  readGroup,
+  podCgroupPath,
+  qosCgroups,
+  readCgroup,
 } from './plan/pod-cgroup.ts';
 import type { CgroupMount, ResourceUsage } from './plan/resource-usage.ts';
 import type { Slices } from './systemd-slices.ts';
 
-export interface PodGroupsOptions {
+export interface PodCgroupsOptions {
   readonly mounts: readonly CgroupMount[];
-  readonly names: GroupNames;
-  /** undefined where systemd has no part in it. */
+  readonly names: CgroupNames;
+  /** Undefined with the cgroupfs driver. */
   readonly slices: Slices | undefined;
   readonly pageBytes: number;
-  /** Processes that a pod may have; 0 or less: as many as the node. */
+  /** Maximum of processes in a pod; 0 or less for the node's limit. */
   readonly podPidsMax: number;
   /** What all pods of the node may use together. */
   readonly node: CgroupLimits;
 }
 
-type Controller = GroupFile['controller'];
+type Controller = CgroupFile['controller'];
 
-/** What we count and limit; everything else is the engine's affair. */
+/** The controllers that the kubelet manages. The engine manages the others. */
 const controllers = ['cpu', 'cpuacct', 'memory', 'pids'] as const;
 
-export function groupVersion(mounts: readonly CgroupMount[]): GroupVersion {
+export function cgroupVersion(mounts: readonly CgroupMount[]): CgroupVersion {
   return mounts.some(({ controllers }) => controllers.includes('memory')) ? 1 : 2;
 }
 
-export class PodGroups {
-  readonly #options: PodGroupsOptions;
-  readonly #version: GroupVersion;
-  /** Where the groups of each controller are mounted: one place for all in version 2. */
+export class PodCgroups {
+  readonly #options: PodCgroupsOptions;
+  readonly #version: CgroupVersion;
+  /** The mount point of each controller. Under v2 they are all the same. */
   readonly #roots: ReadonlyMap<string, string>;
   #burstableShares = 0;
 
-  /** @throws when CPU or memory are counted nowhere */
-  constructor(options: PodGroupsOptions) {
+  /** @throws when the cpu or memory controller is not mounted */
+  constructor(options: PodCgroupsOptions) {
     this.#options = options;
     const mountOf = (name: string) => options.mounts.find((mount) => mount.controllers.includes(name))?.path;
     const unified = options.mounts.find((mount) => mount.controllers.length === 0)?.path;
-    this.#version = groupVersion(options.mounts);
+    this.#version = cgroupVersion(options.mounts);
     this.#roots = new Map(
       controllers.flatMap((name) => {
         const path = this.#version === 1 ? mountOf(name) : unified;
@@ -65,34 +66,34 @@ export class PodGroups {
     if (!this.#roots.has('cpu') || !this.#roots.has('memory')) throw new Error('no control groups are mounted');
   }
 
-  /** Groups of the node and its classes. @throws when they cannot be written */
+  /** Creates the node's and the QoS cgroups. @throws when they cannot be written */
   async prepare(): Promise<void> {
-    await this.#make(podsGroup, this.#options.node);
-    await this.#make(classGroups.Burstable, {});
-    await this.#make(classGroups.BestEffort, { cpuShares: 2 });
-    await this.#shareOut();
+    await this.#make(kubepodsCgroup, this.#options.node);
+    await this.#make(qosCgroups.Burstable, {});
+    await this.#make(qosCgroups.BestEffort, { cpuShares: 2 });
+    await this.#updateBurstableShares();
   }
 
-  /** Name of a pod's group for the engine. */
+  /** The pod's CgroupParent. */
   nameOf({ qos }: PodCgroup, podUid: string): string {
-    return this.#options.names.name(podGroup(qos, podUid));
+    return this.#options.names.name(podCgroupPath(qos, podUid));
   }
 
   async make(pod: PodCgroup, podUid: string): Promise<void> {
     const processes = Math.max(0, this.#options.podPidsMax);
-    await this.#make(podGroup(pod.qos, podUid), { ...roundedQuota(pod.limits, this.quotaStepMicros), processes });
-    await this.#shareOut();
+    await this.#make(podCgroupPath(pod.qos, podUid), { ...roundedQuota(pod.limits, this.quotaStepMicros), processes });
+    await this.#updateBurstableShares();
   }
 
   async resize(name: string, limits: CgroupLimits): Promise<void> {
     await this.#limit(name, roundedQuota(limits, this.quotaStepMicros));
-    await this.#shareOut();
+    await this.#updateBurstableShares();
   }
 
-  /** @returns undefined when there is no such group (any more) */
-  state(name: string): GroupState | undefined {
+  /** @returns undefined when the cgroup does not exist */
+  state(name: string): CgroupState | undefined {
     const steps = { version: this.#version, pageBytes: this.#options.pageBytes, quotaStepMicros: this.quotaStepMicros };
-    return ifThere(() => readGroup(steps, (controller, file) => read(this.#folder(controller, name), file)));
+    return ifThere(() => readCgroup(steps, (controller, file) => read(this.#folder(controller, name), file)));
   }
 
   /** CPU quotas are rounded up to a multiple of this. */
@@ -100,7 +101,7 @@ export class PodGroups {
     return this.#options.slices === undefined ? 1 : systemdQuotaStepMicros;
   }
 
-  /** @returns undefined in version 1, which has no memory.oom.group and counts no OOM kills for a pod */
+  /** @returns undefined under cgroup v1, which has no memory.oom.group and no OOM counter for a pod */
   oomFolders(name: string, containerId: string): OomFolders | undefined {
     if (this.#version === 1) return undefined;
     const pod = this.#folder('memory', name);
@@ -110,7 +111,7 @@ export class PodGroups {
     };
   }
 
-  /** What the pod has used so far, containers that have gone included; processes are counted elsewhere. */
+  /** The pod's total usage, including exited containers. Its process count is not meaningful. */
   usage(name: string, atMs: number): ResourceUsage | undefined {
     const memory = this.#folder('memory', name);
     const place =
@@ -120,12 +121,12 @@ export class PodGroups {
     return ifThere(() => ({ atMs, ...usageAt(place) }));
   }
 
-  /** Of all pods of the node. */
+  /** The usage of all pods of the node. */
   usageOfAll(atMs: number): ResourceUsage | undefined {
-    return this.usage(this.#options.names.name(podsGroup), atMs);
+    return this.usage(this.#options.names.name(kubepodsCgroup), atMs);
   }
 
-  /** Removes a pod's group if nothing is left in it. */
+  /** Removes a pod's cgroup if it is empty. */
   async remove(name: string): Promise<void> {
     const { mounts, names, slices } = this.#options;
     for (const { path } of mounts) {
@@ -134,34 +135,37 @@ export class PodGroups {
       } catch (error) {
         // Another container of the pod is still there.
         if (hasCode(error, 'EBUSY', 'ENOTEMPTY')) return;
-        // EROFS, EPERM: of a hierarchy that is only shown to us.
+        // EROFS, EPERM: the hierarchy is mounted read-only.
         if (!hasCode(error, 'ENOENT', 'EROFS', 'EPERM')) throw error;
       }
     }
     await slices?.remove(name);
-    await this.#shareOut();
+    await this.#updateBurstableShares();
   }
 
-  /** Removes what pods left that ended while nobody looked. @param runs whether something of a pod does */
-  async removeLeft(runs: (podUid: string) => boolean): Promise<void> {
+  /**
+   * Removes the cgroups of pods that exited while the kubelet was down. @param runs whether a pod has a running
+   * container
+   */
+  async removeOrphans(runs: (podUid: string) => boolean): Promise<void> {
     const { mounts, names, slices } = this.#options;
-    for (const [qos, group] of Object.entries(classGroups) as [QosClass, string][]) {
+    for (const [qos, group] of Object.entries(qosCgroups) as [QosClass, string][]) {
       const folders = mounts.map(({ path }) => join(path, names.folder(names.name(group))));
       for (const folder of folders) {
-        for (const name of this.#inside(folder)) {
+        for (const name of this.#children(folder)) {
           const uid = names.podUid(name);
           if (uid === undefined || runs(uid)) continue;
           this.#removeAll(join(folder, name));
-          await slices?.remove(names.name(podGroup(qos, uid)));
+          await slices?.remove(names.name(podCgroupPath(qos, uid)));
         }
       }
     }
-    await this.#shareOut();
+    await this.#updateBurstableShares();
   }
 
-  /** The innermost first. */
+  /** Removes a cgroup tree, children first. */
   #removeAll(folder: string): void {
-    for (const name of this.#inside(folder)) this.#removeAll(join(folder, name));
+    for (const name of this.#children(folder)) this.#removeAll(join(folder, name));
     try {
       rmdirSync(folder);
     } catch (error) {
@@ -169,24 +173,24 @@ export class PodGroups {
     }
   }
 
-  #inside(folder: string): readonly string[] {
+  #children(folder: string): readonly string[] {
     const entries = ifThere(() => readdirSync(folder, { withFileTypes: true })) ?? [];
     return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
   }
 
-  /** Burstable pods together get what each of them has asked for, beside the guaranteed ones. */
-  async #shareOut(): Promise<void> {
+  /** Sets the CPU shares of the Burstable cgroup to the sum of its pods' shares. */
+  async #updateBurstableShares(): Promise<void> {
     const { names } = this.#options;
-    const name = names.name(classGroups.Burstable);
-    const pods = this.#inside(this.#folder('cpu', name)).flatMap((folder) => names.podUid(folder) ?? []);
-    const shares = pods.map((uid) => this.state(names.name(podGroup('Burstable', uid)))?.cpuShares ?? 0);
-    const cpuShares = sharesWithin(shares.reduce((sum, one) => sum + one, 0));
+    const name = names.name(qosCgroups.Burstable);
+    const pods = this.#children(this.#folder('cpu', name)).flatMap((folder) => names.podUid(folder) ?? []);
+    const shares = pods.map((uid) => this.state(names.name(podCgroupPath('Burstable', uid)))?.cpuShares ?? 0);
+    const cpuShares = sharesWithin(shares.reduce((sum, value) => sum + value, 0));
     if (cpuShares === this.#burstableShares) return;
     this.#burstableShares = cpuShares;
     await this.#limit(name, { cpuShares });
   }
 
-  async #make(group: string, limits: GroupLimits): Promise<void> {
+  async #make(group: string, limits: CgroupUpdate): Promise<void> {
     const { names, slices } = this.#options;
     const name = names.name(group);
     await slices?.make(name, limits);
@@ -196,12 +200,12 @@ export class PodGroups {
     await this.#write(name, limits);
   }
 
-  async #limit(name: string, limits: GroupLimits): Promise<void> {
+  async #limit(name: string, limits: CgroupUpdate): Promise<void> {
     await this.#options.slices?.limit(name, limits);
     await this.#write(name, limits);
   }
 
-  /** In version 2 a group has the controllers that the one above it hands down. */
+  /** Under v2 a cgroup has only the controllers that its parent enables in cgroup.subtree_control. */
   async #delegate(path: string): Promise<void> {
     let folder = this.#roots.get('memory') ?? '';
     for (const part of path.split('/').filter((part) => part !== '')) {
@@ -214,8 +218,8 @@ export class PodGroups {
     }
   }
 
-  async #write(name: string, limits: GroupLimits): Promise<void> {
-    for (const { controller, name: file, text } of groupFiles(this.#version, limits)) {
+  async #write(name: string, limits: CgroupUpdate): Promise<void> {
+    for (const { controller, name: file, text } of cgroupFiles(this.#version, limits)) {
       if (this.#roots.has(controller)) await writeFile(join(this.#folder(controller, name), file), text);
     }
   }

@@ -1,6 +1,6 @@
 import type { Clock } from '@wherry/daemon';
 
-/** The work took longer than it was given. */
+/** The work exceeded its timeout. */
 export class DeadlineExceeded extends Error {
   constructor(timeoutMs: number) {
     super(`not done within ${timeoutMs} ms`);
@@ -9,8 +9,8 @@ export class DeadlineExceeded extends Error {
 }
 
 /**
- * Runs work with a signal that aborts after `timeoutMs`, or with the outer signal.
- * @throws DeadlineExceeded when the time was up, whatever the work made of the abort
+ * Runs `work` with a signal that aborts after `timeoutMs`, or when `outer` aborts.
+ * @throws DeadlineExceeded after the timeout, whichever error the work threw
  */
 export async function withDeadline<T>(
   clock: Clock,

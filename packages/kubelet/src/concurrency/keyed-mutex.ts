@@ -1,10 +1,10 @@
-/** Work on one thing at a time, in the order it was asked for; work on different things goes on side by side. */
-export class KeyedTurns {
+/** Runs work for the same key one call at a time, in order of arrival. Different keys run concurrently. */
+export class KeyedMutex {
   readonly #last = new Map<string, Promise<unknown>>();
 
   async run<T>(key: string, work: () => Promise<T>): Promise<T> {
     const before = this.#last.get(key) ?? Promise.resolve();
-    // Whatever became of it, it is over.
+    // Runs after the previous call, whether that succeeded or failed.
     const now = before.then(work, work);
     this.#last.set(key, now);
     try {

@@ -1,6 +1,6 @@
-// A semaphore: runs at most so many calls at once, in order of arrival.
+// Runs at most `max` calls at once, in order of arrival.
 
-export class Gate {
+export class Semaphore {
   readonly #max: number;
   #running = 0;
   readonly #waiting = new Set<() => void>();
@@ -9,7 +9,9 @@ export class Gate {
     this.#max = max;
   }
 
-  /** @param signal takes the call out of the queue and rejects with its reason; work that has begun runs to its end */
+  /**
+   * @param signal removes a waiting call from the queue and rejects with its reason; a running call is not interrupted
+   */
   async run<T>(work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
     signal?.throwIfAborted();
     if (this.#running < this.#max) this.#running++;
@@ -26,16 +28,16 @@ export class Gate {
 
   #wait(signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
-      const leave = () => {
-        this.#waiting.delete(leave);
+      const proceed = () => {
+        this.#waiting.delete(proceed);
         signal?.removeEventListener('abort', cancel);
         resolve();
       };
       const cancel = () => {
-        this.#waiting.delete(leave);
+        this.#waiting.delete(proceed);
         reject(signal?.reason);
       };
-      this.#waiting.add(leave);
+      this.#waiting.add(proceed);
       signal?.addEventListener('abort', cancel, { once: true });
     });
   }

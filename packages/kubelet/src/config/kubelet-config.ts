@@ -1,4 +1,4 @@
-// What a kubelet is told, and what it is given to work with.
+// The kubelet's settings, and the adapters through which it reaches the API, the runtime and the host.
 
 import { milliValue, quantityToNumber, type Taint } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
@@ -7,18 +7,18 @@ import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { Threshold } from '../eviction/plan/eviction.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { goArchitecture, hostCapacity } from '../host/machine-info.ts';
-import type { GarbageLimits } from '../images/plan/image-gc.ts';
-import type { Wiring } from '../network/network-plugin.ts';
+import type { ImageGcPolicy } from '../images/plan/image-gc.ts';
+import type { NetworkPlugin } from '../network/network-plugin.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { ContainerServices } from '../pods/pod-environment.ts';
 import type { RunProbe } from '../probes/prober.ts';
 import type { Runtime } from '../runtime/runtime.ts';
-import type { Machine } from '../shutdown/graceful-shutdown.ts';
+import type { ShutdownInhibitor } from '../shutdown/graceful-shutdown.ts';
 import type { ShutdownGrace } from '../shutdown/plan/shutdown-order.ts';
 
 export interface KubeletConfig {
   readonly nodeName: string;
-  /** One, or one of each family, the primary first. */
+  /** One address, or one for each IP family with the primary first. */
   readonly nodeIps: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
@@ -27,9 +27,9 @@ export interface KubeletConfig {
   readonly resolvConf: string;
   readonly clusterDns: readonly string[];
   readonly clusterDomain: string;
-  /** Networks of all pods. */
+  /** CIDRs of all pods of the cluster. */
   readonly clusterCidrs: readonly string[];
-  /** Networks of this node's pods; none: those of its Node object. */
+  /** CIDRs of this node's pods. If empty, they come from the Node object. */
   readonly podCidrs: readonly string[];
   readonly podsMax: number;
   readonly cpu: string | undefined;
@@ -42,24 +42,24 @@ export interface KubeletConfig {
   readonly allowedUnsafeSysctls: readonly string[];
   /** File or folder with manifests of static pods. */
   readonly manifestPath: string | undefined;
-  readonly imageGarbage: GarbageLimits;
+  readonly imageGc: ImageGcPolicy;
   readonly eviction: {
     readonly thresholds: readonly Threshold[];
     readonly transitionMs: number;
     readonly softGraceMs: number;
   };
-  /** What the machine waits for before it goes off. */
+  /** Grace periods of a graceful node shutdown. */
   readonly shutdown: ShutdownGrace;
 }
 
 export interface KubeletAdapters {
   readonly client: ApiClient;
   readonly runtime: Runtime;
-  readonly wiring: Wiring;
+  readonly networkPlugin: NetworkPlugin;
   readonly prober: RunProbe;
   readonly run: RunCommand;
-  /** Undefined where nothing waits for the pods when the machine goes off. */
-  readonly machine?: Machine;
+  /** Undefined when graceful node shutdown is off. */
+  readonly inhibitor?: ShutdownInhibitor;
   /** Set on a hollow node, whose containers read no files and answer no requests. */
   readonly stubs?: ((events: PodEvents) => ContainerServices) | undefined;
   readonly clock: Clock;
@@ -69,7 +69,7 @@ export interface KubeletAdapters {
   readonly scope: Scope;
 }
 
-/** The node as configured: the host's capacity, or its share, or what was given. */
+/** The node's capacity is the configured one, or else its share of the host's. */
 export async function describeNode(config: KubeletConfig): Promise<NodeDescription> {
   const host = await hostCapacity(config.rootDirectory);
   const share = (amount: number) => Math.floor(amount / config.capacityDivisor);

@@ -1,13 +1,13 @@
-// Which containers have which devices, on disk: a kubelet that starts again must not give them to others.
+// The checkpoint of device assignments, so that a restarted kubelet does not assign a device twice.
 import { readFile, rename, writeFile } from 'node:fs/promises';
 
 /** Pod uid → container → resource → ids. */
-export type HeldDevices = Map<string, Map<string, Map<string, readonly string[]>>>;
+export type AssignedDevices = Map<string, Map<string, Map<string, readonly string[]>>>;
 
-export interface DeviceMemory {
-  /** Resources that plugins have had here. */
+export interface DeviceCheckpoint {
+  /** Resources that a plugin has ever registered on this node. */
   readonly resources: Set<string>;
-  readonly pods: HeldDevices;
+  readonly pods: AssignedDevices;
 }
 
 type Stored = {
@@ -15,7 +15,7 @@ type Stored = {
   readonly pods: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>>>;
 };
 
-export async function readDeviceMemory(path: string): Promise<DeviceMemory> {
+export async function readCheckpoint(path: string): Promise<DeviceCheckpoint> {
   let text: string;
   try {
     text = await readFile(path, 'utf8');
@@ -34,8 +34,8 @@ export async function readDeviceMemory(path: string): Promise<DeviceMemory> {
   };
 }
 
-/** Whole or not at all. */
-export async function writeDeviceMemory(path: string, { resources, pods }: DeviceMemory): Promise<void> {
+/** Writes atomically. */
+export async function writeCheckpoint(path: string, { resources, pods }: DeviceCheckpoint): Promise<void> {
   const containersOf = (containers: ReadonlyMap<string, ReadonlyMap<string, readonly string[]>>) =>
     Object.fromEntries([...containers].map(([name, held]) => [name, Object.fromEntries(held)]));
   const stored: Stored = {

@@ -45,11 +45,11 @@ const pod = (uid: string, initContainers: readonly Container[] = []): Pod => ({
   spec: { containers: [], initContainers },
 });
 
-it('knows a plugin’s devices, and gives each to one container only', async () => {
+it('tracks a plugin’s devices, and assigns each to one container only', async () => {
   const devices = await manager();
   await startPlugin({ a: 'Healthy', b: 'Healthy', c: 'Unhealthy' });
   await expect.poll(() => devices.amounts).toEqual({ [GPU]: { capacity: 3, allocatable: 2 } });
-  const first = await devices.grant(pod('p1'), container('main', 1));
+  const first = await devices.allocate(pod('p1'), container('main', 1));
   expect(first).toEqual({
     // The plugin prefers the last.
     environment: new Map([
@@ -62,34 +62,34 @@ it('knows a plugin’s devices, and gives each to one container only', async () 
     devices: [{ hostPath: '/dev/null', containerPath: '/dev/b', readOnly: false }],
     cdiDevices: [],
   });
-  expect(await devices.grant(pod('p1'), container('main', 1))).toEqual(first);
-  await expect(devices.grant(pod('p2'), container('main', 2))).rejects.toThrow(
+  expect(await devices.allocate(pod('p1'), container('main', 1))).toEqual(first);
+  await expect(devices.allocate(pod('p2'), container('main', 2))).rejects.toThrow(
     `requested number of devices unavailable for ${GPU}. Requested: 2, Available: 1`,
   );
   over.add('p1');
-  expect((await devices.grant(pod('p2'), container('main', 2))).environment.get('GPUS')?.split(',').sort()).toEqual([
+  expect((await devices.allocate(pod('p2'), container('main', 2))).environment.get('GPUS')?.split(',').sort()).toEqual([
     'a',
     'b',
   ]);
-  expect((await devices.grant(pod('p3'), { name: 'none' })).devices).toEqual([]);
+  expect((await devices.allocate(pod('p3'), { name: 'none' })).devices).toEqual([]);
 });
 
-it('gives the devices of init containers to those that come after them', async () => {
+it('reuses the devices of init containers for later containers', async () => {
   const devices = await manager();
   await startPlugin({ a: 'Healthy' });
   await expect.poll(() => devices.amounts[GPU]?.allocatable).toBe(1);
   const own = pod('p1', [container('first', 1)]);
   for (const name of ['first', 'main']) {
-    expect((await devices.grant(own, container(name, 1))).environment.get('GPUS')).toBe('a');
+    expect((await devices.allocate(own, container(name, 1))).environment.get('GPUS')).toBe('a');
   }
-  await expect(devices.grant(own, container('other', 1))).rejects.toThrow('Available: 0');
+  await expect(devices.allocate(own, container('other', 1))).rejects.toThrow('Available: 0');
 });
 
-it('remembers who has what, and lets containers wait for a plugin that has yet to come back', async () => {
+it('keeps assignments across a restart, and makes containers wait until the plugin is back', async () => {
   const before = await manager();
   const plugin = await startPlugin({ a: 'Healthy', b: 'Healthy' });
   await expect.poll(() => before.amounts[GPU]?.allocatable).toBe(2);
-  await before.grant(pod('p1'), container('main', 1));
+  await before.allocate(pod('p1'), container('main', 1));
   plugin.list({ a: 'Unhealthy', b: 'Healthy' });
   await expect.poll(() => before.amounts[GPU]?.allocatable).toBe(1);
   plugin.stop();
@@ -97,14 +97,14 @@ it('remembers who has what, and lets containers wait for a plugin that has yet t
   await scope.close();
   scope = new Scope('test', silentLogger);
   const after = await manager();
-  await expect(after.grant(pod('p2'), container('main', 1))).rejects.toThrow('no registered device plugin');
+  await expect(after.allocate(pod('p2'), container('main', 1))).rejects.toThrow('no registered device plugin');
   await startPlugin({ a: 'Healthy', b: 'Healthy' });
   await expect.poll(() => after.amounts[GPU]?.allocatable).toBe(2);
-  expect((await after.grant(pod('p2'), container('main', 1))).environment.get('GPUS')).toBe('a');
-  expect((await after.grant(pod('p1'), container('main', 1))).environment.get('GPUS')).toBe('b');
+  expect((await after.allocate(pod('p2'), container('main', 1))).environment.get('GPUS')).toBe('a');
+  expect((await after.allocate(pod('p1'), container('main', 1))).environment.get('GPUS')).toBe('b');
 });
 
-it('refuses plugins of another version, in upstream’s words', async () => {
+it('rejects plugins of another version with upstream’s message', async () => {
   await manager();
   await expect(startPlugin({}, 'v1alpha')).rejects.toThrow('requested API version v1alpha is not supported by kubelet');
 });

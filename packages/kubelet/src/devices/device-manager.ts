@@ -1,34 +1,35 @@
-// Devices that plugins of others tell of (GPUs and the like): what the node has, and which container gets which.
+// Tracks the devices that device plugins advertise (GPUs and the like) and assigns them to containers.
+// Upstream: pkg/kubelet/cm/devicemanager/manager.go.
 
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Container, isSidecar, type Pod, quantityToNumber } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import { KeyedTurns } from '../concurrency/keyed-mutex.ts';
+import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import { realPath } from '../plugins/node-paths.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import type { Device, Mount } from '../runtime/runtime.ts';
-import { type DeviceMemory, readDeviceMemory, writeDeviceMemory } from './checkpoint.ts';
+import { type DeviceCheckpoint, readCheckpoint, writeCheckpoint } from './checkpoint.ts';
 import type { DevicePlugin } from './device-plugin.ts';
 import type { ContainerAllocation, RegisterRequest } from './messages.ts';
 import { chooseDevices, offerDevices } from './plan/allocation.ts';
-import { openRegistration } from './registration-server.ts';
+import { serveRegistration } from './registration-server.ts';
 
-/** What a container needs to have its devices. */
-export interface GrantedDevices {
+/** The settings that give a container access to its devices. */
+export interface AllocatedDevices {
   readonly environment: ReadonlyMap<string, string>;
   readonly mounts: readonly Mount[];
   readonly devices: readonly Device[];
-  /** Names of the Container Device Interface. */
+  /** Container Device Interface (CDI) names. */
   readonly cdiDevices: readonly string[];
 }
 
-/** Resource → how many there are, and how many of them are healthy. */
+/** By resource name: the number of all devices and of the healthy ones. */
 export type DeviceAmounts = Readonly<Record<string, { readonly capacity: number; readonly allocatable: number }>>;
 
 export interface DeviceManagerOptions {
   readonly rootDirectory: string;
-  /** Nothing of the pod is left. */
+  /** Whether the pod has terminated and its containers are removed. */
   readonly isOver: (podUid: string) => boolean;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -36,18 +37,18 @@ export interface DeviceManagerOptions {
 }
 
 const supportedVersion = 'v1beta1';
-/** Upstream's endpointStopGracePeriod: a plugin that is updated comes back by then. */
-const absenceMsMax = 300_000;
-const memoryFile = 'devices.json';
+/** Upstream's endpointStopGracePeriod: the time a plugin has to come back, for example after an upgrade. */
+const stopGraceMs = 300_000;
+const checkpointFile = 'devices.json';
 
 export class DeviceManager {
   readonly #options: DeviceManagerOptions;
   readonly #folder: string;
   readonly #plugins = new Map<string, DevicePlugin>();
-  /** One choice at a time: with a question to a plugin in between, two containers could get the same device. */
-  readonly #turns = new KeyedTurns();
-  #memory: DeviceMemory = { resources: new Set(), pods: new Map() };
-  /** The node's amounts may have changed. */
+  /** Serializes allocations, which await the plugin: two containers could otherwise get the same device. */
+  readonly #mutex = new KeyedMutex();
+  #checkpoint: DeviceCheckpoint = { resources: new Set(), pods: new Map() };
+  /** Called when `amounts` may have changed. */
   onChange: () => void = () => undefined;
 
   constructor(options: DeviceManagerOptions) {
@@ -57,17 +58,17 @@ export class DeviceManager {
 
   async start(): Promise<void> {
     await mkdir(this.#folder, { recursive: true, mode: 0o750 });
-    this.#memory = await readDeviceMemory(join(this.#folder, memoryFile));
-    // Plugins see by the new door that they have to register again.
+    this.#checkpoint = await readCheckpoint(join(this.#folder, checkpointFile));
+    // Plugins register again when they notice that kubelet.sock was recreated.
     for (const entry of await readdir(this.#folder, { withFileTypes: true })) {
       if (entry.isSocket()) await rm(join(this.#folder, entry.name), { force: true });
     }
     const { logger, scope } = this.#options;
     try {
-      const door = join(this.#folder, 'kubelet.sock');
-      scope.onClose(await openRegistration(door, (message) => this.#register(message)));
+      const socketPath = join(this.#folder, 'kubelet.sock');
+      scope.onClose(await serveRegistration(socketPath, (message) => this.#register(message)));
     } catch (error) {
-      // Sockets have short paths (107 bytes): a deep root directory is no reason to run no pods.
+      // A socket path is limited to 107 bytes. A long root directory must not keep the node from running pods.
       logger.warn({ err: error, folder: this.#folder }, 'device plugins cannot register on this node');
     }
   }
@@ -81,17 +82,17 @@ export class DeviceManager {
     );
   }
 
-  /** @throws ContainerConfigError as long as the container cannot have its devices */
-  async grant(pod: Pod, container: Container): Promise<GrantedDevices> {
+  /** Allocates the container's devices. @throws ContainerConfigError while they are unavailable */
+  async allocate(pod: Pod, container: Container): Promise<AllocatedDevices> {
     const allocations: ContainerAllocation[] = [];
     for (const [resource, quantity] of Object.entries(container.resources?.limits ?? {})) {
       const count = quantityToNumber(quantity);
-      // Other resources with a domain are counted by the scheduler and given out by nobody.
-      if (count === 0 || !this.#memory.resources.has(resource)) continue;
+      // Other extended resources are only counted by the scheduler; there is nothing to allocate.
+      if (count === 0 || !this.#checkpoint.resources.has(resource)) continue;
       const plugin = this.#plugins.get(resource);
       if (plugin === undefined) throw new ContainerConfigError(`no registered device plugin for resource ${resource}`);
       try {
-        const ids = await this.#turns.run('choose', () => this.#hold(pod, container, resource, count, plugin));
+        const ids = await this.#mutex.run('choose', () => this.#assign(pod, container, resource, count, plugin));
         allocations.push(await plugin.allocate(ids));
       } catch (error) {
         if (error instanceof ContainerConfigError) throw error;
@@ -102,8 +103,8 @@ export class DeviceManager {
     return this.#granted(allocations);
   }
 
-  /** The devices the container has already, also after a restart, or others that are free. */
-  async #hold(
+  /** Returns the devices that the container already has, also after a restart, or else assigns free ones. */
+  async #assign(
     pod: Pod,
     { name }: Container,
     resource: string,
@@ -111,12 +112,12 @@ export class DeviceManager {
     plugin: DevicePlugin,
   ): Promise<readonly string[]> {
     const podUid = pod.metadata?.uid ?? '';
-    const { pods } = this.#memory;
+    const { pods } = this.#checkpoint;
     const known = pods.get(podUid)?.get(name)?.get(resource);
     if (known !== undefined) return known;
     for (const uid of pods.keys()) if (uid !== podUid && this.#options.isOver(uid)) pods.delete(uid);
     const initial = pod.spec?.initContainers ?? [];
-    const predecessors = initial.filter((one) => one.name !== name && !isSidecar(one)).map((one) => one.name);
+    const predecessors = initial.filter((init) => init.name !== name && !isSidecar(init)).map((init) => init.name);
     const offer = offerDevices({ podUid, resource, count, predecessors }, plugin.healthy, pods);
     const preferred = await plugin.preferred(offer.available, offer.mustInclude, count);
     const ids = chooseDevices(offer, count, preferred);
@@ -127,15 +128,15 @@ export class DeviceManager {
     }
     const ofPod = pods.get(podUid) ?? new Map<string, Map<string, readonly string[]>>();
     pods.set(podUid, ofPod.set(name, (ofPod.get(name) ?? new Map()).set(resource, ids)));
-    await this.#remember();
+    await this.#saveCheckpoint();
     return ids;
   }
 
-  #remember(): Promise<void> {
-    return this.#turns.run('write', () => writeDeviceMemory(join(this.#folder, memoryFile), this.#memory));
+  #saveCheckpoint(): Promise<void> {
+    return this.#mutex.run('write', () => writeCheckpoint(join(this.#folder, checkpointFile), this.#checkpoint));
   }
 
-  #granted(allocations: readonly ContainerAllocation[]): GrantedDevices {
+  #granted(allocations: readonly ContainerAllocation[]): AllocatedDevices {
     const { rootDirectory } = this.#options;
     const mounts = allocations.flatMap((allocation) => allocation.mounts);
     const devices = allocations.flatMap((allocation) => allocation.devices);
@@ -157,7 +158,7 @@ export class DeviceManager {
   }
 
   async #register(message: Buffer): Promise<void> {
-    // Most nodes have no plugin, and the libraries for them are large.
+    // Loaded on demand: most nodes have no plugin, and the gRPC libraries are large.
     const { deviceMessages } = await import('./messages.ts');
     const { DevicePlugin } = await import('./device-plugin.ts');
     const { clock, logger, scope } = this.#options;
@@ -174,8 +175,8 @@ export class DeviceManager {
     this.#plugins.get(resource)?.[Symbol.dispose]();
     const plugin = new DevicePlugin(join(this.#folder, endpoint), request.options, clock);
     this.#plugins.set(resource, plugin);
-    this.#memory.resources.add(resource);
-    await this.#remember();
+    this.#checkpoint.resources.add(resource);
+    await this.#saveCheckpoint();
     logger.info({ resource, endpoint }, 'a device plugin has registered');
     scope.run(`devices ${resource}`, (signal) => this.#follow(resource, plugin, signal));
   }
@@ -185,15 +186,15 @@ export class DeviceManager {
     signal.addEventListener('abort', () => plugin[Symbol.dispose](), { once: true });
     const reason = await plugin.follow(() => this.onChange());
     if (signal.aborted || this.#plugins.get(resource) !== plugin) return;
-    logger.warn({ resource, reason }, 'a device plugin has gone: its devices count as unhealthy');
+    logger.warn({ resource, reason }, 'a device plugin has disconnected: its devices count as unhealthy');
     this.onChange();
-    if (!(await pause(clock, absenceMsMax, signal)) || this.#plugins.get(resource) !== plugin) return;
+    if (!(await pause(clock, stopGraceMs, signal)) || this.#plugins.get(resource) !== plugin) return;
     plugin.forget();
     this.onChange();
   }
 }
 
-/** Named with a domain that is not Kubernetes' own. */
+/** Whether the name has a domain outside kubernetes.io. */
 function isExtendedResource(name: string): boolean {
   const domain = name.slice(0, Math.max(0, name.indexOf('/')));
   return domain !== '' && !domain.endsWith('kubernetes.io') && !name.startsWith('requests.');

@@ -1,4 +1,5 @@
-// One device plugin: who its devices are, and what a container needs to have some of them.
+// The client of one device plugin.
+// Upstream: pkg/kubelet/cm/devicemanager/endpoint.go.
 import type { Clock } from '@wherry/daemon';
 import { PluginClient } from '../plugins/plugin-client.ts';
 import {
@@ -27,12 +28,12 @@ export class DevicePlugin implements Disposable {
     return this.#devices.length;
   }
 
-  /** Nobody knows how the devices of a plugin that has gone are. */
+  /** A disconnected plugin's devices count as unhealthy. */
   get healthy(): readonly string[] {
     return this.#isGone ? [] : this.#devices.filter(({ health }) => health === 'Healthy').map(({ id }) => id);
   }
 
-  /** @returns when the plugin has gone, with the reason */
+  /** Runs ListAndWatch. Resolves with the reason when the plugin disconnects. */
   async follow(onChange: () => void): Promise<string> {
     const keep = ({ devices }: DeviceList) => {
       this.#devices = devices;
@@ -43,12 +44,12 @@ export class DevicePlugin implements Disposable {
     return reason;
   }
 
-  /** It has been away for too long to come back: the node has no such devices. */
+  /** Drops the devices of a plugin that did not come back in time. */
   forget(): void {
     this.#devices = [];
   }
 
-  /** Which devices it would choose; none if it does not care. */
+  /** The plugin's preferred devices; empty if it does not implement GetPreferredAllocation. */
   async preferred(
     available: readonly string[],
     mustInclude: readonly string[],

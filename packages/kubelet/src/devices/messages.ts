@@ -1,4 +1,4 @@
-// The messages of upstream's device plugins (v1beta1) that a kubelet needs.
+// The messages of the device plugin API (v1beta1) that a kubelet needs.
 import { MessageSet } from '../plugins/message-set.ts';
 import type { Method } from '../plugins/plugin-client.ts';
 
@@ -32,7 +32,7 @@ export const deviceMessages = new MessageSet({
 
 export interface RegisterRequest {
   readonly version: string;
-  /** Name of the plugin's socket in the folder of device plugins. */
+  /** Name of the plugin's socket in the device-plugins directory. */
   readonly endpoint: string;
   readonly resourceName: string;
   readonly options?: { readonly preStartRequired: boolean; readonly getPreferredAllocationAvailable: boolean };
@@ -48,7 +48,7 @@ export interface ContainerAllocation {
   readonly devices: readonly {
     readonly containerPath: string;
     readonly hostPath: string;
-    /** Of `r`, `w` and `m`. */
+    /** Any of the letters `r`, `w` and `m`. */
     readonly permissions: string;
   }[];
   readonly cdiDevices: readonly { readonly name: string }[];

@@ -1,14 +1,14 @@
-// Where device plugins register: one method over gRPC. Every kubelet has this door from its start, and few have plugins, so
-// it does without the library for gRPC, which costs 10 MB and half a second.
+// The gRPC server on which device plugins register. Every kubelet runs it and few have plugins, so its one method is
+// served with node:http2: the gRPC library would cost 10 MB and half a second at each start.
 import { createServer, type ServerHttp2Stream } from 'node:http2';
 
-/** Flag of compression and length of the message. */
+/** The gRPC message prefix: compression flag and length. */
 const headerBytes = 5;
 const requestBytesMax = 1 << 20;
-const unknown = 2;
+const grpcStatusUnknown = 2;
 
-/** @param register answers a message @returns what closes the door */
-export async function openRegistration(
+/** @param register handles a RegisterRequest @returns a function that closes the server */
+export async function serveRegistration(
   socketPath: string,
   register: (message: Buffer) => Promise<void>,
 ): Promise<() => Promise<void>> {
@@ -16,15 +16,15 @@ export async function openRegistration(
   server.on('stream', (stream, headers) => {
     const answered = headers[':path'] === '/v1beta1.Registration/Register' ? read(stream).then(register) : refuse();
     answered.then(
-      () => answer(stream),
-      (error: unknown) => answer(stream, error instanceof Error ? error.message : String(error)),
+      () => respond(stream),
+      (error: unknown) => respond(stream, error instanceof Error ? error.message : String(error)),
     );
   });
   const sessions = new Set<{ destroy(): void }>();
   server.on('session', (session) => {
     sessions.add(session);
     session.on('close', () => sessions.delete(session));
-    // A plugin that is killed breaks its connection off.
+    // A plugin that is killed resets its connection.
     session.on('error', () => session.destroy());
   });
   await new Promise<void>((resolve, reject) => {
@@ -53,12 +53,12 @@ async function read(stream: ServerHttp2Stream): Promise<Buffer> {
   return Buffer.concat(pieces).subarray(headerBytes);
 }
 
-function answer(stream: ServerHttp2Stream, problem?: string): void {
+function respond(stream: ServerHttp2Stream, problem?: string): void {
   if (stream.destroyed) return;
   const status =
     problem === undefined
       ? { 'grpc-status': '0' }
-      : { 'grpc-status': String(unknown), 'grpc-message': encodeURIComponent(problem) };
+      : { 'grpc-status': String(grpcStatusUnknown), 'grpc-message': encodeURIComponent(problem) };
   stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { waitForTrailers: true });
   stream.on('wantTrailers', () => stream.sendTrailers(status));
   stream.end(problem === undefined ? Buffer.alloc(headerBytes) : undefined);

@@ -56,34 +56,34 @@ function world(hard: readonly string[], soft: readonly string[] = []) {
 }
 
 describe('EvictionManager', () => {
-  it('leaves everybody alone while there is enough', async () => {
+  it('evicts nothing while no threshold is met', async () => {
     const { manager, state } = world(['nodefs.available<10%']);
-    await manager.look();
+    await manager.synchronize();
     expect(state).toMatchObject({ evicted: [], events: [], changes: 0 });
   });
 
-  it('evicts the one that uses most, never the system, and keeps the condition for a while', async () => {
+  it('evicts the largest consumer, never a critical pod, and keeps the condition for the transition period', async () => {
     const { manager, state, clock } = world(['nodefs.available<10%']);
     state.disk = 5;
-    await manager.look();
+    await manager.synchronize();
     expect(state).toMatchObject({ reclaims: 1, evicted: ['large'], graces: [1_000], events: ['EvictionThresholdMet'] });
     expect(manager.pressures()).toEqual(['DiskPressure']);
     state.disk = 50;
-    await manager.look();
+    await manager.synchronize();
     expect(manager.pressures()).toEqual(['DiskPressure']);
     await clock.advance(300_001);
-    await manager.look();
+    await manager.synchronize();
     expect(manager.pressures()).toEqual([]);
   });
 
   it('waits for the grace period of a soft threshold', async () => {
     const { manager, state, clock } = world([], ['nodefs.available<20%']);
     state.disk = 15;
-    await manager.look();
+    await manager.synchronize();
     expect(state.evicted).toEqual([]);
     expect(manager.pressures()).toEqual(['DiskPressure']);
     await clock.advance(60_000);
-    await manager.look();
+    await manager.synchronize();
     expect(state).toMatchObject({ evicted: ['large'], graces: [7_000] });
   });
 });

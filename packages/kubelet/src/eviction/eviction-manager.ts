@@ -1,9 +1,10 @@
-// Looks at what the node has left, tells its conditions, and ends pods that break their limits on the disk or, one at a
-// time, those that the node can do without.
+// Monitors the node's resources and sets its pressure conditions. Evicts pods that exceed their local storage limits
+// and, under pressure, one pod at a time by rank.
+// Upstream: pkg/kubelet/eviction/eviction_manager.go.
 import type { Pod } from '@wherry/api';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import type { EventSink } from '../apiclient/pod-events.ts';
-import type { PodVerdict } from '../pods/pod-environment.ts';
+import type { TerminationReason } from '../pods/pod-environment.ts';
 import { isCriticalPod } from '../podspec/pod-kind.ts';
 import {
   conditionOf,
@@ -21,17 +22,17 @@ import {
 
 export interface EvictionOptions {
   readonly thresholds: readonly Threshold[];
-  /** A condition stays so long after it was last true. */
+  /** How long a pressure condition stays after its threshold was last met. */
   readonly transitionMs: number;
-  /** Grace that pods get when a soft threshold ends them. */
+  /** Maximum grace period for an eviction by a soft threshold. */
   readonly softGraceMs: number;
   readonly observe: () => Promise<Observations>;
-  /** Pods that run here. */
+  /** The active pods. */
   readonly pods: () => readonly Pod[];
-  /** What these pods use; slow, as it looks through their files. */
+  /** Measures these pods. Slow, because it walks their directories. */
   readonly usage: (pods: readonly Pod[]) => Promise<readonly PodUsage[]>;
-  readonly evict: (podUid: string, verdict: PodVerdict, graceMs: number) => void;
-  /** Frees what nobody needs: images, containers that have ended. @returns whether there was anything */
+  readonly evict: (podUid: string, termination: TerminationReason, graceMs: number) => void;
+  /** Removes exited containers and unused images. @returns whether it removed any */
   readonly reclaimDisk: () => Promise<boolean>;
   readonly onConditions: () => void;
   readonly events: EventSink;
@@ -41,12 +42,12 @@ export interface EvictionOptions {
 }
 
 /** Upstream's monitoring interval. */
-const lookMs = 10_000;
+const monitoringIntervalMs = 10_000;
 const hardGraceMs = 1_000;
 
 export class EvictionManager {
   readonly #options: EvictionOptions;
-  /** Since when a threshold has been met. */
+  /** When each threshold was first met. */
   readonly #metSinceMs = new Map<Threshold, number>();
   readonly #lastTrueMs = new Map<string, number>();
 
@@ -54,7 +55,7 @@ export class EvictionManager {
     this.#options = options;
   }
 
-  /** Conditions that hold: `MemoryPressure`, … */
+  /** The current pressure conditions: `MemoryPressure`, … */
   pressures(): readonly string[] {
     const nowMs = this.#options.clock.monotonicMs();
     const held = [...this.#lastTrueMs].filter(([, atMs]) => nowMs - atMs <= this.#options.transitionMs);
@@ -65,19 +66,19 @@ export class EvictionManager {
     const { clock, logger } = this.#options;
     do {
       try {
-        await this.look();
+        await this.synchronize();
       } catch (error) {
-        logger.warn({ err: error }, 'cannot find out whether pods have to be evicted');
+        logger.warn({ err: error }, 'cannot check the eviction thresholds');
       }
-    } while (await pause(clock, lookMs, signal));
+    } while (await pause(clock, monitoringIntervalMs, signal));
   }
 
-  async look(): Promise<void> {
+  async synchronize(): Promise<void> {
     const observed = await this.#options.observe();
     const due = this.#due(observed);
-    if (await this.#endGreedy()) return;
+    if (await this.#evictOverLimit()) return;
     const threshold = mostUrgent(due);
-    if (threshold !== undefined) await this.#relieve(threshold, observed);
+    if (threshold !== undefined) await this.#reclaim(threshold, observed);
   }
 
   /** Thresholds that have been met for their grace period. */
@@ -99,20 +100,20 @@ export class EvictionManager {
     return due;
   }
 
-  /** Ends pods that write more than they may. @returns whether there were any */
-  async #endGreedy(): Promise<boolean> {
+  /** Evicts pods that exceed their local storage limits. @returns whether there were any */
+  async #evictOverLimit(): Promise<boolean> {
     const { pods, usage, evict } = this.#options;
     let any = false;
-    for (const one of await usage(pods().filter(limitsDisk))) {
-      const message = diskLimitViolation(one);
-      if (message === undefined || isCriticalPod(one.pod)) continue;
-      evict(one.pod.metadata?.uid ?? '', { reason: 'Evicted', message }, hardGraceMs);
+    for (const podUsage of await usage(pods().filter(limitsDisk))) {
+      const message = diskLimitViolation(podUsage);
+      if (message === undefined || isCriticalPod(podUsage.pod)) continue;
+      evict(podUsage.pod.metadata?.uid ?? '', { reason: 'Evicted', message }, hardGraceMs);
       any = true;
     }
     return any;
   }
 
-  async #relieve(threshold: Threshold, observed: Observations): Promise<void> {
+  async #reclaim(threshold: Threshold, observed: Observations): Promise<void> {
     const { pods, usage, evict, events, nodeName, softGraceMs, reclaimDisk, observe } = this.#options;
     const node = { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: nodeName };
     events.event(node, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${resourceOf(threshold)}`);
@@ -122,7 +123,7 @@ export class EvictionManager {
     const first = ranked.find(({ pod }) => !isCriticalPod(pod));
     if (first === undefined) return;
     const message = pressureMessage(first, threshold, observed);
-    const verdict = { reason: 'Evicted', message, disruption: { reason: 'TerminationByKubelet', message } };
-    evict(first.pod.metadata?.uid ?? '', verdict, threshold.graceMs === 0 ? hardGraceMs : softGraceMs);
+    const termination = { reason: 'Evicted', message, disruption: { reason: 'TerminationByKubelet', message } };
+    evict(first.pod.metadata?.uid ?? '', termination, threshold.graceMs === 0 ? hardGraceMs : softGraceMs);
   }
 }

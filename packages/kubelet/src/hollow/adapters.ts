@@ -1,13 +1,13 @@
-// The other adapters of a hollow node: nothing to wire, nothing to mount, nobody to ask, containers without insides.
+// The adapters of a hollow node other than its runtime: no-op network and volumes, simulated probes.
 
 import type { Clock } from '@wherry/daemon';
 import type { References } from '../apiclient/object-cache.ts';
 import type { PodEvents } from '../apiclient/pod-events.ts';
-import { cgroupNumbers } from '../cgroups/plan/container-cgroup.ts';
+import { cgroupSettings } from '../cgroups/plan/container-cgroup.ts';
 import type { KubeletAdapters } from '../config/kubelet-config.ts';
 import { ImagePuller } from '../images/image-puller.ts';
-import { ImageKeys } from '../images/pull-records.ts';
-import type { Wiring } from '../network/network-plugin.ts';
+import { PullRecords } from '../images/pull-records.ts';
+import type { NetworkPlugin } from '../network/network-plugin.ts';
 import type { ContainerInputs } from '../pods/container-spec.ts';
 import { podGraceSeconds } from '../pods/plan/termination.ts';
 import { containerHash } from '../podspec/container-hash.ts';
@@ -16,7 +16,7 @@ import type { RunProbe } from '../probes/prober.ts';
 import { type ContainerSpec, RuntimeError } from '../runtime/runtime.ts';
 import { files, type HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodVolumes } from '../volumes/pod-volumes.ts';
-import { hollowAnswer, hollowMistakes } from './plan/behaviour.ts';
+import { hollowAnnotationErrors, hollowProbeResult } from './plan/behaviour.ts';
 import type { HollowRuntime } from './runtime/hollow-runtime.ts';
 
 export function hollowAdapters(
@@ -25,11 +25,17 @@ export function hollowAdapters(
 ): Pick<KubeletAdapters, 'runtime' | 'wiring' | 'prober' | 'stubs'> {
   return {
     runtime,
-    wiring: hollowWiring,
+    networkPlugin: hollowNetworkPlugin,
     prober: hollowProber(runtime),
     stubs: (events) => ({
       volumes: hollowVolumes,
-      puller: new ImagePuller({ runtime, references: hollowReferences, events, clock, keys: new ImageKeys(undefined) }),
+      puller: new ImagePuller({
+        runtime,
+        references: hollowReferences,
+        events,
+        clock,
+        keys: new PullRecords(undefined),
+      }),
       makeSpec: (inputs) => hollowSpec(inputs, events),
       runtimeHandler: () => Promise.resolve(undefined),
       httpGet: hollowHttpGet,
@@ -39,7 +45,7 @@ export function hollowAdapters(
   };
 }
 
-export const hollowWiring: Wiring = {
+export const hollowNetworkPlugin: NetworkPlugin = {
   prepare: () => Promise.resolve(),
   attach: () => Promise.resolve(),
   reattach: () => Promise.resolve(),
@@ -61,7 +67,7 @@ export const hollowVolumes: PodVolumes = {
   inUse: [],
 };
 
-/** Nothing reads ConfigMaps and Secrets, so a hollow node asks for none and needs no right to. */
+/** No simulated container reads ConfigMaps or Secrets, so a hollow node needs no access to them. */
 const hollowReferences: References = {
   configMap: () => Promise.resolve(undefined),
   secret: () => Promise.resolve(undefined),
@@ -69,12 +75,12 @@ const hollowReferences: References = {
 
 const hollowHttpGet: HttpGet = () => Promise.resolve({ status: 200, body: '' });
 
-/** Answers as the pod's annotations say. */
+/** Returns the results that the pod's annotations specify. */
 function hollowProber(runtime: HollowRuntime): RunProbe {
   return async (_probe, { kind, containerId }) => {
     try {
       const { behaviour, ageMs } = runtime.inspect(containerId);
-      return hollowAnswer(kind, behaviour, ageMs);
+      return hollowProbeResult(kind, behaviour, ageMs);
     } catch (error) {
       if (!(error instanceof RuntimeError)) throw error;
       return { kind: 'error', message: error.message };
@@ -98,10 +104,10 @@ const noSecurity: ContainerSpec['security'] = {
   isProcUnmasked: false,
 };
 
-/** What is remembered of a container; nothing that only a process would see is worked out. */
+/** The spec of a simulated container. Everything that only a real process would see is left out. */
 function hollowSpec(inputs: ContainerInputs, events: PodEvents): Promise<ContainerSpec> {
   const { pod, container } = inputs;
-  for (const mistake of hollowMistakes(pod)) events.pod(pod, 'Warning', 'InvalidHollowAnnotation', mistake);
+  for (const message of hollowAnnotationErrors(pod)) events.pod(pod, 'Warning', 'InvalidHollowAnnotation', message);
   const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
   return Promise.resolve({
     pod: { uid, name, namespace },
@@ -113,14 +119,14 @@ function hollowSpec(inputs: ContainerInputs, events: PodEvents): Promise<Contain
     graceSeconds: podGraceSeconds(pod),
     image: inputs.imageReference,
     imageId: inputs.image.reference,
-    imageFacts: inputs.image,
+    imageInfo: inputs.image,
     command: undefined,
     args: undefined,
     environment: noEnvironment,
     workingDir: undefined,
     mounts: [],
     devices: [],
-    cgroup: cgroupNumbers(pod, container, 0),
+    cgroup: cgroupSettings(pod, container, 0),
     security: noSecurity,
     tty: false,
     stdin: false,

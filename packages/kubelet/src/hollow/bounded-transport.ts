@@ -1,12 +1,12 @@
-// At most so many requests under way: each holds a connection, which costs the API server more memory than a node does.
+// Limits the requests in flight. Each holds a connection, which costs the API server more memory than a node does.
 import type { Transport } from '@wherry/client';
-import { Gate } from '../concurrency/semaphore.ts';
+import { Semaphore } from '../concurrency/semaphore.ts';
 
-/** A watch counts until its answer begins. */
+/** A watch counts only until its response begins. */
 export function boundedTransport(transport: Transport, requestsMax: number): Transport {
-  const gate = new Gate(requestsMax);
+  const semaphore = new Semaphore(requestsMax);
   return {
-    request: (request) => gate.run(() => transport.request(request)),
+    request: (request) => semaphore.run(() => transport.request(request)),
     close: () => transport.close(),
   };
 }

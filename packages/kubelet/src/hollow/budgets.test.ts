@@ -1,13 +1,13 @@
 import { createMetrics, type LogFields, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { LimitedEvents } from './rate-limited-events.ts';
-import { dampedLogger } from './rate-limited-logger.ts';
+import { RateLimitedEvents } from './rate-limited-events.ts';
+import { rateLimitedLogger } from './rate-limited-logger.ts';
 
-it('LimitedEvents lets a burst pass, then so many a second, and counts the rest', async () => {
+it('RateLimitedEvents lets a burst pass, then so many a second, and counts the rest', async () => {
   const clock = new VirtualClock();
   const metrics = createMetrics();
   const sent: string[] = [];
-  const send = new LimitedEvents({ perSecond: 2, burst: 3 }, clock, metrics).limit((_, __, reason) =>
+  const send = new RateLimitedEvents({ perSecond: 2, burst: 3 }, clock, metrics).limit((_, __, reason) =>
     sent.push(reason),
   );
   const event = (reason: string) => send({ name: 'n' }, 'Normal', reason, '');
@@ -20,10 +20,10 @@ it('LimitedEvents lets a burst pass, then so many a second, and counts the rest'
   expect(await metrics.registry.metrics()).toContain('hollow_dropped_events_total 3');
 });
 
-it('dampedLogger writes a warning once in a while, with the number of those it held back', async () => {
+it('rateLimitedLogger writes a warning once per interval, with the number of suppressed ones', async () => {
   const clock = new VirtualClock();
   const lines: string[] = [];
-  const logger = dampedLogger(
+  const logger = rateLimitedLogger(
     {
       ...silentLogger,
       warn: (fields: LogFields, message: string) => lines.push(`${message} ${fields['suppressed'] ?? ''}`),

@@ -1,14 +1,14 @@
-// The command line of a process of hollow nodes: the kubelet's names where the kubelet has them.
+// The flags of a hollow-nodes process. They have the kubelet's names where the kubelet has them.
 import type { FlagSpec } from '@wherry/daemon';
 
 export const hollowFlags = {
-  kubeconfig: { kind: 'string', help: 'kubeconfig of an identity that may act as each of the nodes' },
+  kubeconfig: { kind: 'string', help: 'kubeconfig of an identity that may impersonate each of the nodes' },
   'hollow-nodes': { kind: 'integer', min: 1, max: 10_000, help: 'number of nodes' },
   'hollow-node-prefix': { kind: 'string', default: 'hollow-node', help: 'nodes are named <prefix>-1, <prefix>-2, …' },
   'node-network': {
     kind: 'string',
     default: '127.128.0.0/16',
-    help: 'addresses of the nodes: the first, second, … of this network',
+    help: 'CIDR from which the nodes get consecutive addresses',
   },
   'node-labels': { kind: 'list', default: ['type=hollow'], help: 'labels to register the nodes with, key=value' },
   'register-with-taints': {
@@ -16,21 +16,26 @@ export const hollowFlags = {
     default: [],
     help: 'taints to register the nodes with, key=value:effect',
   },
-  'max-pods': { kind: 'integer', default: 110, min: 1, max: 1000, help: 'pods that may run on a node' },
+  'max-pods': { kind: 'integer', default: 110, min: 1, max: 1000, help: 'maximum number of pods on a node' },
   cpu: { kind: 'string', default: '32', help: 'CPU of a node as a quantity' },
   memory: { kind: 'string', default: '256Gi', help: 'memory of a node as a quantity' },
   'image-pull-time': { kind: 'duration', default: 0, help: 'time to pull an image that the node lacks' },
   'container-start-time': { kind: 'duration', default: 20, help: 'time to start a container' },
-  'container-stop-time': { kind: 'duration', default: 10, help: 'time a container takes to obey SIGTERM' },
+  'container-stop-time': { kind: 'duration', default: 10, help: 'time a container takes to exit after SIGTERM' },
   'node-lease-duration-seconds': {
     kind: 'integer',
     default: 40,
     min: 1,
-    help: 'life of a node lease; renewed in a quarter of it',
+    help: 'duration of a node lease, which is renewed every quarter of it',
   },
-  'status-writers': { kind: 'integer', default: 32, min: 1, max: 256, help: 'pod statuses that are written at once' },
-  'event-qps': { kind: 'integer', default: 50, min: 0, help: 'events that all nodes together write a second; 0: none' },
-  'event-burst': { kind: 'integer', default: 1_000, min: 0, help: 'events at once beyond that' },
+  'status-writers': { kind: 'integer', default: 32, min: 1, max: 256, help: 'number of concurrent pod status writes' },
+  'event-qps': {
+    kind: 'integer',
+    default: 50,
+    min: 0,
+    help: 'events per second for all nodes together; 0 disables events',
+  },
+  'event-burst': { kind: 'integer', default: 1_000, min: 0, help: 'burst of events allowed above --event-qps' },
   address: {
     kind: 'string',
     default: '0.0.0.0',
@@ -49,6 +54,6 @@ export const hollowFlags = {
   },
   'healthz-port': { kind: 'integer', default: 10248, min: 0, max: 65_535, help: 'port of /healthz; 0 switches it off' },
   'tls-cert-file': { kind: 'list', help: 'certificates to serve with; together they name the addresses of all nodes' },
-  'tls-private-key-file': { kind: 'list', help: 'their keys' },
-  'client-ca-file': { kind: 'string', help: 'CA of those who may call' },
+  'tls-private-key-file': { kind: 'list', help: 'private keys of --tls-cert-file, in the same order' },
+  'client-ca-file': { kind: 'string', help: 'CA that client certificates are verified against' },
 } as const satisfies FlagSpec;

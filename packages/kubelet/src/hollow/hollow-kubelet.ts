@@ -1,15 +1,16 @@
-// One hollow node: pods, status and lease are a real kubelet's; only what would touch a machine is simulated.
+// One hollow node. Pod sync, status and lease are the real kubelet's; only what would touch a machine is simulated.
+// Upstream: pkg/kubemark/hollow_kubelet.go.
 import { isConditionTrue, milliValue, type Node, type NodeSystemInfo, quantityToNumber } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, jitter, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
-import { assemble, type Surroundings } from '../assembly/assemble.ts';
-import type { Gate } from '../concurrency/semaphore.ts';
+import { assemble, type SharedDependencies } from '../assembly/assemble.ts';
+import type { Semaphore } from '../concurrency/semaphore.ts';
 import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
-import { shownConfiguration } from '../config/plan/configz.ts';
+import { configz } from '../config/plan/configz.ts';
 import { goArchitecture } from '../host/machine-info.ts';
 import { podCidrsOf } from '../network/plan/node-routes.ts';
 import { keepNodeLease } from '../node/node-lease.ts';
-import { NodeAgent } from '../node/node-status-manager.ts';
+import { NodeStatusManager } from '../node/node-status-manager.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { ServedNode } from '../server/kubelet-server.ts';
 import { nodeStats } from '../stats/node-stats.ts';
@@ -20,13 +21,13 @@ import { HollowRuntime } from './runtime/hollow-runtime.ts';
 export interface HollowKubeletOptions {
   readonly config: KubeletConfig;
   readonly defaults: HollowDefaults;
-  /** Acts as this node. */
+  /** Impersonates this node. */
   readonly client: ApiClient;
-  /** Of all nodes. */
+  /** Shared by all nodes of the process. */
   readonly nodes: Informer<Node>;
-  readonly surroundings: Surroundings;
-  /** Writes of Node objects at once, of all nodes. */
-  readonly nodeWrites: Gate;
+  readonly shared: SharedDependencies;
+  /** Limits concurrent writes of Node objects, across all nodes. */
+  readonly nodeWrites: Semaphore;
   readonly systemInfo: () => Promise<NodeSystemInfo>;
   readonly clock: Clock;
   readonly random: Random;
@@ -37,54 +38,54 @@ export interface HollowKubeletOptions {
 
 export interface HollowKubelet {
   readonly served: ServedNode;
-  /** This process has told the API that the node is Ready. */
+  /** Whether this process has reported the node as Ready. */
   isReady(): boolean;
-  /** Its Node object as the API shows it now; undefined if it has none. */
+  /** Called with the node's current object; undefined if it has none. */
   nodeChanged(node: Node | undefined): void;
 }
 
 const reportMs = 300_000;
-/** A thousand nodes that ask every second whether the API server is back would keep it from coming back. */
+/** Long, because thousands of nodes that retry every second would overload a recovering API server. */
 const retryMs = 5_000;
-/** Reports of nodes that began together drift apart. */
+/** Jitter, so that the status reports of nodes that started together drift apart. */
 const reportShareMin = 0.8;
 
 export async function startHollowKubelet(options: HollowKubeletOptions): Promise<HollowKubelet> {
-  const { config, client, nodes, surroundings, clock, random, logger, scope } = options;
+  const { config, client, nodes, shared, clock, random, logger, scope } = options;
   const { nodeName } = config;
   const ownReportMs = jitter(random, reportMs * reportShareMin, 1 / reportShareMin - 1);
   const description = describe(config);
   const runtime = new HollowRuntime({ clock, random, defaults: options.defaults });
   const { workers, cache, network, probes } = await assemble(
     config,
-    adaptersOf(options, runtime),
+    createAdapters(options, runtime),
     description,
-    surroundings,
+    shared,
     scope,
   );
-  const agent = new NodeAgent({
+  const nodeStatus = new NodeStatusManager({
     client,
     nodes,
     runtime,
     clock,
     logger,
-    events: nobody,
+    events: discardEvents,
     description,
     register: true,
-    // Nothing happens on this node but what it is told of at once.
+    // Every change on a hollow node triggers `checkNow`, so there is no need to poll.
     checkMs: ownReportMs + 1_000,
     reportMs: ownReportMs,
     writes: options.nodeWrites,
     systemInfo: options.systemInfo,
-    facts: () =>
+    health: () =>
       Promise.resolve({ pressures: [], problems: [network.problem].filter((problem) => problem !== undefined) }),
   });
   await network.start();
-  scope.run('node status', (signal) => agent.run(signal));
+  scope.run('node status', (signal) => nodeStatus.run(signal));
   const periodMs = config.leaseSeconds * 250;
-  const lease = { nodeName, durationSeconds: config.leaseSeconds, node: () => agent.node };
+  const lease = { nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node lease', async (signal) => {
-    await agent.registered;
+    await nodeStatus.registered;
     await keepNodeLease({ client, clock, logger, ...lease, firstWaitMs: random.next() * periodMs, retryMs }, signal);
   });
   cache.start();
@@ -96,8 +97,9 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
       if (cidrs.length > 0) await network.setPodCidrs(cidrs);
       const hasNetwork = network.problem === undefined;
       if (hasNetwork && !hadNetwork) workers.wakeAll();
-      // Not what we say of it: it has just got its network, or somebody took it for dead.
-      if (node !== undefined && hasNetwork !== isConditionTrue(node.status?.conditions, 'Ready')) agent.checkNow();
+      // The Ready condition is out of date: the pod CIDR has just arrived, or the node controller marked the node as
+      // lost.
+      if (node !== undefined && hasNetwork !== isConditionTrue(node.status?.conditions, 'Ready')) nodeStatus.checkNow();
     });
   };
   nodeChanged(nodes.get(nodeName));
@@ -106,7 +108,7 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
     list: () => workers.list(),
     runtimePod: (uid: string) => cache.get(uid),
   };
-  const isReady = () => agent.hasReported && isConditionTrue(nodes.get(nodeName)?.status?.conditions, 'Ready');
+  const isReady = () => nodeStatus.hasReported && isConditionTrue(nodes.get(nodeName)?.status?.conditions, 'Ready');
   const stats = nodeStats({
     description,
     directory,
@@ -115,7 +117,7 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
     probes: () => probes.families(),
     place: undefined,
   });
-  const configuration = shownConfiguration(config);
+  const configuration = configz(config);
   return {
     served: { nodeName, directory, runtime, stats, configuration, logFolder: undefined, isHollow: true },
     isReady,
@@ -123,8 +125,8 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   };
 }
 
-/** Of a node's own life; its controller tells what matters. */
-const nobody = { event: () => undefined };
+/** Hollow nodes record no events about themselves; the node controller records the important ones. */
+const discardEvents = { event: () => undefined };
 
 function describe(config: KubeletConfig): NodeDescription {
   const { nodeName, nodeIps, labels, taints, podsMax, port, cpu = '1', memory = '1Gi' } = config;
@@ -143,7 +145,7 @@ function describe(config: KubeletConfig): NodeDescription {
   };
 }
 
-function adaptersOf(options: HollowKubeletOptions, runtime: HollowRuntime): KubeletAdapters {
+function createAdapters(options: HollowKubeletOptions, runtime: HollowRuntime): KubeletAdapters {
   const { client, clock, random, logger, metrics, scope } = options;
   const run = () => Promise.reject(new Error('a hollow node runs no programs'));
   return { client, ...hollowAdapters(runtime, clock), run, clock, random, logger, metrics, scope };

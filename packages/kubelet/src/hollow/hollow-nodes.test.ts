@@ -113,7 +113,7 @@ describe('startHollowNodes', () => {
     await until('the pod is gone', () => podOf(api, 'a') === undefined);
   });
 
-  it('tells of pods while the leases of many nodes wait for an API server that is slow', async () => {
+  it('writes pod statuses while many leases wait for a slow API server', async () => {
     const many = Array.from({ length: 50 }, (_, index) => `hollow-${index + 1}`);
     const answers = Promise.withResolvers<void>();
     let held = 0;
@@ -128,14 +128,14 @@ describe('startHollowNodes', () => {
     start({ count: many.length }, { request, close: () => api.close() });
     await giveCidrs(many);
     isSlow = true;
-    // As many as are under way at once.
+    // The limit of concurrent requests.
     await until('leases fill their queue', () => held >= 32);
     putPod(api, { name: 'web', spec: { nodeName: 'hollow-50' } });
     await until('the pod is ready', () => isReady(api, 'web'));
     answers.resolve();
   });
 
-  it('goes on where a process that was killed stopped: nothing is restarted, nothing is written', async () => {
+  it('resumes after a kill without restarting a container or writing a status', async () => {
     start();
     await giveCidrs();
     const annotations = { 'hollow.wherry.io/run-time': '2s', 'hollow.wherry.io/exit-code': '1' };
@@ -158,7 +158,7 @@ describe('startHollowNodes', () => {
     expect(statusOf(api, 'next').podIP).not.toBe(statusOf(api, 'a').podIP);
   });
 
-  it('tells what it cannot read in the annotations of a pod', async () => {
+  it('reports invalid annotations of a pod', async () => {
     start();
     await giveCidrs();
     const annotations = { 'hollow.wherry.io/run-time': 'long' };
@@ -168,7 +168,7 @@ describe('startHollowNodes', () => {
     );
   });
 
-  it('becomes Ready again at once when it was taken for dead', async () => {
+  it('becomes Ready again at once after it was marked as lost', async () => {
     start();
     await giveCidrs();
     const conditions = nodeOf('hollow-1')?.status?.conditions?.map((one) => ({ ...one, status: 'Unknown' }));

@@ -1,22 +1,22 @@
-// Many hollow nodes in one process. What can be shared is: one connection pool, one watch on pods and one on nodes,
-// one set of status writers, one event recorder. See DESIGN.md for what that costs.
+// Many hollow nodes in one process. They share one connection pool, one pod watch, one node watch, one set of status
+// writers and one event recorder.
 import { type Node, type NodeSystemInfo, resources, type Taint } from '@wherry/api';
 import { ApiClient, EventRecorder, InformerFactory, type Transport } from '@wherry/client';
 import { type Clock, Health, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
-import { Gate } from '../concurrency/semaphore.ts';
+import { Semaphore } from '../concurrency/semaphore.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { RunningCounts } from '../pods/running-counts.ts';
 import { StatusManager } from '../pods/status-manager.ts';
 import type { ServedNode } from '../server/kubelet-server.ts';
 import { boundedTransport } from './bounded-transport.ts';
 import { type HollowKubelet, startHollowKubelet } from './hollow-kubelet.ts';
-import { actAsNode } from './impersonation.ts';
+import { impersonateNode } from './impersonation.ts';
 import { hollowAddress } from './plan/address.ts';
 import type { HollowDefaults } from './plan/behaviour.ts';
 import { podProjection } from './pod-projection.ts';
 import { PodsByNode, podIndexers } from './pods-by-node.ts';
-import { type EventBudget, LimitedEvents } from './rate-limited-events.ts';
-import { dampedLogger } from './rate-limited-logger.ts';
+import { type EventBudget, RateLimitedEvents } from './rate-limited-events.ts';
+import { rateLimitedLogger } from './rate-limited-logger.ts';
 
 export interface HollowNodesConfig {
   readonly count: number;
@@ -43,7 +43,7 @@ export interface HollowNodesAdapters {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly scope: Scope;
-  /** What nodes tell of the machine that they are simulated on. */
+  /** The nodeInfo that all nodes report: that of the machine that simulates them. */
   readonly systemInfo: () => Promise<NodeSystemInfo>;
 }
 
@@ -52,29 +52,29 @@ export interface HollowNodes {
   readonly servedAt: (address: string) => ServedNode | undefined;
 }
 
-/** Node objects written at once: the API server has others to serve. */
+/** Concurrent writes of Node objects, limited to leave capacity for the API server's other clients. */
 const nodeWritesMax = 16;
 /**
- * For leases, events, informers. A busy API server takes half a second for anything: with fewer, leases would wait here until
- * their nodes are given up, which makes it busier.
+ * Concurrent requests for leases, events and informers. A busy API server takes half a second per request. With a lower
+ * limit, leases would queue here until their nodes are marked as lost, which adds more load.
  */
-const othersMax = (nodes: number): number => Math.max(16, Math.ceil(nodes / 32));
+const otherRequestsMax = (nodes: number): number => Math.max(16, Math.ceil(nodes / 32));
 
-/** Starts everything and returns at once: the API server may come later. */
+/** Returns at once: the API server need not be up yet. */
 export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNodesAdapters): HollowNodes {
   const { clock, random, metrics } = adapters;
-  const logger = dampedLogger(adapters.logger, clock);
-  const transport = boundedTransport(adapters.transport, nodeWritesMax + othersMax(config.count));
-  // In a queue of their own: no lease waits behind a thousand statuses, and no status behind the leases of 5,000 nodes.
+  const logger = rateLimitedLogger(adapters.logger, clock);
+  const transport = boundedTransport(adapters.transport, nodeWritesMax + otherRequestsMax(config.count));
+  // Statuses have their own queue, so leases and statuses never wait behind thousands of each other.
   const statusTransport = boundedTransport(adapters.transport, config.statusWriters);
   const scope = adapters.scope.child('hollow-nodes', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
   );
   const names = Array.from({ length: config.count }, (_, index) => `${config.prefix}-${index + 1}`);
-  const clients = new Map(names.map((name) => [name, actAsNode(transport, name)]));
+  const clients = new Map(names.map((name) => [name, impersonateNode(transport, name)]));
   const own = new ApiClient(transport);
   const clientOf = (name: string): ApiClient => clients.get(name) ?? own;
-  const statusClientOf = (name: string): ApiClient => actAsNode(statusTransport, name);
+  const statusClientOf = (name: string): ApiClient => impersonateNode(statusTransport, name);
   const isOurs = (name: string): boolean => clients.has(name);
   const factory = new InformerFactory({ client: own, clock, random, logger, scope });
   const pods = factory.informer(resources.pods, {
@@ -91,7 +91,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const podsByNode = new PodsByNode(pods);
   const common = {
     nodes,
-    nodeWrites: new Gate(nodeWritesMax),
+    nodeWrites: new Semaphore(nodeWritesMax),
     defaults: config.defaults,
     systemInfo,
     clock,
@@ -100,11 +100,11 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
     metrics,
   };
   const shared = { services: () => [], status, counts: new RunningCounts(metrics), admission: undefined };
-  const events = new LimitedEvents(config.events, clock, metrics);
+  const events = new RateLimitedEvents(config.events, clock, metrics);
   const kubelets = new Map<string, HollowKubelet>();
   const byAddress = new Map<string, HollowKubelet>();
   scope.run('start nodes', async (signal) => {
-    // Which nodes exist already is read once, instead of asked a thousand times.
+    // One list tells which nodes exist already, instead of a request for each node.
     await nodes.synced(signal);
     for (const [index, name] of names.entries()) {
       const ip = hollowAddress(config.network, index);
@@ -115,7 +115,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
         ...common,
         config: kubeletConfig(config, name, ip),
         client: clientOf(name),
-        surroundings: { ...shared, pods: podsByNode.of(name), events: { event: sink } },
+        shared: { ...shared, pods: podsByNode.of(name), events: { event: sink } },
         scope: scope.child(name),
       });
       kubelets.set(name, kubelet);
@@ -125,18 +125,18 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
       if (kind !== 'deleted') kubelets.get(key)?.nodeChanged(object);
     });
   });
-  return { health: healthOf(config.count, kubelets), servedAt: (address) => byAddress.get(address)?.served };
+  return { health: createHealth(config.count, kubelets), servedAt: (address) => byAddress.get(address)?.served };
 }
 
-/** Well once all nodes have been Ready; what becomes of single ones later, the API shows. */
-function healthOf(count: number, kubelets: ReadonlyMap<string, HollowKubelet>): Health {
+/** Ready once all nodes have been Ready at the same time. Later failures of single nodes show in the API. */
+function createHealth(count: number, kubelets: ReadonlyMap<string, HollowKubelet>): Health {
   const health = new Health();
-  let allWere = false;
+  let allWereReady = false;
   health.addReady('hollow-nodes', () => {
-    if (allWere) return undefined;
+    if (allWereReady) return undefined;
     const ready = [...kubelets.values()].filter((kubelet) => kubelet.isReady()).length;
-    allWere = ready === count;
-    return allWere ? undefined : `${ready} of ${count} nodes are Ready`;
+    allWereReady = ready === count;
+    return allWereReady ? undefined : `${ready} of ${count} nodes are Ready`;
   });
   return health;
 }
@@ -149,7 +149,7 @@ function once<T>(read: () => Promise<T>): () => Promise<T> {
   };
 }
 
-/** Of other nodes nothing matters. */
+/** Keeps only the identity of other processes' nodes. */
 function nodeProjection(isOurs: (name: string) => boolean): (node: Node) => Node {
   return (node) => {
     const { name = '', uid = '', resourceVersion = '' } = node.metadata ?? {};
@@ -180,7 +180,7 @@ function kubeletConfig(config: HollowNodesConfig, nodeName: string, nodeIp: stri
     drainMs: 0,
     allowedUnsafeSysctls: [],
     manifestPath: undefined,
-    imageGarbage: { high: 1, low: 1, ageMsMin: 0 },
+    imageGc: { high: 1, low: 1, ageMsMin: 0 },
     eviction: { thresholds: [], transitionMs: 0, softGraceMs: 0 },
     shutdown: { allMs: 0, criticalMs: 0 },
   };

@@ -1,8 +1,8 @@
-// Requests in the name of a node. The process's own identity may do little more than take on the names of its nodes:
-// the server then allows it what it would allow that node's kubelet, and nothing else.
+// A client that impersonates a node. The process's own identity may do little more than impersonate its nodes, so each
+// request is authorized exactly as that node's kubelet would be.
 import { ApiClient, type Transport } from '@wherry/client';
 
-export function actAsNode(transport: Transport, nodeName: string): ApiClient {
+export function impersonateNode(transport: Transport, nodeName: string): ApiClient {
   const names = { 'impersonate-user': `system:node:${nodeName}`, 'impersonate-group': 'system:nodes' };
   return new ApiClient({
     request: (request) => transport.request({ ...request, headers: { ...request.headers, ...names } }),

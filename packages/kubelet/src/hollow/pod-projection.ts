@@ -1,17 +1,17 @@
-// What a hollow node keeps of a pod. Pods of one template differ in little: what is the same is kept once.
+// Reduces a pod to the fields that a hollow node needs. Pods of one template share their identical parts in memory.
 import type { Container, ObjectMeta, Pod, PodSpec } from '@wherry/api';
 
-/** Different parts remembered; a cluster has far fewer templates. The oldest goes first. */
+/** Distinct parts that are interned; a cluster has far fewer templates. The oldest is dropped first. */
 const partsMax = 4_096;
 
-class Shared {
+class Interner {
   readonly #parts = new Map<string, object>();
 
-  /** A part that looks the same: this one, or one that was seen before. */
+  /** Returns an equal part that was seen before, or else `part`. */
   get<T extends object>(part: T): T {
     const key = JSON.stringify(part);
     const known = this.#parts.get(key);
-    // Equal text means equal shape.
+    // Equal JSON implies the same type.
     if (known !== undefined) return known as T;
     this.#parts.set(key, part);
     const oldest = this.#parts.keys().next().value;
@@ -20,12 +20,19 @@ class Shared {
   }
 }
 
-/** Environment and mounts are a process's business, and there is none. */
-function bare({ volumeMounts: _, env: __, envFrom: ___, command: ____, args: _____, ...container }: Container) {
+/** Drops the fields that only a real process would use. */
+function withoutProcessFields({
+  volumeMounts: _,
+  env: __,
+  envFrom: ___,
+  command: ____,
+  args: _____,
+  ...container
+}: Container) {
   return container;
 }
 
-function metadataOf(metadata: ObjectMeta, shared: Shared): ObjectMeta {
+function projectMetadata(metadata: ObjectMeta, interner: Interner): ObjectMeta {
   const { name, namespace, uid, resourceVersion, generation, labels, annotations } = metadata;
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata;
   return {
@@ -34,19 +41,19 @@ function metadataOf(metadata: ObjectMeta, shared: Shared): ObjectMeta {
     ...(uid !== undefined && { uid }),
     ...(resourceVersion !== undefined && { resourceVersion }),
     ...(generation !== undefined && { generation }),
-    ...(labels !== undefined && { labels: shared.get(labels) }),
-    ...(annotations !== undefined && { annotations: shared.get(annotations) }),
+    ...(labels !== undefined && { labels: interner.get(labels) }),
+    ...(annotations !== undefined && { annotations: interner.get(annotations) }),
     ...(deletionTimestamp !== undefined && { deletionTimestamp }),
     ...(deletionGracePeriodSeconds !== undefined && { deletionGracePeriodSeconds }),
   };
 }
 
-function templateOf(spec: PodSpec): Omit<PodSpec, 'nodeName'> {
+function projectSpec(spec: PodSpec): Omit<PodSpec, 'nodeName'> {
   const { restartPolicy, terminationGracePeriodSeconds, activeDeadlineSeconds, hostNetwork, readinessGates } = spec;
   const { containers, initContainers, overhead } = spec;
   return {
-    containers: containers.map(bare),
-    ...(initContainers !== undefined && { initContainers: initContainers.map(bare) }),
+    containers: containers.map(withoutProcessFields),
+    ...(initContainers !== undefined && { initContainers: initContainers.map(withoutProcessFields) }),
     ...(restartPolicy !== undefined && { restartPolicy }),
     ...(terminationGracePeriodSeconds !== undefined && { terminationGracePeriodSeconds }),
     ...(activeDeadlineSeconds !== undefined && { activeDeadlineSeconds }),
@@ -56,16 +63,20 @@ function templateOf(spec: PodSpec): Omit<PodSpec, 'nodeName'> {
   };
 }
 
-/** @param isOurs whether a node is one of this process's: of pods elsewhere only the names are kept */
+/** @param isOurs whether this process simulates the node; pods of other nodes are reduced to their identity */
 export function podProjection(isOurs: (nodeName: string) => boolean): (pod: Pod) => Pod {
-  const shared = new Shared();
+  const interner = new Interner();
   return ({ metadata = {}, spec, status }) => {
     const nodeName = spec?.nodeName ?? '';
     if (spec === undefined || !isOurs(nodeName)) {
       const { name = '', namespace = '', uid = '', resourceVersion = '' } = metadata;
       return { metadata: { name, namespace, uid, resourceVersion } };
     }
-    const template = shared.get(templateOf(spec));
-    return { metadata: metadataOf(metadata, shared), spec: { ...template, nodeName }, ...(status && { status }) };
+    const template = interner.get(projectSpec(spec));
+    return {
+      metadata: projectMetadata(metadata, interner),
+      spec: { ...template, nodeName },
+      ...(status && { status }),
+    };
   };
 }

@@ -1,4 +1,4 @@
-// One watch on the pods of all nodes, dealt out: each node sees its own, as if it had an informer to itself.
+// Splits one watch on all pods by node, so that each node sees a PodSource with only its own pods.
 import type { Pod } from '@wherry/api';
 import type { Change, IndexFunction, Informer } from '@wherry/client';
 import type { PodSource } from '../apiclient/pod-source.ts';
@@ -8,7 +8,7 @@ type Handler = (change: Change<Pod>) => void;
 const byNode = 'node';
 const nodeOf = (pod: Pod): string => pod.spec?.nodeName ?? '';
 
-/** For the informer that is dealt out. */
+/** The indexers that the shared informer must have. */
 export const podIndexers: Readonly<Record<string, IndexFunction<Pod>>> = {
   [byNode]: (pod) => (nodeOf(pod) === '' ? [] : [nodeOf(pod)]),
 };

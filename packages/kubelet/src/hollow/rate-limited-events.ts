@@ -1,15 +1,15 @@
-// Events of all hollow nodes share one budget: a thousand pods that start in a second would otherwise cost the API
-// server more events than anything else. What is too much is dropped and counted.
+// A token bucket for the events of all hollow nodes. Without it, a thousand pod starts a second would make events the
+// API server's main load. Excess events are dropped and counted.
 import type { Clock, Metrics } from '@wherry/daemon';
 import type { EventSink } from '../apiclient/pod-events.ts';
 
 export interface EventBudget {
-  /** 0: none at all. */
+  /** 0 drops all events. */
   readonly perSecond: number;
   readonly burst: number;
 }
 
-export class LimitedEvents {
+export class RateLimitedEvents {
   readonly #budget: EventBudget;
   readonly #clock: Clock;
   readonly #dropped: ReturnType<Metrics['counter']>;

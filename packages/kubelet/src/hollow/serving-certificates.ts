@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import type { KeyPair } from '../server/kubelet-server.ts';
 
 /**
- * Certificates by the addresses that they name.
- * @throws Error when files cannot be read, or are not as many keys as certificates
+ * Indexes certificates by their IP addresses.
+ * @throws Error when a file cannot be read, or the numbers of keys and certificates differ
  */
 export async function certificatesByAddress(
   certificateFiles: readonly string[],

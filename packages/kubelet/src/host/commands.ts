@@ -8,21 +8,21 @@ export interface CommandOptions {
 }
 
 interface Failure extends ErrorOptions {
-  readonly isLate?: boolean;
+  readonly timedOut?: boolean;
   readonly output?: string;
 }
 
-/** A program failed; its words are in the message. */
+/** A program failed. The message includes its standard error. */
 export class CommandError extends Error {
-  /** It took longer than it may. */
-  readonly isLate: boolean;
-  /** What it had written to standard output. */
+  /** Whether it exceeded its timeout. */
+  readonly timedOut: boolean;
+  /** Its standard output so far. */
   readonly output: string;
 
-  constructor(message: string, { isLate = false, output = '', ...options }: Failure = {}) {
+  constructor(message: string, { timedOut = false, output = '', ...options }: Failure = {}) {
     super(message, options);
     this.name = 'CommandError';
-    this.isLate = isLate;
+    this.timedOut = timedOut;
     this.output = output;
   }
 }
@@ -31,7 +31,7 @@ export type RunCommand = (program: string, args: readonly string[], options?: Co
 
 const outputBytesMax = 4 << 20;
 const timeoutMsDefault = 10_000;
-/** A killed program ends so soon, unless the kernel itself waits for something that does not answer. */
+/** A killed program exits within this time, unless it is in uninterruptible sleep. */
 const killMsMax = 1_000;
 
 /** Runs to the end and returns standard output. @throws CommandError unless it exits with 0 */
@@ -39,13 +39,13 @@ export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = 
   new Promise((resolve, reject) => {
     const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'], timeout: timeoutMs, killSignal: 'SIGKILL' });
     const overdue = AbortSignal.timeout(timeoutMs + killMsMax);
-    const leave = () => {
+    const abandon = () => {
       child.unref();
       for (const stream of [child.stdin, child.stdout, child.stderr]) stream.destroy();
-      reject(new CommandError(`${what} does not end (process ${child.pid})`, { isLate: true }));
+      reject(new CommandError(`${command} does not end (process ${child.pid})`, { timedOut: true }));
     };
-    overdue.addEventListener('abort', leave);
-    const what = `${program} ${args.slice(0, 4).join(' ')}`.slice(0, 200);
+    overdue.addEventListener('abort', abandon);
+    const command = `${program} ${args.slice(0, 4).join(' ')}`.slice(0, 200);
     const output: Buffer[] = [];
     const errors: Buffer[] = [];
     let size = 0;
@@ -54,20 +54,20 @@ export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = 
       if (size <= outputBytesMax) output.push(chunk);
     });
     child.stderr.on('data', (chunk: Buffer) => void (errors.length < 64 && errors.push(chunk)));
-    child.on('error', (cause) => reject(new CommandError(`Cannot run ${what}: ${cause.message}`, { cause })));
+    child.on('error', (cause) => reject(new CommandError(`Cannot run ${command}: ${cause.message}`, { cause })));
     child.on('close', (code, signal) => {
-      overdue.removeEventListener('abort', leave);
+      overdue.removeEventListener('abort', abandon);
       const text = Buffer.concat(output).toString('utf8');
       if (code === 0) {
         resolve(text);
         return;
       }
-      const words = Buffer.concat(errors).toString('utf8').trim();
-      const message = `${what} failed (${signal ?? `exit code ${code}`}): ${words}`;
-      // Nobody else kills them.
-      reject(new CommandError(message, { isLate: signal === 'SIGKILL', output: text }));
+      const stderr = Buffer.concat(errors).toString('utf8').trim();
+      const message = `${command} failed (${signal ?? `exit code ${code}`}): ${stderr}`;
+      // SIGKILL comes only from the timeout.
+      reject(new CommandError(message, { timedOut: signal === 'SIGKILL', output: text }));
     });
-    // A program that ends without reading its input is judged by its exit code.
+    // Ignores EPIPE: a program may exit without reading its input, and its exit code decides.
     child.stdin.on('error', () => undefined);
     child.stdin.end(stdin);
   });

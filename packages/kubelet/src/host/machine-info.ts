@@ -1,4 +1,4 @@
-// What this machine is and how it does, read from the kernel.
+// The machine's capacity, identity and current usage, read from the kernel.
 import { readFile, statfs } from 'node:fs/promises';
 import { arch, cpus, release, totalmem } from 'node:os';
 import type { NodeSystemInfo } from '@wherry/api';
@@ -52,7 +52,7 @@ export async function hasAppArmor(): Promise<boolean> {
   return (await readOr('/sys/module/apparmor/parameters/enabled', 'N')) === 'Y';
 }
 
-export interface HostUse {
+export interface HostUsage {
   readonly memoryAvailableBytes: number;
   readonly memoryCapacityBytes: number;
   /** Free and total bytes of the file system that holds pods' data. */
@@ -64,7 +64,7 @@ export interface HostUse {
   readonly processesMax: number;
 }
 
-export async function measure(directory: string): Promise<HostUse> {
+export async function measureHost(directory: string): Promise<HostUsage> {
   const [memory, load, pidMax, disk] = await Promise.all([
     readFile('/proc/meminfo', 'utf8'),
     readFile('/proc/loadavg', 'utf8'),

@@ -1,16 +1,16 @@
 import { silentLogger, systemRandom, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
-import { ImageCollector } from './image-gc-manager.ts';
+import { ImageGcManager } from './image-gc-manager.ts';
 
-it('ImageCollector removes unused images when the disk is full, and only where it may', async () => {
+it('ImageGcManager removes unused images when the disk is full, and only where it may', async () => {
   const clock = new VirtualClock();
   const runtime = new HollowRuntime({ clock, random: systemRandom });
   for (const name of ['a:1', 'b:1']) await runtime.pullImage(name);
   const disk = { usedBytes: 50, capacityBytes: 100 };
   const events: string[] = [];
   const collector = (high: number) =>
-    new ImageCollector({
+    new ImageGcManager({
       limits: { high, low: 0.5, ageMsMin: 60_000 },
       runtime,
       disk: () => Promise.resolve(disk),

@@ -1,14 +1,15 @@
-// Removes images that no container uses when the disk fills up. An engine may belong to others as well, so this is off
-// unless the node is told that it may (--image-gc-high-threshold).
+// Removes unused images when the disk fills up. The engine may be shared with other users, so this is off unless
+// --image-gc-high-threshold enables it.
+// Upstream: pkg/kubelet/images/image_gc_manager.go.
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import type { EventSink } from '../apiclient/pod-events.ts';
-import { type ImageFacts, type Runtime, RuntimeError } from '../runtime/runtime.ts';
-import { bytesToFree, type GarbageLimits, imagesToRemove, type KeptImage } from './plan/image-gc.ts';
+import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
+import { bytesToFree, type ImageGcPolicy, type ImageRecord, imagesToRemove } from './plan/image-gc.ts';
 
-export interface ImageCollectorOptions {
-  readonly limits: GarbageLimits;
+export interface ImageGcManagerOptions {
+  readonly limits: ImageGcPolicy;
   readonly runtime: Runtime;
-  /** Of the file system that holds the images. */
+  /** Usage of the file system that holds the images. */
   readonly disk: () => Promise<{ readonly usedBytes: number; readonly capacityBytes: number }>;
   readonly events: EventSink;
   readonly nodeName: string;
@@ -16,24 +17,24 @@ export interface ImageCollectorOptions {
   readonly logger: Logger;
 }
 
-/** Upstream's period. */
+/** Upstream's ImageGCPeriod. */
 const collectMs = 300_000;
 
-export class ImageCollector {
-  readonly #options: ImageCollectorOptions;
-  readonly #kept = new Map<string, KeptImage>();
+export class ImageGcManager {
+  readonly #options: ImageGcManagerOptions;
+  readonly #records = new Map<string, ImageRecord>();
 
-  constructor(options: ImageCollectorOptions) {
+  constructor(options: ImageGcManagerOptions) {
     this.#options = options;
   }
 
-  get isOn(): boolean {
+  get isEnabled(): boolean {
     return this.#options.limits.high < 1;
   }
 
   async run(signal: AbortSignal): Promise<void> {
     const { clock, logger } = this.#options;
-    while (this.isOn && (await pause(clock, collectMs, signal))) {
+    while (this.isEnabled && (await pause(clock, collectMs, signal))) {
       try {
         await this.collect();
       } catch (error) {
@@ -57,16 +58,16 @@ export class ImageCollector {
     );
   }
 
-  /** Removes every image that nobody uses. @returns whether there was one */
+  /** Removes all unused images. @returns whether any was removed */
   async removeUnused(): Promise<boolean> {
-    return this.isOn && (await this.#free(Number.POSITIVE_INFINITY)) > 0;
+    return this.isEnabled && (await this.#free(Number.POSITIVE_INFINITY)) > 0;
   }
 
   /** @returns bytes freed */
   async #free(wantedBytes: number): Promise<number> {
     const { runtime, limits, clock, logger } = this.#options;
-    const isUsed = await this.#look();
-    const chosen = imagesToRemove([...this.#kept.values()], isUsed, wantedBytes, clock.now(), limits.ageMsMin);
+    const isUsed = await this.#detectImages();
+    const chosen = imagesToRemove([...this.#records.values()], isUsed, wantedBytes, clock.now(), limits.ageMsMin);
     let freed = 0;
     for (const image of chosen) {
       try {
@@ -74,27 +75,27 @@ export class ImageCollector {
         freed += image.sizeBytes;
         logger.info({ image: image.names[0] ?? image.id, bytes: image.sizeBytes }, 'removed an unused image');
       } catch (error) {
-        // A container that is not ours uses it.
+        // A container that this kubelet does not manage uses the image.
         if (!(error instanceof RuntimeError)) throw error;
       }
     }
     return freed;
   }
 
-  /** Notes which images are there and in use now. */
-  async #look(): Promise<(image: ImageFacts) => boolean> {
+  /** Updates the image records. @returns whether an image is in use */
+  async #detectImages(): Promise<(image: ImageInfo) => boolean> {
     const { runtime, clock } = this.#options;
     const nowMs = clock.now();
     const [images, pods] = await Promise.all([runtime.images(), runtime.list()]);
     const ofPods = pods.flatMap((pod) => pod.containers.flatMap(({ image, imageId }) => [image, imageId]));
     const used = new Set([...ofPods, ...runtime.pinnedImages]);
-    const isUsed = ({ id, reference, names }: ImageFacts) =>
+    const isUsed = ({ id, reference, names }: ImageInfo) =>
       used.has(id) || used.has(reference) || names.some((name) => used.has(name));
-    for (const id of this.#kept.keys()) if (!images.some((image) => image.id === id)) this.#kept.delete(id);
+    for (const id of this.#records.keys()) if (!images.some((image) => image.id === id)) this.#records.delete(id);
     for (const image of images) {
-      const known = this.#kept.get(image.id);
+      const known = this.#records.get(image.id);
       const lastUsedMs = isUsed(image) ? nowMs : (known?.lastUsedMs ?? 0);
-      this.#kept.set(image.id, { image, firstSeenMs: known?.firstSeenMs ?? nowMs, lastUsedMs });
+      this.#records.set(image.id, { image, firstSeenMs: known?.firstSeenMs ?? nowMs, lastUsedMs });
     }
     return isUsed;
   }

@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import type { Pod, Secret } from '@wherry/api';
 import { VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type ImageFacts, type RegistryAuth, type Runtime, RuntimeError } from '../runtime/runtime.ts';
+import { type ImageInfo, type RegistryAuth, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { ImagePuller } from './image-puller.ts';
-import { ImageKeys } from './pull-records.ts';
+import { PullRecords } from './pull-records.ts';
 
 const own = 'registry.test/private:1';
 const open = 'registry.test/open:1';
 const loaded = 'registry.test/loaded:1';
 
 let folder: string;
-let images: Map<string, ImageFacts>;
+let images: Map<string, ImageInfo>;
 let secrets: Map<string, Secret>;
 let pulls: string[];
 
@@ -35,7 +35,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-/** A node whose registry keeps one of its images to those with the right password. */
+/** A node whose registry requires a password for one of its images. */
 function puller(): ImagePuller {
   const runtime = {
     image: async (name: string) => images.get(name),
@@ -52,23 +52,23 @@ function puller(): ImagePuller {
     references,
     events,
     clock: new VirtualClock(),
-    keys: new ImageKeys(join(folder, 'keys')),
+    keys: new PullRecords(join(folder, 'keys')),
   });
 }
 
 let pods = 0;
-/** What becomes of a new pod with these pull secrets: why it fails, or whether the image had to be pulled for it. */
+/** Ensures the image for a new pod with these pull secrets. @returns the failure's reason, or whether it was pulled */
 async function wants(from: ImagePuller, image: string, imagePullPolicy: string, ...names: string[]): Promise<string> {
   const imagePullSecrets = names.map((name) => ({ name }));
   const pod: Pod = { metadata: { uid: String(pods++), namespace: 'ns' }, spec: { containers: [], imagePullSecrets } };
   const before = pulls.length;
-  const wish = { image, pullPolicy: imagePullPolicy, container: 'c' };
-  const outcome = await from.ensure(pod, wish, new AbortController().signal);
+  const request = { image, pullPolicy: imagePullPolicy, container: 'c' };
+  const outcome = await from.ensure(pod, request, new AbortController().signal);
   if (outcome.kind === 'failed') return outcome.failure.reason;
   return pulls.length > before ? 'pulled' : 'there';
 }
 
-it('an image that was pulled with credentials is for those who have them, also after a restart', async () => {
+it('an image that was pulled with credentials needs those credentials, also after a restart', async () => {
   const first = puller();
   expect(await wants(first, own, 'IfNotPresent', 'first')).toBe('pulled');
   for (const node of [first, puller()]) {
@@ -82,16 +82,16 @@ it('an image that was pulled with credentials is for those who have them, also a
   expect(await puller().ensure({ spec: { containers: [] } }, again, new AbortController().signal)).toMatchObject({
     kind: 'present',
   });
-  // Its password has changed since, and it is still the secret that the image came with.
+  // The password has changed, but it is the secret that pulled the image.
   secrets.set('first', secretOf('1', 'next'));
   expect(await wants(puller(), own, 'Never', 'first')).toBe('there');
 });
 
-it('images that anybody can pull, or that the node had before, are for all', async () => {
+it('public images and preloaded images are open to all pods', async () => {
   const node = puller();
   expect(await wants(node, loaded, 'Never')).toBe('there');
   expect(await wants(node, open, 'IfNotPresent', 'first')).toBe('pulled');
-  // Nobody knows yet whether the credentials were needed.
+  // It is not known yet whether the credentials were needed.
   expect(await wants(node, open, 'IfNotPresent')).toBe('pulled');
   expect(await wants(node, open, 'IfNotPresent')).toBe('there');
   expect(await wants(puller(), open, 'Never', 'wrong')).toBe('there');

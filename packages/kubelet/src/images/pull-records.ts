@@ -1,38 +1,41 @@
-// Who may use an image that a node has (KEP-2535): whoever could have pulled it. One that was pulled with credentials is for pods
-// that have them, too; one that this kubelet never pulled is for all.
+// Records the credentials with which each image was pulled (KEP-2535). Only pods with matching credentials may use such
+// an image. Images that this kubelet never pulled are open to all pods.
+// Upstream: pkg/kubelet/images/pullmanager/image_pull_manager.go.
 import { createHash } from 'node:crypto';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import type { Secret } from '@wherry/api';
-import { KeyedTurns } from '../concurrency/keyed-mutex.ts';
+import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import type { PullCredential } from './plan/keyring.ts';
 
-/** More than a disk holds; beyond that the one that was locked first is open again. */
+/** More images than a disk holds. Beyond it the oldest record is dropped, which opens that image to all pods. */
 const imagesMax = 10_000;
 
-/** What opens an image: its pull secret, whatever that says by now, and the credentials, whatever secret they are in. */
-export function keysOf({ metadata }: Secret, { server, username, password }: PullCredential): readonly string[] {
+/**
+ * The keys that grant access to an image: the UID of the pull secret, and a hash of the credentials. Either is enough.
+ */
+export function accessKeys({ metadata }: Secret, { server, username, password }: PullCredential): readonly string[] {
   const hash = createHash('sha256').update(JSON.stringify([server, username, password]));
   return [metadata?.uid ?? '', hash.digest('hex')].filter((key) => key !== '');
 }
 
-export class ImageKeys {
+export class PullRecords {
   readonly #path: string | undefined;
-  readonly #turns = new KeyedTurns();
+  readonly #mutex = new KeyedMutex();
   #images: Map<string, readonly string[]> | undefined;
 
-  /** @param path of the file by which the next kubelet knows; undefined: there is none */
+  /** @param path the file that keeps the records across restarts; undefined keeps them in memory only */
   constructor(path: string | undefined) {
     this.#path = path;
   }
 
-  /** @param keys of the pod that wants it, asked for only when the image is not for all */
-  async opens(image: string, keys: () => Promise<readonly string[]>): Promise<boolean> {
-    const fitting = (await this.#read()).get(image);
-    return fitting === undefined || (await keys()).some((key) => fitting.includes(key));
+  /** @param keys returns the pod's keys; called only for a restricted image */
+  async isAccessible(image: string, keys: () => Promise<readonly string[]>): Promise<boolean> {
+    const allowed = (await this.#read()).get(image);
+    return allowed === undefined || (await keys()).some((key) => allowed.includes(key));
   }
 
-  /** @param keys with which it was pulled; none: anybody can */
-  async pulled(image: string, keys: readonly string[]): Promise<void> {
+  /** @param keys the keys of the credentials that pulled it; empty for an anonymous pull, which opens it to all pods */
+  async recordPull(image: string, keys: readonly string[]): Promise<void> {
     const images = await this.#read();
     const before = images.get(image);
     if (keys.length === 0 ? before === undefined : keys.every((key) => before?.includes(key) === true)) return;
@@ -40,14 +43,14 @@ export class ImageKeys {
     else images.set(image, [...new Set([...(before ?? []), ...keys])]);
     const [oldest] = images.keys();
     if (images.size > imagesMax && oldest !== undefined) images.delete(oldest);
-    await this.#turns.run('write', () => this.#write(images));
+    await this.#mutex.run('write', () => this.#write(images));
   }
 
   async #read(): Promise<Map<string, readonly string[]>> {
     if (this.#images !== undefined) return this.#images;
-    const text = this.#path === undefined ? '{}' : await readFile(this.#path, 'utf8').catch(noneYet);
+    const text = this.#path === undefined ? '{}' : await readFile(this.#path, 'utf8').catch(emptyIfMissing);
     const stored: Readonly<Record<string, readonly string[]>> = JSON.parse(text);
-    // Somebody else may have read it meanwhile.
+    // A concurrent call may have loaded the file meanwhile.
     this.#images ??= new Map(Object.entries(stored));
     return this.#images;
   }
@@ -59,7 +62,7 @@ export class ImageKeys {
   }
 }
 
-function noneYet(error: unknown): string {
+function emptyIfMissing(error: unknown): string {
   if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return '{}';
   throw error;
 }

@@ -1,11 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import { parseResolvConf, type ResolverConfig } from './plan/dns.ts';
 
-/** The servers that systemd-resolved itself asks; kubeadm points the kubelet there. */
+/** The upstream servers of systemd-resolved; kubeadm points the kubelet to this file. */
 const uplinksFile = '/run/systemd/resolve/resolv.conf';
 const resolvedStub = /^\s*nameserver\s+127\.0\.0\.5[34]\b/m;
 
-/** The node's resolver configuration, with the name servers that pods can reach. @param path empty: none, as upstream */
+/**
+ * The node's resolver configuration, limited to name servers that pods can reach. @param path empty for none, as
+ * upstream
+ */
 export async function readHostResolver(path: string, uplinksPath = uplinksFile): Promise<ResolverConfig> {
   const text = path === '' ? '' : await readFile(path, 'utf8');
   const given = parseResolvConf(text);
@@ -13,7 +16,7 @@ export async function readHostResolver(path: string, uplinksPath = uplinksFile):
   try {
     return parseResolvConf(await readFile(uplinksPath, 'utf8'));
   } catch (error) {
-    // A container may have a copy of its host's resolv.conf, and not this file.
+    // In a container, resolv.conf may be a copy of the host's while this file is missing.
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return given;
     throw error;
   }

@@ -2,7 +2,7 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { type RunCommand, runCommand } from '../host/commands.ts';
-import { KernelWiring } from './kernel-plugin.ts';
+import { KernelNetworkPlugin } from './kernel-plugin.ts';
 import { podRange } from './plan/ipam.ts';
 import { vethName } from './plan/pod-links.ts';
 
@@ -79,7 +79,7 @@ const rangeOf = (cidr: string) => podRange(cidr) ?? expect.unreachable(cidr);
 
 describe.each(families)('$name', ({ one, two }) => {
   it('pods of nodes that share no link reach each other, and the tunnel goes with the last such node', async () => {
-    const wirings = { one: new KernelWiring(runIn('one')), two: new KernelWiring(runIn('two')) };
+    const wirings = { one: new KernelNetworkPlugin(runIn('one')), two: new KernelNetworkPlugin(runIn('two')) };
     await wirings.one.setRoutes([{ cidr: two.cidr, via: two.address }], rangeOf(one.cidr));
     await wirings.two.setRoutes([{ cidr: one.cidr, via: one.address }], rangeOf(two.cidr));
     await serve('two', two.pod);
@@ -99,15 +99,15 @@ it('a host that begins to forward IPv6 goes on listening to routers, where it di
   const read = (path: string) => inside('two', 'cat', `${settings}/${path}`).trim();
   inside('two', 'sysctl', '-qw', 'net.ipv6.conf.all.forwarding=0', 'net.ipv6.conf.eth0.accept_ra=1');
   inside('two', 'sysctl', '-qw', 'net.ipv6.conf.lo.accept_ra=0');
-  await new KernelWiring(runIn('two')).setRoutes([], rangeOf('fd44:2::/64'));
+  await new KernelNetworkPlugin(runIn('two')).setRoutes([], rangeOf('fd44:2::/64'));
   expect([read('all/forwarding'), read('eth0/accept_ra'), read('lo/accept_ra')]).toEqual(['1', '2', '0']);
 });
 
 const KNOCK = `const end = (word) => { process.stdout.write(word); process.exit(); };
   setTimeout(end, 5000, 'silence'); new (require('net').Socket)().on('error', ({ code }) => end(code))`;
 
-it('wires a running pod again whose link went with the node’s former network, and leaves the others alone', async () => {
-  const wiring = new KernelWiring(runIn('one'));
+it('reattaches only the running pod that lost its link with the node’s former namespace', async () => {
+  const networkPlugin = new KernelNetworkPlugin(runIn('one'));
   const ranges = ['10.244.9.0/24', 'fd44:9::/64'].map(rangeOf);
   const pods = ['lost', 'kept'].map((name, index) => {
     const child = spawn('unshare', ['--net', 'sleep', '60'], { stdio: 'ignore' });
@@ -118,23 +118,23 @@ it('wires a running pod again whose link went with the node’s former network, 
   const [lost, kept] = pods;
   if (lost === undefined || kept === undefined) return expect.unreachable();
   const ownLinks = () => inside('one', 'ip', '-o', 'link', 'show', 'type', 'veth');
-  // Nobody listens there: only a pod that is reached refuses.
+  // No server listens there, so a refused connection proves that the pod was reached.
   const knock = (address: string) => inside('one', process.execPath, '-e', `${KNOCK}.connect(9, '${address}')`);
   // Until then they are in the namespace of this test.
   const own = readlinkSync('/proc/self/ns/net');
   await expect.poll(() => pods.some(({ pid }) => readlinkSync(`/proc/${pid}/ns/net`) === own)).toBe(false);
-  for (const pod of pods) await wiring.attach(pod, ranges);
+  for (const pod of pods) await networkPlugin.attach(pod, ranges);
   const before = ownLinks()
     .split('\n')
     .find((line) => line.includes(vethName(kept.id)));
   // The pod's end stays where a process still holds the namespace of the other.
   inside('one', 'ip', 'link', 'set', vethName(lost.id), 'netns', namespace('router'));
   for (const address of lost.ips) expect(knock(address)).not.toBe('ECONNREFUSED');
-  await wiring.reattach(pods, ranges);
+  await networkPlugin.reattach(pods, ranges);
   for (const address of pods.flatMap(({ ips }) => ips)) expect(knock(address)).toBe('ECONNREFUSED');
   expect(ownLinks()).toContain(before);
   for (const address of kept.ips) inside('one', 'ip', 'route', 'del', address);
   for (const range of ranges)
-    await wiring.setRoutes([], range, [...pods, { id: 'ended', pid: 0, ips: ['10.244.9.9'] }]);
+    await networkPlugin.setRoutes([], range, [...pods, { id: 'ended', pid: 0, ips: ['10.244.9.9'] }]);
   for (const address of kept.ips) expect(knock(address)).toBe('ECONNREFUSED');
 });

@@ -1,4 +1,4 @@
-// Masquerading and host ports, by the packet filter that works on this machine: nftables, else iptables.
+// Programs masquerading and host ports with the packet filter that works on this machine: nftables, or else iptables.
 import {
   findIptables,
   IptablesChains,
@@ -34,11 +34,11 @@ const tableOf = ({ nft }: KernelFamily): string => `${nft} ${nodeTable}`;
 export class NodeFirewall {
   readonly #run: RunCommand;
   readonly #logger: Logger;
-  /** Chosen again after a failure. */
+  /** Reset after a failure, so that it is detected again. */
   #backend: Backend | undefined;
   #hasChosen = false;
-  /** Undefined: unknown. */
-  #inForce: readonly NodeRules[] | undefined;
+  /** The rules that the kernel has; undefined when unknown. */
+  #applied: readonly NodeRules[] | undefined;
   readonly #chains = new Map<KernelFamily, IptablesChains>();
 
   constructor(run: RunCommand, logger: Logger) {
@@ -51,33 +51,38 @@ export class NodeFirewall {
     return this.#backend?.noHostPorts;
   }
 
-  /** @throws when nft or iptables is installed, and none of them works */
+  /** @throws when nft or iptables is installed but neither works */
   async prepare(): Promise<void> {
     await this.#chosen();
   }
 
-  /** Does nothing while the rules are known to be in force. */
+  /** Does nothing if the kernel is known to have these rules. */
   async set(wanted: readonly NodeRules[]): Promise<void> {
     const backend = await this.#chosen();
-    const rules = backend.noHostPorts === undefined ? wanted : wanted.map((one) => ({ ...one, hostPorts: [] }));
-    if (rules.map(nodeRuleset).join() === this.#inForce?.map(nodeRuleset).join()) return;
-    const before = this.#inForce;
-    this.#inForce = undefined;
+    const rules =
+      backend.noHostPorts === undefined ? wanted : wanted.map((familyRules) => ({ ...familyRules, hostPorts: [] }));
+    if (rules.map(nodeRuleset).join() === this.#applied?.map(nodeRuleset).join()) return;
+    const before = this.#applied;
+    this.#applied = undefined;
     try {
       if (backend.kind === 'nftables') await loadNft(this.#run, rules.map(nodeRuleset));
       if (backend.kind === 'iptables') {
-        for (const one of rules) await this.#chainsOf(backend.variant, one).write(nodeChains(one));
+        for (const familyRules of rules)
+          await this.#chainsOf(backend.variant, familyRules).write(nodeChains(familyRules));
       }
     } catch (error) {
       this.#backend = undefined;
       throw error;
     }
-    this.#inForce = rules;
+    this.#applied = rules;
     if (before === undefined) await this.#removeOthers(backend);
     for (const port of changedUdpPorts(before ?? [], rules)) await this.#deleteFlows(port);
   }
 
-  /** The kernel translates a UDP flow as its first packet for as long as the client sends: to a pod that is gone, or not at all. */
+  /**
+   * Deletes a host port's conntrack entries. A UDP flow keeps the NAT decision of its first packet while the client
+   * sends, so it would still go to a deleted pod, or to none.
+   */
   async #deleteFlows(port: HostPort): Promise<void> {
     const selector = [
       '-f',
@@ -92,23 +97,23 @@ export class NodeFirewall {
       const { code, stderr } = await this.#run(['conntrack', '-D', ...selector, ...address]);
       if (code !== 0 && !stderr.includes(' 0 flow entries')) throw new Error(`conntrack -D: ${stderr.trim()}`);
     } catch (error) {
-      // The rules are in force, and serve every client that picks a new port.
+      // Only a warning: the rules are in place, and work for every new flow.
       this.#logger.warn({ err: error, hostPort: port.hostPort }, 'cannot delete the UDP flows of a host port');
     }
   }
 
-  /** If the rules were flushed, the next `set` writes them again. */
+  /** Verifies the kernel's rules. If they were flushed, the next `set` writes them again. */
   async check(): Promise<void> {
-    const [backend, rules] = [this.#backend, this.#inForce];
+    const [backend, rules] = [this.#backend, this.#applied];
     if (backend === undefined || rules === undefined) return;
-    this.#inForce = undefined;
-    for (const one of rules) {
-      if (await this.#isIntact(backend, one)) continue;
+    this.#applied = undefined;
+    for (const familyRules of rules) {
+      if (await this.#isIntact(backend, familyRules)) continue;
       this.#logger.warn({ backend: backend.kind }, 'the rules of the node were flushed, restoring them');
       this.#chains.clear();
       return;
     }
-    this.#inForce = rules;
+    this.#applied = rules;
   }
 
   async #isIntact(backend: Backend, rules: NodeRules): Promise<boolean> {
@@ -145,7 +150,7 @@ export class NodeFirewall {
       return { kind: 'iptables', variant: iptables };
     }
     const reason = `${nft.reason}; ${iptables.reason}`;
-    // Programs that were there and are gone are a failure, which may pass: they are being upgraded, for one.
+    // Programs that were installed before and are missing now are a transient failure, for example during an upgrade.
     if (!nft.isInstalled && !iptables.isInstalled && !this.#hasChosen) {
       logger.warn(
         { reason },
@@ -159,7 +164,7 @@ export class NodeFirewall {
     return { kind: 'nftables', noHostPorts: reason };
   }
 
-  /** Of an earlier run with another back end. They stay until the new rules are in force. */
+  /** Removes the rules that an earlier run wrote with another back end. Called once the new rules are in place. */
   async #removeOthers(backend: Backend): Promise<void> {
     const outcomes = await Promise.allSettled([
       backend.kind === 'nftables' || removeNftTables(this.#run, [ipv4, ipv6].map(tableOf)),

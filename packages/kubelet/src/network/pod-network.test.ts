@@ -1,6 +1,6 @@
 import type { Node, Pod } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { PeerRouteError, type Wiring } from './network-plugin.ts';
+import { type NetworkPlugin, PeerRouteError } from './network-plugin.ts';
 import type { NodeRoute } from './plan/node-routes.ts';
 import type { NodeRules } from './plan/node-ruleset.ts';
 import { PodNetwork } from './pod-network.ts';
@@ -13,7 +13,7 @@ const node = (name: string, podCIDR: string, address: string): Node => ({
 
 it('PodNetwork leaves routes alone until it knows the nodes: those of a former kubelet are in use', async () => {
   const told: (readonly NodeRoute[])[] = [];
-  const wiring: Wiring = {
+  const networkPlugin: NetworkPlugin = {
     prepare: async () => {},
     attach: async () => {},
     reattach: async () => {},
@@ -21,7 +21,7 @@ it('PodNetwork leaves routes alone until it knows the nodes: those of a former k
     setRoutes: async (routes) => void told.push(routes),
     setRules: async () => {},
   };
-  const network = new PodNetwork({ wiring, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
+  const network = new PodNetwork({ networkPlugin, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
   await network.start();
   await network.setPodCidrs(['10.244.1.0/24']);
   expect(network.problem).toBeUndefined();
@@ -32,7 +32,7 @@ it('PodNetwork leaves routes alone until it knows the nodes: those of a former k
 
 it('PodNetwork keeps a former kubelet’s rules until it knows the host ports of the pods that run', async () => {
   const told: NodeRules[] = [];
-  const wiring: Wiring = {
+  const networkPlugin: NetworkPlugin = {
     prepare: async () => {},
     attach: async () => {},
     reattach: async () => {},
@@ -40,7 +40,7 @@ it('PodNetwork keeps a former kubelet’s rules until it knows the host ports of
     setRoutes: async () => {},
     setRules: async (rules) => void told.push(...rules),
   };
-  const network = new PodNetwork({ wiring, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
+  const network = new PodNetwork({ networkPlugin, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
   await network.setPodCidrs(['10.244.1.0/24']);
   await network.setNodes([node('n1', '10.244.1.0/24', '10.0.0.1')]);
   expect(told).toEqual([]);
@@ -63,9 +63,9 @@ it('PodNetwork keeps a former kubelet’s rules until it knows the host ports of
   expect(told.at(-1)?.hostPorts).toMatchObject([{ hostPort: 8080, podIp: '10.244.1.7' }]);
 });
 
-it('PodNetwork has the pods looked at once that ran already: their links may have gone with the node’s network', async () => {
+it('PodNetwork checks the links of recovered pods once', async () => {
   const attached: unknown[] = [];
-  const wiring: Wiring = {
+  const networkPlugin: NetworkPlugin = {
     prepare: async () => {},
     attach: async () => {},
     reattach: async (sandboxes) => void attached.push(...sandboxes),
@@ -73,7 +73,7 @@ it('PodNetwork has the pods looked at once that ran already: their links may hav
     setRoutes: async () => {},
     setRules: async () => {},
   };
-  const network = new PodNetwork({ wiring, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
+  const network = new PodNetwork({ networkPlugin, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
   const found = (id: string, ip: string) => {
     const sandbox = { id, podUid: id, attempt: 0, ready: true, ips: [ip], pid: 7, hostNetwork: false, createdAtMs: 0 };
     return { uid: id, namespace: 'ns', name: id, sandboxes: [sandbox], containers: [] };
@@ -89,7 +89,7 @@ it('PodNetwork has the pods looked at once that ran already: their links may hav
 it('PodNetwork serves both families alike: addresses, routes, masquerading and host ports', async () => {
   const routes: (readonly NodeRoute[])[] = [];
   const rules: (readonly NodeRules[])[] = [];
-  const wiring: Wiring = {
+  const networkPlugin: NetworkPlugin = {
     prepare: async () => {},
     attach: async () => {},
     reattach: async () => {},
@@ -98,7 +98,7 @@ it('PodNetwork serves both families alike: addresses, routes, masquerading and h
     setRules: async (wanted) => void rules.push(wanted),
   };
   const clusterCidrs = ['10.244.0.0/16', 'fd00:10:244::/56'];
-  const network = new PodNetwork({ wiring, nodeName: 'n1', clusterCidrs, stateFile: undefined });
+  const network = new PodNetwork({ networkPlugin, nodeName: 'n1', clusterCidrs, stateFile: undefined });
   await network.recoverPorts([]);
   await network.setPodCidrs(['10.244.1.0/24', 'fd00:10:244:1::/64']);
   const other: Node = {
@@ -132,46 +132,53 @@ it('PodNetwork serves both families alike: addresses, routes, masquerading and h
 /** A network that works, on a kernel whose parts the test can replace. */
 async function working(more = {}) {
   const nothing = async () => {};
-  const wiring = { prepare: nothing, attach: nothing, detach: nothing, setRoutes: nothing, setRules: nothing, ...more };
-  const network = new PodNetwork({ wiring, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
+  const networkPlugin = {
+    prepare: nothing,
+    attach: nothing,
+    detach: nothing,
+    setRoutes: nothing,
+    setRules: nothing,
+    ...more,
+  };
+  const network = new PodNetwork({ networkPlugin, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
   await network.start();
   await network.recoverPorts([]);
   await network.setPodCidrs(['10.244.1.0/24']);
   await network.setNodes([]);
-  return { wiring, network };
+  return { networkPlugin, network };
 }
 const refuse = () => Promise.reject(new Error('nft refused'));
 const notReady =
   'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: nft refused';
 
 it('PodNetwork is not ready from its start while the node cannot be prepared', async () => {
-  const wiring = { prepare: refuse, setRoutes: async () => {} };
-  const network = new PodNetwork({ wiring, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
+  const networkPlugin = { prepare: refuse, setRoutes: async () => {} };
+  const network = new PodNetwork({ networkPlugin, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
   await network.start();
   await expect(network.setPodCidrs(['10.244.1.0/24'])).rejects.toThrow('nft refused');
   expect(network.problem).toBe(notReady);
-  wiring.prepare = async () => {};
+  networkPlugin.prepare = async () => {};
   await network.setNodes([]);
   expect(network.problem).toBeUndefined();
 });
 
 it.each(['setRules', 'setRoutes'])('PodNetwork is not ready after %s has failed twice, and recovers', async (part) => {
-  const { wiring, network } = await working();
-  wiring[part] = refuse;
+  const { networkPlugin, network } = await working();
+  networkPlugin[part] = refuse;
   for (const problem of [undefined, notReady]) {
     await expect(network.setNodes([])).rejects.toThrow('nft refused');
     expect(network.problem).toBe(problem);
   }
-  wiring[part] = async () => {};
+  networkPlugin[part] = async () => {};
   await network.setNodes([]);
   expect(network.problem).toBeUndefined();
 });
 
 it('PodNetwork stays ready, and writes its rules, while the route to another node cannot be set', async () => {
-  const { wiring, network } = await working();
+  const { networkPlugin, network } = await working();
   let written = 0;
-  wiring.setRoutes = () => Promise.reject(new PeerRouteError('invalid gateway'));
-  wiring.setRules = async () => void written++;
+  networkPlugin.setRoutes = () => Promise.reject(new PeerRouteError('invalid gateway'));
+  networkPlugin.setRules = async () => void written++;
   for (const _ of [1, 2]) await expect(network.setNodes([])).rejects.toThrow('invalid gateway');
   expect([network.problem, written]).toEqual([undefined, 2]);
 });

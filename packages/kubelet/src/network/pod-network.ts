@@ -1,15 +1,16 @@
-// Addresses and wiring of this node's pods. Which address belongs to whom is read back from the sandboxes' labels.
+// Allocates pod IPs and keeps the node's links, routes and rules in sync. After a restart, the allocations are
+// recovered from the sandboxes' labels.
 import { readFile, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import type { Node, Pod } from '@wherry/api';
 import type { RuntimePod, RuntimeSandbox } from '../runtime/plan/runtime-state.ts';
-import { PeerRouteError, type WiredSandbox, type Wiring } from './network-plugin.ts';
+import { type AttachedSandbox, type NetworkPlugin, PeerRouteError } from './network-plugin.ts';
 import { kernelFamilyOf } from './plan/ip-family.ts';
 import { nextAddresses, type PodRange, podRange } from './plan/ipam.ts';
 import { routesToNodes } from './plan/node-routes.ts';
 import type { HostPort, NodeRules } from './plan/node-ruleset.ts';
 
-/** A pod cannot have an address now. */
+/** A pod cannot be connected to the network now. */
 export class NetworkError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
@@ -18,41 +19,41 @@ export class NetworkError extends Error {
 }
 
 export interface PodNetworkOptions {
-  readonly wiring: Wiring;
+  readonly networkPlugin: NetworkPlugin;
   readonly nodeName: string;
-  /** The cluster's pod networks, as far as known: never masqueraded. */
+  /** The cluster's pod CIDRs, if known. Traffic to them is not masqueraded. */
   readonly clusterCidrs: readonly string[];
-  /** Remembers the last address given out; losing it does no harm. */
+  /** Stores the last allocated address. Losing the file is harmless. */
   readonly stateFile: string | undefined;
 }
 
 export class PodNetwork {
   readonly #options: PodNetworkOptions;
-  /** One of each family that pods have, the primary first; none before the node has any. */
+  /** One for each IP family, the primary first. Empty until the node has a pod CIDR. */
   #ranges: readonly PodRange[] = [];
-  /** Unknown at first: a kubelet that starts again must not take away routes that are in use. */
+  /** Undefined until the first node list, so that a restarted kubelet does not delete routes that are in use. */
   #nodes: readonly Node[] | undefined;
-  #lastGiven: string | undefined;
+  #lastAllocated: string | undefined;
   readonly #addresses = new Map<string, readonly string[]>();
   readonly #hostPorts = new Map<string, readonly HostPort[]>();
   #knowsHostPorts = false;
-  /** Sandboxes of a former kubelet whose links have not been looked at yet, by id. */
-  readonly #found = new Map<string, WiredSandbox>();
-  /** The sandbox that has a pod's addresses, by the pod's uid. */
-  readonly #wired = new Map<string, WiredSandbox>();
+  /** Sandboxes from before a restart whose links have not been checked yet, by ID. */
+  readonly #found = new Map<string, AttachedSandbox>();
+  /** The attached sandbox of each pod, by pod UID. */
+  readonly #attached = new Map<string, AttachedSandbox>();
   #isPrepared = false;
   #isCheckDue = false;
   /** Whether the last attempt to program the kernel succeeded. */
   #wasWorking = false;
   #failure: string | undefined;
-  /** Rule and route changes one after the other: each writes the whole state of its moment. */
+  /** Serializes changes of rules and routes. Each change writes the complete current state. */
   #applying: Promise<unknown> = Promise.resolve();
 
   constructor(options: PodNetworkOptions) {
     this.#options = options;
   }
 
-  /** Why pods cannot be given addresses; part of the node's Ready condition. */
+  /** Why the network is not ready; shown in the node's Ready condition. */
   get problem(): string | undefined {
     const noCidr = this.#ranges.length === 0 ? `node "${this.#options.nodeName}" has no pod CIDR yet` : undefined;
     const reason = this.#failure ?? noCidr;
@@ -66,13 +67,16 @@ export class PodNetwork {
     await this.#prepare().catch((error: unknown) => this.#failed(error));
     if (this.#options.stateFile === undefined) return;
     try {
-      this.#lastGiven = (await readFile(this.#options.stateFile, 'utf8')).trim();
+      this.#lastAllocated = (await readFile(this.#options.stateFile, 'utf8')).trim();
     } catch (error) {
       if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) throw error;
     }
   }
 
-  /** Takes over what runs already. Only pods whose links are gone, with the node's container for one, are wired again. */
+  /**
+   * Adopts running pods. They are attached again only if their links are gone, for example after a restart of the
+   * node's container.
+   */
   recover(pods: readonly RuntimePod[]): void {
     for (const pod of pods) {
       const sandbox = pod.sandboxes.find(({ ready }) => ready);
@@ -81,13 +85,13 @@ export class PodNetwork {
       this.#addresses.set(pod.uid, ips);
       if (pid === undefined) continue;
       this.#found.set(id, { id, ips, pid });
-      this.#wired.set(pod.uid, { id, ips, pid });
+      this.#attached.set(pod.uid, { id, ips, pid });
     }
   }
 
   /**
-   * Publishes the host ports of pods that ran already. Until then the rules of a former kubelet stay in force, for they
-   * hold these ports.
+   * Restores the host ports of running pods. Until this call the previous kubelet's rules stay, because they serve
+   * these ports.
    */
   async recoverPorts(pods: readonly Pod[]): Promise<void> {
     for (const pod of pods) {
@@ -99,7 +103,7 @@ export class PodNetwork {
     await this.#apply();
   }
 
-  /** @param cidrs one of each family, the primary first @throws NetworkError if one of them is no network for pods */
+  /** @param cidrs one for each IP family, the primary first @throws NetworkError if one cannot hold a pod */
   async setPodCidrs(cidrs: readonly string[]): Promise<void> {
     const ranges = cidrs.map((cidr) => {
       const range = podRange(cidr);
@@ -111,51 +115,52 @@ export class PodNetwork {
     await this.#apply();
   }
 
-  /** @throws when some route or rule is not in force; the caller tries again */
+  /** @throws when a route or rule could not be applied; the caller retries */
   async setNodes(nodes: readonly Node[]): Promise<void> {
     this.#nodes = nodes;
     const failures = await this.#apply();
     if (failures.length > 0) throw new AggregateError(failures, messageOf(failures[0]));
   }
 
-  /** With the next change the kernel is also asked whether it still has the rules. Routes are always compared. */
+  /** Makes the next sync verify that the kernel still has the rules. Routes are always compared. */
   requestCheck(): void {
     this.#isCheckDue = true;
   }
 
-  /** Addresses for the pod, one of each family; those it has, if it has any. @throws NetworkError */
+  /** Allocates one address for each IP family, or returns those that the pod has. @throws NetworkError */
   async reserve(podUid: string): Promise<readonly string[]> {
     const ranges = this.#ranges;
     if (ranges.length === 0) throw new NetworkError(this.problem ?? 'no pod CIDR');
     const own = this.#addresses.get(podUid);
     if (own !== undefined) return own;
-    const ips = nextAddresses(ranges, new Set([...this.#addresses.values()].flat()), this.#lastGiven);
+    const ips = nextAddresses(ranges, new Set([...this.#addresses.values()].flat()), this.#lastAllocated);
     if (ips === undefined) {
       throw new NetworkError(`no addresses available in pod CIDR ${ranges.map(({ cidr }) => cidr).join()}`);
     }
     this.#addresses.set(podUid, ips);
-    this.#lastGiven = ips[0];
+    this.#lastAllocated = ips[0];
     if (this.#options.stateFile !== undefined) await writeFile(this.#options.stateFile, `${ips[0]}\n`);
     return ips;
   }
 
-  /** @throws NetworkError when the kernel refuses; the sandbox is of no use then */
-  async attach(pod: Pod, sandbox: WiredSandbox): Promise<void> {
-    const { wiring } = this.#options;
+  /** @throws NetworkError when the kernel rejects the setup; the sandbox is then unusable */
+  async attach(pod: Pod, sandbox: AttachedSandbox): Promise<void> {
+    const { networkPlugin } = this.#options;
     const uid = pod.metadata?.uid ?? '';
     const ports = hostPortsOf(pod, sandbox.ips);
     try {
       const invalid = ports.find((port) => !hasValidHostIp(port));
       if (invalid !== undefined) throw new Error(`hostIP ${JSON.stringify(invalid.hostIp)} is not an IP address`);
-      const unable = ports.length === 0 ? undefined : wiring.noHostPorts?.();
-      if (unable !== undefined) throw new Error(`this node cannot publish host ports: ${unable}`);
-      await wiring.attach(sandbox, this.#ranges);
-      this.#wired.set(uid, sandbox);
+      const unsupported = ports.length === 0 ? undefined : networkPlugin.noHostPorts?.();
+      if (unsupported !== undefined) throw new Error(`this node cannot publish host ports: ${unsupported}`);
+      await networkPlugin.attach(sandbox, this.#ranges);
+      this.#attached.set(uid, sandbox);
       if (ports.length === 0) return;
       this.#hostPorts.set(uid, ports);
       await this.#apply();
     } catch (error) {
-      // Rules that the kernel refuses for one pod must not fail the whole node. If others fail too, `problem` tells.
+      // Rules that the kernel rejects for one pod must not fail the whole node. If they still fail without it,
+      // `problem` reports that.
       if (this.#hostPorts.delete(uid)) await Promise.allSettled([this.#apply()]);
       throw new NetworkError(`failed to set up the network of sandbox "${sandbox.id}": ${messageOf(error)}`, {
         cause: error,
@@ -163,19 +168,19 @@ export class PodNetwork {
     }
   }
 
-  /** Gives the address back once the sandboxes' links are gone. */
+  /** Deletes the sandboxes' links, then frees the pod's addresses. */
   async release(podUid: string, sandboxes: readonly RuntimeSandbox[]): Promise<void> {
-    const wired = sandboxes.filter(({ hostNetwork }) => !hostNetwork);
-    for (const { id } of wired) this.#found.delete(id);
-    this.#wired.delete(podUid);
-    await Promise.all(wired.map(({ id }) => this.#options.wiring.detach(id)));
+    const attached = sandboxes.filter(({ hostNetwork }) => !hostNetwork);
+    for (const { id } of attached) this.#found.delete(id);
+    this.#attached.delete(podUid);
+    await Promise.all(attached.map(({ id }) => this.#options.networkPlugin.detach(id)));
     this.#addresses.delete(podUid);
     if (this.#hostPorts.delete(podUid)) await this.#apply();
   }
 
   /**
-   * @returns what failed without making the node unfit for pods: routes to other nodes, links of single pods
-   * @throws when the node's own routes or rules are not in force
+   * @returns failures that leave the node usable: routes to other nodes, links of single pods
+   * @throws when the node's own routes or rules could not be applied
    */
   #apply(): Promise<readonly unknown[]> {
     const next = this.#applying.then(async () => {
@@ -190,7 +195,10 @@ export class PodNetwork {
     return next;
   }
 
-  /** A network that worked is given one more attempt: a node that is not Ready loses its endpoints at once. */
+  /**
+   * A working network is reported as broken only after the second failure, since a NotReady node loses its endpoints at
+   * once.
+   */
   #failed(error: unknown): void {
     if (!this.#wasWorking) this.#failure = messageOf(error);
     this.#wasWorking = false;
@@ -198,27 +206,32 @@ export class PodNetwork {
 
   async #prepare(): Promise<void> {
     if (this.#isPrepared) return;
-    await this.#options.wiring.prepare();
+    await this.#options.networkPlugin.prepare();
     this.#isPrepared = true;
   }
 
-  /** The processes in such a pod go on, and it keeps its address. What fails is tried again with the next change. */
+  /**
+   * Attaches recovered sandboxes that lost their links. They keep their processes and addresses. The next sync retries
+   * a failure.
+   */
   async #reconnect(): Promise<void> {
     if (this.#found.size === 0) return;
-    const looked = [...this.#found.values()];
-    await this.#options.wiring.reattach(looked, this.#ranges);
-    for (const { id } of looked) this.#found.delete(id);
+    const sandboxes = [...this.#found.values()];
+    await this.#options.networkPlugin.reattach(sandboxes, this.#ranges);
+    for (const { id } of sandboxes) this.#found.delete(id);
   }
 
   async #applyNow(): Promise<readonly unknown[]> {
     await this.#prepare();
     const [ranges, nodes] = [this.#ranges, this.#nodes];
     if (ranges.length === 0 || nodes === undefined) return [];
-    const { wiring, nodeName } = this.#options;
+    const { networkPlugin, nodeName } = this.#options;
     const failures: unknown[] = [];
     for (const range of ranges) {
       try {
-        await wiring.setRoutes(routesToNodes(nodes, nodeName, range.family), range, [...this.#wired.values()]);
+        await networkPlugin.setRoutes(routesToNodes(nodes, nodeName, range.family), range, [
+          ...this.#attached.values(),
+        ]);
       } catch (error) {
         if (!(error instanceof PeerRouteError)) throw error;
         failures.push(error);
@@ -228,7 +241,7 @@ export class PodNetwork {
     const check = this.#isCheckDue;
     this.#isCheckDue = false;
     if (this.#knowsHostPorts)
-      await wiring.setRules(
+      await networkPlugin.setRules(
         ranges.map((range) => this.#rulesOf(range, nodes)),
         check,
       );
@@ -255,11 +268,11 @@ export class PodNetwork {
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** The API takes any text for these, and they become part of rules. */
+/** The API accepts any string in these fields, and they end up in firewall rules. */
 const isAddress = (text: string): boolean => isIP(text) !== 0 && !text.includes('%');
 const hasValidHostIp = ({ hostIp }: HostPort): boolean => hostIp === '' || isAddress(hostIp);
 
-/** A port on all of the node's addresses leads to the pod's address of the same family, as does one on a certain address. */
+/** Each host port maps to the pod's address of the same IP family. */
 function hostPortsOf(pod: Pod, podIps: readonly string[]): readonly HostPort[] {
   if (pod.spec?.hostNetwork === true) return [];
   return (pod.spec?.containers ?? []).flatMap((container) =>

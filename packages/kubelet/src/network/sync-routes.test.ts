@@ -5,16 +5,16 @@ import { expect, it } from 'vitest';
 import { FakeApi } from '../testing/fake-api.ts';
 import { until } from '../testing/test-kubelet.ts';
 import { PodNetwork } from './pod-network.ts';
-import { followNodes } from './sync-routes.ts';
+import { syncRoutes } from './sync-routes.ts';
 
-it('followNodes says nothing of other nodes before it has heard of all of them', async () => {
+it('syncRoutes changes no route before the first node list', async () => {
   const api = new FakeApi();
   api.away = true;
   const scope = new Scope('test', silentLogger);
   const adapters = { clock: systemClock, random: systemRandom, logger: silentLogger, scope };
   const nodes = new InformerFactory({ client: new ApiClient(api), ...adapters }).informer(resources.nodes);
   const told: number[] = [];
-  const wiring = {
+  const networkPlugin = {
     prepare: async () => {},
     attach: async () => {},
     reattach: async () => {},
@@ -22,14 +22,14 @@ it('followNodes says nothing of other nodes before it has heard of all of them',
     setRoutes: async (routes: readonly unknown[]) => void told.push(routes.length),
     setRules: async () => {},
   };
-  const network = new PodNetwork({ wiring, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
-  followNodes({ nodeName: 'n1', network, nodes, podCidrs: () => ['10.244.1.0/24'], onReady: () => {}, ...adapters });
+  const network = new PodNetwork({ networkPlugin, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
+  syncRoutes({ nodeName: 'n1', network, nodes, podCidrs: () => ['10.244.1.0/24'], onReady: () => {}, ...adapters });
   for (const number of [1, 2, 3]) {
     const status = { addresses: [{ type: 'InternalIP', address: `10.0.0.${number}` }] };
     const node: Node = { metadata: { name: `n${number}` }, spec: { podCIDR: `10.244.${number}.0/24` }, status };
     api.put('nodes', node);
   }
-  // A hollow node is no place to route to.
+  // Hollow nodes get no routes.
   api.put('nodes', {
     metadata: { name: 'hollow' },
     spec: { podCIDR: '10.244.9.0/24' },

@@ -1,17 +1,17 @@
-// Keeps routes and rules equal to what the nodes say; one change of the network at a time, the latest state only.
+// Keeps routes and firewall rules in sync with the Node objects. One sync runs at a time, always with the latest state.
 import type { Node } from '@wherry/api';
 import type { Informer } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
-import { isNowhere } from './plan/node-routes.ts';
+import { isLoopbackNode } from './plan/node-routes.ts';
 import type { PodNetwork } from './pod-network.ts';
 
-export interface FollowNodesOptions {
+export interface SyncRoutesOptions {
   readonly nodeName: string;
   readonly network: PodNetwork;
   readonly nodes: Informer<Node>;
-  /** The pod CIDRs of this node; none until it has one. */
+  /** This node's pod CIDRs; empty until it has one. */
   readonly podCidrs: () => readonly string[];
-  /** The network has become ready, or has ceased to be. */
+  /** Called when the network becomes ready or not ready. */
   readonly onReady: () => void;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -23,7 +23,7 @@ const retryMsMax = 4_000;
 /** How often the kernel is checked for rules and routes that were flushed. */
 const checkMs = 10_000;
 
-export function followNodes(options: FollowNodesOptions): void {
+export function syncRoutes(options: SyncRoutesOptions): void {
   const { nodeName, network, nodes, podCidrs, onReady, clock, logger, scope } = options;
   let dirty = false;
   let isCheckDue = false;
@@ -35,7 +35,7 @@ export function followNodes(options: FollowNodesOptions): void {
     isCheckDue = false;
     try {
       if (cidrs.length > 0) await network.setPodCidrs(cidrs);
-      await network.setNodes(nodes.list().filter((node) => !isNowhere(node)));
+      await network.setNodes(nodes.list().filter((node) => !isLoopbackNode(node)));
     } finally {
       if (problem !== network.problem) onReady();
       problem = network.problem;
@@ -43,7 +43,7 @@ export function followNodes(options: FollowNodesOptions): void {
   };
   const onChange = () => {
     dirty = true;
-    // Before the first list all other nodes would seem to be gone, and with them the routes that a former kubelet made.
+    // Before the first list all other nodes would look deleted, and the previous kubelet's routes would be removed.
     if (working || !nodes.hasSynced) return;
     working = true;
     scope.run('node network', async (signal) => {
@@ -62,9 +62,9 @@ export function followNodes(options: FollowNodesOptions): void {
       working = false;
     });
   };
-  // Thousands of hollow nodes may come and go; each look at the routes starts a program.
+  // Hollow nodes are ignored: thousands may come and go, and each sync spawns a process.
   nodes.onChange(({ key, object }) => {
-    if (key === nodeName || !isNowhere(object)) onChange();
+    if (key === nodeName || !isLoopbackNode(object)) onChange();
   });
   scope.run('check the node network', async (signal) => {
     await nodes.synced(signal);

@@ -1,26 +1,32 @@
-// A pod that a NetworkPolicy selects must not talk before that policy holds. kube-proxy enforces policies on this node
-// and leaves a table in the kernel once it knows them; a node that has just been started has none.
+// Delays the first pods until kube-proxy enforces NetworkPolicies on this node, so that no pod runs unprotected after a
+// node start. kube-proxy creates an nftables table once it knows the policies.
 import { type Clock, type Logger, nftRefusal, nftTables, type RunCommand } from '@wherry/daemon';
-import type { Wiring } from './network-plugin.ts';
+import type { NetworkPlugin } from './network-plugin.ts';
 
-/** Made by kube-proxy (`POLICY_TABLE` there), with policies and without; those of all families at once. */
+/** Created by kube-proxy (its `POLICY_TABLE`) whether or not policies exist, for all IP families at once. */
 const policyTable = 'ip wherry-policy';
-/** Where nft refuses this, kube-proxy enforces no policies and makes no table. */
+/** If nft rejects this ruleset, kube-proxy cannot enforce policies and creates no table. */
 const sample = [
   'table ip wherry-policy-probe { chain sample { type filter hook forward priority 0; ct direction reply accept; }; }',
 ];
-const lookMs = 200;
+const pollMs = 200;
 
-export interface PoliciesFirstOptions {
+export interface WaitForPoliciesOptions {
   readonly run: RunCommand;
-  /** After that pods start all the same: without the API server nobody can say what to enforce. 0: no waiting. */
+  /**
+   * After this time pods start anyway, since the policies stay unknown while the API server is down. 0 disables the
+   * wait.
+   */
   readonly waitMs: number;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** The same wiring, whose first pods wait until the node knows its policies. */
-export function policiesFirst(wiring: Wiring, { run, waitMs, clock, logger }: PoliciesFirstOptions): Wiring {
+/** Wraps a plugin so that attaching pods waits for the policy table. */
+export function waitForPolicies(
+  networkPlugin: NetworkPlugin,
+  { run, waitMs, clock, logger }: WaitForPoliciesOptions,
+): NetworkPlugin {
   let known: Promise<void> | undefined;
   const wait = async (): Promise<void> => {
     const endMs = clock.monotonicMs() + waitMs;
@@ -37,7 +43,7 @@ export function policiesFirst(wiring: Wiring, { run, waitMs, clock, logger }: Po
         logger.warn({ waitMs }, 'kube-proxy does not enforce network policies yet, pods start without');
         return;
       }
-      await clock.sleep(lookMs);
+      await clock.sleep(pollMs);
     }
   };
   const policies = async (): Promise<void> => {
@@ -49,18 +55,18 @@ export function policiesFirst(wiring: Wiring, { run, waitMs, clock, logger }: Po
     await known;
   };
   return {
-    prepare: () => wiring.prepare(),
+    prepare: () => networkPlugin.prepare(),
     attach: async (sandbox, ranges) => {
       await policies();
-      await wiring.attach(sandbox, ranges);
+      await networkPlugin.attach(sandbox, ranges);
     },
     reattach: async (sandboxes, ranges) => {
       await policies();
-      await wiring.reattach(sandboxes, ranges);
+      await networkPlugin.reattach(sandboxes, ranges);
     },
-    detach: (sandboxId) => wiring.detach(sandboxId),
-    setRoutes: (routes, own, pods) => wiring.setRoutes(routes, own, pods),
-    setRules: (rules, check) => wiring.setRules(rules, check),
-    noHostPorts: () => wiring.noHostPorts?.(),
+    detach: (sandboxId) => networkPlugin.detach(sandboxId),
+    setRoutes: (routes, own, pods) => networkPlugin.setRoutes(routes, own, pods),
+    setRules: (rules, check) => networkPlugin.setRules(rules, check),
+    noHostPorts: () => networkPlugin.noHostPorts?.(),
   };
 }

@@ -14,10 +14,10 @@ export interface NodeLeaseOptions {
   readonly logger: Logger;
   readonly nodeName: string;
   readonly durationSeconds: number;
-  /** The registered node, whose lease goes with it. */
+  /** The registered node, which becomes the lease's owner. */
   readonly node: () => Node | undefined;
   /**
-   * Wait after the first renewal; spread over the period where many nodes begin together.
+   * Delay after the first renewal. Nodes that start together spread it over the period.
    * @default the period
    */
   readonly firstWaitMs?: number;
@@ -36,7 +36,7 @@ function spec(options: NodeLeaseOptions) {
   };
 }
 
-/** Takes over the lease that is there, or makes one that goes with the node. */
+/** Takes over the existing lease, or creates one that the node owns. */
 async function acquire(options: NodeLeaseOptions): Promise<Lease> {
   const { client, nodeName } = options;
   try {
@@ -54,18 +54,18 @@ async function acquire(options: NodeLeaseOptions): Promise<Lease> {
 }
 
 async function renew(options: NodeLeaseOptions, held: Lease | undefined): Promise<Lease | undefined> {
-  if (held === undefined) return forgetManagers(await acquire(options));
+  if (held === undefined) return withoutManagedFields(await acquire(options));
   try {
-    return forgetManagers(await options.client.update(resources.leases, { ...held, spec: spec(options) }));
+    return withoutManagedFields(await options.client.update(resources.leases, { ...held, spec: spec(options) }));
   } catch (error) {
-    // Somebody else changed or deleted it: read it again next time.
+    // Another client changed or deleted the lease. The next attempt acquires it again.
     if (isConflict(error) || isNotFound(error)) return undefined;
     throw error;
   }
 }
 
-/** Who set which field is the larger part of a lease; the server keeps it when it is not sent. */
-function forgetManagers(lease: Lease): Lease {
+/** managedFields make up most of a lease, and the API server keeps them when an update omits them. */
+function withoutManagedFields(lease: Lease): Lease {
   const { managedFields: _, ...metadata } = lease.metadata ?? {};
   return { ...lease, metadata };
 }

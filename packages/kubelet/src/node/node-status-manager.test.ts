@@ -5,16 +5,16 @@ import { expect, it } from 'vitest';
 import type { Runtime } from '../runtime/runtime.ts';
 import { FakeApi } from '../testing/fake-api.ts';
 import { until } from '../testing/test-kubelet.ts';
-import { NodeAgent } from './node-status-manager.ts';
+import { NodeStatusManager } from './node-status-manager.ts';
 
-it('NodeAgent tells that the engine is down also when that refuses to say which images it has', async () => {
+it('NodeStatusManager reports that the engine is down even when listing images fails', async () => {
   const clock = new VirtualClock();
   const api = new FakeApi();
   const scope = new Scope('test', silentLogger);
   const problems: string[] = [];
   let images = async (): Promise<readonly []> => [];
   const node = () => api.get('nodes', '', 'n1') as Node | undefined;
-  const agent = new NodeAgent({
+  const agent = new NodeStatusManager({
     client: new ApiClient(api),
     nodes: { get: node },
     runtime: { images: () => images() } as unknown as Runtime,
@@ -36,7 +36,7 @@ it('NodeAgent tells that the engine is down also when that refuses to say which 
     register: true,
     checkMs: 10_000,
     systemInfo: () => Promise.resolve({} as NodeSystemInfo),
-    facts: () => Promise.resolve({ pressures: [], problems }),
+    health: () => Promise.resolve({ pressures: [], problems }),
   });
   const ready = () => node()?.status?.conditions?.find(({ type }) => type === 'Ready');
   scope.run('agent', (signal) => agent.run(signal));

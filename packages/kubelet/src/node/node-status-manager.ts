@@ -1,5 +1,6 @@
-// Registers the node and keeps its status true: looked at every few seconds, written when something changed, and
-// every five minutes in any case.
+// Registers the node and reports its status: computed every few seconds, written when it changed and at least every
+// five minutes.
+// Upstream: pkg/kubelet/kubelet_node_status.go.
 import {
   isAlreadyExists,
   isNotFound,
@@ -13,14 +14,14 @@ import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import type { EventSink } from '../apiclient/pod-events.ts';
-import type { Gate } from '../concurrency/semaphore.ts';
+import type { Semaphore } from '../concurrency/semaphore.ts';
 import type { DeviceAmounts } from '../devices/device-manager.ts';
-import type { ImageFacts, Runtime } from '../runtime/runtime.ts';
-import { withForeignResources } from './plan/extended-resources.ts';
-import { conditionEvents, type NodeFacts, nodeConditions, sameConditions } from './plan/node-conditions.ts';
+import type { ImageInfo, Runtime } from '../runtime/runtime.ts';
+import { withExtendedResources } from './plan/extended-resources.ts';
+import { conditionEvents, type NodeHealth, nodeConditions, sameConditions } from './plan/node-conditions.ts';
 import { type NodeDescription, newNode, nodeLabels, nodeStatusBase, withDevices } from './plan/node-object.ts';
 
-export interface NodeAgentOptions {
+export interface NodeStatusManagerOptions {
   readonly client: ApiClient;
   readonly nodes: Pick<Informer<Node>, 'get'>;
   readonly runtime: Runtime;
@@ -29,18 +30,18 @@ export interface NodeAgentOptions {
   readonly events: EventSink;
   readonly description: NodeDescription;
   readonly register: boolean;
-  /** What plugins tell of, by resource. */
+  /** Devices that plugins advertise, by resource name. */
   readonly devices?: () => DeviceAmounts;
-  /** How often the node is looked at. */
+  /** How often the status is computed. */
   readonly checkMs: number;
-  /** How often it is reported when nothing has changed. @default 5 min */
+  /** How often an unchanged status is written. @default 5 min */
   readonly reportMs?: number;
-  /** Nodes of one process write a few at a time. */
-  readonly writes?: Gate;
+  /** Limits concurrent writes when many nodes share a process. */
+  readonly writes?: Semaphore;
   /** @throws when the runtime does not answer */
   readonly systemInfo: () => Promise<NodeSystemInfo>;
-  readonly facts: () => Promise<NodeFacts>;
-  /** Attachable volumes that are mounted: nobody may take them away. @default none */
+  readonly health: () => Promise<NodeHealth>;
+  /** Attachable volumes that are mounted and must not be detached. @default none */
   readonly volumesInUse?: () => readonly string[];
 }
 
@@ -53,29 +54,29 @@ const imagesMax = 50;
 const imagesWaitMsMax = 5_000;
 const imagesReadMs = 60_000;
 
-export class NodeAgent {
-  readonly #options: NodeAgentOptions;
+export class NodeStatusManager {
+  readonly #options: NodeStatusManagerOptions;
   #reportedAtMs = Number.NEGATIVE_INFINITY;
   #conditions: readonly NodeCondition[] | undefined;
-  #images: { readonly list: readonly ImageFacts[]; readonly atMs: number } | undefined;
+  #images: { readonly list: readonly ImageInfo[]; readonly atMs: number } | undefined;
   #registered: Node | undefined;
   #base: NodeStatus | undefined;
   #wake = Promise.withResolvers<void>();
   readonly #registration = Promise.withResolvers<void>();
 
-  constructor(options: NodeAgentOptions) {
+  constructor(options: NodeStatusManagerOptions) {
     this.#options = options;
   }
 
   /** The Node object as the API last showed it. */
   get node(): Node | undefined {
     const known = this.#options.nodes.get(this.#options.description.name);
-    // Once is enough in memory.
+    // The informer has the object, so our own copy can go.
     if (known !== undefined) this.#registered = undefined;
     return known ?? this.#registered;
   }
 
-  /** Resolves once the node has an object, or nobody waits for it any more. */
+  /** Resolves once the Node object exists, or `run` was aborted. */
   get registered(): Promise<void> {
     return this.#registration.promise;
   }
@@ -84,7 +85,7 @@ export class NodeAgent {
     return Number.isFinite(this.#reportedAtMs);
   }
 
-  /** Looks at the node now, for example because its network has become ready. */
+  /** Computes the status now, for example because the network has become ready. */
   checkNow(): void {
     this.#wake.resolve();
   }
@@ -95,7 +96,7 @@ export class NodeAgent {
     this.#registration.resolve();
     signal.addEventListener('abort', () => this.#wake.resolve(), { once: true });
     while (!signal.aborted) {
-      // Before it looks: what changes meanwhile must be looked at again.
+      // Reset before the report, so that a change during the report triggers another one.
       this.#wake = Promise.withResolvers<void>();
       let waitMs = checkMs;
       try {
@@ -114,8 +115,8 @@ export class NodeAgent {
     const { clock, logger, register } = this.#options;
     for (let waitMs = registerRetryMsMin; !signal.aborted; waitMs = Math.min(waitMs * 2, registerRetryMsMax)) {
       try {
-        this.#registered = await this.#inTurn(() => this.#tryRegister(register));
-        this.#reference('Normal', 'Starting', 'Starting kubelet.');
+        this.#registered = await this.#limited(() => this.#tryRegister(register));
+        this.#recordEvent('Normal', 'Starting', 'Starting kubelet.');
         return;
       } catch (error) {
         logger.warn({ err: error }, 'cannot register the node');
@@ -124,7 +125,7 @@ export class NodeAgent {
     }
   }
 
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+  #limited<T>(work: () => Promise<T>): Promise<T> {
     return this.#options.writes?.run(work) ?? work();
   }
 
@@ -149,7 +150,7 @@ export class NodeAgent {
   }
 
   async #status(): Promise<NodeStatus> {
-    const { description, clock, facts } = this.#options;
+    const { description, clock, health } = this.#options;
     const nowMs = clock.now();
     this.#base ??= nodeStatusBase(description, await this.#options.systemInfo());
     const images = (await this.#readImages())
@@ -158,14 +159,16 @@ export class NodeAgent {
       .slice(0, imagesMax);
     return {
       ...withDevices(this.#base, this.#options.devices?.() ?? {}),
-      conditions: nodeConditions(this.node?.status?.conditions ?? this.#conditions, await facts(), nowMs),
+      conditions: nodeConditions(this.node?.status?.conditions ?? this.#conditions, await health(), nowMs),
       images: images.map(({ names, sizeBytes }) => ({ names: names.slice(0, 5), sizeBytes })),
       ...this.#volumesInUse(),
     };
   }
 
-  /** An engine that hangs or refuses must not keep the node from telling so: then those known before are told. */
-  async #readImages(): Promise<readonly ImageFacts[]> {
+  /**
+   * Falls back to the last known list: a hanging or failing engine must not block the status update that reports it.
+   */
+  async #readImages(): Promise<readonly ImageInfo[]> {
     const { clock, runtime, logger } = this.#options;
     if (this.#images !== undefined && clock.monotonicMs() - this.#images.atMs <= imagesReadMs) return this.#images.list;
     const answered = new AbortController();
@@ -180,22 +183,22 @@ export class NodeAgent {
     return list;
   }
 
-  /** An empty list only where there was one. */
+  /** Sends an empty list only to clear a previous one. */
   #volumesInUse(): Pick<NodeStatus, 'volumesInUse'> {
     const volumesInUse = this.#options.volumesInUse?.() ?? [];
-    const isNews = volumesInUse.length > 0 || (this.node?.status?.volumesInUse ?? []).length > 0;
-    return isNews ? { volumesInUse } : {};
+    const mustSend = volumesInUse.length > 0 || (this.node?.status?.volumesInUse ?? []).length > 0;
+    return mustSend ? { volumesInUse } : {};
   }
 
   async #report(): Promise<void> {
     const { client, clock, description, reportMs = reportMsDefault } = this.#options;
     const known = this.node;
-    const { status: next, patch } = withForeignResources(await this.#status(), known?.status);
+    const { status: next, patch } = withExtendedResources(await this.#status(), known?.status);
     const due = clock.monotonicMs() - this.#reportedAtMs >= reportMs;
     const conditions = next.conditions ?? [];
     const unchanged =
       sameConditions(
-        known?.status?.conditions?.filter(({ type }) => conditions.some((one) => one.type === type)),
+        known?.status?.conditions?.filter(({ type }) => conditions.some((condition) => condition.type === type)),
         conditions,
       ) &&
       jsonEqual(known?.status?.images ?? [], next.images) &&
@@ -204,16 +207,16 @@ export class NodeAgent {
         jsonEqual(known?.status?.[key], next[key]),
       );
     if (unchanged && !due) return;
-    // A strategic merge joins them by type, and there may be two of one.
+    // A strategic merge would merge addresses by type, and a node may have two of one type.
     const addresses = [...(next.addresses ?? []), { $patch: 'replace' }];
     try {
       const options = { subresource: 'status', type: 'strategic' } as const;
-      this.#registered = await this.#inTurn(() =>
+      this.#registered = await this.#limited(() =>
         client.patch(resources.nodes, description.name, { status: { ...patch, addresses } }, options),
       );
     } catch (error) {
       if (!isNotFound(error) || !this.#options.register) throw error;
-      // Somebody deleted the node while its kubelet runs: it comes back.
+      // The Node was deleted while its kubelet runs, so it registers again.
       this.#registered = await client.create(resources.nodes, newNode(description, next));
     }
     this.#reported(next);
@@ -223,15 +226,15 @@ export class NodeAgent {
     const { clock, description, logger } = this.#options;
     this.#reportedAtMs = clock.monotonicMs();
     for (const reason of conditionEvents(this.#conditions, conditions)) {
-      this.#reference('Normal', reason, `Node ${description.name} status is now: ${reason}`);
+      this.#recordEvent('Normal', reason, `Node ${description.name} status is now: ${reason}`);
       logger.info({ reason, node: description.name }, 'node condition changed');
     }
     this.#conditions = conditions;
   }
 
-  #reference(type: 'Normal' | 'Warning', reason: string, message: string): void {
+  #recordEvent(type: 'Normal' | 'Warning', reason: string, message: string): void {
     const { name } = this.#options.description;
-    // Upstream's kubelet names the node where a uid belongs; `kubectl describe node` looks for exactly that.
+    // Upstream's kubelet puts the node's name in the UID field, and `kubectl describe node` searches for exactly that.
     this.#options.events.event({ apiVersion: 'v1', kind: 'Node', name, uid: name }, type, reason, message);
   }
 }

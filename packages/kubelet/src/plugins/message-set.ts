@@ -27,7 +27,7 @@ export class MessageSet {
     return Buffer.from(type.encode(type.fromObject(value)).finish());
   }
 
-  /** Fields that were not sent have their defaults, but for messages in messages. */
+  /** Absent fields get their defaults, except nested messages. */
   decode<T>(name: string, bytes: Uint8Array): T {
     const type = this.#root.lookupType(name);
     return type.toObject(type.decode(bytes), { longs: Number, defaults: true }) as T;

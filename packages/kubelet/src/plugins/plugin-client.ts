@@ -1,10 +1,10 @@
-// Calls over gRPC to a plugin's Unix socket.
+// A gRPC client for a plugin's Unix socket.
 import { Client, credentials } from '@grpc/grpc-js';
 import type { Clock } from '@wherry/daemon';
 import type { MessageSet } from './message-set.ts';
 import { rpcErrorMessage } from './rpc-error.ts';
 
-/** A message and its service: `csi.v1.Node/NodeGetInfo` takes Nothing and returns NodeGetInfoResponse. */
+/** A gRPC method such as `csi.v1.Node/NodeGetInfo`, with the names of its request and response messages. */
 export interface Method {
   readonly path: string;
   readonly request: string;
@@ -22,7 +22,7 @@ export class PluginClient implements Disposable {
     this.#client = new Client(`unix://${socketPath}`, credentials.createInsecure());
   }
 
-  /** @throws Error with the plugin's own words */
+  /** @throws Error with the plugin's message */
   call<T>({ path, request, response }: Method, value: object, timeoutMs: number): Promise<T> {
     return new Promise((resolve, reject) => {
       this.#client.makeUnaryRequest<object, T>(
@@ -40,7 +40,7 @@ export class PluginClient implements Disposable {
     });
   }
 
-  /** Hands on every message of the answer. @returns when there will be no more, with the reason */
+  /** Calls a server-streaming method. Resolves with the reason when the stream ends. */
   follow<T>(
     { path, request, response }: Method,
     value: object,
@@ -57,7 +57,7 @@ export class PluginClient implements Disposable {
     signal.addEventListener('abort', () => stream.cancel(), { once: true });
     return new Promise((resolve) => {
       stream.on('error', (error) => resolve(error.message));
-      stream.on('end', () => resolve('it has ended'));
+      stream.on('end', () => resolve('the stream ended'));
     });
   }
 

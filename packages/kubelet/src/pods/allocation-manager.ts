@@ -1,19 +1,20 @@
-// How the room of a node is shared out: who may come, who gets more, and who has to go for a pod of the system.
+// Allocates the node's resources to pods: admission, in-place resize, and preemption for critical pods.
+// Upstream: pkg/kubelet/allocation/allocation_manager.go.
 import type { Pod } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { isCriticalPod } from '../podspec/pod-kind.ts';
-import { type Claim, claimOf } from './plan/admission.ts';
-import { refusedStatus } from './plan/pod-status.ts';
+import { type Reservation, reservationOf } from './plan/admission.ts';
+import { rejectedStatus } from './plan/pod-status.ts';
 import { podsToPreempt } from './plan/preemption.ts';
 import { allocatedPod, decideResize, knownAllocation } from './plan/resize.ts';
-import { isOver, type PodEnvironment, type PodState, type PodVerdict } from './pod-environment.ts';
+import { isOver, type PodEnvironment, type PodState, type TerminationReason } from './pod-environment.ts';
 
-export interface RoomHooks {
+export interface AllocationHooks {
   readonly wake: (podUid: string) => void;
-  readonly evict: (podUid: string, verdict: PodVerdict) => void;
+  readonly evict: (podUid: string, termination: TerminationReason) => void;
 }
 
-const preempted: PodVerdict = {
+const preempted: TerminationReason = {
   reason: 'Preempting',
   message: 'Preempted in order to admit critical pod',
   disruption: {
@@ -21,94 +22,94 @@ const preempted: PodVerdict = {
     message: 'Pod was preempted by Kubelet to accommodate a critical pod.',
   },
 };
-const noClaim: Claim = { requests: {}, hostPorts: [] };
+const noReservation: Reservation = { requests: {}, hostPorts: [] };
 
-export class NodeRoom {
+export class AllocationManager {
   readonly #states: ReadonlyMap<string, PodState>;
   readonly #environment: PodEnvironment;
-  readonly #hooks: RoomHooks;
+  readonly #hooks: AllocationHooks;
 
-  /** @param states of all pods here, as they change */
-  constructor(states: ReadonlyMap<string, PodState>, environment: PodEnvironment, hooks: RoomHooks) {
+  /** @param states the live map of all pods on this node */
+  constructor(states: ReadonlyMap<string, PodState>, environment: PodEnvironment, hooks: AllocationHooks) {
     this.#states = states;
     this.#environment = environment;
     this.#hooks = hooks;
   }
 
-  /** A pod that was here before this kubelet was needs no admission. */
-  found(state: PodState, pod: Pod): void {
+  /** A pod that was started before the kubelet restarted needs no new admission. */
+  adopt(state: PodState, pod: Pod): void {
     const runtime = this.#environment.cache.get(state.identity.uid);
-    if (pod.status?.startTime !== undefined || runtime !== undefined) state.claim = this.#claimOf(pod);
+    if (pod.status?.startTime !== undefined || runtime !== undefined) state.reservation = this.#reservationOf(pod);
   }
 
-  /** Where nobody counts, thousands of pods need no claims. */
-  #claimOf(pod: Pod): Claim {
-    return this.#environment.admission === undefined ? noClaim : claimOf(pod);
+  /** Without admission (hollow nodes) nothing is counted, which saves memory for thousands of pods. */
+  #reservationOf(pod: Pod): Reservation {
+    return this.#environment.admission === undefined ? noReservation : reservationOf(pod);
   }
 
-  #claims(but?: PodState): readonly Claim[] {
-    const here = [...this.#states.values()].filter((state) => state !== but && state.phase !== 'ended');
-    return here.flatMap(({ claim }) => claim ?? []);
+  #reservations(except?: PodState): readonly Reservation[] {
+    const here = [...this.#states.values()].filter((state) => state !== except && state.phase !== 'terminated');
+    return here.flatMap(({ reservation }) => reservation ?? []);
   }
 
-  /** The pod with the resources that it has been granted. What it asks for is granted as soon as there is room. */
+  /** Allocates a pending resize if it fits, and returns the pod with its allocated resources. */
   allocated(state: PodState, pod: Pod): Pod {
     const { admission, events } = this.#environment;
     if (admission === undefined) return pod;
     state.allocation ??= knownAllocation(pod);
     const before = state.pendingResize;
-    const outcome = decideResize(pod, state.allocation, () => this.#claims(state), admission.node);
+    const outcome = decideResize(pod, state.allocation, () => this.#reservations(state), admission.node);
     state.pendingResize = outcome?.pending;
     if (outcome === undefined) return pod;
     for (const [name, resources] of outcome.allocation) {
       if (!jsonEqual(resources, state.allocation.get(name))) state.resized.add(name);
     }
     state.allocation = outcome.allocation;
-    state.claim = outcome.claim;
+    state.reservation = outcome.reservation;
     const { pending } = outcome;
     if (pending !== undefined && !jsonEqual(pending, before)) {
       events.pod(pod, 'Warning', `Resize${pending.reason}`, pending.message);
     }
-    // What it gives back may be what others wait for.
-    if (pending === undefined) this.left(state);
+    // The resize may have freed resources that other pods wait for.
+    if (pending === undefined) this.retryDeferredResizes(state);
     return allocatedPod(pod, state.allocation);
   }
 
-  /** A pod has ended or needs less: those whose resize waits for room are looked at again. */
-  left(but: PodState): void {
+  /** Retries the deferred resizes of other pods, after a pod has terminated or shrunk. */
+  retryDeferredResizes(except: PodState): void {
     for (const state of this.#states.values()) {
-      if (state !== but && state.pendingResize?.reason === 'Deferred') this.#hooks.wake(state.identity.uid);
+      if (state !== except && state.pendingResize?.reason === 'Deferred') this.#hooks.wake(state.identity.uid);
     }
   }
 
-  /** Asked once in a pod's life: a node that changes later does not send away what runs. */
-  async admit(state: PodState, pod: Pod): Promise<'yes' | 'no' | 'when there is room'> {
-    if (state.claim !== undefined) return 'yes';
+  /** A pod is admitted once. Later changes of the node do not affect pods that run. */
+  async admit(state: PodState, pod: Pod): Promise<'admitted' | 'rejected' | 'preempting'> {
+    if (state.reservation !== undefined) return 'admitted';
     const { admission, events, status, clock, logger } = this.#environment;
-    const take = (claim: Claim) => {
-      state.claim = claim;
+    const take = (reservation: Reservation) => {
+      state.reservation = reservation;
     };
-    if (admission === undefined) take(this.#claimOf(pod));
-    const refusal = await admission?.admit(pod, () => this.#claims(), take);
-    if (refusal === undefined) return 'yes';
-    if (refusal.reason.startsWith('OutOf') && isCriticalPod(pod) && this.#makeRoom(pod)) return 'when there is room';
-    logger.info({ pod: state.identity, ...refusal }, 'the node does not admit a pod');
-    events.pod(pod, 'Warning', refusal.reason, refusal.message);
-    status.set(pod, refusedStatus(pod, refusal, clock.now()));
-    return 'no';
+    if (admission === undefined) take(this.#reservationOf(pod));
+    const rejection = await admission?.admit(pod, () => this.#reservations(), take);
+    if (rejection === undefined) return 'admitted';
+    if (rejection.reason.startsWith('OutOf') && isCriticalPod(pod) && this.#preemptFor(pod)) return 'preempting';
+    logger.info({ pod: state.identity, ...rejection }, 'the node rejected a pod');
+    events.pod(pod, 'Warning', rejection.reason, rejection.message);
+    status.set(pod, rejectedStatus(pod, rejection, clock.now()));
+    return 'rejected';
   }
 
-  /** Ends pods that the node can do without in favour of one of the system. @returns whether there will be room */
-  #makeRoom(critical: Pod): boolean {
+  /** Preempts other pods for a critical pod. @returns whether it will fit afterwards */
+  #preemptFor(critical: Pod): boolean {
     const { admission } = this.#environment;
     if (admission === undefined) return false;
-    // Who is to end already makes room without being asked.
-    const tenants = [...this.#states.values()].flatMap(({ phase, pod, claim, verdict }) =>
-      phase === 'running' && pod !== undefined && claim !== undefined && verdict === undefined && !isOver(pod)
-        ? [{ pod, claim }]
+    // Pods that are terminating anyway do not count.
+    const admitted = [...this.#states.values()].flatMap(({ phase, pod, reservation, termination }) =>
+      phase === 'running' && pod !== undefined && reservation !== undefined && termination === undefined && !isOver(pod)
+        ? [{ pod, reservation }]
         : [],
     );
-    const victims = podsToPreempt(claimOf(critical), tenants, admission.node);
+    const victims = podsToPreempt(reservationOf(critical), admitted, admission.node);
     for (const victim of victims ?? []) this.#hooks.evict(victim.metadata?.uid ?? '', preempted);
     return victims !== undefined;
   }

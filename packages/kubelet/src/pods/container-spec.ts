@@ -1,12 +1,13 @@
-// Everything a container is made of, gathered for the runtime. What cannot be resolved is a config error that the pod
+// Builds the runtime's spec of a container. An unresolvable reference is a ContainerConfigError, which the pod's status
 // shows until it is resolved.
+// Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, generateContainerConfig.
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { ConfigMap, Container, FileKeySelector, Pod, Secret, Service } from '@wherry/api';
 import type { References } from '../apiclient/object-cache.ts';
 import { podDescription } from '../apiclient/pod-events.ts';
-import { cgroupNumbers } from '../cgroups/plan/container-cgroup.ts';
-import type { GrantedDevices } from '../devices/device-manager.ts';
+import { cgroupSettings } from '../cgroups/plan/container-cgroup.ts';
+import type { AllocatedDevices } from '../devices/device-manager.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { containerHash } from '../podspec/container-hash.ts';
 import { envFileValue } from '../podspec/env-file.ts';
@@ -15,7 +16,7 @@ import { expandAll } from '../podspec/expand.ts';
 import type { NodeAllocatable } from '../podspec/resource-ref.ts';
 import { type EffectiveSecurity, effectiveSecurity, nonRootViolation } from '../podspec/security.ts';
 import { latestContainer, type RuntimePod } from '../runtime/plan/runtime-state.ts';
-import type { ContainerSpec, ImageFacts, Mount } from '../runtime/runtime.ts';
+import type { ContainerSpec, ImageInfo, Mount } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { visibleMounts } from '../volumes/mount/mount-points.ts';
 import { podPaths } from '../volumes/mount/paths.ts';
@@ -24,35 +25,35 @@ import { volumeDevices, volumeMounts } from '../volumes/volume-mounts.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import type { RuntimeHandlerOf } from './runtime-handlers.ts';
 
-/** What pods are told of their node. */
-export interface NodePlace {
-  /** One, or one of each family, the primary first. */
+/** The node's addresses and root directory. */
+export interface NodeHost {
+  /** One address, or one for each IP family with the primary first. */
   readonly hostIps: readonly string[];
   /** undefined on hollow nodes, which have no files. */
   readonly rootDirectory: string | undefined;
 }
 
 export interface SpecSources {
-  readonly place: NodePlace;
+  readonly place: NodeHost;
   readonly references: References;
   readonly runtimeHandler: RuntimeHandlerOf;
   readonly services: () => readonly Service[];
   readonly allocatable: () => NodeAllocatable;
   readonly memoryCapacityBytes: number;
   readonly run: RunCommand;
-  readonly devices: (pod: Pod, container: Container) => Promise<GrantedDevices>;
+  readonly devices: (pod: Pod, container: Container) => Promise<AllocatedDevices>;
 }
 
 export interface ContainerInputs {
   readonly pod: Pod;
   readonly container: Container;
-  /** The pod as it runs just before. */
+  /** The pod's current runtime state. */
   readonly runtime: RuntimePod;
   readonly sandboxId: string;
   readonly podIps: readonly string[];
   readonly attempt: number;
   readonly backoffMs: number;
-  readonly image: ImageFacts;
+  readonly image: ImageInfo;
   readonly imageReference: string;
   readonly volumes: HostVolumes;
   readonly notOlderThanMs: number;
@@ -65,9 +66,9 @@ async function referredObjects(inputs: ContainerInputs, references: References):
   const namespace = pod.metadata?.namespace ?? 'default';
   const maps = new Set<string>();
   const secrets = new Set<string>();
-  for (const from of container.envFrom ?? []) {
-    if (from.configMapRef?.name) maps.add(from.configMapRef.name);
-    if (from.secretRef?.name) secrets.add(from.secretRef.name);
+  for (const envSource of container.envFrom ?? []) {
+    if (envSource.configMapRef?.name) maps.add(envSource.configMapRef.name);
+    if (envSource.secretRef?.name) secrets.add(envSource.secretRef.name);
   }
   for (const { valueFrom } of container.env ?? []) {
     if (valueFrom?.configMapKeyRef?.name) maps.add(valueFrom.configMapKeyRef.name);
@@ -83,10 +84,10 @@ async function referredObjects(inputs: ContainerInputs, references: References):
   };
 }
 
-/** Values that containers before this one left in files. Hollow nodes have no files, and nobody who would read the values. */
+/** Reads the values of `fileKeyRef` variables. Hollow nodes have no files, so there the values are empty. */
 async function fileValues(
   { container, volumes }: ContainerInputs,
-  { rootDirectory }: NodePlace,
+  { rootDirectory }: NodeHost,
 ): Promise<(source: FileKeySelector) => string | undefined> {
   if (rootDirectory === undefined) return () => '';
   const values = new Map<FileKeySelector, string | undefined>();
@@ -100,13 +101,13 @@ async function fileValues(
   return (source) => values.get(source);
 }
 
-async function ownMounts(rootDirectory: string, inputs: ContainerInputs): Promise<readonly Mount[]> {
+async function kubeletMounts(rootDirectory: string, inputs: ContainerInputs): Promise<readonly Mount[]> {
   const { pod, container } = inputs;
   const paths = podPaths(rootDirectory, pod.metadata?.uid ?? '');
   const log = paths.terminationLog(container.name, inputs.attempt);
   await mkdir(dirname(log), { recursive: true });
   await writeFile(log, '');
-  // Whatever user the container runs as must be able to leave its last words.
+  // The container must be able to write its termination message as any user.
   await chmod(log, 0o666);
   const bind = (hostPath: string, containerPath: string, readOnly = false): Mount => ({
     hostPath,
@@ -122,18 +123,18 @@ async function ownMounts(rootDirectory: string, inputs: ContainerInputs): Promis
   ];
 }
 
-/** Profiles lie in the folder `seccomp` of the root directory, as upstream's. */
+/** Localhost profiles are in `<root-dir>/seccomp`, as upstream. */
 async function seccompProfile(
   { seccomp, privileged }: EffectiveSecurity,
-  { rootDirectory }: NodePlace,
+  { rootDirectory }: NodeHost,
 ): Promise<{ readonly seccompProfile?: string }> {
   if (typeof seccomp === 'string' || privileged || rootDirectory === undefined) return {};
   const path = join(rootDirectory, 'seccomp', seccomp.file);
   try {
     return { seccompProfile: await readFile(path, 'utf8') };
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message : String(cause);
-    throw new ContainerConfigError(`cannot load seccomp profile "${path}": ${why}`);
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    throw new ContainerConfigError(`cannot load seccomp profile "${path}": ${reason}`);
   }
 }
 
@@ -147,7 +148,7 @@ function processNamespace({ pod, container, runtime }: ContainerInputs): Contain
   return { container: found.id };
 }
 
-/** @throws ContainerConfigError when the spec cannot be fulfilled as things are */
+/** @throws ContainerConfigError when a reference cannot be resolved now */
 export async function containerSpec(inputs: ContainerInputs, sources: SpecSources): Promise<ContainerSpec> {
   const { pod, container, image } = inputs;
   const security = effectiveSecurity(
@@ -178,8 +179,8 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
   const paths = podPaths(rootDirectory, pod.metadata?.uid ?? '');
   const mountInputs = { pod, container, volumes: inputs.volumes, paths, run: sources.run, lookUp };
   const volumes =
-    rootDirectory === '' ? [] : [...(await ownMounts(rootDirectory, inputs)), ...(await volumeMounts(mountInputs))];
-  // Last of all that may fail: whoever does not start holds no device.
+    rootDirectory === '' ? [] : [...(await kubeletMounts(rootDirectory, inputs)), ...(await volumeMounts(mountInputs))];
+  // Devices come last, so that a container that fails earlier holds none.
   const granted = await sources.devices(pod, container);
   const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
   const given = (list: readonly string[] | undefined) =>
@@ -194,7 +195,7 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
     graceSeconds: podGraceSeconds(pod),
     image: inputs.imageReference,
     imageId: image.reference,
-    imageFacts: image,
+    imageInfo: image,
     command: given(container.command),
     args: given(container.args),
     environment: new Map([...granted.environment, ...environment]),
@@ -202,7 +203,7 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
     mounts: visibleMounts([...granted.mounts, ...volumes]),
     devices: [...volumeDevices(mountInputs), ...granted.devices],
     cdiDevices: granted.cdiDevices,
-    cgroup: cgroupNumbers(pod, container, sources.memoryCapacityBytes),
+    cgroup: cgroupSettings(pod, container, sources.memoryCapacityBytes),
     security,
     tty: container.tty === true,
     stdin: container.stdin === true,

@@ -1,4 +1,5 @@
-// Starts one container of a pod: back-off, image, creation, start, postStart. Each way to fail has upstream's reason.
+// Starts one container: back-off, image pull, creation, start, postStart hook. Each failure has upstream's reason.
+// Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, startContainer.
 
 import type { Container, Pod } from '@wherry/api';
 import { formatDuration } from '@wherry/formats';
@@ -31,21 +32,21 @@ export interface StartInputs {
   readonly planned: RuntimePod;
   readonly sandboxId: string;
   readonly podIps: readonly string[];
-  /** Whether the sandbox runs, as soon as that is known. Whoever made it tells of a failure. */
+  /** Resolves to whether the sandbox started. `beginSandbox` reports a failure. */
   readonly sandboxRuns: Promise<boolean>;
   readonly volumes: HostVolumes;
 }
 
 export type StartOutcome = { readonly kind: 'started' } | { readonly kind: 'failed'; readonly retryAfterMs: number };
 
-/** Waiting time before something that failed is looked at again (upstream's backOffPeriod). */
+/** Delay before a failed creation is retried (upstream's backOffPeriod). */
 const retryMs = 10_000;
-/** A container that failed to start is a crash at once; its back-off takes over then. */
+/** A failed start counts as a crash, so the crash back-off takes over at the next sync. */
 const startRetryMs = 1_000;
 /** Upstream gives a postStart hook no limit of its own. */
 const postStartMsMax = 3_600_000;
 
-/** Back-off of the run that ended last, as its label says; a changed container begins anew. */
+/** The back-off of the last run, from its label. A changed spec resets it. */
 function crashEntry(previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
   if (previous.backoffMs === 0 || previous.specHash !== containerHash(container)) return undefined;
   return { backoffMs: previous.backoffMs, updatedAtMs: previous.createdAtMs };
@@ -67,18 +68,18 @@ export async function startContainer(
   const { clock, events, puller } = environment;
   const previous = latestContainer(inputs.runtime, name);
   // After a kill this is the run before the killed one: a container that ran longer than its back-off restarts at once.
-  const exited = inputs.planned.containers.find((one) => one.name === name && one.phase === 'exited');
+  const exited = inputs.planned.containers.find((candidate) => candidate.name === name && candidate.phase === 'exited');
   const nowMs = clock.now();
   const failedAtMs = exited?.finishedAtMs ?? nowMs;
   const entry = exited && previous && !state.resized.has(name) ? crashEntry(previous, container) : undefined;
   const leftMs = backoffLeftMs(entry, failedAtMs, nowMs);
   if (entry !== undefined && leftMs > 0) {
-    const where = podDescription(pod);
-    events.container(pod, name, 'Warning', 'BackOff', `Back-off restarting failed container ${name} in pod ${where}`);
-    const message = `back-off ${formatDuration(entry.backoffMs)} restarting failed container=${name} pod=${where}`;
+    const podName = podDescription(pod);
+    events.container(pod, name, 'Warning', 'BackOff', `Back-off restarting failed container ${name} in pod ${podName}`);
+    const message = `back-off ${formatDuration(entry.backoffMs)} restarting failed container=${name} pod=${podName}`;
     return fail(state, name, { reason: 'CrashLoopBackOff', message }, leftMs);
   }
-  const noImage = ({ failure, retryAfterMs }: Extract<ImageOutcome, { kind: 'failed' }>): StartOutcome => {
+  const imageFailed = ({ failure, retryAfterMs }: Extract<ImageOutcome, { kind: 'failed' }>): StartOutcome => {
     if (state.startFailures.get(name)?.reason !== failure.reason) {
       events.container(pod, name, 'Warning', 'Failed', `Error: ${failure.reason}`);
     }
@@ -88,13 +89,13 @@ export async function startContainer(
   try {
     volumes = await withImageVolumes(pod, container, inputs.volumes, environment, signal);
   } catch (error) {
-    return notCreated(state, inputs, error, environment, signal);
+    return creationFailed(state, inputs, error, environment, signal);
   }
-  if (volumes.kind === 'failed') return noImage(volumes);
+  if (volumes.kind === 'failed') return imageFailed(volumes);
   const hasRun = previous?.specHash === containerHash(container);
-  const wish = { image: container.image ?? '', pullPolicy: container.imagePullPolicy, container: name, hasRun };
-  const image = await puller.ensure(pod, wish, signal);
-  if (image.kind === 'failed') return noImage(image);
+  const request = { image: container.image ?? '', pullPolicy: container.imagePullPolicy, container: name, hasRun };
+  const image = await puller.ensure(pod, request, signal);
+  if (image.kind === 'failed') return imageFailed(image);
   const backoffMs = exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs).backoffMs;
   const attempt = nextAttempt(pod, name, previous);
   const created = await create(
@@ -130,14 +131,14 @@ export async function startContainer(
   return postStart(state, inputs, created, environment, signal);
 }
 
-/** The count goes on from what the API shows when the runtime has lost every earlier run. */
+/** If the runtime has lost all earlier runs, the count continues from the API's restartCount. */
 function nextAttempt(pod: Pod, name: string, previous: RuntimeContainer | undefined): number {
   if (previous !== undefined) return previous.attempt + 1;
   const known = everyStatus(pod).find((status) => status.name === name);
   return known?.containerID === undefined ? 0 : known.restartCount + 1;
 }
 
-/** @returns the id of the new container, or how it failed */
+/** @returns the ID of the new container, or the failure */
 async function create(
   state: PodState,
   inputs: Omit<ContainerInputs, 'notOlderThanMs'>,
@@ -151,12 +152,12 @@ async function create(
     signal.throwIfAborted();
     return await environment.runtime.createContainer(spec, signal);
   } catch (error) {
-    return notCreated(state, inputs, error, environment, signal);
+    return creationFailed(state, inputs, error, environment, signal);
   }
 }
 
-/** @throws what nobody expects */
-function notCreated(
+/** Records a failed creation. @throws unexpected errors */
+function creationFailed(
   state: PodState,
   { pod, container }: Pick<StartInputs, 'pod' | 'container'>,
   error: unknown,
@@ -172,7 +173,7 @@ function notCreated(
   return fail(state, container.name, { reason, message }, retryMs);
 }
 
-/** References of a first try must be newer than the pod; of a later one, newer than the failure. */
+/** Referenced objects must have been read after the pod arrived, or on a retry after the failure. */
 function notOlderThan(state: PodState, container: Container, environment: PodEnvironment): number {
   return state.startFailures.has(container.name) ? environment.clock.monotonicMs() : state.knownAtMs;
 }
@@ -203,7 +204,7 @@ async function postStart(
   } catch (error) {
     if (signal.aborted) throw error;
     const message = error instanceof Error ? error.message : String(error);
-    // What the hook has said may be secret, and more people may read events than logs (upstream).
+    // As upstream, the event omits the hook's output: it may be secret, and events have more readers than logs.
     environment.events.container(pod, container.name, 'Warning', 'FailedPostStartHook', 'PostStartHook failed');
     environment.logger.warn({ err: error, pod: state.identity, container: container.name }, 'a postStart hook failed');
     const kill = {

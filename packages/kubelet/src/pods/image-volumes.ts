@@ -1,4 +1,4 @@
-// Volumes whose files are an image's: brought to the node when the first container that mounts one is about to start.
+// Image volumes are pulled and mounted when the first container that uses one is about to start.
 import type { Container, Pod } from '@wherry/api';
 import type { ImageOutcome } from '../images/image-puller.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
@@ -9,8 +9,9 @@ export type ImageVolumesOutcome =
   | Extract<ImageOutcome, { kind: 'failed' }>;
 
 /**
- * The pod's volumes with those images that the container mounts. What the pod has once stays the same for its life.
- * @throws RuntimeError when the engine cannot show an image's files
+ * Adds the image volumes that the container mounts to `others`. Once mounted, a volume stays the same for the pod's
+ * life.
+ * @throws RuntimeError when the engine cannot provide an image's files
  */
 export async function withImageVolumes(
   pod: Pod,
@@ -28,8 +29,8 @@ export async function withImageVolumes(
       all.set(name, known);
       continue;
     }
-    const wish = { image: source.reference ?? '', pullPolicy: source.pullPolicy, container: undefined };
-    const outcome = await puller.ensure(pod, wish, signal);
+    const request = { image: source.reference ?? '', pullPolicy: source.pullPolicy, container: undefined };
+    const outcome = await puller.ensure(pod, request, signal);
     if (outcome.kind === 'failed') return outcome;
     all.set(name, await volumes.mountImage(pod, name, outcome.image));
   }

@@ -1,10 +1,11 @@
-// postStart and preStop: a command in the container, an HTTP request to it, or a pause.
+// Runs postStart and preStop hooks: exec, httpGet or sleep.
+// Upstream: pkg/kubelet/lifecycle/handlers.go.
 import { type Container, type HTTPGetAction, type LifecycleHandler, type Pod, quote } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { type PodEvents, podDescription } from '../apiclient/pod-events.ts';
 import { withDeadline } from '../concurrency/deadline.ts';
-import { type HttpGet, plainAnswerToTls } from '../probes/http-probe.ts';
+import { type HttpGet, httpResponseToHttps } from '../probes/http-probe.ts';
 import { httpRequest, withoutHeader } from '../probes/plan/http-request.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
@@ -22,7 +23,10 @@ interface HookEnvironment {
   readonly events: PodEvents;
 }
 
-/** Any status will do. A server that answers HTTPS in plain text is asked again by HTTP, without credentials (upstream). */
+/**
+ * Any status counts as success. As upstream, an HTTPS request that gets a plain HTTP response is repeated over HTTP,
+ * without credentials.
+ */
 async function sendRequest(
   action: HTTPGetAction,
   { pod, container, podIp }: HookTarget,
@@ -33,7 +37,7 @@ async function sendRequest(
   try {
     await httpGet(request, signal);
   } catch (error) {
-    if (!(error instanceof Error && error.message.endsWith(plainAnswerToTls))) throw error;
+    if (!(error instanceof Error && error.message.endsWith(httpResponseToHttps))) throw error;
     await httpGet({ ...withoutHeader(request, 'Authorization'), scheme: 'http' }, signal);
     const address = formatHostPort(request.host, request.port);
     const message = `request to HTTPS lifecycle hook ${address} got HTTP response, retry with HTTP succeeded`;

@@ -1,4 +1,4 @@
-// All pods of the node as one source: those of the API, and static ones, which show the status of their mirrors.
+// Merges API pods and static pods into one source. A static pod carries its mirror's status, and mirrors are hidden.
 import type { Pod } from '@wherry/api';
 import type { Change } from '@wherry/client';
 import type { PodSource } from '../apiclient/pod-source.ts';
@@ -6,7 +6,7 @@ import { isMirrorPod } from '../podspec/pod-kind.ts';
 import { withMirror } from './plan/static-pod.ts';
 import type { StaticPods } from './static-pods.ts';
 
-export class PodsOfNode implements PodSource {
+export class MergedPodSource implements PodSource {
   readonly #api: PodSource;
   readonly #statics: StaticPods;
 
@@ -16,10 +16,10 @@ export class PodsOfNode implements PodSource {
   }
 
   get(key: string): Pod | undefined {
-    const shown = this.#api.get(key);
-    const own = this.#statics.get(key);
-    if (own !== undefined) return withMirror(own, shown);
-    return shown !== undefined && isMirrorPod(shown) ? undefined : shown;
+    const apiPod = this.#api.get(key);
+    const staticPod = this.#statics.get(key);
+    if (staticPod !== undefined) return withMirror(staticPod, apiPod);
+    return apiPod !== undefined && isMirrorPod(apiPod) ? undefined : apiPod;
   }
 
   list(): Pod[] {
@@ -34,16 +34,16 @@ export class PodsOfNode implements PodSource {
     return this.#api.synced(signal);
   }
 
-  /** Static pods themselves are told of by `StaticPods`, which does not wait for the API. */
+  /** Changes of manifests come from `StaticPods`, which does not wait for the API server. */
   onChange(handler: (change: Change<Pod>) => void): () => void {
     return this.#api.onChange((change) => {
       if (!isMirrorPod(change.object)) {
         handler(change);
         return;
       }
-      const own = this.#statics.get(change.key);
-      if (own === undefined || change.kind === 'deleted') return;
-      handler({ kind: 'updated', key: change.key, object: withMirror(own, change.object), previous: undefined });
+      const staticPod = this.#statics.get(change.key);
+      if (staticPod === undefined || change.kind === 'deleted') return;
+      handler({ kind: 'updated', key: change.key, object: withMirror(staticPod, change.object), previous: undefined });
     });
   }
 }

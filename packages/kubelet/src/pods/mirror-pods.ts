@@ -1,4 +1,6 @@
-// Shows static pods in the API. Whoever deletes a mirror sees it come back; only its file ends a static pod.
+// Keeps a mirror pod in the API for each static pod. A deleted mirror is recreated; only removing the manifest stops a
+// static pod.
+// Upstream: pkg/kubelet/pod/mirror_client.go.
 import { type Node, type Pod, resources } from '@wherry/api';
 import { type ApiClient, runWorkers, WorkQueue } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
@@ -9,7 +11,7 @@ import type { StaticPods } from './static-pods.ts';
 
 export interface MirrorPodsOptions {
   readonly client: ApiClient;
-  /** As the API shows them. */
+  /** The API's pods, mirrors included. */
   readonly pods: PodSource;
   readonly statics: StaticPods;
   /** undefined until it is registered. */
@@ -22,10 +24,10 @@ export interface MirrorPodsOptions {
 const backoff = { baseMs: 200, maxMs: 10_000 };
 const nodeRetryMs = 1_000;
 /**
- * `kubectl delete` looks every 100 ms whether the name is free, and not at the UID: a mirror that is back sooner than that
- * lets it wait for ever.
+ * `kubectl delete` polls every 100 ms for the name to be free and ignores the UID. It would wait forever for a mirror
+ * that is recreated sooner.
  */
-const unseenMs = 500;
+const recreateDelayMs = 500;
 
 export function keepMirrorPods(options: MirrorPodsOptions): void {
   const { pods, statics, clock, logger, scope } = options;
@@ -49,24 +51,24 @@ async function reconcileMirror(
   signal: AbortSignal,
 ): Promise<void> {
   const { client, clock, pods, statics, node } = options;
-  const own = statics.get(key);
+  const staticPod = statics.get(key);
   const mirror = pods.get(key);
-  // The name is taken by a pod that is none of ours.
+  // An ordinary pod has the name.
   if (mirror !== undefined && !isMirrorPod(mirror)) return;
   if (mirror !== undefined) {
-    if (own !== undefined && isMirrorOf(mirror, own)) return;
+    if (staticPod !== undefined && isMirrorOf(mirror, staticPod)) return;
     await remove(client, mirror);
-    // Its successor is made by this key's next turn, which waits for the end of this one.
-    if (own !== undefined) await pause(clock, unseenMs, signal);
+    // The next reconcile of this key creates the new mirror, and waits for this one to finish.
+    if (staticPod !== undefined) await pause(clock, recreateDelayMs, signal);
     return;
   }
-  if (own === undefined) return;
+  if (staticPod === undefined) return;
   const present = node();
   if (present?.metadata?.uid === undefined) queue.addAfter(key, nodeRetryMs);
-  else await client.create(resources.pods, mirrorOf(own, present));
+  else await client.create(resources.pods, mirrorOf(staticPod, present));
 }
 
-/** Its end is told as a change, and then a new one is made if there has to be one. */
+/** The deletion triggers another reconcile, which creates a new mirror if needed. */
 async function remove(client: ApiClient, mirror: Pod): Promise<void> {
   const { name = '', namespace = '', uid = '' } = mirror.metadata ?? {};
   await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid } });

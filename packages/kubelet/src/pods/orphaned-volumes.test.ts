@@ -1,7 +1,7 @@
 import { silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { hollowVolumes } from '../hollow/adapters.ts';
-import { removeLeftVolumes } from './orphaned-volumes.ts';
+import { removeOrphanedVolumes } from './orphaned-volumes.ts';
 
 it('volumes of pods that are gone are removed, also when their driver comes later', async () => {
   const clock = new VirtualClock();
@@ -16,7 +16,7 @@ it('volumes of pods that are gone are removed, also when their driver comes late
     },
   };
   const environment = { volumes, clock, logger: silentLogger };
-  const removed = removeLeftVolumes((uid) => uid === 'runs', environment, new AbortController().signal);
+  const removed = removeOrphanedVolumes((uid) => uid === 'runs', environment, new AbortController().signal);
   await clock.advance(5_000);
   expect(asked).toEqual(['files', 'driver']);
   isDriverThere = true;

@@ -1,23 +1,24 @@
-// Files and mounts of pods that ended while no kubelet ran.
+// Cleans up the directories and mounts of pods that were deleted while the kubelet was down.
+// Upstream: pkg/kubelet/kubelet_volumes.go, cleanupOrphanedPodDirs.
 import { pause } from '@wherry/daemon';
 import type { PodEnvironment } from './pod-environment.ts';
 
 const retryMs = 10_000;
 
 /**
- * Removes them all, however long it takes: the driver of a volume starts after the kubelet, and until it has let go nobody
- * else gets the volume.
- * @param isKnown whether somebody sees to the pod
+ * Retries until all are removed. A CSI driver starts after the kubelet, and its volume is unavailable to other pods
+ * until then.
+ * @param isKnown whether the pod still exists, in the API or in the runtime
  */
-export async function removeLeftVolumes(
+export async function removeOrphanedVolumes(
   isKnown: (podUid: string) => boolean,
   { volumes, clock, logger }: Pick<PodEnvironment, 'volumes' | 'clock' | 'logger'>,
   signal: AbortSignal,
 ): Promise<void> {
-  let left = await volumes.pods();
+  let remaining = await volumes.pods();
   do {
     const failed: string[] = [];
-    for (const uid of left) {
+    for (const uid of remaining) {
       if (isKnown(uid)) continue;
       try {
         await volumes.tearDown(uid);
@@ -26,6 +27,6 @@ export async function removeLeftVolumes(
         failed.push(uid);
       }
     }
-    left = failed;
-  } while (left.length > 0 && (await pause(clock, retryMs, signal)));
+    remaining = failed;
+  } while (remaining.length > 0 && (await pause(clock, retryMs, signal)));
 }

@@ -1,7 +1,7 @@
 import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import type { Runtime } from '../runtime/runtime.ts';
-import { RuntimeCache } from './pleg.ts';
+import { Pleg } from './pleg.ts';
 import { RunningCounts } from './running-counts.ts';
 
 test('an engine that hangs or refuses makes the node not ready, until it answers again', async () => {
@@ -9,7 +9,7 @@ test('an engine that hangs or refuses makes the node not ready, until it answers
   let list: () => Promise<readonly []> = async () => [];
   const runtime = { list: () => list(), watch: () => new Promise<void>(() => undefined) };
   const scope = new Scope('test', silentLogger);
-  const cache = new RuntimeCache({
+  const cache = new Pleg({
     runtime: runtime as unknown as Runtime,
     clock,
     logger: silentLogger,

@@ -1,39 +1,41 @@
-// What the runtime last said of each pod. Events are hints that a pod has to be read again; reading is truth.
+// The pod lifecycle event generator (PLEG) and its cache of the runtime's state. Runtime events are only hints that a
+// pod must be read again; a periodic relist finds what they missed.
+// Upstream: pkg/kubelet/pleg/generic.go and evented.go.
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { emptyRuntimePod, type RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { PodIdentity, Runtime, RuntimeHint } from '../runtime/runtime.ts';
 import type { RunningCounts } from './running-counts.ts';
 
-/** Upstream's threshold: a runtime that has not answered for so long makes the node not ready. */
+/** Upstream's relist threshold: the node is not ready if the runtime has not answered for this long. */
 const silenceMsMax = 180_000;
-/** And one that was asked, and has answered nothing or refused since, after so long (upstream's maxWaitForContainerRuntime). */
+/** Upstream's maxWaitForContainerRuntime: the node is also not ready if calls have failed or hung for this long. */
 const downMsMax = 30_000;
 
-export interface RuntimeCacheOptions {
+export interface PlegOptions {
   readonly runtime: Runtime;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
   readonly counts: RunningCounts;
-  /** Everything is listed again this often, whatever the events said; undefined where no event is ever missed. */
+  /** Relist interval; undefined for a runtime that never loses an event. */
   readonly relistMs: number | undefined;
-  /** The runtime's view of a pod may have changed. */
+  /** Called when a pod's runtime state may have changed. */
   readonly onChange: (podUid: string) => void;
 }
 
-export class RuntimeCache {
-  readonly #options: RuntimeCacheOptions;
+export class Pleg {
+  readonly #options: PlegOptions;
   readonly #pods = new Map<string, RuntimePod>();
   #answeredAtMs: number;
-  /** When the first question was asked that no answer came after. */
+  /** When the oldest call without a later success began. */
   #askedAtMs: number | undefined;
 
-  constructor(options: RuntimeCacheOptions) {
+  constructor(options: PlegOptions) {
     this.#options = options;
     this.#answeredAtMs = options.clock.monotonicMs();
   }
 
-  /** Why pods cannot be managed now; part of the node's Ready condition. */
+  /** Why the runtime is unhealthy; shown in the node's Ready condition. */
   get problem(): string | undefined {
     if (this.#options.relistMs === undefined) return undefined;
     const nowMs = this.#options.clock.monotonicMs();
@@ -54,18 +56,18 @@ export class RuntimeCache {
 
   /** Reads one pod. @throws when the runtime does not answer */
   async refresh(identity: PodIdentity): Promise<RuntimePod> {
-    const pod = await this.#ask((runtime) => runtime.pod(identity));
-    this.#keep(pod);
+    const pod = await this.#callRuntime((runtime) => runtime.pod(identity));
+    this.#store(pod);
     return pod;
   }
 
-  /** Reads everything; pods that changed since are reported. */
+  /** Lists all pods, and calls `onChange` for those that changed. */
   async refreshAll(): Promise<readonly RuntimePod[]> {
-    const pods = await this.#ask((runtime) => runtime.list());
+    const pods = await this.#callRuntime((runtime) => runtime.list());
     const gone = [...this.#pods.keys()].filter((uid) => !pods.some((pod) => pod.uid === uid));
     for (const pod of pods) {
       const changed = fingerprint(this.#pods.get(pod.uid)) !== fingerprint(pod);
-      this.#keep(pod);
+      this.#store(pod);
       if (changed) this.#options.onChange(pod.uid);
     }
     for (const uid of gone) {
@@ -76,23 +78,23 @@ export class RuntimeCache {
     return pods;
   }
 
-  async #ask<T>(question: (runtime: Runtime) => Promise<T>): Promise<T> {
+  async #callRuntime<T>(call: (runtime: Runtime) => Promise<T>): Promise<T> {
     const { clock, runtime } = this.#options;
     this.#askedAtMs ??= clock.monotonicMs();
-    const answer = await question(runtime);
+    const answer = await call(runtime);
     this.#askedAtMs = undefined;
     this.#answeredAtMs = clock.monotonicMs();
     return answer;
   }
 
-  #keep(pod: RuntimePod): void {
+  #store(pod: RuntimePod): void {
     const present = pod.sandboxes.length > 0 || pod.containers.length > 0;
     this.#options.counts.replace(this.#pods.get(pod.uid), present ? pod : undefined);
     if (present) this.#pods.set(pod.uid, pod);
     else this.#pods.delete(pod.uid);
   }
 
-  /** Follows the runtime until the scope closes. */
+  /** Watches the runtime until the scope closes. */
   start(): void {
     const { scope, runtime, clock, logger, relistMs } = this.#options;
     scope.run('runtime events', (signal) => runtime.watch((hint) => this.#onHint(hint), signal));
@@ -114,9 +116,9 @@ export class RuntimeCache {
       return;
     }
     const pod = this.#pods.get(hint.podUid) ?? emptyRuntimePod(hint.podUid, '', '');
-    const container = pod.containers.find((one) => one.id === hint.id);
-    const sandbox = pod.sandboxes.find((one) => one.id === hint.id);
-    // Most events are echoes of what we did ourselves and have read already.
+    const container = pod.containers.find((candidate) => candidate.id === hint.id);
+    const sandbox = pod.sandboxes.find((candidate) => candidate.id === hint.id);
+    // Most events echo our own actions, whose results have been read already.
     if (hint.action === 'start' && (container?.phase === 'running' || sandbox?.ready === true)) return;
     if (hint.action === 'die' && (container?.phase === 'exited' || sandbox?.ready === false)) return;
     if (hint.action === 'destroy' && container === undefined && sandbox === undefined) return;

@@ -1,24 +1,27 @@
-// Asks whether the node takes a pod; the answer itself is a plan.
+// Runs the admission checks of plan/admission.ts against the node's current state.
 import type { Node, Pod } from '@wherry/api';
-import { admissionRefusal, type Claim, claimOf, type Refusal } from './plan/admission.ts';
+import { admissionRejection, type Rejection, type Reservation, reservationOf } from './plan/admission.ts';
 
 export interface PodAdmissionOptions {
-  /** As last seen. */
+  /** The cached Node object. */
   readonly node: () => Node;
-  /** Read from the API now. */
+  /** Reads the Node object from the API server. */
   readonly freshNode: () => Promise<Node>;
   readonly allowedUnsafeSysctls: readonly string[];
   readonly hasAppArmor: boolean;
-  /** Conditions of pressure that hold now. */
+  /** The current pressure conditions. */
   readonly pressures: () => readonly string[];
-  /** The machine is about to go off. */
-  readonly isGoingOff: () => boolean;
+  /** Whether a graceful node shutdown is in progress. */
+  readonly isShuttingDown: () => boolean;
 }
 
-const goingOff: Refusal = { reason: 'NodeShutdown', message: 'Pod was rejected as the node is shutting down.' };
+const shutdownRejection: Rejection = {
+  reason: 'NodeShutdown',
+  message: 'Pod was rejected as the node is shutting down.',
+};
 
-/** Reasons that may come of a node that has changed a moment ago. */
-const ofStaleNodes: readonly string[] = ['NodeAffinity', 'TaintToleration'];
+/** Rejections that an outdated Node object may cause. They are checked again with a fresh one. */
+const staleNodeReasons: readonly string[] = ['NodeAffinity', 'TaintToleration'];
 
 export class PodAdmission {
   readonly #options: PodAdmissionOptions;
@@ -32,21 +35,25 @@ export class PodAdmission {
   }
 
   /**
-   * @param others claims of the pods that are here
-   * @param take called at once when the pod is admitted: with a pause between, two pods could get the same room
-   * @returns why it is not
+   * @param others what the admitted pods occupy
+   * @param take called synchronously on admission, so that two pods cannot get the same resources
+   * @returns the rejection; undefined if the pod is admitted
    */
-  async admit(pod: Pod, others: () => readonly Claim[], take: (claim: Claim) => void): Promise<Refusal | undefined> {
-    if (this.#options.isGoingOff()) return goingOff;
-    const claim = claimOf(pod);
+  async admit(
+    pod: Pod,
+    others: () => readonly Reservation[],
+    take: (reservation: Reservation) => void,
+  ): Promise<Rejection | undefined> {
+    if (this.#options.isShuttingDown()) return shutdownRejection;
+    const reservation = reservationOf(pod);
     const pressures = this.#options.pressures();
-    const ask = (node: Node) => {
-      const refusal = admissionRefusal(pod, claim, { ...this.#options, node, others: others(), pressures });
-      if (refusal === undefined) take(claim);
-      return refusal;
+    const check = (node: Node) => {
+      const rejection = admissionRejection(pod, reservation, { ...this.#options, node, others: others(), pressures });
+      if (rejection === undefined) take(reservation);
+      return rejection;
     };
-    const refusal = ask(this.#options.node());
-    if (refusal === undefined || !ofStaleNodes.includes(refusal.reason)) return refusal;
-    return ask(await this.#options.freshNode());
+    const rejection = check(this.#options.node());
+    if (rejection === undefined || !staleNodeReasons.includes(rejection.reason)) return rejection;
+    return check(await this.#options.freshNode());
   }
 }

@@ -4,7 +4,7 @@ import { orAborted } from './pod-environment.ts';
 it.each([
   'before',
   'meanwhile',
-])('orAborted is nobody’s unhandled rejection when the work fails, aborted %s', async (when) => {
+])('orAborted causes no unhandled rejection when the work fails, aborted %s', async (when) => {
   const unhandled: unknown[] = [];
   const note = (error: unknown) => void unhandled.push(error);
   const others = process.listeners('unhandledRejection');

@@ -1,4 +1,4 @@
-// What the work on a pod needs, and what a pod's worker remembers between two looks at it.
+// The dependencies of a pod worker, and the state that it keeps between two syncs.
 
 import type { Pod, Service } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
@@ -12,25 +12,25 @@ import type { StartFailure } from '../runtime/plan/runtime-state.ts';
 import type { ContainerSpec, PodIdentity, Runtime } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodVolumes } from '../volumes/pod-volumes.ts';
-import type { ContainerInputs, NodePlace } from './container-spec.ts';
-import type { Claim } from './plan/admission.ts';
+import type { ContainerInputs, NodeHost } from './container-spec.ts';
+import type { Reservation } from './plan/admission.ts';
 import type { Allocation, PendingResize } from './plan/resize.ts';
-import type { RuntimeCache } from './pleg.ts';
+import type { Pleg } from './pleg.ts';
 import type { PodAdmission } from './pod-admission.ts';
 import type { RuntimeHandlerOf } from './runtime-handlers.ts';
 import type { StatusManager } from './status-manager.ts';
 
 export interface PodEnvironment {
   readonly runtime: Runtime;
-  readonly cache: RuntimeCache;
+  readonly cache: Pleg;
   readonly network: PodNetwork;
   readonly volumes: PodVolumes;
   readonly probes: ProbeManager;
   readonly puller: ImagePuller;
   readonly status: StatusManager;
   readonly events: PodEvents;
-  readonly place: NodePlace;
-  /** @throws ContainerConfigError when the spec cannot be fulfilled as things are */
+  readonly place: NodeHost;
+  /** @throws ContainerConfigError when a reference cannot be resolved now */
   readonly makeSpec: (inputs: ContainerInputs) => Promise<ContainerSpec>;
   readonly runtimeHandler: RuntimeHandlerOf;
   /** For lifecycle hooks. */
@@ -40,70 +40,70 @@ export interface PodEnvironment {
   readonly logger: Logger;
   readonly dns: ClusterDns;
   readonly hostResolver: () => Promise<ResolverConfig>;
-  /** A pod at rest is looked at this often, and its volumes are brought up to date then; Infinity: never. */
+  /** Interval of the periodic sync, which also refreshes volumes. Infinity disables it. */
   readonly resyncMs: number;
-  /** Who may run here; undefined: whoever is bound (hollow nodes have room for what the scheduler says). */
+  /** Undefined on hollow nodes, which accept every pod that is bound to them. */
   readonly admission: PodAdmission | undefined;
-  /** How long SIGTERM may be held back for pods behind a Service. */
+  /** How long SIGTERM may be delayed for pods behind a Service. */
   readonly drainMs: number;
 }
 
-/** Why the kubelet ends a pod by itself. */
-export interface PodVerdict {
+/** Why the kubelet terminates a pod on its own initiative. */
+export interface TerminationReason {
   readonly reason: string;
   readonly message: string;
-  /** Its `DisruptionTarget` condition, when it has to go for the node's sake. */
+  /** The pod's `DisruptionTarget` condition, if the node is the cause. */
   readonly disruption?: { readonly reason: string; readonly message: string };
 }
 
-export type PodPhaseHere = 'running' | 'ending' | 'ended';
+export type WorkerPhase = 'running' | 'terminating' | 'terminated';
 
 export interface PodState {
   readonly identity: PodIdentity;
-  /** What it takes of the node, once it has been admitted. */
-  claim: Claim | undefined;
-  /** What its containers have been granted. */
+  /** What the pod occupies on the node; undefined until it is admitted. */
+  reservation: Reservation | undefined;
+  /** The resources allocated to its containers. */
   allocation: Allocation | undefined;
   pendingResize: PendingResize | undefined;
   resizeError: string | undefined;
-  /** Containers that were granted other resources since they were created: their crash back-off begins anew. */
+  /** Containers that were resized since their creation. Their crash back-off is reset. */
   readonly resized: Set<string>;
   /** The newest spec; undefined for pods that only the runtime knows. */
   pod: Pod | undefined;
-  /** The API does not have it any more. */
+  /** The pod has been removed from the API. */
   removed: boolean;
-  phase: PodPhaseHere;
-  /** Its status is about to be told while it ends. */
+  phase: WorkerPhase;
+  /** A status update during termination is scheduled. */
   isReporting: boolean;
-  /** It has ended, and has no volume any more. */
+  /** The pod has terminated and its volumes are released. */
   released: boolean;
-  /** Nothing of it is left on this node. */
+  /** Its containers, files and addresses have been removed. */
   cleaned: boolean;
-  /** Why the kubelet itself ended it. */
-  verdict: PodVerdict | undefined;
-  /** Grace that it gets at most, whatever its spec says. */
+  /** Set when the kubelet itself terminates the pod. */
+  termination: TerminationReason | undefined;
+  /** Upper limit of its grace period, set by an eviction. */
   graceMsMax: number;
-  /** When this worker first heard of it, monotonic: what the pod refers to must have been read later. */
+  /** When the worker first saw the pod, on the monotonic clock. Referenced objects must be read after this. */
   readonly knownAtMs: number;
-  /** Its volumes, once they have been made; from then on a failure to refresh them holds nothing up. */
+  /** Its volumes once they are set up. From then on a failed refresh does not block containers. */
   volumePaths: HostVolumes | undefined;
   volumeFailures: number;
-  /** The last failure was one to wait for. */
+  /** The last volume failure was a VolumePending. */
   volumesPending: boolean;
   readonly startFailures: Map<string, StartFailure>;
-  /** Termination messages by container id: files and logs are read once. */
+  /** Termination messages by container ID, so that files and logs are read once. */
   readonly messages: Map<string, string>;
-  /** Ends the work on starting it, as soon as it is to end. */
-  readonly stopStarting: AbortController;
-  /** Cuts hooks and waits short when the grace period is shortened. */
-  hasten: AbortController;
+  /** Cancels a running sync when the pod must terminate. */
+  readonly cancelSync: AbortController;
+  /** Aborts hooks and waits when the grace period is shortened. */
+  graceShortened: AbortController;
   graceMs: number;
 }
 
 export function newPodState(identity: PodIdentity, pod: Pod | undefined, nowMonotonicMs: number): PodState {
   return {
     identity,
-    claim: undefined,
+    reservation: undefined,
     allocation: undefined,
     pendingResize: undefined,
     resizeError: undefined,
@@ -114,7 +114,7 @@ export function newPodState(identity: PodIdentity, pod: Pod | undefined, nowMono
     isReporting: false,
     released: false,
     cleaned: false,
-    verdict: undefined,
+    termination: undefined,
     graceMsMax: Number.POSITIVE_INFINITY,
     knownAtMs: nowMonotonicMs,
     volumePaths: undefined,
@@ -122,15 +122,15 @@ export function newPodState(identity: PodIdentity, pod: Pod | undefined, nowMono
     volumesPending: false,
     startFailures: new Map(),
     messages: new Map(),
-    stopStarting: new AbortController(),
-    hasten: new AbortController(),
+    cancelSync: new AbortController(),
+    graceShortened: new AbortController(),
     graceMs: 0,
   };
 }
 
-/** Rejects when the signal aborts, even if the work itself cannot be stopped; it then goes on unwatched. */
+/** Rejects when the signal aborts. Work that cannot be cancelled continues in the background. */
 export async function orAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
-  // Whatever becomes of it once it is nobody's any more must not end the process.
+  // A later failure of abandoned work must not become an unhandled rejection.
   work.catch(() => undefined);
   signal.throwIfAborted();
   const aborted = Promise.withResolvers<never>();
@@ -143,7 +143,7 @@ export async function orAborted<T>(work: Promise<T>, signal: AbortSignal): Promi
   }
 }
 
-/** Whether it will never run again, or is being deleted. */
+/** Whether the pod is in a terminal phase or is being deleted. */
 export function isOver(pod: Pod): boolean {
   const phase = pod.status?.phase;
   return pod.metadata?.deletionTimestamp !== undefined || phase === 'Succeeded' || phase === 'Failed';

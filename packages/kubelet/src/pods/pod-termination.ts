@@ -1,4 +1,6 @@
-// The end of a pod: its containers stop in their order within the grace period, then the sandbox, address and files go.
+// Terminates a pod: stops its containers in order within the grace period, then removes its sandbox, addresses and
+// files.
+// Upstream: pkg/kubelet/kubelet.go, SyncTerminatingPod and SyncTerminatedPod.
 import { type Container, isPodTerminal, labelSelectorMatches, type Pod } from '@wherry/api';
 import { type Clock, pause } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
@@ -17,13 +19,16 @@ export interface ContainerKillRequest {
   readonly message: string;
   readonly graceMs: number;
   readonly runPreStop: boolean;
-  /** SIGTERM waits for this after the hook, at most until the grace period is over. */
-  readonly turn?: Promise<unknown> | undefined;
-  /** Held back beside the hook, so that proxies can turn away first. */
+  /**
+   * After the hook, SIGTERM waits for this promise (the containers that stop earlier), at most until the grace period
+   * ends.
+   */
+  readonly predecessors?: Promise<unknown> | undefined;
+  /** Delay of SIGTERM, concurrent with the hook, so that proxies remove the pod first. */
   readonly drainMs?: number;
 }
 
-/** preStop, SIGTERM, and SIGKILL when the grace period is over. Resolves when the container has ended. */
+/** Runs preStop, sends SIGTERM, and SIGKILL after the grace period. Resolves when the container has exited. */
 export async function killContainer(
   state: PodState,
   pod: Pod | undefined,
@@ -34,27 +39,33 @@ export async function killContainer(
   const { clock, events, runtime } = environment;
   if (pod !== undefined) events.container(pod, kill.name, 'Normal', 'Killing', kill.message);
   const startedAtMs = clock.monotonicMs();
-  const short = AbortSignal.any([signal, state.hasten.signal]);
+  const interrupted = AbortSignal.any([signal, state.graceShortened.signal]);
   const container = containerNamed(pod, kill.name);
   const drainMs = kill.drainMs ?? 0;
-  const drained = drainMs > 0 ? pause(clock, drainMs, short) : undefined;
+  const drained = drainMs > 0 ? pause(clock, drainMs, interrupted) : undefined;
   if (kill.runPreStop && pod !== undefined && container?.lifecycle?.preStop !== undefined) {
-    await preStop(state, pod, container, kill, environment, short);
+    await preStop(state, pod, container, kill, environment, interrupted);
   }
   await drained;
-  if (kill.turn !== undefined) await waitAtMost(kill.turn, startedAtMs + kill.graceMs, clock, short);
+  if (kill.predecessors !== undefined)
+    await waitAtMost(kill.predecessors, startedAtMs + kill.graceMs, clock, interrupted);
   signal.throwIfAborted();
-  // Shortened meanwhile: the new period counts, from now.
-  const graceMs = state.hasten.signal.aborted
+  // If the grace period was shortened meanwhile, the new one counts from now.
+  const graceMs = state.graceShortened.signal.aborted
     ? state.graceMs
     : graceAfterHookMs(kill.graceMs, clock.monotonicMs() - startedAtMs);
   await orAborted(runtime.stopContainer(kill.id, graceMs), signal);
 }
 
-async function waitAtMost(turn: Promise<unknown>, endsAtMs: number, clock: Clock, signal: AbortSignal): Promise<void> {
+async function waitAtMost(
+  predecessors: Promise<unknown>,
+  endsAtMs: number,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<void> {
   const over = new AbortController();
   const leftMs = Math.max(0, endsAtMs - clock.monotonicMs());
-  await Promise.race([turn, pause(clock, leftMs, AbortSignal.any([signal, over.signal]))]);
+  await Promise.race([predecessors, pause(clock, leftMs, AbortSignal.any([signal, over.signal]))]);
   over.abort();
 }
 
@@ -90,7 +101,7 @@ function isSelected(pod: Pod, environment: PodEnvironment): boolean {
   });
 }
 
-/** Milliseconds the pod's containers get, as things stand now. */
+/** The pod's current grace period. */
 export function currentGraceMs(state: PodState, runtime: RuntimePod | undefined): number {
   if (state.pod !== undefined) return Math.min(podGraceSeconds(state.pod) * 1000, state.graceMsMax);
   return Math.max(1, runtime?.containers[0]?.graceSeconds ?? 1) * 1000;
@@ -105,7 +116,7 @@ export async function stopAllContainers(
   signal: AbortSignal,
 ): Promise<void> {
   const pod = state.pod;
-  // A kubelet that has just been restarted knows only what the API shows.
+  // After a kubelet restart only the API's conditions are known.
   const conditions = environment.status.get(state.identity.uid)?.conditions ?? pod?.status?.conditions;
   const ready = conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
   const drainMs =
@@ -119,7 +130,7 @@ export async function stopAllContainers(
       : 0;
   const kills: Promise<void>[] = [];
   for (const wave of terminationWaves(pod, runtime)) {
-    const order = kills.length === 0 ? { drainMs } : { turn: Promise.allSettled([...kills]) };
+    const order = kills.length === 0 ? { drainMs } : { predecessors: Promise.allSettled([...kills]) };
     for (const { id, name, phase } of wave) {
       const kill = { id, name, message: options.message(name), graceMs: options.graceMs, ...order };
       kills.push(killContainer(state, pod, { ...kill, runPreStop: phase === 'running' }, environment, signal));
@@ -128,8 +139,12 @@ export async function stopAllContainers(
   await Promise.all(kills);
 }
 
-/** Ends the pod's processes and settles its last status. Its containers stay, to be looked at and for their logs. */
-export async function endPod(state: PodState, environment: PodEnvironment, signal: AbortSignal): Promise<void> {
+/** Stops the pod's containers and sets its final status. The containers are kept for their logs. */
+export async function syncTerminatingPod(
+  state: PodState,
+  environment: PodEnvironment,
+  signal: AbortSignal,
+): Promise<void> {
   const { cache, probes, runtime, network, status, clock, logger, place } = environment;
   const { uid } = state.identity;
   const before = await cache.refresh(state.identity);
@@ -137,8 +152,8 @@ export async function endPod(state: PodState, environment: PodEnvironment, signa
   state.graceMs = currentGraceMs(state, before);
   const deleted = state.removed || state.pod?.metadata?.deletionTimestamp !== undefined;
   logger.info(
-    { pod: state.identity, grace: formatDuration(state.graceMs), deleted, verdict: state.verdict?.reason },
-    'ending pod',
+    { pod: state.identity, grace: formatDuration(state.graceMs), deleted, verdict: state.termination?.reason },
+    'terminating pod',
   );
   const message = (name: string) => `Stopping container ${name}`;
   await stopAllContainers(state, before, { graceMs: state.graceMs, message, drain: deleted }, environment, signal);
@@ -151,7 +166,7 @@ export async function endPod(state: PodState, environment: PodEnvironment, signa
   }
   if (state.pod === undefined || state.removed) return;
   if (isPodTerminal(state.pod) && after.containers.length === 0) {
-    // It ended before this kubelet began: whoever saw it end has said all there is to say.
+    // The pod was terminal before this kubelet started, so its status is already final.
     status.set(state.pod, state.pod.status ?? {});
     return;
   }
@@ -163,17 +178,17 @@ export async function endPod(state: PodState, environment: PodEnvironment, signa
     terminal: true,
     hostIps: place.hostIps,
     nowMs: clock.now(),
-    ...(state.verdict !== undefined && { verdict: state.verdict }),
+    ...(state.termination !== undefined && { termination: state.termination }),
   });
   status.set(state.pod, final);
 }
 
-/** Tells how far a pod has come with its end: which containers still run, and what their readiness probes say. */
-export async function reportEnding(state: PodState, environment: PodEnvironment): Promise<void> {
+/** Updates the status of a terminating pod: which containers still run, and whether they are ready. */
+export async function reportTerminating(state: PodState, environment: PodEnvironment): Promise<void> {
   const { cache, probes, runtime, status, clock, place } = environment;
   const now = await withTerminationMessages(state, await cache.refresh(state.identity), runtime, place.rootDirectory);
-  if (state.phase !== 'ending' || state.pod === undefined || state.removed || isPodTerminal(state.pod)) return;
-  // Its last status is about to come.
+  if (state.phase !== 'terminating' || state.pod === undefined || state.removed || isPodTerminal(state.pod)) return;
+  // The final status follows at once.
   if (!now.containers.some(({ phase }) => phase === 'running')) return;
   const next = podStatus(withReported(state.pod, status.get(state.identity.uid)), {
     runtimeName: runtime.name,
@@ -184,18 +199,20 @@ export async function reportEnding(state: PodState, environment: PodEnvironment)
     hostIps: place.hostIps,
     nowMs: clock.now(),
   });
-  // How it ends is said once everything has.
+  // A terminal phase is reported only when all containers have stopped.
   if (next.phase === 'Running' || next.phase === 'Pending') status.set(state.pod, next);
 }
 
-/** Gives back the volumes of a pod that has ended and is still there: it needs them no more, and others may. */
+/** Releases the volumes of a terminated pod that still exists in the API, so that other pods can use them. */
 export async function releaseVolumes(state: PodState, { volumes }: PodEnvironment): Promise<void> {
   if (state.released) return;
   await volumes.release(state.identity.uid);
   state.released = true;
 }
 
-/** Removes every trace of an ended pod from this node; its object may go as soon as nothing of it can run. */
+/**
+ * Removes everything of a terminated pod from this node. Its API object may be deleted as soon as the volumes are gone.
+ */
 export async function removePod(state: PodState, environment: PodEnvironment): Promise<void> {
   const { network, volumes, status, cache } = environment;
   const { uid } = state.identity;
@@ -204,12 +221,12 @@ export async function removePod(state: PodState, environment: PodEnvironment): P
   status.finish(uid);
   const { sandboxes } = cache.get(uid) ?? (await cache.refresh(state.identity));
   await removeContainers(state, environment);
-  // Only now can nobody use the address any more.
+  // Only now is the address certainly unused.
   await network.release(uid, sandboxes);
   state.cleaned = true;
 }
 
-/** @returns whether there were any */
+/** Removes the pod's containers and sandboxes. @returns whether it had any */
 export async function removeContainers(state: PodState, { cache, runtime }: PodEnvironment): Promise<boolean> {
   const { containers, sandboxes } = cache.get(state.identity.uid) ?? (await cache.refresh(state.identity));
   const left = [...containers, ...sandboxes];

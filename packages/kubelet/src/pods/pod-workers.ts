@@ -1,5 +1,6 @@
-// One mailbox for each pod: only the latest state counts, and nobody works on a pod twice at once. Wakes come from the
-// API, the runtime, probes and timers; all they say is "look again".
+// The pod workers. Each pod moves through running, terminating and terminated. The API, the PLEG, probes and timers
+// only wake a pod; its sync then reads the latest state.
+// Upstream: pkg/kubelet/pod_workers.go.
 import type { Pod } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
@@ -7,78 +8,78 @@ import type { PodSource } from '../apiclient/pod-source.ts';
 import { isStaticPod } from '../podspec/pod-kind.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { PodIdentity } from '../runtime/runtime.ts';
-import { NodeRoom } from './allocation-manager.ts';
-import { removeLeftVolumes } from './orphaned-volumes.ts';
-import { isOver, newPodState, type PodEnvironment, type PodState, type PodVerdict } from './pod-environment.ts';
+import { AllocationManager } from './allocation-manager.ts';
+import { removeOrphanedVolumes } from './orphaned-volumes.ts';
+import { isOver, newPodState, type PodEnvironment, type PodState, type TerminationReason } from './pod-environment.ts';
 import {
   currentGraceMs,
-  endPod,
   releaseVolumes,
   removeContainers,
   removePod,
-  reportEnding,
+  reportTerminating,
+  syncTerminatingPod,
 } from './pod-termination.ts';
 import type { StaticPods } from './static-pods.ts';
 import { syncPod } from './sync-pod.ts';
-import { PodMailboxes } from './sync-queue.ts';
+import { SyncQueue } from './sync-queue.ts';
 
 export interface PodWorkersOptions {
   readonly pods: PodSource;
   readonly statics?: StaticPods | undefined;
-  /** Resolves once pods of the API can be given what they need. */
+  /** Resolves once the API data that pods depend on (Services) has been listed. */
   readonly apiReady?: (signal: AbortSignal) => Promise<void>;
   readonly scope: Scope;
-  /** Pods that this node may have; as many again may be ending at the same time. */
+  /** The node's maximum of pods. As many again may be terminating at the same time. */
   readonly podsMax: number;
 }
 
-/** Between two tries to list what runs already. */
+/** Retry interval for the first list of the runtime. */
 const listRetryMs = 500;
 const reportDelayMs = 100;
-const roomCheckMs = 500;
+const preemptionCheckMs = 500;
 const predecessorCheckMs = 500;
 
 export class PodWorkers {
   readonly #options: PodWorkersOptions;
   readonly #environment: PodEnvironment;
   readonly #states = new Map<string, PodState>();
-  readonly #mailboxes: PodMailboxes;
-  readonly #room: NodeRoom;
-  /** Whether the API has said which pods there are: only then can one be an orphan. */
-  #knowsAll = false;
+  readonly #queue: SyncQueue;
+  readonly #allocations: AllocationManager;
+  /** Whether the API server has listed the node's pods. No pod counts as an orphan before that. */
+  #hasPodList = false;
 
   constructor(options: PodWorkersOptions, environment: PodEnvironment) {
     this.#options = options;
     this.#environment = environment;
-    this.#room = new NodeRoom(this.#states, environment, {
+    this.#allocations = new AllocationManager(this.#states, environment, {
       wake: (uid) => this.wake(uid),
-      evict: (uid, verdict) => this.evict(uid, verdict, Number.POSITIVE_INFINITY),
+      evict: (uid, termination) => this.evict(uid, termination, Number.POSITIVE_INFINITY),
     });
     const { clock, logger } = environment;
-    this.#mailboxes = new PodMailboxes({
+    this.#queue = new SyncQueue({
       clock,
       logger,
       scope: options.scope,
-      atOnceMax: options.podsMax * 2,
-      look: (uid, stop) => this.#look(uid, stop),
+      concurrencyMax: options.podsMax * 2,
+      sync: (uid, stop) => this.#sync(uid, stop),
     });
   }
 
-  /** Looks at the pod again soon. Unknown pods are looked up in the runtime. */
+  /** Queues a sync of the pod. A UID that has no worker is looked up in the runtime. */
   wake(podUid: string): void {
     const state = this.#states.get(podUid);
-    // Whoever ends it is busy with that until the last container has stopped.
-    if (state?.phase === 'ending' && !state.isReporting) this.#report(state);
-    this.#mailboxes.wake(podUid);
+    // The worker of a terminating pod is busy until the last container stops, so the status is updated separately.
+    if (state?.phase === 'terminating' && !state.isReporting) this.#report(state);
+    this.#queue.wake(podUid);
   }
 
   #report(state: PodState): void {
     state.isReporting = true;
-    this.#options.scope.run('report a pod that ends', async () => {
-      // Several containers may end at the same time.
+    this.#options.scope.run('report a terminating pod', async () => {
+      // Batches containers that exit at about the same time.
       await this.#environment.clock.sleep(reportDelayMs);
       state.isReporting = false;
-      await reportEnding(state, this.#environment);
+      await reportTerminating(state, this.#environment);
     });
   }
 
@@ -86,35 +87,35 @@ export class PodWorkers {
     for (const uid of this.#states.keys()) this.wake(uid);
   }
 
-  /** Ends a pod for good; its reason shows in its status. */
-  evict(podUid: string, verdict: PodVerdict, graceMs: number): void {
+  /** Terminates a pod for good. Its status shows the reason. */
+  evict(podUid: string, termination: TerminationReason, graceMs: number): void {
     const state = this.#states.get(podUid);
     if (state?.pod === undefined || state.phase !== 'running') return;
-    this.#environment.events.pod(state.pod, 'Warning', verdict.reason, verdict.message);
-    state.verdict = verdict;
+    this.#environment.events.pod(state.pod, 'Warning', termination.reason, termination.message);
+    state.termination = termination;
     state.graceMsMax = graceMs;
-    // Whatever is still being done to start it is in vain.
-    state.stopStarting.abort();
+    // Cancels a start that is in progress.
+    state.cancelSync.abort();
     this.wake(podUid);
   }
 
-  /** Whether nothing of the pod runs any more. */
+  /** Whether none of the pod's containers runs any more. */
   isOver(podUid: string): boolean {
     const phase = this.#states.get(podUid)?.phase;
-    return phase === undefined || phase === 'ended';
+    return phase === undefined || phase === 'terminated';
   }
 
-  /** Removes the containers of pods that have ended, logs and all. @returns whether there were any */
-  async removeEnded(): Promise<boolean> {
-    const ended = [...this.#states.values()].filter(({ phase, removed }) => phase === 'ended' && !removed);
+  /** Removes the containers of terminated pods, with their logs. @returns whether there were any */
+  async removeTerminated(): Promise<boolean> {
+    const ended = [...this.#states.values()].filter(({ phase, removed }) => phase === 'terminated' && !removed);
     const removed = await Promise.all(ended.map((state) => removeContainers(state, this.#environment)));
     return removed.includes(true);
   }
 
-  /** Pods that run here or are about to. */
+  /** Pods that are admitted and not terminating. */
   active(): readonly Pod[] {
-    return [...this.#states.values()].flatMap(({ phase, claim, pod }) =>
-      phase === 'running' && claim !== undefined && pod !== undefined ? [pod] : [],
+    return [...this.#states.values()].flatMap(({ phase, reservation, pod }) =>
+      phase === 'running' && reservation !== undefined && pod !== undefined ? [pod] : [],
     );
   }
 
@@ -127,7 +128,7 @@ export class PodWorkers {
     return this.list().find((pod) => pod.metadata?.namespace === namespace && pod.metadata.name === name);
   }
 
-  /** Follows the API and begins. Until the first list has come nothing is touched: it decides who is an orphan. */
+  /** Starts the workers. API pods are left alone until the first list, which decides which are orphans. */
   async start(signal: AbortSignal): Promise<void> {
     const { pods, statics, apiReady, scope } = this.#options;
     const { network, runtime } = this.#environment;
@@ -140,9 +141,9 @@ export class PodWorkers {
     network.recover(found);
     const follow = ({ kind, object }: { readonly kind: string; readonly object: Pod }) =>
       kind === 'deleted' ? this.#removed(object) : this.#updated(object);
-    // They run without the API as well.
+    // Static pods run without the API server too.
     statics?.onChange(follow);
-    this.#mailboxes.start();
+    this.#queue.start();
     await pods.synced(signal);
     await apiReady?.(signal);
     await statics?.synced;
@@ -153,13 +154,13 @@ export class PodWorkers {
       this.#environment.logger.warn({ err: error }, 'cannot renew the rules of the pod network');
     }
     pods.onChange(follow);
-    this.#knowsAll = true;
+    this.#hasPodList = true;
     for (const pod of found) this.wake(pod.uid);
     const isKnown = (uid: string) => this.#states.has(uid) || this.#environment.cache.get(uid) !== undefined;
-    scope.run('remove left volumes', (stop) => removeLeftVolumes(isKnown, this.#environment, stop));
+    scope.run('remove orphaned volumes', (stop) => removeOrphanedVolumes(isKnown, this.#environment, stop));
   }
 
-  /** What runs already. The engine may be away just now. */
+  /** Lists the runtime's pods, and retries while the engine is down. */
   async #firstList(signal: AbortSignal): Promise<readonly RuntimePod[] | undefined> {
     const { cache, clock, logger } = this.#environment;
     do {
@@ -175,15 +176,16 @@ export class PodWorkers {
   #updated(pod: Pod): void {
     const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
     const known = this.#states.get(uid);
-    // Ended as an orphan: it begins anew once that is done.
+    // The pod is being terminated as an orphan. It starts again afterwards.
     if (known?.removed === true) return;
     const state = known ?? newPodState({ uid, name, namespace }, pod, this.#environment.clock.monotonicMs());
     this.#states.set(uid, state);
-    if (known === undefined) this.#room.found(state, pod);
-    const statusOnly = known?.pod !== undefined && !mustLook(known.pod, pod);
+    if (known === undefined) this.#allocations.adopt(state, pod);
+    const statusOnly = known?.pod !== undefined && !needsSync(known.pod, pod);
     state.pod = pod;
     if (pod.metadata?.deletionTimestamp !== undefined) this.#deleting(state);
-    // Mostly the echo of our own status; but a node that was silent finds its pods marked as not ready.
+    // Mostly the echo of our own status update. After an outage, though, the node controller has marked the pod as not
+    // ready.
     this.#environment.status.seen(pod);
     if (!statusOnly) this.wake(uid);
   }
@@ -198,13 +200,13 @@ export class PodWorkers {
   }
 
   #deleting(state: PodState): void {
-    state.stopStarting.abort();
-    if (state.phase !== 'ending') return;
+    state.cancelSync.abort();
+    if (state.phase !== 'terminating') return;
     const runtime = this.#environment.cache.get(state.identity.uid);
     const graceMs = state.removed ? 1_000 : currentGraceMs(state, runtime);
     if (graceMs >= state.graceMs || runtime === undefined) return;
     state.graceMs = graceMs;
-    state.hasten.abort();
+    state.graceShortened.abort();
     for (const container of runtime.containers) {
       if (container.phase !== 'running') continue;
       this.#options.scope.run('shorten grace period', () =>
@@ -213,68 +215,68 @@ export class PodWorkers {
     }
   }
 
-  async #look(uid: string, stop: AbortSignal): Promise<number | undefined> {
+  async #sync(uid: string, stop: AbortSignal): Promise<number | undefined> {
     const state = this.#states.get(uid) ?? this.#orphan(uid);
     if (state === undefined) return undefined;
     if (state.phase === 'running') {
       const outcome = await this.#run(state, stop);
-      if (outcome !== undefined && outcome !== 'refused') return outcome;
-      state.phase = outcome === 'refused' ? 'ended' : 'ending';
+      if (outcome !== undefined && outcome !== 'rejected') return outcome;
+      state.phase = outcome === 'rejected' ? 'terminated' : 'terminating';
     }
-    if (state.phase === 'ending') {
-      // That it is known to end shows in the observed generation, unless the end itself comes first.
+    if (state.phase === 'terminating') {
+      // Reports the new observedGeneration, unless the final status comes first.
       if (!state.isReporting) this.#report(state);
-      await endPod(state, this.#environment, stop);
-      state.phase = 'ended';
+      await syncTerminatingPod(state, this.#environment, stop);
+      state.phase = 'terminated';
     }
-    await this.#afterEnd(state);
+    await this.#syncTerminatedPod(state);
     return undefined;
   }
 
-  /** A pod in the runtime that the API does not know: its end is all there is to do. */
+  /** A pod that the runtime has and the API does not is an orphan, and is terminated. */
   #orphan(uid: string): PodState | undefined {
     const found = this.#environment.cache.get(uid);
-    if (found === undefined || !this.#knowsAll) return undefined;
+    if (found === undefined || !this.#hasPodList) return undefined;
     const identity: PodIdentity = { uid, name: found.name, namespace: found.namespace };
-    this.#environment.logger.info({ pod: identity }, 'ending a pod that the API does not have');
+    this.#environment.logger.info({ pod: identity }, 'terminating an orphaned pod');
     const state = newPodState(identity, undefined, this.#environment.clock.monotonicMs());
     this.#states.set(uid, state);
     return state;
   }
 
-  /** Milliseconds until the next look, or undefined once the pod is to end. */
-  async #run(state: PodState, stop: AbortSignal): Promise<number | 'refused' | undefined> {
+  /** @returns milliseconds until the next sync, or undefined once the pod must terminate */
+  async #run(state: PodState, stop: AbortSignal): Promise<number | 'rejected' | undefined> {
     const { pod } = state;
-    if (pod === undefined || state.removed || state.verdict !== undefined || isOver(pod)) return undefined;
+    if (pod === undefined || state.removed || state.termination !== undefined || isOver(pod)) return undefined;
     if (this.#hasPredecessor(state)) return predecessorCheckMs;
-    const admitted = await this.#room.admit(state, pod);
-    if (admitted !== 'yes') return admitted === 'no' ? 'refused' : roomCheckMs;
-    const signal = AbortSignal.any([stop, state.stopStarting.signal]);
+    const admitted = await this.#allocations.admit(state, pod);
+    if (admitted !== 'admitted') return admitted === 'rejected' ? 'rejected' : preemptionCheckMs;
+    const signal = AbortSignal.any([stop, state.cancelSync.signal]);
     try {
-      const outcome = await syncPod(state, this.#room.allocated(state, pod), this.#environment, signal);
-      return outcome.kind === 'ended' ? undefined : outcome.afterMs;
+      const outcome = await syncPod(state, this.#allocations.allocated(state, pod), this.#environment, signal);
+      return outcome.kind === 'terminated' ? undefined : outcome.afterMs;
     } catch (error) {
-      if (state.stopStarting.signal.aborted && !stop.aborted) return undefined;
+      if (state.cancelSync.signal.aborted && !stop.aborted) return undefined;
       throw error;
     }
   }
 
-  /** A static pod whose manifest has changed waits for the end of the one that it replaces: they may share ports. */
+  /** A static pod whose manifest changed waits until its predecessor is gone, since they may use the same ports. */
   #hasPredecessor(state: PodState): boolean {
-    if (state.claim !== undefined || state.pod === undefined || !isStaticPod(state.pod)) return false;
+    if (state.reservation !== undefined || state.pod === undefined || !isStaticPod(state.pod)) return false;
     const { namespace, name } = state.identity;
     return [...this.#states.values()].some(
       (other) => other !== state && other.identity.namespace === namespace && other.identity.name === name,
     );
   }
 
-  async #afterEnd(state: PodState): Promise<void> {
-    this.#room.left(state);
+  async #syncTerminatedPod(state: PodState): Promise<void> {
+    this.#allocations.retryDeferredResizes(state);
     const { uid } = state.identity;
     const deleting = state.pod?.metadata?.deletionTimestamp !== undefined;
     if (!state.removed && !deleting) return releaseVolumes(state, this.#environment);
     await removePod(state, this.#environment);
-    // A pod whose object is kept by finalizers is remembered, so that it is not started again.
+    // While finalizers keep the object, its state is kept too, so that the pod is not started again.
     if (!state.removed) return;
     this.#environment.status.forget(uid);
     this.#states.delete(uid);
@@ -284,9 +286,9 @@ export class PodWorkers {
   }
 }
 
-/** Changes that concern the kubelet: a new spec, metadata that it projects, readiness gates, an end. */
-function mustLook(before: Pod, after: Pod): boolean {
-  const conditionsOf = (pod: Pod) =>
+/** Whether an update matters to the kubelet: spec, projected metadata, readiness gates or termination. */
+function needsSync(before: Pod, after: Pod): boolean {
+  const gateStatuses = (pod: Pod) =>
     (pod.spec?.readinessGates ?? [])
       .map((gate) => pod.status?.conditions?.find(({ type }) => type === gate.conditionType)?.status)
       .join();
@@ -298,6 +300,6 @@ function mustLook(before: Pod, after: Pod): boolean {
     !jsonEqual(before.metadata?.labels, after.metadata?.labels) ||
     !jsonEqual(before.metadata?.annotations, after.metadata?.annotations) ||
     isOver(before) !== isOver(after) ||
-    conditionsOf(before) !== conditionsOf(after)
+    gateStatuses(before) !== gateStatuses(after)
   );
 }

@@ -1,4 +1,5 @@
-// kubelet_running_pods and kubelet_running_containers, counted by difference: one process may have thousands of pods.
+// The gauges kubelet_running_pods and kubelet_running_containers. They are updated by difference, since a process may
+// have thousands of pods.
 import type { Metrics } from '@wherry/daemon';
 import type { ContainerPhase, RuntimePod } from '../runtime/plan/runtime-state.ts';
 
@@ -7,21 +8,21 @@ export class RunningCounts {
   readonly #containers: ReturnType<Metrics['gauge']>;
   readonly #byPhase: Record<ContainerPhase, number> = { created: 0, running: 0, exited: 0, unknown: 0 };
   #running = 0;
-  /** What the gauges say. */
-  readonly #shown = new Map<string, number>();
+  /** The gauges' current values. */
+  readonly #published = new Map<string, number>();
 
   constructor(metrics: Metrics) {
     this.#pods = metrics.gauge('kubelet_running_pods', 'Number of pods that have a running pod sandbox');
     this.#containers = metrics.gauge('kubelet_running_containers', 'Number of containers currently running', [
       'container_state',
     ]);
-    this.#show();
+    this.#publish();
   }
 
   replace(before: RuntimePod | undefined, after: RuntimePod | undefined): void {
     this.#add(before, -1);
     this.#add(after, 1);
-    this.#show();
+    this.#publish();
   }
 
   #add(pod: RuntimePod | undefined, sign: 1 | -1): void {
@@ -30,12 +31,12 @@ export class RunningCounts {
     for (const { phase } of pod.containers) this.#byPhase[phase] += sign;
   }
 
-  #show(): void {
-    if (this.#shown.get('pods') !== this.#running) this.#pods.set(this.#running);
-    this.#shown.set('pods', this.#running);
+  #publish(): void {
+    if (this.#published.get('pods') !== this.#running) this.#pods.set(this.#running);
+    this.#published.set('pods', this.#running);
     for (const [phase, count] of Object.entries(this.#byPhase)) {
-      if (this.#shown.get(phase) !== count) this.#containers.set({ container_state: phase }, count);
-      this.#shown.set(phase, count);
+      if (this.#published.get(phase) !== count) this.#containers.set({ container_state: phase }, count);
+      this.#published.set(phase, count);
     }
   }
 }

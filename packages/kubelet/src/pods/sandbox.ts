@@ -1,14 +1,15 @@
-// A pod's sandbox: the namespaces its containers share, with addresses and the files that name resolution reads.
+// Creates a pod's sandbox: the namespaces that its containers share, its addresses, /etc/hosts and /etc/resolv.conf.
+// Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import type { Pod } from '@wherry/api';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import {
-  fittingResolver,
   formatResolvConf,
   nodeHostsFile,
   podHostname,
   podHostsFile,
   podResolver,
+  truncateResolver,
 } from '../network/plan/dns.ts';
 import { normalSysctl } from '../podspec/sysctls.ts';
 import type { PodIdentity, SandboxSpec } from '../runtime/runtime.ts';
@@ -16,15 +17,15 @@ import { podPaths } from '../volumes/mount/paths.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 
-/** One that runs or is about to: containers can be created for it meanwhile. */
+/** A sandbox that runs or is starting. Containers can be created for it meanwhile. */
 export interface SandboxInUse {
   readonly id: string;
   readonly podIps: readonly string[];
-  /** False: it could not be started, which has been told. Whoever made it removes it. */
+  /** False if it failed to start. The failure has been reported, and the caller removes the sandbox. */
   readonly runs: Promise<boolean>;
 }
 
-/** The kernel takes no longer ones. */
+/** The kernel's limit. */
 const hostnameCharsMax = 64;
 
 function sandboxSpec(
@@ -64,9 +65,9 @@ function sandboxSpec(
 }
 
 /**
- * Creates a sandbox, and begins to start and wire it.
- * @param onRunning told its id and addresses before anything can run in it
- * @returns undefined if there is none, which has been told
+ * Creates a sandbox, then starts it and attaches its network in the background.
+ * @param onRunning called with its ID and addresses before any container starts
+ * @returns undefined on a failure, which has been reported as an event
  */
 export async function beginSandbox(
   pod: Pod,
@@ -77,7 +78,7 @@ export async function beginSandbox(
   signal: AbortSignal,
 ): Promise<SandboxInUse | undefined> {
   const { events, logger, network } = environment;
-  const refused = (error: unknown): void => {
+  const reportFailure = (error: unknown): void => {
     if (signal.aborted && error === signal.reason) return;
     const message = error instanceof Error ? error.message : String(error);
     logger.warn({ err: error, pod: identity }, 'cannot create a sandbox');
@@ -93,13 +94,13 @@ export async function beginSandbox(
     const runs = running.then(
       () => true,
       (error) => {
-        refused(error);
+        reportFailure(error);
         return false;
       },
     );
     return { id, podIps, runs };
   } catch (error) {
-    refused(error);
+    reportFailure(error);
     return undefined;
   }
 }
@@ -119,8 +120,8 @@ async function createSandbox(
   const handler = await environment.runtimeHandler(pod);
   const ips = pod.spec?.hostNetwork === true ? undefined : await network.reserve(identity.uid);
   const podIps = ips ?? place.hostIps;
-  // The files are ready long before the sandbox is.
-  const files = writeNameFiles(pod, podIps, environment);
+  // The files are written while the sandbox is created and started.
+  const files = writeDnsFiles(pod, podIps, environment);
   files.catch(() => undefined);
   const id = await runtime.createSandbox(sandboxSpec(pod, identity, attempt, ips, dns.domain, handler), signal);
   const start = async (): Promise<void> => {
@@ -131,7 +132,7 @@ async function createSandbox(
   return { id, podIps, started: start() };
 }
 
-async function writeNameFiles(pod: Pod, podIps: readonly string[], environment: PodEnvironment): Promise<void> {
+async function writeDnsFiles(pod: Pod, podIps: readonly string[], environment: PodEnvironment): Promise<void> {
   const { place, dns, hostResolver, events } = environment;
   if (place.rootDirectory === undefined) return;
   const paths = podPaths(place.rootDirectory, pod.metadata?.uid ?? '');
@@ -140,7 +141,7 @@ async function writeNameFiles(pod: Pod, podIps: readonly string[], environment: 
     pod.spec?.hostNetwork === true
       ? nodeHostsFile(pod, await readFile('/etc/hosts', 'utf8'))
       : podHostsFile(pod, podIps, dns.domain);
-  const { resolver, problems } = fittingResolver(podResolver(pod, dns, await hostResolver()));
+  const { resolver, problems } = truncateResolver(podResolver(pod, dns, await hostResolver()));
   for (const problem of problems) events.pod(pod, 'Warning', 'DNSConfigForming', problem);
   await Promise.all([
     writeFile(paths.etcHosts, hosts, { mode: 0o644 }),

@@ -5,7 +5,7 @@ import { silentLogger, systemClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { StaticPods } from './static-pods.ts';
 
-it('StaticPods tells of every change, and one manifest that cannot be read leaves the others alone', async () => {
+it('StaticPods reports every change, and skips an invalid manifest', async () => {
   const path = await mkdtemp(join(tmpdir(), 'wherry-static-'));
   const write = (name: string, text: string) => writeFile(join(path, name), text);
   const pod = (name: string) => JSON.stringify({ kind: 'Pod', metadata: { name }, spec: { containers: [] } });

@@ -1,4 +1,5 @@
-// Pods from manifests in a file or folder of this node. They run whether there is an API server or not.
+// Reads static pods from the manifests in a file or directory. They run with or without an API server.
+// Upstream: pkg/kubelet/config/file.go.
 import { readdir, readFile, stat, watch } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Pod } from '@wherry/api';
@@ -19,7 +20,7 @@ export interface StaticPodChange {
   readonly object: Pod;
 }
 
-/** Upstream's --file-check-frequency; changes that the kernel tells of are seen at once. */
+/** Upstream's --file-check-frequency. Changes that inotify reports are seen at once. */
 const checkMs = 20_000;
 const missingCheckMs = 1_000;
 const manifestsMax = 200;
@@ -50,13 +51,13 @@ export class StaticPods {
     return [...this.#pods.values()];
   }
 
-  /** Tells of the pods that are there, and of every change. */
+  /** Calls the handler for each existing pod, and then for each change. */
   onChange(handler: (change: StaticPodChange) => void): void {
     this.#handlers.add(handler);
     for (const object of this.#pods.values()) handler({ kind: 'updated', object });
   }
 
-  /** Resolves once the manifests have been read: before that nobody can say which pods are not among them. */
+  /** Resolves after the first read. Before that, a running static pod would look like an orphan. */
   get synced(): Promise<void> {
     return this.#firstRead.promise;
   }
@@ -77,17 +78,17 @@ export class StaticPods {
     }
   }
 
-  /** Resolves when something in the path has changed, and soon where there is no such path. */
+  /** Resolves when the path changes, or after a short delay if it does not exist. */
   async #changed(signal: AbortSignal): Promise<void> {
     try {
       for await (const _ of watch(this.#options.path, { signal })) return;
     } catch {
-      // There is nothing to watch yet, or the wait is over.
+      // The path does not exist yet, or the wait was aborted.
       await pause(this.#options.clock, missingCheckMs, signal);
     }
   }
 
-  /** Compares the manifests with what is known. */
+  /** Reads the manifests and notifies the handlers of the differences. */
   async read(): Promise<void> {
     const found = new Map<string, Pod>();
     for (const file of await this.#files()) {
@@ -97,46 +98,46 @@ export class StaticPods {
     for (const [key, pod] of this.#pods) {
       if (found.get(key)?.metadata?.uid === pod.metadata?.uid) continue;
       this.#pods.delete(key);
-      this.#tell({ kind: 'deleted', object: pod });
+      this.#notify({ kind: 'deleted', object: pod });
     }
     for (const [key, pod] of found) {
       if (this.#pods.has(key)) continue;
       this.#pods.set(key, pod);
-      this.#tell({ kind: 'updated', object: pod });
+      this.#notify({ kind: 'updated', object: pod });
     }
     this.#firstRead.resolve();
   }
 
-  #tell(change: StaticPodChange): void {
+  #notify(change: StaticPodChange): void {
     for (const handler of this.#handlers) handler(change);
   }
 
   async #files(): Promise<readonly string[]> {
     const { path, logger } = this.#options;
-    const facts = await stat(path).catch((error: NodeJS.ErrnoException) => {
+    const stats = await stat(path).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return undefined;
       throw error;
     });
-    if (facts === undefined) return [];
-    if (!facts.isDirectory()) return [path];
+    if (stats === undefined) return [];
+    if (!stats.isDirectory()) return [path];
     const names = (await readdir(path)).filter(
       (name) => !name.startsWith('.') && /\.(ya?ml|json|manifest)$/.test(name),
     );
-    if (names.length > manifestsMax) logger.warn({ path, manifestsMax }, 'too many manifests, some are left out');
+    if (names.length > manifestsMax) logger.warn({ path, manifestsMax }, 'too many manifests, some are ignored');
     return names
       .sort()
       .slice(0, manifestsMax)
       .map((name) => join(path, name));
   }
 
-  /** One that cannot be read leaves the others alone. */
+  /** An invalid manifest is logged and skipped. */
   async #podIn(file: string): Promise<Pod | undefined> {
     const { nodeName, clock, logger } = this.#options;
     try {
       const manifest = readYaml(await readFile(file)).value;
       return staticPod(manifest, { file, nodeName, nowMs: clock.now() });
     } catch (error) {
-      logger.error({ err: error, file }, 'a manifest is no static pod');
+      logger.error({ err: error, file }, 'cannot read the manifest of a static pod');
       return undefined;
     }
   }

@@ -1,5 +1,6 @@
-// Brings what the kubelet knows of its pods to the API: only changes, the latest state only, and the end of a pod that
-// was deleted. The API server may be away for as long as it likes.
+// Writes pod statuses to the API server: only changes, and only the latest status. It also removes a deleted pod's
+// object once the pod has terminated. Writes are retried for as long as the API server is down.
+// Upstream: pkg/kubelet/status/status_manager.go.
 import { isConflict, isNotFound, isPodTerminal, type Pod, type PodStatus, resources } from '@wherry/api';
 import { type ApiClient, runWorkers, WorkQueue } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
@@ -7,20 +8,20 @@ import type { PodSource } from '../apiclient/pod-source.ts';
 import { statusPatch } from './plan/pod-status.ts';
 
 export interface StatusManagerOptions {
-  /** Writes in the name of a node. */
+  /** The client that acts as the given node. */
   readonly client: (nodeName: string) => ApiClient;
   readonly pods: PodSource;
-  /** Under which uid the API knows a pod; a static one has another there. @default its own */
+  /** The pod's UID in the API, which for a static pod is its mirror's. @default the pod's own UID */
   readonly uidInApi?: (key: string) => string | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
-  /** Writes at once. @default 8 */
+  /** Concurrent writes. @default 8 */
   readonly writers?: number;
 }
 
-/** What the API has, as far as it matters here. */
-interface Known {
+/** The relevant parts of the API's copy of a pod. */
+interface ApiState {
   readonly revision: bigint;
   readonly status: PodStatus | undefined;
   readonly deleted: boolean;
@@ -31,20 +32,20 @@ interface Entry {
   readonly name: string;
   readonly nodeName: string;
   status: PodStatus;
-  /** The pod's end has been carried out: remove the object once its last status is written. */
+  /** The pod has terminated, so its object is deleted once the final status is written. */
   finished: boolean;
-  /** Its object has been removed: there is nothing left to tell. */
+  /** The object has been deleted. */
   removed: boolean;
-  /** What a write of ours returned, until the informer has caught up with it. */
-  written: Known | undefined;
+  /** The result of our last write, until the informer has caught up with it. */
+  written: ApiState | undefined;
 }
 
 const writersDefault = 8;
-/** Who writes against us is answered no faster than this. */
-const disputeMs = 50;
+/** Minimum delay before another client's change of our fields is reverted. */
+const revertDelayMs = 50;
 const backoff = { baseMs: 200, maxMs: 3_000 };
 
-function knownOf(pod: Pod): Known {
+function apiStateOf(pod: Pod): ApiState {
   return {
     revision: BigInt(pod.metadata?.resourceVersion ?? '0'),
     status: pod.status,
@@ -99,7 +100,7 @@ export class StatusManager {
     if (statusPatch(this.#current(uid)?.status, status) !== undefined) this.#queue.add(uid);
   }
 
-  /** Nothing of the pod is left on this node: its object may go. */
+  /** Marks the pod as terminated and cleaned up, so that its object may be deleted. */
   finish(uid: string): void {
     const entry = this.#entries.get(uid);
     if (entry === undefined) return;
@@ -112,27 +113,30 @@ export class StatusManager {
     this.#queue.forget(uid);
   }
 
-  /** The API shows a pod: an echo of ours, or somebody else has written what only its kubelet can know. */
+  /**
+   * Handles an update from the API: the echo of our write, or another client's change of fields that the kubelet owns.
+   */
   seen(pod: Pod): void {
     const entry = this.#entries.get(pod.metadata?.uid ?? '');
     if (entry === undefined) return;
-    const known = knownOf(pod);
+    const known = apiStateOf(pod);
     if (entry.written !== undefined && entry.written.revision > known.revision) return;
     entry.written = undefined;
-    // Somebody who ended the pod for good is right.
+    // A terminal phase that another client set is final.
     if (isPodTerminal(pod) && entry.status.phase !== known.status?.phase) return;
-    if (statusPatch(known.status, entry.status) !== undefined) this.#queue.addAfter(pod.metadata?.uid ?? '', disputeMs);
-    // The same: one copy in memory is enough, unless others have conditions of theirs in it.
+    if (statusPatch(known.status, entry.status) !== undefined)
+      this.#queue.addAfter(pod.metadata?.uid ?? '', revertDelayMs);
+    // Shares the API's copy to save memory, unless it has conditions of other clients.
     else if (known.status?.conditions?.length === entry.status.conditions?.length) entry.status = known.status ?? {};
   }
 
   /** The newest state known: the informer's, or what a write returned before the informer saw it. */
-  #current(uid: string): Known | undefined {
+  #current(uid: string): ApiState | undefined {
     const entry = this.#entries.get(uid);
     if (entry === undefined) return undefined;
     if (entry.written !== undefined) return entry.written;
     const cached = this.#options.pods.get(`${entry.namespace}/${entry.name}`);
-    return cached?.metadata?.uid === uid ? knownOf(cached) : undefined;
+    return cached?.metadata?.uid === uid ? apiStateOf(cached) : undefined;
   }
 
   async #write(uid: string): Promise<void> {
@@ -144,13 +148,13 @@ export class StatusManager {
     try {
       const patch = statusPatch(current.status, entry.status);
       if (patch !== undefined) {
-        // The uid makes the server refuse if another pod has taken the name.
-        const shown = this.#options.uidInApi?.(`${namespace}/${name}`) ?? uid;
-        const body = { metadata: { uid: shown }, status: patch };
-        const written = knownOf(
+        // With the UID the API server rejects the patch if another pod has taken the name.
+        const apiUid = this.#options.uidInApi?.(`${namespace}/${name}`) ?? uid;
+        const body = { metadata: { uid: apiUid }, status: patch };
+        const written = apiStateOf(
           await client.patch(resources.pods, name, body, { namespace, subresource: 'status', type: 'strategic' }),
         );
-        // The informer may be ahead of this answer already.
+        // The informer may already be ahead of this response.
         const seen = this.#current(uid);
         if (seen === undefined || written.revision > seen.revision) entry.written = written;
       }
@@ -158,7 +162,7 @@ export class StatusManager {
       await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid } });
       entry.removed = true;
     } catch (error) {
-      // Gone, or replaced by another of the same name: nobody is left to tell.
+      // The pod is gone, or another one has its name, so there is nothing to update.
       if (!isNotFound(error) && !isConflict(error)) throw error;
       const stillExists = this.#options.pods.get(`${namespace}/${name}`)?.metadata?.uid === uid;
       if (isConflict(error) && stillExists) throw error;

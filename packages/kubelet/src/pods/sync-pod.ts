@@ -1,4 +1,5 @@
-// One look at a pod that is meant to run: read, report, plan, act. Called again whenever anything may have changed.
+// One sync of a pod that should be running: read the runtime, report the status, compute the actions, execute them.
+// Upstream: pkg/kubelet/kubelet.go and pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod.
 
 import { isSidecar, type Pod, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
@@ -12,7 +13,7 @@ import { VolumeError, VolumePending } from '../volumes/plan/volume-payload.ts';
 import { type StartInputs, startContainer } from './container-starter.ts';
 import { computePodActions, type PodActions } from './plan/pod-actions.ts';
 import { podStatus, withReported } from './plan/pod-status.ts';
-import { memoryRefusal } from './plan/resize.ts';
+import { memoryLimitError } from './plan/resize.ts';
 import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
 import type { PodEnvironment, PodState } from './pod-environment.ts';
 import { killContainer, stopAllContainers } from './pod-termination.ts';
@@ -20,19 +21,19 @@ import { beginSandbox, type SandboxInUse } from './sandbox.ts';
 import { withTerminationMessages } from './termination-messages.ts';
 
 export type SyncOutcome =
-  /** The pod has come to its end by itself, or the kubelet decided so. */
-  { readonly kind: 'ended' } | { readonly kind: 'again'; readonly afterMs: number };
+  /** The pod has reached a terminal phase or exceeded its deadline. */
+  { readonly kind: 'terminated' } | { readonly kind: 'again'; readonly afterMs: number };
 
 const sandboxRetryMs = 2_000;
 const resizeRetryMs = 10_000;
 const volumeRetryMsMin = 500;
 const volumeRetryMsMax = 122_000;
-/** What somebody else is seeing to is looked for more often, and a user is told of it only when it takes long. */
+/** A pending volume is retried more often, and causes an event only after several attempts. */
 const volumePendingMsMax = 2_000;
-const pendingQuietly = 8;
-/** Ended containers kept of each name: the newest for its status, one before for `logs --previous`. */
+const silentPendingAttempts = 8;
+/** Exited containers kept for each name: the newest for its status, and one more for `logs --previous`. */
 const keptPerName = 2;
-/** Answers this fresh may be shared between pods that refresh at the same time. */
+/** Pods that refresh their volumes together may share API responses up to this age. */
 const shareMs = 5_000;
 
 export async function syncPod(
@@ -41,31 +42,34 @@ export async function syncPod(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<SyncOutcome> {
-  const runtime = await read(state, environment);
+  // Step 1: Read the pod's state from the runtime, and start or stop the probes of its containers.
+  const runtime = await readRuntimeState(state, environment);
   environment.probes.sync(pod, runtime, podIpsOf(pod, runtime, environment)[0] ?? '');
-  const phase = report(state, pod, runtime, environment);
-  if (phase === 'Succeeded' || phase === 'Failed') return { kind: 'ended' };
+  // Step 2: Report the status, and stop if the pod is terminal or past its activeDeadlineSeconds.
+  const phase = reportStatus(state, pod, runtime, environment);
+  if (phase === 'Succeeded' || phase === 'Failed') return { kind: 'terminated' };
   const deadlineMs = untilDeadline(pod, environment);
   if (deadlineMs !== undefined && deadlineMs <= 0) {
-    state.verdict = {
+    state.termination = {
       reason: 'DeadlineExceeded',
       message: 'Pod was active on the node longer than the specified deadline',
     };
-    environment.events.pod(pod, 'Normal', 'DeadlineExceeded', state.verdict.message);
-    return { kind: 'ended' };
+    environment.events.pod(pod, 'Normal', 'DeadlineExceeded', state.termination.message);
+    return { kind: 'terminated' };
   }
+  // Step 3: Compute the sandbox and container changes.
   const actions = computePodActions(
     withReported(pod, environment.status.get(state.identity.uid)),
     runtime,
     environment.probes,
   );
   const waits: number[] = [environment.resyncMs, ...(deadlineMs === undefined ? [] : [deadlineMs])];
-  if (!isEmpty(actions)) log(state, pod, actions, environment);
-  waits.push(await carryOut(state, pod, runtime, actions, environment, signal));
+  if (!isEmpty(actions)) logActions(state, pod, actions, environment);
+  waits.push(await executeActions(state, pod, runtime, actions, environment, signal));
   return { kind: 'again', afterMs: Math.min(...waits) };
 }
 
-async function read(state: PodState, environment: PodEnvironment): Promise<RuntimePod> {
+async function readRuntimeState(state: PodState, environment: PodEnvironment): Promise<RuntimePod> {
   const { cache, runtime, place } = environment;
   return withTerminationMessages(state, await cache.refresh(state.identity), runtime, place.rootDirectory);
 }
@@ -75,8 +79,8 @@ function podIpsOf(pod: Pod, runtime: RuntimePod, environment: PodEnvironment): r
   return readySandbox(runtime)?.ips ?? [];
 }
 
-/** Tells the API what is; returns the phase. */
-function report(state: PodState, pod: Pod, runtime: RuntimePod, environment: PodEnvironment): string | undefined {
+/** Computes the pod's status and queues it for the API server. @returns the phase */
+function reportStatus(state: PodState, pod: Pod, runtime: RuntimePod, environment: PodEnvironment): string | undefined {
   const { probes, clock, status, place } = environment;
   const base = withReported(pod, status.get(state.identity.uid));
   const next = podStatus(base, {
@@ -95,8 +99,8 @@ function report(state: PodState, pod: Pod, runtime: RuntimePod, environment: Pod
 }
 
 /**
- * Tells a new sandbox's address before anything runs in it: NetworkPolicies let nobody talk whose address they do not
- * know, and a first question for a name that gets lost costs an application five seconds. Hollow pods do not talk.
+ * Reports a new sandbox's address before its containers start. NetworkPolicies block addresses that they do not know
+ * yet, and a dropped first DNS query costs an application five seconds. Hollow pods send no traffic.
  */
 function reportAddress(
   state: PodState,
@@ -106,14 +110,14 @@ function reportAddress(
   environment: PodEnvironment,
 ): void {
   if (pod.spec?.hostNetwork === true || environment.place.rootDirectory === undefined) return;
-  const made = {
+  const starting = {
     ...sandbox,
     podUid: state.identity.uid,
     ready: true,
     hostNetwork: false,
     createdAtMs: environment.clock.now(),
   };
-  report(state, pod, { ...runtime, sandboxes: [made, ...runtime.sandboxes] }, environment);
+  reportStatus(state, pod, { ...runtime, sandboxes: [starting, ...runtime.sandboxes] }, environment);
 }
 
 function untilDeadline(pod: Pod, environment: PodEnvironment): number | undefined {
@@ -131,16 +135,16 @@ function isEmpty(actions: PodActions): boolean {
     actions.kill.length === 0 &&
     actions.update.length === 0 &&
     actions.podResize === undefined &&
-    startsOf(actions).length === 0
+    containersToStart(actions).length === 0
   );
 }
 
 /** Names of containers to start, in order. */
-function startsOf(actions: PodActions): readonly string[] {
+function containersToStart(actions: PodActions): readonly string[] {
   return [...actions.startEphemeral, ...actions.startInit, ...actions.start];
 }
 
-function log(state: PodState, pod: Pod, actions: PodActions, environment: PodEnvironment): void {
+function logActions(state: PodState, pod: Pod, actions: PodActions, environment: PodEnvironment): void {
   const { namespace, name } = state.identity;
   const key = `${resources.pods.resource}/${namespace}/${name}`;
   logPlan(environment.logger, {
@@ -154,7 +158,7 @@ function log(state: PodState, pod: Pod, actions: PodActions, environment: PodEnv
       ...actions.kill.map((kill) => ({ verb: 'kill-container', key: `${key}/${kill.name}` })),
       ...(actions.podResize === undefined ? [] : [{ verb: 'resize-pod', key }]),
       ...actions.update.map(({ name }) => ({ verb: 'resize-container', key: `${key}/${name}` })),
-      ...startsOf(actions).map((container) => ({
+      ...containersToStart(actions).map((container) => ({
         verb: 'start-container',
         key: `${key}/${container}`,
       })),
@@ -162,8 +166,8 @@ function log(state: PodState, pod: Pod, actions: PodActions, environment: PodEnv
   });
 }
 
-/** @returns milliseconds after which the pod has to be looked at again */
-async function carryOut(
+/** @returns milliseconds until the next sync */
+async function executeActions(
   state: PodState,
   pod: Pod,
   runtime: RuntimePod,
@@ -171,40 +175,47 @@ async function carryOut(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): Promise<number> {
+  // Step 4: Kill the pod if its sandbox has changed or nothing is left to run, and else the containers that must not
+  // stay.
   if (actions.createSandbox && runtime.sandboxes.length > 0) {
     environment.events.pod(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
-    // Their address has gone with the sandbox.
+    // The probes' target address is gone with the sandbox.
     environment.probes.stop(state.identity.uid);
   }
-  if (actions.killPod) await killForRestart(state, pod, runtime, environment, signal);
+  if (actions.killPod) await killPodAndSandboxes(state, pod, runtime, environment, signal);
   if (actions.killPod && !actions.createSandbox) return 0;
-  const now = await killSome(state, pod, runtime, actions, environment, signal);
+  const now = await killContainers(state, pod, runtime, actions, environment, signal);
+  // Step 5: Set up or refresh the volumes.
   const volumes = await setUpVolumes(state, pod, environment);
   if (volumes === undefined) return volumeRetryMs(state);
+  // Step 6: Resize the pod and its running containers.
   const resizeWaitMs = await resize(state, pod, actions, environment);
-  if (!actions.createSandbox && startsOf(actions).length === 0) {
-    if (actions.update.length > 0) report(state, pod, await read(state, environment), environment);
-    await removeOld(runtime, environment);
+  if (!actions.createSandbox && containersToStart(actions).length === 0) {
+    if (actions.update.length > 0) reportStatus(state, pod, await readRuntimeState(state, environment), environment);
+    await pruneContainers(runtime, environment);
     return resizeWaitMs;
   }
+  // Step 7: Create a sandbox if needed. It starts in the background while the containers are created.
   const { attempt } = actions;
-  const tellAddress = (id: string, ips: readonly string[]) =>
+  const onSandboxRunning = (id: string, ips: readonly string[]) =>
     reportAddress(state, pod, now, { id, ips, attempt }, environment);
   const sandbox = actions.createSandbox
-    ? await beginSandbox(pod, state.identity, attempt, environment, tellAddress, signal)
+    ? await beginSandbox(pod, state.identity, attempt, environment, onSandboxRunning, signal)
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
   if (sandbox === undefined) return sandboxRetryMs;
   try {
+    // Step 8: Start the ephemeral, init and regular containers, in this order.
     const inputs = { runtime: now, planned: runtime, volumes, sandbox };
     const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
     if (!(await sandbox.runs)) return sandboxRetryMs;
-    const after = await read(state, environment);
+    // Step 9: Report the new state and remove old containers.
+    const after = await readRuntimeState(state, environment);
     environment.probes.sync(pod, after, sandbox.podIps[0] ?? '');
-    const phase = report(state, pod, after, environment);
-    await removeOld(after, environment);
+    const phase = reportStatus(state, pod, after, environment);
+    await pruneContainers(after, environment);
     return phase === 'Succeeded' || phase === 'Failed' ? 0 : Math.min(waitMs, resizeWaitMs);
   } finally {
-    // Also when the pod is to end meanwhile: nobody may meet a sandbox that is about to start.
+    // Awaited even if the sync is cancelled, so that termination never meets a sandbox that is still starting.
     if (!(await sandbox.runs)) await environment.runtime.remove(sandbox.id);
   }
 }
@@ -213,7 +224,7 @@ interface StartsInputs extends Pick<StartInputs, 'runtime' | 'planned' | 'volume
   readonly sandbox: SandboxInUse;
 }
 
-/** @returns milliseconds after which the pod has to be looked at again */
+/** @returns milliseconds until the next sync */
 async function startContainers(
   state: PodState,
   pod: Pod,
@@ -223,7 +234,7 @@ async function startContainers(
   signal: AbortSignal,
 ): Promise<number> {
   const waits = [environment.resyncMs];
-  for (const name of startsOf(actions)) {
+  for (const name of containersToStart(actions)) {
     signal.throwIfAborted();
     const container = containerNamed(pod, name);
     if (container === undefined) continue;
@@ -235,15 +246,15 @@ async function startContainers(
     );
     if (!(await sandbox.runs)) break;
     if (outcome.kind === 'failed') waits.push(outcome.retryAfterMs);
-    // What comes after an init container is planned once that one has begun.
+    // Sync again at once, to plan what follows the init container.
     else if (actions.startInit.includes(name)) waits.push(0);
     if (outcome.kind === 'failed' && actions.startInit.includes(name) && !isSidecar(container)) break;
   }
   return Math.min(...waits);
 }
 
-/** Everything of a sandbox that is of no use any more stops before another is made. */
-async function killForRestart(
+/** Stops all containers and removes the sandboxes. */
+async function killPodAndSandboxes(
   state: PodState,
   pod: Pod,
   runtime: RuntimePod,
@@ -260,8 +271,8 @@ async function killForRestart(
   await environment.network.release(state.identity.uid, runtime.sandboxes);
 }
 
-/** @returns the pod as it is afterwards: a start planned after a kill depends on how the container ended */
-async function killSome(
+/** @returns the runtime state after the kills, since a restart depends on how the container exited */
+async function killContainers(
   state: PodState,
   pod: Pod,
   runtime: RuntimePod,
@@ -290,7 +301,7 @@ async function killSome(
   return kills.length > 0 ? environment.cache.refresh(state.identity) : runtime;
 }
 
-/** @returns milliseconds after which a resize that failed is tried again */
+/** @returns milliseconds until the next sync, which retries a failed resize */
 async function resize(state: PodState, pod: Pod, actions: PodActions, environment: PodEnvironment): Promise<number> {
   const { events, resyncMs } = environment;
   state.resizeError = undefined;
@@ -316,26 +327,26 @@ async function resize(state: PodState, pod: Pod, actions: PodActions, environmen
   return resyncMs;
 }
 
-/** A pod has at least what its containers have, at any moment. */
+/** Grows the pod's cgroup before the containers' and shrinks it after them, so it is never the smaller one. */
 async function resizeInOrder(actions: PodActions, runtime: Runtime): Promise<void> {
   const { podResize, update, sandboxId = '' } = actions;
-  const refusal = memoryRefusal([
+  const rejection = memoryLimitError([
     ...(podResize === undefined
       ? []
       : [
           {
-            what: 'pod',
+            subject: 'pod',
             limitBytes: podResize.after.memoryBytes,
             usageBytes: runtime.podUsage(sandboxId)?.memory.usageBytes ?? 0,
           },
         ]),
     ...update.map(({ id, name, cgroup }) => ({
-      what: `container "${name}"`,
+      subject: `container "${name}"`,
       limitBytes: cgroup.memoryBytes,
       usageBytes: runtime.usage(id)?.memory.usageBytes ?? 0,
     })),
   ]);
-  if (refusal !== undefined) throw new RuntimeError('refused', refusal);
+  if (rejection !== undefined) throw new RuntimeError('refused', rejection);
   if (podResize !== undefined) await runtime.resizePod(sandboxId, podResize.before);
   for (const { id, name, cgroup } of update) {
     try {
@@ -348,7 +359,7 @@ async function resizeInOrder(actions: PodActions, runtime: Runtime): Promise<voi
   if (podResize !== undefined) await runtime.resizePod(sandboxId, podResize.after);
 }
 
-/** The pod's volumes; undefined if they cannot be made yet. Running pods get them refreshed once in a while. */
+/** Sets up or refreshes the pod's volumes. Undefined while they are not ready. */
 async function setUpVolumes(state: PodState, pod: Pod, environment: PodEnvironment): Promise<HostVolumes | undefined> {
   const { clock, volumes, events, logger } = environment;
   const nowMs = clock.monotonicMs();
@@ -359,22 +370,22 @@ async function setUpVolumes(state: PodState, pod: Pod, environment: PodEnvironme
   } catch (error) {
     if (!(error instanceof VolumeError)) throw error;
     state.volumesPending = error instanceof VolumePending;
-    const isNews = !state.volumesPending || state.volumeFailures >= pendingQuietly;
-    const words = 'cannot bring the volumes of a pod up to date';
-    logger[isNews ? 'warn' : 'info']({ err: error, pod: state.identity }, words);
-    if (isNews) events.pod(pod, 'Warning', 'FailedMount', error.message);
+    const isEventDue = !state.volumesPending || state.volumeFailures >= silentPendingAttempts;
+    const message = 'cannot bring the volumes of a pod up to date';
+    logger[isEventDue ? 'warn' : 'info']({ err: error, pod: state.identity }, message);
+    if (isEventDue) events.pod(pod, 'Warning', 'FailedMount', error.message);
     if (state.volumePaths === undefined) state.volumeFailures++;
   }
   return state.volumePaths;
 }
 
 function volumeRetryMs(state: PodState): number {
-  const most = state.volumesPending ? volumePendingMsMax : volumeRetryMsMax;
-  return exponentialBackoffMs(volumeRetryMsMin, most, state.volumeFailures - 1);
+  const maxMs = state.volumesPending ? volumePendingMsMax : volumeRetryMsMax;
+  return exponentialBackoffMs(volumeRetryMsMin, maxMs, state.volumeFailures - 1);
 }
 
-/** Ended containers and sandboxes that nobody asks for any more. */
-async function removeOld(runtime: RuntimePod, environment: PodEnvironment): Promise<void> {
+/** Removes old exited containers and dead sandboxes. */
+async function pruneContainers(runtime: RuntimePod, environment: PodEnvironment): Promise<void> {
   const names = new Set(runtime.containers.map((container) => container.name));
   const excess = [...names]
     .flatMap((name) => runtime.containers.filter((container) => container.name === name).slice(keptPerName))

@@ -1,20 +1,20 @@
 import { Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { PodMailboxes } from './sync-queue.ts';
+import { SyncQueue } from './sync-queue.ts';
 
-describe('PodMailboxes', () => {
+describe('SyncQueue', () => {
   let clock: VirtualClock;
   let scope: Scope;
   let looks: string[];
   let answers: (() => Promise<number | undefined>)[];
 
-  const open = (atOnceMax = 10) => {
-    const boxes = new PodMailboxes({
+  const open = (concurrencyMax = 10) => {
+    const boxes = new SyncQueue({
       clock,
       scope,
       logger: silentLogger,
-      atOnceMax,
-      look: (uid) => {
+      concurrencyMax,
+      sync: (uid) => {
         looks.push(uid);
         return (answers.shift() ?? (() => Promise.resolve(undefined)))();
       },
@@ -31,7 +31,7 @@ describe('PodMailboxes', () => {
   });
   afterEach(() => scope.close());
 
-  it('looks at a pod once for many wakes, and again when it is woken meanwhile', async () => {
+  it('syncs a pod once for many wakes, and again when it is woken meanwhile', async () => {
     const busy = Promise.withResolvers<undefined>();
     answers = [() => busy.promise];
     const boxes = open();
@@ -48,7 +48,7 @@ describe('PodMailboxes', () => {
     expect(looks).toEqual(['a', 'a']);
   });
 
-  it('looks again after the time that a look asks for; an earlier look replaces it', async () => {
+  it('syncs again after the returned delay, which an earlier sync replaces', async () => {
     answers = [() => Promise.resolve(100), () => Promise.resolve(1_000)];
     const boxes = open();
     boxes.wake('a');
@@ -76,7 +76,7 @@ describe('PodMailboxes', () => {
     expect(looks).toHaveLength(3);
   });
 
-  it('lets no more than its limit be looked at at once', async () => {
+  it('limits concurrent syncs', async () => {
     const busy = Promise.withResolvers<undefined>();
     answers = [() => busy.promise, () => busy.promise];
     const boxes = open(2);

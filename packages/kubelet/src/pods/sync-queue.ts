@@ -1,23 +1,26 @@
-// One mailbox for each pod: a wake is a note that it has to be looked at. A pod that is being looked at is looked at
-// again afterwards, never twice at once. Nothing is kept of a pod at rest: a process may have many thousands.
+// The work queue of the pod workers. `wake` marks a pod as needing a sync. A pod is never synced twice at once: a wake
+// during a sync causes one more. Idle pods take no memory here, since a process may have many thousands.
 
 import type { Clock, Logger, Scope, Timer } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
 
-export interface PodMailboxesOptions {
+export interface SyncQueueOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
-  /** Pods that are looked at at once; more wait in order. */
-  readonly atOnceMax: number;
-  /** Throws to be called again after a back-off. @returns milliseconds until the next look; undefined or Infinity: when woken */
-  readonly look: (podUid: string, signal: AbortSignal) => Promise<number | undefined>;
+  /** Maximum of concurrent syncs; further pods wait in order. */
+  readonly concurrencyMax: number;
+  /**
+   * Syncs a pod, and is retried with back-off if it throws. @returns milliseconds until the next sync; undefined or
+   * Infinity to wait for a wake
+   */
+  readonly sync: (podUid: string, signal: AbortSignal) => Promise<number | undefined>;
 }
 
-interface Mailbox {
-  state: 'rests' | 'waits' | 'is looked at';
-  /** Woken while it was looked at. */
-  again: boolean;
+interface QueueEntry {
+  state: 'idle' | 'queued' | 'syncing';
+  /** The pod was woken during its sync. */
+  dirty: boolean;
   failures: number;
   timer: Timer | undefined;
 }
@@ -25,19 +28,19 @@ interface Mailbox {
 const backoffMsMin = 500;
 const backoffMsMax = 10_000;
 
-export class PodMailboxes {
-  readonly #options: PodMailboxesOptions;
-  readonly #boxes = new Map<string, Mailbox>();
+export class SyncQueue {
+  readonly #options: SyncQueueOptions;
+  readonly #entries = new Map<string, QueueEntry>();
   readonly #waiting = new Set<string>();
-  #lookedAt = 0;
+  #running = 0;
   #started = false;
 
-  constructor(options: PodMailboxesOptions) {
+  constructor(options: SyncQueueOptions) {
     this.#options = options;
     options.scope.signal.addEventListener('abort', () => this.#stop(), { once: true });
   }
 
-  /** Begins with the pods that were woken so far. */
+  /** Starts syncing, first the pods that were woken so far. */
   start(): void {
     this.#started = true;
     this.#next();
@@ -45,11 +48,11 @@ export class PodMailboxes {
 
   wake(podUid: string): void {
     if (this.#options.scope.signal.aborted) return;
-    const box = this.#boxes.get(podUid) ?? { state: 'rests', again: false, failures: 0, timer: undefined };
-    this.#boxes.set(podUid, box);
-    if (box.state === 'is looked at') box.again = true;
-    if (box.state !== 'rests') return;
-    box.state = 'waits';
+    const entry = this.#entries.get(podUid) ?? { state: 'idle', dirty: false, failures: 0, timer: undefined };
+    this.#entries.set(podUid, entry);
+    if (entry.state === 'syncing') entry.dirty = true;
+    if (entry.state !== 'idle') return;
+    entry.state = 'queued';
     this.#waiting.add(podUid);
     this.#next();
   }
@@ -57,58 +60,58 @@ export class PodMailboxes {
   #next(): void {
     if (!this.#started) return;
     for (const uid of this.#waiting) {
-      if (this.#lookedAt >= this.#options.atOnceMax) return;
+      if (this.#running >= this.#options.concurrencyMax) return;
       this.#waiting.delete(uid);
-      const box = this.#boxes.get(uid);
-      if (box === undefined) continue;
-      this.#lookedAt++;
-      box.state = 'is looked at';
-      // Whatever the look decides counts from then on.
-      box.timer?.cancel();
-      box.timer = undefined;
-      this.#options.scope.run('look at a pod', (signal) => this.#look(uid, box, signal));
+      const entry = this.#entries.get(uid);
+      if (entry === undefined) continue;
+      this.#running++;
+      entry.state = 'syncing';
+      // The result of this sync replaces the pending timer.
+      entry.timer?.cancel();
+      entry.timer = undefined;
+      this.#options.scope.run('sync a pod', (signal) => this.#sync(uid, entry, signal));
     }
   }
 
-  async #look(uid: string, box: Mailbox, signal: AbortSignal): Promise<void> {
+  async #sync(uid: string, entry: QueueEntry, signal: AbortSignal): Promise<void> {
     let afterMs: number | undefined;
     try {
-      // Whoever woke it goes on first: it may be in the middle of a change.
+      // Yields to the caller of `wake`, which may be in the middle of a state change.
       await Promise.resolve();
-      afterMs = await this.#options.look(uid, signal);
-      box.failures = 0;
+      afterMs = await this.#options.sync(uid, signal);
+      entry.failures = 0;
     } catch (error) {
-      afterMs = exponentialBackoffMs(backoffMsMin, backoffMsMax, box.failures);
-      box.failures++;
+      afterMs = exponentialBackoffMs(backoffMsMin, backoffMsMax, entry.failures);
+      entry.failures++;
       if (!signal.aborted)
-        this.#options.logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'looking at a pod failed, will retry');
+        this.#options.logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'syncing a pod failed, will retry');
     } finally {
-      this.#lookedAt--;
-      box.state = 'rests';
-      this.#after(uid, box, afterMs);
+      this.#running--;
+      entry.state = 'idle';
+      this.#scheduleNext(uid, entry, afterMs);
       this.#next();
     }
   }
 
-  #after(uid: string, box: Mailbox, afterMs: number | undefined): void {
+  #scheduleNext(uid: string, entry: QueueEntry, afterMs: number | undefined): void {
     if (this.#options.scope.signal.aborted) return;
-    const soon = box.again || (afterMs !== undefined && afterMs <= 0);
-    box.again = false;
+    const soon = entry.dirty || (afterMs !== undefined && afterMs <= 0);
+    entry.dirty = false;
     if (soon) {
       this.wake(uid);
       return;
     }
     if (afterMs !== undefined && Number.isFinite(afterMs)) {
-      box.timer = this.#options.clock.setTimer(afterMs, () => {
-        box.timer = undefined;
+      entry.timer = this.#options.clock.setTimer(afterMs, () => {
+        entry.timer = undefined;
         this.wake(uid);
       });
-    } else if (box.failures === 0) this.#boxes.delete(uid);
+    } else if (entry.failures === 0) this.#entries.delete(uid);
   }
 
   #stop(): void {
-    for (const { timer } of this.#boxes.values()) timer?.cancel();
-    this.#boxes.clear();
+    for (const { timer } of this.#entries.values()) timer?.cancel();
+    this.#entries.clear();
     this.#waiting.clear();
   }
 }

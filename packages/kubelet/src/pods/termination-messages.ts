@@ -1,4 +1,5 @@
-// A container's last words: the file it may have written, or the end of its log if it failed without.
+// A container's termination message: the file that it wrote, or with FallbackToLogsOnError the end of its log.
+// Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, getTerminationMessage.
 import { open } from 'node:fs/promises';
 import type { Container } from '@wherry/api';
 import { containerNamed, everyContainer } from '../podspec/pod-containers.ts';
@@ -38,12 +39,12 @@ async function logTail(runtime: Runtime, id: string): Promise<Buffer> {
     for await (const chunk of log) tail = Buffer.concat([tail, chunk]).subarray(-logBytesMax);
     return tail;
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    return Buffer.from(`Error on reading termination message from logs: ${why}`);
+    const reason = error instanceof Error ? error.message : String(error);
+    return Buffer.from(`Error on reading termination message from logs: ${reason}`);
   }
 }
 
-async function messageOf(
+async function readMessage(
   container: RuntimeContainer,
   spec: Container | undefined,
   runtime: Runtime,
@@ -56,7 +57,7 @@ async function messageOf(
   return logTail(runtime, container.id);
 }
 
-/** The pod with the messages of its ended containers. */
+/** Adds the termination messages to the pod's exited containers. */
 export async function withTerminationMessages(
   state: PodState,
   pod: RuntimePod,
@@ -71,12 +72,13 @@ export async function withTerminationMessages(
       if (message === undefined) {
         const spec = containerNamed(state.pod, container.name);
         const bytesMax = podBytesMax / Math.max(1, everyContainer(state.pod).length);
-        message = (await messageOf(container, spec, runtime, rootDirectory)).subarray(0, bytesMax).toString('utf8');
+        message = (await readMessage(container, spec, runtime, rootDirectory)).subarray(0, bytesMax).toString('utf8');
         state.messages.set(container.id, message);
       }
       return message === '' ? container : { ...container, message };
     }),
   );
-  for (const id of state.messages.keys()) if (!pod.containers.some((one) => one.id === id)) state.messages.delete(id);
+  for (const id of state.messages.keys())
+    if (!pod.containers.some((container) => container.id === id)) state.messages.delete(id);
   return { ...pod, containers };
 }

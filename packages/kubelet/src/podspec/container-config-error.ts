@@ -1,4 +1,6 @@
-/** The spec refers to something that is not there; the container waits with `CreateContainerConfigError`. */
+/**
+ * The spec cannot be resolved, for example a Secret is missing. The container waits with `CreateContainerConfigError`.
+ */
 export class ContainerConfigError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);

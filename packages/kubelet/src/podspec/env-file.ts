@@ -1,19 +1,19 @@
-// Files of environment variables that one container leaves for the next (KEP-3721): lines of NAME='value', a part of what a
-// POSIX shell reads, so that no two readers can disagree on what a file says.
+// Parses the env files of `fileKeyRef` (KEP-3721). They have lines of NAME='value', a subset of POSIX shell syntax, so
+// every reader gets the same values.
 import { ContainerConfigError } from './environment.ts';
 
 const blanks = /^[ \t]*/;
 
 /**
- * The value of a variable; undefined when the file does not set it before anything that cannot be read.
- * @throws ContainerConfigError naming the line that is wrong
+ * The value of a variable; undefined if the file does not set it. Lines after the variable are not checked.
+ * @throws ContainerConfigError with the number of the invalid line
  */
 export function envFileValue(text: string, name: string): string | undefined {
   const lines = text.split('\n').map((line) => line.replace(/\r$/, ''));
   for (let at = 0; at < lines.length; at++) {
     const line = (lines[at] ?? '').replace(blanks, '');
     if (line === '' || line.startsWith('#')) continue;
-    const refuse = (why: string, where = at) => wrongLine(where, why);
+    const refuse = (why: string, where = at) => invalidLine(where, why);
     const equals = line.indexOf('=');
     if (equals === -1) throw refuse("missing '='");
     const found = line.slice(0, equals);
@@ -44,6 +44,6 @@ export function envFileValue(text: string, name: string): string | undefined {
   return undefined;
 }
 
-function wrongLine(index: number, why: string): ContainerConfigError {
+function invalidLine(index: number, why: string): ContainerConfigError {
   return new ContainerConfigError(`invalid environment variable format at line ${index + 1}: ${why}`);
 }

@@ -1,5 +1,6 @@
-// The environment of a container, in upstream's order: services, envFrom, env; later names replace earlier ones, and
-// an expansion sees only what stands before it.
+// A container's environment: Services, envFrom, env. Later names replace earlier ones, and an expansion sees only
+// earlier ones.
+// Upstream: pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables.
 import type { ConfigMap, Container, EnvVar, EnvVarSource, FileKeySelector, Pod, Secret, Service } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { ContainerConfigError } from './container-config-error.ts';
@@ -15,7 +16,7 @@ export interface EnvironmentInputs {
   /** undefined: the object does not exist. */
   readonly configMap: (name: string) => ConfigMap | undefined;
   readonly secret: (name: string) => Secret | undefined;
-  /** What a container before this one left in a file; undefined: the file or the variable is not there. */
+  /** Resolves a `fileKeyRef`; undefined if the file or the variable does not exist. */
   readonly fileValue: (source: FileKeySelector) => string | undefined;
   readonly services: readonly Service[];
 }
@@ -91,21 +92,21 @@ function valueFrom(source: EnvVarSource, container: Container, inputs: Environme
   throw new ContainerConfigError('an environment variable has a source of an unknown kind');
 }
 
-function addFrom(container: Container, inputs: EnvironmentInputs, into: Map<string, string>): void {
-  for (const from of container.envFrom ?? []) {
-    const prefix = from.prefix ?? '';
-    if (from.configMapRef !== undefined) {
-      const name = from.configMapRef.name ?? '';
+function addEnvFrom(container: Container, inputs: EnvironmentInputs, into: Map<string, string>): void {
+  for (const source of container.envFrom ?? []) {
+    const prefix = source.prefix ?? '';
+    if (source.configMapRef !== undefined) {
+      const name = source.configMapRef.name ?? '';
       const map = inputs.configMap(name);
-      if (map === undefined && from.configMapRef.optional !== true) {
+      if (map === undefined && source.configMapRef.optional !== true) {
         throw new ContainerConfigError(`configmap "${name}" not found`);
       }
       for (const [key, value] of Object.entries(map?.data ?? {})) into.set(prefix + key, value);
     }
-    if (from.secretRef !== undefined) {
-      const name = from.secretRef.name ?? '';
+    if (source.secretRef !== undefined) {
+      const name = source.secretRef.name ?? '';
       const secret = inputs.secret(name);
-      if (secret === undefined && from.secretRef.optional !== true) {
+      if (secret === undefined && source.secretRef.optional !== true) {
         throw new ContainerConfigError(`secret "${name}" not found`);
       }
       for (const [key, value] of Object.entries(secret?.data ?? {})) into.set(prefix + key, decodeBase64(value));
@@ -137,13 +138,13 @@ function addService(name: string, host: string, service: Service, into: Map<stri
   const first = ports[0];
   if (first === undefined) return;
   const upper = name.toUpperCase().replaceAll('-', '_');
-  const family = host.includes(':') ? `[${host}]` : host;
+  const urlHost = host.includes(':') ? `[${host}]` : host;
   into.set(`${upper}_SERVICE_HOST`, host);
   into.set(`${upper}_SERVICE_PORT`, String(first.port));
   for (const port of ports) {
     if (port.name) into.set(`${upper}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`, String(port.port));
   }
-  const url = (protocol: string, port: number) => `${protocol}://${family}:${port}`;
+  const url = (protocol: string, port: number) => `${protocol}://${urlHost}:${port}`;
   into.set(`${upper}_PORT`, url((first.protocol ?? 'TCP').toLowerCase(), first.port));
   for (const port of ports) {
     const protocol = port.protocol ?? 'TCP';
@@ -162,7 +163,7 @@ function addService(name: string, host: string, service: Service, into: Map<stri
 export function containerEnvironment(container: Container, inputs: EnvironmentInputs): ReadonlyMap<string, string> {
   const services = serviceEnvironment(inputs.pod, inputs.services);
   const result = new Map<string, string>();
-  addFrom(container, inputs, result);
+  addEnvFrom(container, inputs, result);
   const lookUp = (name: string) => result.get(name) ?? services.get(name);
   let chars = 0;
   for (const variable of container.env ?? []) {

@@ -1,12 +1,15 @@
-// `$(VAR)` in commands, arguments and values: `$$` is a literal `$`, an unknown name stays as it was written.
+// Expands `$(VAR)` in commands, arguments and values. `$$` is a literal `$`, and an unknown name stays as written.
 import { ContainerConfigError } from './container-config-error.ts';
 
 type LookUp = (name: string) => string | undefined;
 
-/** Linux starts no process with more arguments and environment. Values that refer to each other could double without end. */
+/**
+ * Linux's limit for the arguments and environment of a process. Values that refer to each other could otherwise grow
+ * exponentially.
+ */
 const expandedCharsMax = 6 << 20;
 
-/** @throws ContainerConfigError when no process could be given so much */
+/** @throws ContainerConfigError above the limit */
 export function checkExpandedSize(chars: number): void {
   if (chars <= expandedCharsMax) return;
   throw new ContainerConfigError(`environment or arguments are longer than ${expandedCharsMax} characters`);

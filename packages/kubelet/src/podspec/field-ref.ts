@@ -1,9 +1,10 @@
-// `fieldRef`: what a pod may learn about itself.
+// Resolves a `fieldRef` of the downward API.
+// Upstream: pkg/fieldpath/fieldpath.go.
 import { type Pod, quote } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 
 export interface FieldContext {
-  /** One of each family, the primary first; none before the pod has any. */
+  /** One for each IP family, the primary first. Empty until the pod has an address. */
   readonly podIps: readonly string[];
   readonly hostIps: readonly string[];
 }

@@ -1,7 +1,7 @@
-// All containers of a pod, wherever in its spec they stand.
+// Helpers that cover init, regular and ephemeral containers alike.
 import type { Container, ContainerStatus, Pod } from '@wherry/api';
 
-/** Containers for debugging (KEP-277). They run once: whatever the pod's policy says, they are never started again. */
+/** Ephemeral containers (KEP-277) are never restarted, whatever the pod's policy. */
 export function ephemeralContainers(pod: Pod | undefined): readonly Container[] {
   return (pod?.spec?.ephemeralContainers ?? []).map((container) => ({ ...container, restartPolicy: 'Never' }));
 }
@@ -21,9 +21,10 @@ export function everyStatus(pod: Pod): readonly ContainerStatus[] {
   return [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses];
 }
 
-/** The field of a pod's spec that holds the container: events name it. */
+/** The container's field path, for the `involvedObject` of events. */
 export function fieldOfContainer(pod: Pod, name: string): string {
-  const holds = (list: readonly { readonly name: string }[] | undefined) => list?.some((one) => one.name === name);
+  const holds = (list: readonly { readonly name: string }[] | undefined) =>
+    list?.some((container) => container.name === name);
   if (holds(pod.spec?.initContainers) === true) return `spec.initContainers{${name}}`;
   if (holds(pod.spec?.ephemeralContainers) === true) return `spec.ephemeralContainers{${name}}`;
   return `spec.containers{${name}}`;

@@ -15,7 +15,7 @@ export interface ImageAccounts {
 }
 
 /** The first line of /etc/passwd or /etc/group with this name or id. */
-function entryOf(entries: readonly Entry[], key: string | number): Entry | undefined {
+function findEntry(entries: readonly Entry[], key: string | number): Entry | undefined {
   return entries.find(({ name, id }) => name === key || id === key);
 }
 
@@ -23,14 +23,14 @@ interface Entry {
   readonly name: string;
   readonly id: number;
   /** The fourth field: a user's group, or a group's members. */
-  readonly more: string;
+  readonly fourthField: string;
 }
 
-function entriesOf(file: string): readonly Entry[] {
+function parseEntries(file: string): readonly Entry[] {
   return file.split('\n').flatMap((line) => {
-    const [name = '', , idText = '', more = ''] = line.trim().split(':');
+    const [name = '', , idText = '', fourthField = ''] = line.trim().split(':');
     const id = numericId(idText);
-    return id === undefined || name.startsWith('#') ? [] : [{ name, id, more }];
+    return id === undefined || name.startsWith('#') ? [] : [{ name, id, fourthField }];
   });
 }
 
@@ -43,17 +43,20 @@ export function processUser(
   // With runAsUser the image's group no longer applies.
   const [userText, groupText] = security.user === undefined ? imageUser.split(':') : [String(security.user)];
   const userKey = userText ? (numericId(userText) ?? userText) : 0;
-  const account = entryOf(entriesOf(accounts.passwd), userKey);
+  const account = findEntry(parseEntries(accounts.passwd), userKey);
   const uid = typeof userKey === 'number' ? userKey : account?.id;
   if (uid === undefined) return { problem: `unable to find user ${userKey}: no matching entries in passwd file` };
-  const groups = entriesOf(accounts.group);
-  const groupKey = security.group ?? (groupText ? (numericId(groupText) ?? groupText) : numericId(account?.more ?? ''));
-  const gid = typeof groupKey === 'string' ? entryOf(groups, groupKey)?.id : (groupKey ?? 0);
+  const groups = parseEntries(accounts.group);
+  const groupKey =
+    security.group ?? (groupText ? (numericId(groupText) ?? groupText) : numericId(account?.fourthField ?? ''));
+  const gid = typeof groupKey === 'string' ? findEntry(groups, groupKey)?.id : (groupKey ?? 0);
   if (gid === undefined) return { problem: `unable to find group ${groupKey}: no matching entries in group file` };
   const ofImage =
     security.strictGroups === true || account === undefined
       ? []
-      : groups.filter(({ name, more }) => name !== account.name && more.split(',').includes(account.name));
+      : groups.filter(
+          ({ name, fourthField }) => name !== account.name && fourthField.split(',').includes(account.name),
+        );
   const all = [...new Set([gid, ...ofImage.map(({ id }) => id), ...security.supplementalGroups])];
   const invalid = [uid, ...all].find((id) => id < 0 || id > userIdMax);
   if (invalid !== undefined) return { problem: `user or group id ${invalid} is out of range (0-${userIdMax})` };

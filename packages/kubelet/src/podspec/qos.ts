@@ -1,4 +1,5 @@
-// Quality-of-service class and the kernel's out-of-memory score that follows from it.
+// A pod's QoS class, and the OOM score adjustment that follows from it.
+// Upstream: pkg/kubelet/qos/policy.go.
 import { type Container, isSidecar, type Pod, podRequests, quantityToNumber } from '@wherry/api';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
@@ -46,7 +47,7 @@ function spareBytes({ spec }: Pod): number {
   return (quantityToNumber(whole) - requested) / (containers.length + initContainers.length);
 }
 
-/** `oom_score_adj` of a container: the more memory it asked for, the later it is killed. */
+/** A container's `oom_score_adj`: the larger its memory request, the later it is killed. */
 export function oomScoreAdjust(pod: Pod, container: Container, memoryCapacityBytes: number): number {
   if (pod.spec?.priorityClassName === 'system-node-critical') return -997;
   switch (qosClass(pod)) {
@@ -56,7 +57,7 @@ export function oomScoreAdjust(pod: Pod, container: Container, memoryCapacityByt
       return 1000;
     case 'Burstable': {
       const ownBytes = memoryRequestBytes(container);
-      // A sidecar is not killed before the containers that it helps.
+      // A sidecar must not be killed before the regular containers.
       const others = (pod.spec?.containers ?? []).map(memoryRequestBytes);
       const requestBytes = isSidecar(container) ? Math.max(ownBytes, Math.min(...others)) : ownBytes;
       const score = 1000 - Math.floor((1000 * (requestBytes + spareBytes(pod))) / memoryCapacityBytes);

@@ -2,7 +2,7 @@
 import { milliValue, type Pod, quantityToNumber, type ResourceFieldSelector } from '@wherry/api';
 import { containerNamed } from './pod-containers.ts';
 
-/** What the node can give; stands in for a limit that is not set. */
+/** The node's allocatable resources, which stand in for a limit that is not set. */
 export interface NodeAllocatable {
   readonly cpuMillis: number;
   readonly memoryBytes: number;
@@ -14,7 +14,7 @@ function amountOf(resource: string, quantity: string | undefined): number {
   return resource === 'cpu' ? Number(milliValue(quantity)) : quantityToNumber(quantity);
 }
 
-/** A limit that is absent or zero is that of the pod, or else what the node has. */
+/** An absent or zero limit defaults to the pod-level limit, or else to the node's allocatable. */
 function defaultLimit(pod: Pod, resource: string, node: NodeAllocatable): number {
   if (resource.startsWith('hugepages-')) return 0;
   if (resource === 'ephemeral-storage') return node.ephemeralStorageBytes;

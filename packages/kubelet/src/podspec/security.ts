@@ -1,4 +1,5 @@
-// The effective security settings of a container: its own, else the pod's.
+// A container's effective security context: its own settings, or else the pod's.
+// Upstream: pkg/securitycontext/util.go, DetermineEffectiveSecurityContext.
 import type { AppArmorProfile, Container, Pod, SELinuxOptions, SeccompProfile } from '@wherry/api';
 
 export const userIdMax = 2 ** 31 - 1;
@@ -15,13 +16,13 @@ export interface EffectiveSecurity {
   readonly noNewPrivileges: boolean;
   readonly addCapabilities: readonly string[];
   readonly dropCapabilities: readonly string[];
-  /** `file`: a profile below the node's folder for them. */
+  /** `file` is a Localhost profile, relative to the node's seccomp directory. */
   readonly seccomp: 'runtime' | 'unconfined' | { readonly file: string };
   /** Name of a profile that the kernel knows; undefined for the engine's own. */
   readonly appArmor: string | undefined;
   /** undefined: the label that the engine has chosen for the pod. */
   readonly seLinux?: SELinuxOptions | undefined;
-  /** Whether all of /proc is there, as in a container within a container. */
+  /** `procMount: Unmasked`, as nested containers need it. */
   readonly isProcUnmasked: boolean;
 }
 
@@ -35,7 +36,7 @@ function appArmorOf(profile: AppArmorProfile | undefined): string | undefined {
   return profile?.type === 'Localhost' ? profile.localhostProfile : undefined;
 }
 
-/** @param volumeGroups which the pod's PersistentVolumes ask for */
+/** @param volumeGroups the GIDs from the annotations of the pod's PersistentVolumes */
 export function effectiveSecurity(
   pod: Pod,
   container: Container,
@@ -63,17 +64,14 @@ export function effectiveSecurity(
   };
 }
 
-/** The user as whom all of the pod's containers run; undefined if they differ or one of them leaves it to its image. */
+/** The user that all of the pod's containers run as; undefined if they differ or one uses its image's user. */
 export function commonUser(pod: Pod): number | undefined {
   const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])];
   const [first, ...others] = new Set(containers.map((container) => effectiveSecurity(pod, container).user));
   return others.length === 0 ? first : undefined;
 }
 
-/**
- * Why `runAsNonRoot` forbids this container, given the user its image names; undefined if it may run.
- * The words are upstream's.
- */
+/** Upstream's message if `runAsNonRoot` forbids the container; undefined if it may run. */
 export function nonRootViolation(security: EffectiveSecurity, imageUser: string): string | undefined {
   if (!security.nonRoot) return undefined;
   if (security.user !== undefined) {
@@ -89,7 +87,7 @@ export function nonRootViolation(security: EffectiveSecurity, imageUser: string)
   return `${start} has an invalid user id (${name}). ${range}`;
 }
 
-/** As Go reads it: `00` and `+0` are root too. undefined for a name. */
+/** Parses as Go does, so `00` and `+0` are root too. Undefined for a name. */
 export function numericId(text: string): number | undefined {
   return /^[+-]?\d+$/.test(text) ? Number(text) : undefined;
 }

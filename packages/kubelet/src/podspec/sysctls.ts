@@ -1,4 +1,5 @@
-// Which kernel settings a pod may have. Safe are those that belong to the pod's own namespaces and can harm nobody else.
+// Which sysctls a pod may set. Safe ones are namespaced and cannot affect other pods.
+// Upstream: pkg/kubelet/sysctl/allowlist.go.
 import type { Pod } from '@wherry/api';
 
 /** Upstream's list; every kernel that Node.js 24 runs on has them all. */
@@ -34,8 +35,8 @@ export function normalSysctl(name: string): string {
   return name.replace(/[./]/g, (sign) => (sign === '/' ? '.' : '/'));
 }
 
-/** Why one of the pod's settings is forbidden; undefined if none is. */
-export function sysctlRefusal(pod: Pod, allowedUnsafe: readonly string[]): string | undefined {
+/** Why one of the pod's sysctls is forbidden; undefined if all are allowed. */
+export function forbiddenSysctl(pod: Pod, allowedUnsafe: readonly string[]): string | undefined {
   for (const { name: given } of pod.spec?.securityContext?.sysctls ?? []) {
     const name = normalSysctl(given);
     if (!isAllowed(name, [...safeSysctls, ...allowedUnsafe])) return `"${given}" not allowlisted`;

@@ -1,4 +1,6 @@
-// Sends the HTTP requests of probes and lifecycle hooks: no connection is kept, no certificate checked (upstream).
+// Sends the HTTP requests of probes and lifecycle hooks. As upstream, connections are not reused and certificates are
+// not verified.
+// Upstream: pkg/probe/http/http.go.
 import { once } from 'node:events';
 import { connect, isIP, type Socket } from 'node:net';
 import { addAbortSignal } from 'node:stream';
@@ -8,7 +10,7 @@ import { formatHostPort } from '@wherry/formats';
 import { MalformedResponse, type ResponseHead, ResponseReader } from './http-response.ts';
 import { type HttpRequest, redirected, requestText, requestUrl } from './plan/http-request.ts';
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   readonly body: string;
   /** Why the body could not be read to its end. */
@@ -17,7 +19,7 @@ export interface HttpAnswer {
 
 export type HttpGet = typeof httpGet;
 
-export const plainAnswerToTls = 'http: server gave HTTP response to HTTPS client';
+export const httpResponseToHttps = 'http: server gave HTTP response to HTTPS client';
 
 const requestsMax = 10;
 const redirects: readonly number[] = [301, 302, 303, 307, 308];
@@ -27,10 +29,10 @@ const goMessages = new Map([
   ['ENETUNREACH', 'connect: network is unreachable'],
   ['ECONNRESET', 'read: connection reset by peer'],
   ['ETIMEDOUT', 'i/o timeout'],
-  ['ERR_SSL_WRONG_VERSION_NUMBER', plainAnswerToTls],
+  ['ERR_SSL_WRONG_VERSION_NUMBER', httpResponseToHttps],
 ]);
 
-/** An error of a connection as Go words it. */
+/** A connection error in Go's wording. */
 export function connectionMessage(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return goMessages.get('code' in error ? String(error.code) : '') ?? error.message;
@@ -48,7 +50,7 @@ function open({ scheme, host, port }: HttpRequest): Socket {
   return connectTls({ host, port, rejectUnauthorized: false, ...(isIP(host) === 0 && { servername: host }) });
 }
 
-async function bodyOf(reader: ResponseReader, head: ResponseHead, signal: AbortSignal): Promise<HttpAnswer> {
+async function readBody(reader: ResponseReader, head: ResponseHead, signal: AbortSignal): Promise<HttpResponse> {
   try {
     return { status: head.status, body: await reader.body(head) };
   } catch (error) {
@@ -58,10 +60,10 @@ async function bodyOf(reader: ResponseReader, head: ResponseHead, signal: AbortS
 }
 
 /**
- * GET that follows redirects on the same host; one that leads elsewhere is an answer in itself.
- * @throws Error with upstream's message when there is no answer
+ * A GET that follows redirects on the same host. A redirect to another host is returned as the response.
+ * @throws Error with upstream's message when there is no response
  */
-export async function httpGet(first: HttpRequest, signal: AbortSignal): Promise<HttpAnswer> {
+export async function httpGet(first: HttpRequest, signal: AbortSignal): Promise<HttpResponse> {
   let request = first;
   for (let count = 1; ; count++) {
     let socket: Socket | undefined;
@@ -75,15 +77,15 @@ export async function httpGet(first: HttpRequest, signal: AbortSignal): Promise<
       const head = await reader.head();
       const location = redirects.includes(head.status) ? head.location : undefined;
       const next = location === undefined ? undefined : redirected(first, request, location);
-      if (next === undefined) return await bodyOf(reader, head, signal);
+      if (next === undefined) return await readBody(reader, head, signal);
       shownUrl = location ?? shownUrl;
       if (count >= requestsMax) throw new Error(`stopped after ${requestsMax} redirects`);
       request = next;
     } catch (cause) {
-      const why = signal.aborted
+      const reason = signal.aborted
         ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
         : headErrorMessage(cause, request, socket);
-      throw new Error(`Get ${quote(shownUrl)}: ${why}`, { cause });
+      throw new Error(`Get ${quote(shownUrl)}: ${reason}`, { cause });
     } finally {
       socket?.destroy();
     }

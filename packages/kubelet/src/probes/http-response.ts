@@ -9,11 +9,11 @@ export interface ResponseHead {
   readonly framing: number | 'chunked' | 'close';
 }
 
-/** Of all lines of one response: status lines, headers and chunk sizes. */
+/** Total for all lines of one response: status lines, headers and chunk sizes. */
 const lineBytesMax = 1 << 20;
 /** Upstream reads no more of a body. */
 const bodyBytesMax = 10 * 1024;
-/** Of a line that an error message quotes. */
+/** How much of a line an error message quotes. */
 const quotedCharsMax = 200;
 
 /** The response breaks the protocol. */
@@ -21,8 +21,8 @@ export class MalformedResponse extends Error {
   override readonly name = 'MalformedResponse';
 }
 
-function malformed(what: string, text: string): MalformedResponse {
-  return new MalformedResponse(`${what} ${quote(text.slice(0, quotedCharsMax))}`);
+function malformed(problem: string, text: string): MalformedResponse {
+  return new MalformedResponse(`${problem} ${quote(text.slice(0, quotedCharsMax))}`);
 }
 
 export class ResponseReader {
@@ -39,7 +39,7 @@ export class ResponseReader {
   async head(): Promise<ResponseHead> {
     if (!(await this.#fill())) throw new Error('EOF');
     for (;;) {
-      const status = statusOf(await this.#line());
+      const status = parseStatusLine(await this.#line());
       const headers = await this.#headers();
       if (status >= 100 && status < 200 && status !== 101) continue;
       return { status, location: headers.get('location')?.[0] || undefined, framing: framingOf(status, headers) };
@@ -121,7 +121,7 @@ export class ResponseReader {
   }
 }
 
-function statusOf(line: string): number {
+function parseStatusLine(line: string): number {
   const [, version, code = ''] = /^([^ ]*) +([^ ]*)/.exec(line) ?? [];
   if (version === undefined) throw malformed('malformed HTTP response', line);
   if (!/^\d{3}$/.test(code)) throw malformed('malformed HTTP status code', code);

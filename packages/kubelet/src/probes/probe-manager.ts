@@ -1,4 +1,5 @@
-// One loop for each probe of each running container, and the verdicts they have come to.
+// Runs one worker for each probe of each running container, and keeps their statuses.
+// Upstream: pkg/kubelet/prober/prober_manager.go.
 import type { Container, Pod, Probe } from '@wherry/api';
 import { type Clock, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
@@ -16,7 +17,7 @@ import {
   probeOf,
   probeTiming,
 } from './plan/probe-state.ts';
-import type { ProbeKind, ProbeVerdict, ProbeVerdicts } from './plan/probe-status.ts';
+import type { ProbeKind, ProbeStatus, ProbeStatuses } from './plan/probe-status.ts';
 import type { RunProbe } from './prober.ts';
 
 export interface ProbeManagerOptions {
@@ -26,8 +27,8 @@ export interface ProbeManagerOptions {
   readonly random: Random;
   readonly logger: Logger;
   readonly scope: Scope;
-  /** A verdict changed: the pod has to be looked at. */
-  readonly onVerdict: (podUid: string) => void;
+  /** Called when a probe's status changes, so that the pod is synced. */
+  readonly onStatusChange: (podUid: string) => void;
 }
 
 interface Worker {
@@ -38,9 +39,9 @@ interface Worker {
   pod: Pod;
   podIp: string;
   state: ProbeState;
-  /** How often it answered, by upstream's names of answers. */
-  readonly answers: Map<string, number>;
-  /** Ends its loop; undefined while it has none, for its answers stay the same. */
+  /** Number of results, by upstream's `result` label. */
+  readonly resultCounts: Map<string, number>;
+  /** Stops the worker's loop. Undefined while no loop runs, because the result cannot change. */
   controller: AbortController | undefined;
 }
 
@@ -50,15 +51,15 @@ const labels: Readonly<Record<ProbeKind, string>> = {
   readiness: 'Readiness',
   liveness: 'Liveness',
 };
-const answerNames: Readonly<Record<ProbeResult['kind'], string>> = {
+const resultLabels: Readonly<Record<ProbeResult['kind'], string>> = {
   success: 'successful',
   failure: 'failed',
   error: 'unknown',
 };
-/** A kubelet this young finds containers that were running before it; it spreads their first probes. */
+/** A kubelet younger than this may have adopted running containers, and spreads their first probes. */
 const freshKubeletMs = 10_000;
 
-export class ProbeManager implements ProbeVerdicts {
+export class ProbeManager implements ProbeStatuses {
   readonly #options: ProbeManagerOptions;
   readonly #bornAtMs: number;
   readonly #workers = new Map<string, Worker>();
@@ -69,26 +70,26 @@ export class ProbeManager implements ProbeVerdicts {
     this.#bornAtMs = options.clock.now();
   }
 
-  startup(containerId: string): ProbeVerdict | undefined {
-    return this.#verdict('startup', containerId);
+  startup(containerId: string): ProbeStatus | undefined {
+    return this.#status('startup', containerId);
   }
 
-  readiness(containerId: string): ProbeVerdict | undefined {
-    return this.#verdict('readiness', containerId);
+  readiness(containerId: string): ProbeStatus | undefined {
+    return this.#status('readiness', containerId);
   }
 
-  liveness(containerId: string): ProbeVerdict | undefined {
-    return this.#verdict('liveness', containerId);
+  liveness(containerId: string): ProbeStatus | undefined {
+    return this.#status('liveness', containerId);
   }
 
-  #verdict(kind: ProbeKind, containerId: string): ProbeVerdict | undefined {
-    return this.#workers.get(`${kind} ${containerId}`)?.state.verdict;
+  #status(kind: ProbeKind, containerId: string): ProbeStatus | undefined {
+    return this.#workers.get(`${kind} ${containerId}`)?.state.status;
   }
 
-  /** For `/metrics/probes`: of containers that run. */
+  /** For `/metrics/probes`. Covers running containers only. */
   families(): readonly Family[] {
-    const samples = [...this.#workers.values()].flatMap(({ pod, podUid, container, kind, answers }) =>
-      [...answers].map(([result, value]) => {
+    const samples = [...this.#workers.values()].flatMap(({ pod, podUid, container, kind, resultCounts }) =>
+      [...resultCounts].map(([result, value]) => {
         const { name = '', namespace = '' } = pod.metadata ?? {};
         const series = { container: container.name, namespace, pod: name, pod_uid: podUid, probe_type: labels[kind] };
         return { labels: { ...series, result }, value };
@@ -98,7 +99,7 @@ export class ProbeManager implements ProbeVerdicts {
     return [{ name: 'prober_probe_total', help, type: 'counter', samples }];
   }
 
-  /** Starts the loops of containers that run, ends those of containers that do not. */
+  /** Starts workers for running containers and stops all others. */
   sync(pod: Pod, runtime: RuntimePod, podIp: string): void {
     const uid = runtime.uid;
     const wanted = new Set<string>();
@@ -117,13 +118,13 @@ export class ProbeManager implements ProbeVerdicts {
     for (const key of this.#byPod.get(uid) ?? []) if (!wanted.has(key)) this.#end(key);
   }
 
-  /** Ends the probes that could have a container killed; readiness goes on to the end. */
+  /** Stops the probes that could kill a container. Readiness probes continue during termination. */
   stopLiveness(podUid: string): void {
     for (const key of this.#byPod.get(podUid) ?? []) {
       const worker = this.#workers.get(key);
-      // That a container has started up stays true, and its readiness depends on it.
+      // A successful startup status is kept, because readiness depends on it.
       const isNeeded =
-        worker?.kind === 'readiness' || (worker?.kind === 'startup' && worker.state.verdict === 'success');
+        worker?.kind === 'readiness' || (worker?.kind === 'startup' && worker.state.status === 'success');
       if (!isNeeded) this.#end(key);
     }
   }
@@ -140,8 +141,8 @@ export class ProbeManager implements ProbeVerdicts {
       container,
       pod,
       podIp,
-      state: initialProbeState(kind, knownVerdict(pod, kind, latest.id)),
-      answers: new Map(),
+      state: initialProbeState(kind, reportedStatus(pod, kind, latest.id)),
+      resultCounts: new Map(),
       controller: undefined,
     };
     this.#workers.set(key, worker);
@@ -152,11 +153,11 @@ export class ProbeManager implements ProbeVerdicts {
     if (probe === undefined) return;
     const runningForMs = clock.now() - (latest.startedAtMs ?? latest.createdAtMs);
     const timing = probeTiming(probe);
-    const found = clock.now() - this.#bornAtMs < freshKubeletMs && runningForMs > freshKubeletMs;
-    this.#run(worker, firstProbeDelayMs(timing, runningForMs, found, random.next()));
+    const isAdopted = clock.now() - this.#bornAtMs < freshKubeletMs && runningForMs > freshKubeletMs;
+    this.#run(worker, firstProbeDelayMs(timing, runningForMs, isAdopted, random.next()));
   }
 
-  /** What the pod says of itself has perhaps changed: a probe that was at rest asks again. */
+  /** The pod's annotations may have changed a simulated result, so an idle worker probes again. */
   #continue(worker: Worker, pod: Pod, podIp: string): void {
     const changed = worker.pod !== pod;
     Object.assign(worker, { pod, podIp });
@@ -210,18 +211,18 @@ export class ProbeManager implements ProbeVerdicts {
       throw error;
     }
     if (signal.aborted) return Number.POSITIVE_INFINITY;
-    const answer = answerNames[result.kind];
-    worker.answers.set(answer, (worker.answers.get(answer) ?? 0) + 1);
+    const label = resultLabels[result.kind];
+    worker.resultCounts.set(label, (worker.resultCounts.get(label) ?? 0) + 1);
     this.#report(worker, result);
-    const before = worker.state.verdict;
+    const before = worker.state.status;
     worker.state = nextProbeState(worker.kind, timing, worker.state, result);
-    if (worker.state.verdict !== before || worker.state.stopped) {
+    if (worker.state.status !== before || worker.state.stopped) {
       const { podUid, kind, containerId } = worker;
       this.#options.logger.info(
-        { podUid, container: worker.container.name, containerId, kind, verdict: worker.state.verdict },
-        'probe verdict',
+        { podUid, container: worker.container.name, containerId, kind, verdict: worker.state.status },
+        'probe status changed',
       );
-      this.#options.onVerdict(podUid);
+      this.#options.onStatusChange(podUid);
     }
     const tookMs = this.#options.clock.monotonicMs() - startedAtMs;
     return Math.max(0, nextProbeDelayMs(timing, worker.state, result) - tookMs);
@@ -249,9 +250,9 @@ export class ProbeManager implements ProbeVerdicts {
   }
 }
 
-/** What the API shows for this very container: a restarted kubelet must not call it unready until it has asked. */
-function knownVerdict(pod: Pod, kind: ProbeKind, containerId: string): ProbeVerdict | undefined {
-  const status = everyStatus(pod).find((one) => one.containerID?.endsWith(`://${containerId}`) === true);
+/** The status that the API shows for this container. A restarted kubelet keeps it until the probe has run. */
+function reportedStatus(pod: Pod, kind: ProbeKind, containerId: string): ProbeStatus | undefined {
+  const status = everyStatus(pod).find((candidate) => candidate.containerID?.endsWith(`://${containerId}`) === true);
   if (kind === 'readiness' && status?.ready === true) return 'success';
   if (kind === 'startup' && status?.started === true) return 'success';
   return undefined;

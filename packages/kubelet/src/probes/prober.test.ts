@@ -33,7 +33,7 @@ function run(probe: Probe) {
   return prober({ timeoutSeconds: 5, ...probe }, target, new AbortController().signal);
 }
 
-it('an HTTPS probe asks with its headers, and believes any certificate', async () => {
+it('an HTTPS probe sends its headers, and accepts any certificate', async () => {
   const { cert, key } = await (await testAuthority()).issue('somebody.else');
   const server = createTlsServer({ cert, key }, ({ headers, url }, response) => {
     response.writeHead(headers.host === 'a.test' && url === '/healthy?deep=1' ? 200 : 500).end('well');
@@ -85,13 +85,13 @@ describe('gRPC probes', () => {
     expect(Buffer.concat(asked)).toEqual(Buffer.from([0, 0, 0, 0, 4, 10, 2, 100, 98]));
   });
 
-  it('fails with upstream’s words when it is not', async () => {
+  it('fails with upstream’s message when it is not', async () => {
     const port = await serve([0, 0, 0, 0, 2, 8, 2], 0);
     const output = 'service unhealthy (responded with "NOT_SERVING")';
     expect(await run({ grpc: { port } })).toEqual({ kind: 'failure', output });
   });
 
-  it('fails when the server has no health service, or nobody listens', async () => {
+  it('fails when the server has no health service, or the port is closed', async () => {
     const port = await serve([], 12, 'unknown service');
     expect(await run({ grpc: { port } })).toMatchObject({ output: expect.stringContaining('does not implement') });
     const nobody = await run({ grpc: { port: 1 }, timeoutSeconds: 0.1 });

@@ -1,4 +1,5 @@
-// Runs one probe once. Whatever goes wrong on the way is a failure of the probe, with upstream's words.
+// Runs one probe once. A connection error counts as a failed probe, with upstream's message.
+// Upstream: pkg/kubelet/prober/prober.go.
 import { connect } from 'node:net';
 import type { Container, Probe } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
@@ -8,7 +9,7 @@ import { rpcErrorMessage } from '../plugins/rpc-error.ts';
 import { expandAll } from '../podspec/expand.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { checkHealth, servingNames } from './grpc-probe.ts';
-import { connectionMessage, type HttpAnswer, httpGet } from './http-probe.ts';
+import { connectionMessage, type HttpResponse, httpGet } from './http-probe.ts';
 import { httpRequest, portNumber } from './plan/http-request.ts';
 import { type ProbeResult, probeTiming } from './plan/probe-state.ts';
 import type { ProbeKind } from './plan/probe-status.ts';
@@ -20,12 +21,12 @@ export interface ProbeTarget {
   readonly podIp: string;
 }
 
-/** Asks a container how it is; hollow nodes answer for theirs. */
+/** Probes a container. Hollow nodes simulate the result. */
 export type RunProbe = (probe: Probe, target: ProbeTarget, signal: AbortSignal) => Promise<ProbeResult>;
 
-/** Failure texts end up in events; upstream cuts there too. */
+/** Probe output ends up in events; upstream has the same limit. */
 const outputCharsMax = 10_240;
-/** A probe that cannot be run is tried so often before its result is dropped (upstream). */
+/** Attempts for a probe that cannot be run, before its result is dropped (upstream's maxProbeRetries). */
 const triesMax = 3;
 
 async function probeHttp(probe: Probe, target: ProbeTarget, clock: Clock, signal: AbortSignal): Promise<ProbeResult> {
@@ -33,14 +34,14 @@ async function probeHttp(probe: Probe, target: ProbeTarget, clock: Clock, signal
   if (action === undefined) return { kind: 'error', message: 'no HTTP action' };
   const request = httpRequest(action, target.container, target.podIp, 'probe');
   return withDeadline(clock, probeTiming(probe).timeoutMs, signal, (inner) =>
-    httpGet(request, inner).then(resultOfAnswer, (error: unknown) => {
+    httpGet(request, inner).then(httpResult, (error: unknown) => {
       signal.throwIfAborted();
       return { kind: 'failure', output: connectionMessage(error) };
     }),
   );
 }
 
-function resultOfAnswer({ status, body, bodyError }: HttpAnswer): ProbeResult {
+function httpResult({ status, body, bodyError }: HttpResponse): ProbeResult {
   if (bodyError !== undefined) return { kind: 'error', state: 'failure', message: bodyError };
   if (status < 200 || status >= 400) return { kind: 'failure', output: `HTTP probe failed with statuscode: ${status}` };
   if (status < 300) return { kind: 'success', output: body };
@@ -69,8 +70,8 @@ async function probeTcp(probe: Probe, target: ProbeTarget, clock: Clock, signal:
     return { kind: 'success', output: '' };
   } catch (error) {
     signal.throwIfAborted();
-    const why = error instanceof DeadlineExceeded ? 'i/o timeout' : connectionMessage(error);
-    return { kind: 'failure', output: `dial tcp ${formatHostPort(host, port)}: ${why}` };
+    const reason = error instanceof DeadlineExceeded ? 'i/o timeout' : connectionMessage(error);
+    return { kind: 'failure', output: `dial tcp ${formatHostPort(host, port)}: ${reason}` };
   }
 }
 
@@ -101,8 +102,8 @@ async function probeGrpc(probe: Probe, target: ProbeTarget, clock: Clock, signal
       onceConnected(() => checkHealth(target.podIp, port, service, inner), clock, inner),
     );
     if (code === codes.unimplemented) {
-      const what = 'this server does not implement the grpc health protocol (grpc.health.v1.Health)';
-      return failure(`error: ${what}: ${message}`);
+      const problem = 'this server does not implement the grpc health protocol (grpc.health.v1.Health)';
+      return failure(`error: ${problem}: ${message}`);
     }
     if (code === codes.deadlineExceeded)
       return failure(`timeout: health rpc did not complete within ${timeoutMs / 1000}s`);

@@ -1,5 +1,5 @@
-// Prometheus' text format, for figures that are read when somebody asks and belong to things that come and go. (A registry
-// would keep a series for every container there ever was.)
+// Prometheus' text format, for values that are read at scrape time. A metrics registry would keep a series for every
+// container that ever ran.
 
 export interface Sample {
   readonly labels: Readonly<Record<string, string>>;
@@ -21,7 +21,7 @@ function escaped(value: string): string {
   return /["\\\n]/.test(value) ? value.replace(/\\/g, '\\\\').replace(/"/g, '\\"').replace(/\n/g, '\\n') : value;
 }
 
-function lineOf(name: string, { labels, value, atMs }: Sample): string {
+function formatSample(name: string, { labels, value, atMs }: Sample): string {
   const pairs = Object.entries(labels).map(([label, text]) => `${label}="${escaped(text)}"`);
   const set = pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
   return `${name}${set} ${value}${atMs === undefined ? '' : ` ${Math.round(atMs)}`}\n`;
@@ -32,7 +32,7 @@ export function exposition(families: readonly Family[]): string {
   return families
     .filter(({ samples }) => samples.length > 0)
     .map(({ name, help, type, samples }) => {
-      const lines = samples.map((sample) => lineOf(name, sample)).join('');
+      const lines = samples.map((sample) => formatSample(name, sample)).join('');
       return `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${lines}`;
     })
     .join('');

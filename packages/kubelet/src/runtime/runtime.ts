@@ -1,9 +1,9 @@
-// The port to whatever runs containers. Two implementations: `docker/` for real ones, `hollow/` for simulated nodes.
-// They answer the same table of test cases (runtime-cases.ts).
+// The container runtime interface, in the role of upstream's CRI. runtime/docker and hollow/runtime implement it, and
+// both pass the cases in testing/runtime-cases.ts.
 import type { Readable, Writable } from 'node:stream';
 import type { SELinuxOptions } from '@wherry/api';
 import type { PodSource } from '../apiclient/pod-source.ts';
-import type { CgroupLimits, CgroupNumbers } from '../cgroups/plan/container-cgroup.ts';
+import type { CgroupLimits, CgroupSettings } from '../cgroups/plan/container-cgroup.ts';
 import type { PodCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 import type { EffectiveSecurity } from '../podspec/security.ts';
@@ -23,14 +23,14 @@ export interface SandboxSpec {
   readonly hostNetwork: boolean;
   readonly hostPid: boolean;
   readonly hostIpc: boolean;
-  /** Addresses the network will give it; remembered by the runtime, so that a restarted kubelet knows them. */
+  /** The pod's addresses. The runtime stores them, so that a restarted kubelet can recover them. */
   readonly ips: readonly string[] | undefined;
   readonly sysctls: Readonly<Record<string, string>>;
   /** One of the engine's runtimes; undefined for its default. */
   readonly runtimeHandler: string | undefined;
   readonly graceSeconds: number;
   readonly seLinux?: SELinuxOptions | undefined;
-  /** What its containers may use together. */
+  /** The limits of the pod as a whole. */
   readonly cgroup: PodCgroup;
 }
 
@@ -50,7 +50,7 @@ export interface Device {
   readonly readOnly: boolean;
 }
 
-/** Whose processes a container sees; `container`: those of another one, which it debugs. */
+/** The container's PID namespace. `container` joins that of a debug target. */
 export type ProcessNamespace = 'own' | 'pod' | 'host' | { readonly container: string };
 
 export interface ContainerSpec {
@@ -63,7 +63,7 @@ export interface ContainerSpec {
   readonly graceSeconds: number;
   readonly image: string;
   readonly imageId: string;
-  readonly imageFacts: Pick<ImageFacts, 'id' | 'user'>;
+  readonly imageInfo: Pick<ImageInfo, 'id' | 'user'>;
   /** Replaces the image's entrypoint, and then its default arguments too. */
   readonly command: readonly string[] | undefined;
   readonly args: readonly string[] | undefined;
@@ -71,9 +71,9 @@ export interface ContainerSpec {
   readonly workingDir: string | undefined;
   readonly mounts: readonly Mount[];
   readonly devices: readonly Device[];
-  /** Names of the Container Device Interface, which the engine looks up itself. */
+  /** Container Device Interface (CDI) names, which the engine resolves. */
   readonly cdiDevices?: readonly string[];
-  readonly cgroup: CgroupNumbers;
+  readonly cgroup: CgroupSettings;
   readonly security: EffectiveSecurity;
   /** The profile's text when `security.seccomp` names a file. */
   readonly seccompProfile?: string;
@@ -86,28 +86,28 @@ export interface ContainerSpec {
   readonly hostIpc: boolean;
 }
 
-export interface ImageFacts {
+export interface ImageInfo {
   readonly id: string;
   /** What a status shows as imageID: a digest of the registry if there is one, else the local id. */
   readonly reference: string;
   readonly names: readonly string[];
   readonly sizeBytes: number;
-  /** User the image asks for; empty for root. */
+  /** The image's `USER`; empty for root. */
   readonly user: string;
 }
 
-/** The files of an image, one way or the other. */
+/** Access to an image's files, as layers or as an archive. */
 export interface HeldImage {
-  /** Folders of its layers on this machine, the uppermost first; undefined where the engine does not show them. */
+  /** Directories of its layers on this machine, topmost first; undefined if the engine does not expose them. */
   readonly layers: readonly string[] | undefined;
-  /** All of them in a tar archive. */
+  /** All files as a tar archive. */
   archive(): Promise<Readable>;
 }
 
 /** Which container an image is pulled for. */
 export interface PullPurpose {
   readonly pod: PodIdentity;
-  /** undefined: a volume of the pod wants it. */
+  /** Undefined for an image volume. */
   readonly container: string | undefined;
 }
 
@@ -137,7 +137,7 @@ export interface Session {
   readonly stdout: Readable;
   readonly stderr: Readable;
   resize(columns: number, rows: number): Promise<void>;
-  /** Ask only after both outputs have ended. */
+  /** Call only after both outputs have ended. */
   exitCode(): Promise<number>;
   close(): void;
 }
@@ -148,9 +148,9 @@ export interface ExecResult {
   readonly output: string;
 }
 
-/** Where a container writes on its node's disk; what is absent, the runtime does not know. */
+/** Where a container writes on the node's disk. A field is absent if the runtime does not know it. */
 export interface ContainerDisk {
-  /** Its folder; or, where the runtime shows none, a slow call that gives its bytes. */
+  /** The layer's directory or, if the runtime exposes none, a slow call that returns its size in bytes. */
   readonly writableLayer?: string | (() => Promise<number>);
   readonly log?: string;
 }
@@ -163,77 +163,80 @@ export type RuntimeHint =
       readonly id: string;
       readonly action: 'start' | 'die' | 'destroy' | 'oom';
     }
-  /** Events may have been missed: look at everything. */
+  /** Events may have been missed, so all pods must be read again. */
   | { readonly kind: 'resync' };
 
 export interface Runtime {
   readonly name: 'docker' | 'hollow';
   /**
-   * Called once, as soon as the API has said which pods there are and before anything is listed. A runtime without a
-   * memory of its own takes over what these pods show.
+   * Called once after the API server has listed the pods, before the first `list`. A runtime without persistent state
+   * rebuilds it from their statuses.
    */
   follow?(pods: PodSource): void;
   /** For nodeInfo: `docker://20.10.24`. @throws when the runtime does not answer */
   version(): Promise<string>;
-  /** Everything of this node, pods that the API has never heard of included. */
+  /** All pods on this node, including those that the API does not have. */
   list(): Promise<readonly RuntimePod[]>;
   pod(identity: PodIdentity): Promise<RuntimePod>;
-  /** Calls back until the signal aborts; reconnects by itself. */
+  /** Calls `onHint` until the signal aborts, and reconnects when needed. */
   watch(onHint: (hint: RuntimeHint) => void, signal: AbortSignal): Promise<void>;
 
   /**
-   * @param signal here and in the other calls that create or start: cancels a call that still waits for its turn
-   * @returns its id. Containers can be created for it at once, and started when it runs.
+   * @param signal here and in the other create and start calls: cancels a call that is still queued
+   * @returns the sandbox's ID. Containers can be created for it at once, and started once it runs.
    */
   createSandbox(spec: SandboxSpec, signal?: AbortSignal): Promise<string>;
-  /** @returns the process whose namespaces others join */
+  /** @returns the PID of the process whose namespaces the containers join */
   startSandbox(id: string, signal?: AbortSignal): Promise<number>;
   /** Kills what still runs in it. The sandbox stays listed until removed. */
   stopSandbox(id: string): Promise<void>;
   createContainer(spec: ContainerSpec, signal?: AbortSignal): Promise<string>;
   /** @throws RuntimeError `start` when the runtime refuses, for example because the command does not exist */
   startContainer(id: string, signal?: AbortSignal): Promise<void>;
-  /** Gives a running container other limits. @throws RuntimeError when the kernel refuses, as less memory than is in use */
-  updateContainer(id: string, cgroup: CgroupNumbers): Promise<void>;
-  /** Gives a pod other limits. @throws RuntimeError when the kernel refuses */
+  /**
+   * Changes a running container's limits. @throws RuntimeError when the kernel rejects them, such as a memory limit
+   * below usage
+   */
+  updateContainer(id: string, cgroup: CgroupSettings): Promise<void>;
+  /** Changes a pod's limits. @throws RuntimeError when the kernel rejects them */
   resizePod(sandboxId: string, limits: CgroupLimits): Promise<void>;
-  /** Signals, waits at most the grace period, kills. Resolves when it has ended. */
+  /** Sends the stop signal, and SIGKILL after the grace period. Resolves when the container has exited. */
   stopContainer(id: string, graceMs: number): Promise<void>;
-  /** Removes a container or sandbox, killing it if it runs. Not being there is success. */
+  /** Removes a container or sandbox, and kills it if it runs. Succeeds if it does not exist. */
   remove(id: string): Promise<void>;
 
-  image(reference: string): Promise<ImageFacts | undefined>;
-  images(): Promise<readonly ImageFacts[]>;
+  image(reference: string): Promise<ImageInfo | undefined>;
+  images(): Promise<readonly ImageInfo[]>;
   /** Names or ids of images that the node itself needs, or volumes of its pods. */
   readonly pinnedImages: readonly string[];
-  /** Keeps an image for as long as a pod has it as a volume. */
+  /** Pins an image while a pod uses it as a volume. */
   holdImage(podUid: string, volume: string, imageId: string): Promise<HeldImage>;
-  /** Those of a pod's volumes. */
+  /** Unpins the images of a pod's volumes. */
   releaseImages(podUid: string): Promise<void>;
   /** @throws RuntimeError when a container uses it */
   removeImage(id: string): Promise<void>;
   pullImage(reference: string, auth: RegistryAuth | undefined, signal: AbortSignal, wanted: PullPurpose): Promise<void>;
 
-  /** Runs to its end. @throws RuntimeError `timeout` */
+  /** Runs a command to completion. @throws RuntimeError `timeout` */
   exec(containerId: string, command: readonly string[], timeoutMs: number): Promise<ExecResult>;
   openExec(containerId: string, options: ExecOptions): Promise<Session>;
   attach(containerId: string, options: { readonly tty: boolean; readonly stdin: boolean }): Promise<Session>;
   /** Standard output and error in the order they were written. */
   logs(containerId: string, options: LogOptions, signal: AbortSignal): Promise<Readable>;
-  /** True when nothing but this node is on its machine: then the machine's figures are the node's. */
+  /** Whether this node is alone on its machine, so that the machine's usage is the node's. */
   readonly ownsMachine: boolean;
-  /** What a running container or sandbox has used so far: cheap enough to ask for all of them every few seconds. */
+  /** The cumulative usage of a running container or sandbox. Cheap enough to call for all of them every few seconds. */
   usage(id: string): ResourceUsage | undefined;
-  /** The same for a pod as a whole, containers that have gone included; undefined where nobody counts for pods. */
+  /** The usage of a whole pod, including exited containers; undefined without pod cgroups. */
   podUsage(sandboxId: string): Omit<ResourceUsage, 'processes'> | undefined;
-  /** What all pods of the node use of the memory that it has for them; undefined where nobody counts for pods. */
+  /** The memory usage and limit of all pods of the node; undefined without pod cgroups. */
   podsMemory(): MemoryUsage | undefined;
   disk(containerId: string): ContainerDisk;
 }
 
 export type RuntimeFailure = 'start' | 'timeout' | 'not-found' | 'refused';
 
-/** The runtime said no; its own words are in the message. */
+/** A runtime call failed. The message is the runtime's own. */
 export class RuntimeError extends Error {
   readonly failure: RuntimeFailure;
   constructor(failure: RuntimeFailure, message: string, options?: ErrorOptions) {

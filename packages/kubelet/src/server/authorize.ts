@@ -1,22 +1,23 @@
-// Who may use the kubelet's port. The API server and administrators by their certificates alone; everybody else, known by a
-// certificate of the cluster's CA or a token, if the API server says that he may do this to this node.
+// Authenticates and authorizes requests to the kubelet's port. The API server and administrators pass by their
+// certificates. Other callers, with a client certificate or a token, need a SubjectAccessReview for this node.
+// Upstream: pkg/kubelet/server/auth.go.
 import type { IncomingMessage } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import type { Access, Caller } from '@wherry/client';
 
-export type Verdict =
+export type Authorization =
   | { readonly kind: 'allowed'; readonly user: string }
   | { readonly kind: 'refused'; readonly status: 401 | 403; readonly message: string };
 
 const adminGroups: readonly string[] = ['system:masters', 'kubeadm:cluster-admins'];
 const apiServerUser = 'kube-apiserver-kubelet-client';
 
-/** How long answers of the API server count: upstream's defaults. */
+/** Cache lifetimes of review results: upstream's defaults. */
 export const accessAges = { tokenMs: 120_000, allowedMs: 300_000, deniedMs: 30_000 };
 
 /**
- * Upstream's subresources of a node, by the first part of a path; the right to one of them is enough. Everything else is
- * `proxy`, which also opens what is finer since KEP-2862.
+ * The node subresources for the first segment of a path; permission for any one is enough. All other paths need
+ * `proxy`, which also covers the fine-grained subresources of KEP-2862.
  */
 const subresources = new Map<string, readonly string[]>([
   ['stats', ['stats']],
@@ -31,7 +32,10 @@ const subresources = new Map<string, readonly string[]>([
 ]);
 const verbs: Readonly<Record<string, string>> = { POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete' };
 
-/** What a request is for. Whoever allows and whoever answers must read the same: `/metrics/../exec` is no metric. */
+/**
+ * The normalized URL. Authorization and routing must both use it, or `/metrics/../exec` would pass as a metrics
+ * request.
+ */
 export function urlOf({ url = '/' }: IncomingMessage): URL {
   return new URL(url, 'https://kubelet');
 }
@@ -41,7 +45,7 @@ function asList(value: string | readonly string[] | undefined): readonly string[
   return typeof value === 'string' ? [value] : value;
 }
 
-async function callerOf({ socket, headers }: IncomingMessage, access: Access): Promise<Caller | undefined> {
+async function authenticate({ socket, headers }: IncomingMessage, access: Access): Promise<Caller | undefined> {
   if (socket instanceof TLSSocket && socket.authorized) {
     const { CN, O } = socket.getPeerCertificate().subject;
     return { name: asList(CN)[0] ?? '', groups: [...asList(O), 'system:authenticated'] };
@@ -50,8 +54,8 @@ async function callerOf({ socket, headers }: IncomingMessage, access: Access): P
   return token === undefined ? undefined : await access.authenticate(token);
 }
 
-export async function authorize(request: IncomingMessage, nodeName: string, access: Access): Promise<Verdict> {
-  const caller = await callerOf(request, access);
+export async function authorize(request: IncomingMessage, nodeName: string, access: Access): Promise<Authorization> {
+  const caller = await authenticate(request, access);
   if (caller === undefined) return { kind: 'refused', status: 401, message: 'Unauthorized' };
   const { name: user, groups } = caller;
   if (user === apiServerUser || groups.some((group) => adminGroups.includes(group))) return { kind: 'allowed', user };

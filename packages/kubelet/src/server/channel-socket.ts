@@ -1,8 +1,8 @@
-// Upstream's channel protocols on a WebSocket: each message begins with the number of a stream, as a byte or, where the
-// protocol's name has "base64" in it, as a digit before base64 text.
+// Upstream's channel protocols over a WebSocket. Each message starts with a channel number: a byte, or in the "base64"
+// protocols a digit followed by base64 text.
 import type { RawData, WebSocket } from 'ws';
 
-/** Bytes that may wait for a slow client before the sender is held back. */
+/** Bytes buffered for a slow client before the sender has to wait. */
 const bufferedBytesMax = 1 << 20;
 const DIGIT_0 = 0x30;
 
@@ -10,7 +10,7 @@ export class ChannelSocket {
   readonly #socket: WebSocket;
   readonly #isText: boolean;
 
-  /** @param protocol what both sides agreed on; empty when the client named none, which means bytes */
+  /** @param protocol the negotiated subprotocol; empty if the client offered none, which means binary */
   constructor(socket: WebSocket, protocol: string) {
     this.#socket = socket;
     this.#isText = protocol.includes('base64.');
@@ -28,8 +28,9 @@ export class ChannelSocket {
         return;
       }
       const held = this.#socket.bufferedAmount > bufferedBytesMax;
-      const message = this.#isText ? textOf(channel, payload) : bytesOf(channel, payload);
-      // The callback comes once the bytes are with the kernel; waiting for each message would cost a turn each.
+      const message = this.#isText ? encodeText(channel, payload) : encodeBinary(channel, payload);
+      // The callback fires when the kernel has the bytes. Waiting for it after every message would cost an event loop
+      // turn each.
       this.#socket.send(message, { binary: !this.#isText }, held ? () => resolve() : undefined);
       if (!held) resolve();
     });
@@ -37,7 +38,7 @@ export class ChannelSocket {
 
   listen(onMessage: (channel: number | undefined, payload: Buffer) => void, onClose: () => void): void {
     this.#socket.on('message', (data: RawData) => {
-      const message = whole(data);
+      const message = toBuffer(data);
       if (this.#isText) {
         onMessage((message[0] ?? 0) - DIGIT_0, Buffer.from(message.toString('latin1', 1), 'base64'));
       } else {
@@ -60,19 +61,19 @@ export class ChannelSocket {
   }
 }
 
-function textOf(channel: number, payload: Uint8Array): string {
+function encodeText(channel: number, payload: Uint8Array): string {
   const bytes = Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength);
   return `${String.fromCharCode(DIGIT_0 + channel)}${bytes.toString('base64')}`;
 }
 
-function bytesOf(channel: number, payload: Uint8Array): Buffer {
+function encodeBinary(channel: number, payload: Uint8Array): Buffer {
   const message = Buffer.allocUnsafe(payload.length + 1);
   message[0] = channel;
   message.set(payload, 1);
   return message;
 }
 
-function whole(data: RawData): Buffer {
+function toBuffer(data: RawData): Buffer {
   if (Array.isArray(data)) return Buffer.concat(data);
   return data instanceof ArrayBuffer ? Buffer.from(data) : data;
 }

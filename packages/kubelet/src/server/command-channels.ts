@@ -1,5 +1,5 @@
-// exec and attach over a WebSocket: 0 stdin, 1 stdout, 2 stderr, 3 error, 4 resize; v5 adds 255, which closes a stream.
-// Before v4 the error stream said in words what went wrong, and nothing of success.
+// exec and attach over a WebSocket. The channels are 0 stdin, 1 stdout, 2 stderr, 3 error and 4 resize; v5 adds 255,
+// which closes a stream. Before v4 the error channel carries plain text, and nothing on success.
 import type { Status } from '@wherry/api';
 import type { ChannelSocket } from './channel-socket.ts';
 import type { CommandClient, CommandInput, RemoteStreams } from './remote-command.ts';
@@ -16,7 +16,7 @@ export const commandChannelProtocols: readonly string[] = [
 
 const channel = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4, close: 255 } as const;
 
-/** Greets with an empty message, which tells the client that the connection stands, as upstream's server does. */
+/** Like upstream's server, first sends an empty message, which tells the client that the connection is established. */
 export async function channelClient(
   socket: ChannelSocket,
   protocol: string,
@@ -32,7 +32,7 @@ export async function channelClient(
     resume: () => socket.resume(),
     send: (stream, payload) => socket.send(channel[stream], payload),
     finish: async (status) => {
-      const text = knowsStatus ? JSON.stringify(status) : wordsOf(status);
+      const text = knowsStatus ? JSON.stringify(status) : errorText(status);
       if (text !== '') await socket.send(channel.error, Buffer.from(text));
       socket.close();
     },
@@ -41,7 +41,7 @@ export async function channelClient(
   return client;
 }
 
-const wordsOf = ({ status, message }: Status): string => (status === 'Success' ? '' : (message ?? ''));
+const errorText = ({ status, message }: Status): string => (status === 'Success' ? '' : (message ?? ''));
 
 function listen(socket: ChannelSocket, input: CommandInput): void {
   socket.listen(

@@ -6,13 +6,13 @@ import type { Clock, Timer } from '@wherry/daemon';
 import type { CommandClient, CommandInput, RemoteStreams } from './remote-command.ts';
 import { SpdyConnection, SpdyError, type SpdyStream } from './spdy/connection.ts';
 
-/** In order of preference. Every client of the last years offers it; those before it cannot say exit codes. */
+/** In order of preference. All current clients offer v4; earlier versions cannot carry exit codes. */
 export const commandSpdyProtocols: readonly string[] = ['v4.channel.k8s.io'];
 
-/** For the client to open all the streams that it asked for. */
+/** Time for the client to open all the streams that it requested. */
 const STREAMS_MS_MAX = 30_000;
-/** For the client to leave once all is said. Clients throw away what they have not read when the server leaves first. */
-const LEAVE_MS_MAX = 10_000;
+/** Time for the client to disconnect after the command. Clients discard unread data if the server closes first. */
+const DISCONNECT_MS_MAX = 10_000;
 
 type StreamName = 'error' | 'stdin' | 'stdout' | 'stderr' | 'resize';
 type Streams = ReadonlyMap<StreamName, SpdyStream>;
@@ -37,31 +37,31 @@ export async function serveCommandSpdy(
   const streams = new Map<StreamName, SpdyStream>();
   const all = Promise.withResolvers<void>();
   const connection = new SpdyConnection(transport, (stream) => {
-    const name = names.find((one) => one === stream.headers.get('streamtype'));
+    const name = names.find((candidate) => candidate === stream.headers.get('streamtype'));
     if (name === undefined || streams.has(name)) {
       throw new SpdyError(`invalid stream type "${stream.headers.get('streamtype') ?? ''}"`);
     }
     streams.set(name, stream);
     if (streams.size === names.length) all.resolve();
   });
-  const patience = clock.setTimer(STREAMS_MS_MAX, () =>
+  const timeout = clock.setTimer(STREAMS_MS_MAX, () =>
     all.reject(new SpdyError('timed out waiting for client to create streams')),
   );
   const ended = connection.run().finally(() => all.reject(new SpdyError('the client left')));
-  let leaving: Timer | undefined;
+  let disconnectTimer: Timer | undefined;
   const served = all.promise
     .then(() => serve(spdyClient(streams, transport)))
     .then(
       () => {
-        leaving = clock.setTimer(LEAVE_MS_MAX, () => connection.close());
+        disconnectTimer = clock.setTimer(DISCONNECT_MS_MAX, () => connection.close());
       },
       (error: unknown) => {
         connection.close();
         throw error;
       },
     )
-    .finally(() => patience.cancel());
-  await Promise.all([served, ended]).finally(() => leaving?.cancel());
+    .finally(() => timeout.cancel());
+  await Promise.all([served, ended]).finally(() => disconnectTimer?.cancel());
 }
 
 function spdyClient(streams: Streams, transport: Duplex): CommandClient {
@@ -94,7 +94,7 @@ function listen(streams: Streams, transport: Duplex, input: CommandInput): void 
   });
   stdin?.on('end', () => input.stdinEnd());
   streams.get('resize')?.on('data', (chunk: Buffer) => {
-    // A terminal that is dragged sends many sizes, each a line.
+    // While a terminal is being resized, a chunk may hold several sizes, one on each line.
     for (const line of chunk.toString('utf8').split('\n')) if (line !== '') input.resize(Buffer.from(line));
   });
   for (const name of ['stdout', 'stderr', 'error'] as const) streams.get(name)?.resume();

@@ -8,7 +8,7 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { HttpError } from './http-error.ts';
 import { findContainer, loggedContainer } from './pod-lookup.ts';
 
-function positive(query: URLSearchParams, name: string, min: number): number | undefined {
+function integerParameter(query: URLSearchParams, name: string, min: number): number | undefined {
   const text = query.get(name);
   if (text === null || text === '') return undefined;
   const value = Number(text);
@@ -22,7 +22,7 @@ function flag(query: URLSearchParams, name: string): boolean {
   return text === 'true' || text === '1';
 }
 
-/** So many bytes and then the end, of the source too: what comes after is not wanted. */
+/** Yields the first `count` bytes, then closes the source. */
 async function* firstBytes(source: Readable, count: number): AsyncGenerator<Buffer> {
   let left = count;
   for await (const chunk of source as AsyncIterable<Buffer>) {
@@ -47,9 +47,9 @@ export async function serveLogs(
   response: ServerResponse,
 ): Promise<void> {
   const { query } = request;
-  const tailLines = positive(query, 'tailLines', 0);
-  const limitBytes = positive(query, 'limitBytes', 1);
-  const sinceSeconds = positive(query, 'sinceSeconds', 1);
+  const tailLines = integerParameter(query, 'tailLines', 0);
+  const limitBytes = integerParameter(query, 'limitBytes', 1);
+  const sinceSeconds = integerParameter(query, 'sinceSeconds', 1);
   const sinceTime = query.get('sinceTime');
   const sinceMs =
     sinceSeconds !== undefined ? request.nowMs - sinceSeconds * 1000 : sinceTime ? Date.parse(sinceTime) : undefined;
@@ -62,12 +62,12 @@ export async function serveLogs(
   const options = { follow, timestamps: flag(query, 'timestamps'), tailLines, sinceMs };
   const logs = await runtime.logs(container.id, options, controller.signal);
   response.writeHead(200, { 'content-type': 'text/plain; charset=utf-8' });
-  // A follower must learn at once that the request was accepted.
+  // A client that follows the log must learn at once that the request was accepted.
   response.flushHeaders();
   try {
     await pipeline(limitBytes === undefined ? logs : Readable.from(firstBytes(logs, limitBytes)), response);
   } catch (error) {
-    // A reader who left is an end, not a failure.
+    // A client that disconnects is not an error.
     if (!response.writableEnded && !response.destroyed) response.end();
     if (
       !controller.signal.aborted &&

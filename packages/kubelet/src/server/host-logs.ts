@@ -1,4 +1,4 @@
-// GET /logs/…: the host's own log files and folders, for whoever may read a node's logs.
+// GET /logs/…: serves the host's log files and directories.
 import { readdir } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { join, posix } from 'node:path';
@@ -26,7 +26,7 @@ export async function serveHostLogs(
     cacheControl: false,
   });
   if (type === 'error') throw new HttpError(statusCode, statusCode === 404 ? '404 page not found' : 'cannot be read');
-  // Relative, for this server may be seen through a proxy.
+  // Relative, because clients may reach this server through a proxy.
   if (type === 'directory') headers.location = `${posix.basename(path)}/`;
   response.writeHead(statusCode, headers);
   await pipeline(stream, response);
@@ -44,10 +44,10 @@ async function namesIn(folder: string): Promise<readonly string[]> {
 
 const escapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&#34;' };
 
-/** As Go's file server writes it. */
+/** The directory listing of Go's file server. */
 function listing(names: readonly string[]): string {
   const links = names.map((name) => {
-    const shown = name.replace(/[&<>"]/g, (one) => escapes[one] ?? one);
+    const shown = name.replace(/[&<>"]/g, (character) => escapes[character] ?? character);
     return `<a href="${name.split('/').map(encodeURIComponent).join('/')}">${shown}</a>\n`;
   });
   return `<!doctype html>\n<meta name="viewport" content="width=device-width">\n<pre>\n${links.join('')}</pre>\n`;

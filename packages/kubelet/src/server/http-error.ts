@@ -1,4 +1,4 @@
-/** An answer other than success, with its text. */
+/** An HTTP error response. */
 export class HttpError extends Error {
   readonly status: number;
   constructor(status: number, message: string, options?: ErrorOptions) {

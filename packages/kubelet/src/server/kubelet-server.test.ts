@@ -19,7 +19,7 @@ import { type TestAuthority, type TestPair, testAuthority } from '../testing/cer
 import { SpdyTestClient, webSocketMessages } from '../testing/spdy-client.ts';
 import { KubeletServer } from './kubelet-server.ts';
 
-/** Says what it hears, in capitals on standard error, and exits with its last argument; as `head` after one message. */
+/** Echoes its input, in capitals on standard error, and exits with its last argument. As `head` it exits after one message. */
 class EchoRuntime extends HollowRuntime {
   lastLogs: LogOptions | undefined;
   readonly sizes: string[] = [];
@@ -118,7 +118,7 @@ const nowhere = {
 };
 const description = { name: 'n1', cpuMillis: 1000, memoryBytes: 1000, ...nowhere };
 
-/** Knows one token, whose bearer may read metrics and ask how the node is. */
+/** Knows one token, which may read metrics and health. */
 const access: Access = {
   authenticate: (token) => Promise.resolve(token === 'scrape' ? { name: 'scraper', groups: [] } : undefined),
   permit: ({ name }, { resourceAttributes }) => {
@@ -270,7 +270,7 @@ async function freePort(): Promise<number> {
 }
 
 describe('KubeletServer', () => {
-  it('answers nobody without a certificate, and few with one', async () => {
+  it('rejects anonymous callers, and authorizes those with a certificate', async () => {
     expect(await get('/pods', { cert: '', key: '' })).toEqual({ status: 401, body: 'Unauthorized' });
     expect(
       (
@@ -388,7 +388,7 @@ describe('KubeletServer', () => {
     else expect(spoken.channels.get(3)).toBe(words);
   });
 
-  it('tells the exit code of a command that failed', async () => {
+  it('reports the exit code of a failed command', async () => {
     const spoken = await speak(
       '/exec/default/web/c?command=false&command=3&input=1&output=1',
       ['v5.channel.k8s.io'],
@@ -431,7 +431,7 @@ describe('KubeletServer', () => {
     expect(JSON.parse((await client.heard(of('error'))).text)).toMatchObject({ reason: 'NonZeroExitCode' });
   });
 
-  it('passes the size of the terminal on over SPDY, and refuses streams that nobody asked for', async () => {
+  it('passes on the terminal size over SPDY, and rejects unexpected streams', async () => {
     runtime.sizes.length = 0;
     const path = '/exec/default/web/c?command=sh&command=0&input=1&output=1&tty=1';
     const client = await upgradeToSpdy(path, 'v4.channel.k8s.io');
@@ -456,7 +456,7 @@ describe('KubeletServer', () => {
   it.each([
     ['SPDY', () => upgradeToSpdy('/portForward/default/web', 'portforward.k8s.io')],
     ['SPDY inside a WebSocket', () => tunnelSpdy('/portForward/default/web', 'SPDY/3.1+portforward.k8s.io')],
-  ])('forwards connections side by side over %s, and tells when nobody listens', async (_way, connect) => {
+  ])('forwards concurrent connections over %s, and reports a closed port', async (_way, connect) => {
     const echo = createServer({ allowHalfOpen: true }, (socket) => socket.pipe(socket));
     const echoPort = String(await listen(echo));
     const client = await connect();
@@ -479,7 +479,7 @@ describe('KubeletServer', () => {
     client.leave();
   });
 
-  it('forwards a port, and tells when nobody listens', async () => {
+  it('forwards a port, and reports a closed one', async () => {
     const echo = createServer((socket) => socket.pipe(socket));
     const echoPort = await listen(echo);
     const spoken = await speak(

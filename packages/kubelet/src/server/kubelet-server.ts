@@ -1,4 +1,5 @@
-// The kubelet's own port, :10250: what the API server asks nodes for. TLS with client certificates only.
+// The kubelet's HTTPS server on :10250: logs, exec, attach, port-forward, pods, statistics and metrics.
+// Upstream: pkg/kubelet/server/server.go.
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
@@ -25,7 +26,7 @@ import { type ForwardTarget, portsOf, servePortForward } from './port-forward.ts
 import { type ForwardOptions, servePortForwardSpdy, tunnelledPortForwardProtocol } from './port-forward-spdy.ts';
 import { type CommandClient, serveSession, streamsOf } from './remote-command.ts';
 
-/** A node that requests can be about. */
+/** A node that this server serves. A hollow-nodes process has many. */
 export interface ServedNode {
   readonly nodeName: string;
   readonly directory: PodDirectory;
@@ -33,9 +34,9 @@ export interface ServedNode {
   readonly stats: NodeStats;
   /** Upstream's KubeletConfiguration. */
   readonly configuration: object;
-  /** Where its host has log files; undefined where there is nothing to see. */
+  /** The host's log directory; undefined on hollow nodes. */
   readonly logFolder: string | undefined;
-  /** Nobody listens at the addresses of its pods. */
+  /** Its pods are simulated, so nothing listens on their addresses. */
   readonly isHollow: boolean;
 }
 
@@ -49,11 +50,11 @@ export interface KubeletServerOptions {
   readonly address: string;
   readonly port: number;
   readonly tls: KeyPair & { readonly clientCa: string };
-  /** By the address that was dialled, where one certificate does not name all. */
+  /** Certificates by local address, when one certificate cannot name all addresses. */
   readonly certificates?: ReadonlyMap<string, KeyPair>;
   /** The node that has this address; undefined if none does. */
   readonly servedAt: (localAddress: string) => ServedNode | undefined;
-  /** Asks about callers who are neither the API server nor administrators. */
+  /** Reviews callers other than the API server and administrators. */
   readonly access: Access;
   readonly health: Health;
   readonly metrics: Metrics;
@@ -61,12 +62,12 @@ export interface KubeletServerOptions {
   readonly logger: Logger;
 }
 
-/** A message of a client; kubectl sends at most 32 KiB. */
+/** Maximum size of a client's WebSocket message; kubectl sends at most 32 KiB. */
 const messageBytesMax = 1 << 20;
 
 const webSocketProtocols = [...protocolsOf('exec', 'websocket'), ...protocolsOf('portForward', 'websocket')];
 
-const dialled = ({ localAddress = '' }: Socket): string => localAddress.replace(/^::ffff:/, '');
+const dialledAddress = ({ localAddress = '' }: Socket): string => localAddress.replace(/^::ffff:/, '');
 
 export class KubeletServer {
   readonly #options: KubeletServerOptions;
@@ -76,9 +77,9 @@ export class KubeletServer {
     maxPayload: messageBytesMax,
     handleProtocols: (offered) => webSocketProtocols.find((name) => offered.has(name)) ?? false,
   });
-  /** ws takes no protocol with a slash in its name, so this server is told of none, and names it itself. */
+  /** For tunnelled SPDY. ws rejects a subprotocol with a slash in its name, so the header is added by hand. */
   readonly #tunnels = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax });
-  /** Speaking SPDY. */
+  /** Connections that were upgraded to SPDY. */
   readonly #upgraded = new Set<Duplex>();
   #closeOthers: (() => Promise<unknown>) | undefined;
 
@@ -86,13 +87,13 @@ export class KubeletServer {
     this.#options = options;
     const { cert, key, clientCa } = options.tls;
     this.#server = createServer(
-      // An exec's whole command comes in the first line.
+      // The request line carries the whole command of an exec.
       { cert, key, ca: clientCa, requestCert: true, rejectUnauthorized: false, maxHeaderSize: 512 * 1024 },
       (request, response) => {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },
     );
-    if (options.certificates !== undefined) this.#chooseAmong(options.certificates);
+    if (options.certificates !== undefined) this.#selectCertificateByAddress(options.certificates);
     this.#tunnels.on('headers', (headers) => {
       headers.push(`Sec-WebSocket-Protocol: ${tunnelledPortForwardProtocol}`);
     });
@@ -101,13 +102,16 @@ export class KubeletServer {
     });
   }
 
-  /** Who dials an address sends no name (SNI) to choose by, so the choice is made just before TLS takes the connection over. */
-  #chooseAmong(certificates: ReadonlyMap<string, KeyPair>): void {
-    // The same for all, or no session could be resumed after a change.
+  /**
+   * A client that dials an IP address sends no SNI, so the certificate is switched just before TLS takes over the
+   * connection.
+   */
+  #selectCertificateByAddress(certificates: ReadonlyMap<string, KeyPair>): void {
+    // The ticket keys must stay the same across switches, or TLS sessions could not be resumed.
     const ticketKeys = this.#server.getTicketKeys();
     let inUse: KeyPair | undefined;
     this.#server.prependListener('connection', (socket) => {
-      const pair = certificates.get(dialled(socket as Socket));
+      const pair = certificates.get(dialledAddress(socket as Socket));
       if (pair === undefined || pair === inUse) return;
       inUse = pair;
       this.useCertificate(pair);
@@ -115,7 +119,7 @@ export class KubeletServer {
     });
   }
 
-  /** @param others further addresses, with the same port */
+  /** @param others additional addresses to listen on, with the same port */
   async listen(others: readonly string[] = []): Promise<void> {
     const { address, port } = this.#options;
     await new Promise<void>((resolve, reject) => {
@@ -156,7 +160,7 @@ export class KubeletServer {
     response.end(messageOf(error));
   }
 
-  /** Refused before the upgrade: the client sees an ordinary HTTP answer. */
+  /** Rejects an upgrade with an ordinary HTTP response. */
   #refuse(socket: Duplex, error: unknown): void {
     const status = statusOf(error);
     if (status === 500) this.#options.logger.error({ err: error }, 'an upgrade failed');
@@ -168,17 +172,17 @@ export class KubeletServer {
   }
 
   #servedBy(request: IncomingMessage): ServedNode {
-    const address = dialled(request.socket);
+    const address = dialledAddress(request.socket);
     const node = this.#options.servedAt(address);
     if (node === undefined) throw new HttpError(404, `no node has the address ${address}`);
     return node;
   }
 
-  /** @throws HttpError for whom the node does not serve */
+  /** @throws HttpError 401 or 403 */
   async #authorized(request: IncomingMessage): Promise<ServedNode> {
     const served = this.#servedBy(request);
-    const verdict = await authorize(request, served.nodeName, this.#options.access);
-    if (verdict.kind === 'refused') throw new HttpError(verdict.status, verdict.message);
+    const authorization = await authorize(request, served.nodeName, this.#options.access);
+    if (authorization.kind === 'refused') throw new HttpError(authorization.status, authorization.message);
     return served;
   }
 
@@ -220,10 +224,10 @@ export class KubeletServer {
       json(response, { kubeletconfig: configuration });
       return;
     }
-    const figures = await stats.answer(url);
-    if (figures !== undefined) {
-      response.writeHead(200, { 'content-type': figures.contentType });
-      response.end(figures.body);
+    const statsResponse = await stats.answer(url);
+    if (statsResponse !== undefined) {
+      response.writeHead(200, { 'content-type': statsResponse.contentType });
+      response.end(statsResponse.body);
       return;
     }
     if (kind === 'exec' || kind === 'attach' || kind === 'portForward') {
@@ -260,7 +264,7 @@ export class KubeletServer {
       return;
     }
     const streams = streamsOf(url.searchParams);
-    // A uid may stand between the pod's name and the container's.
+    // A UID may come between the pod's name and the container's.
     const session = await openSession(served, kind, namespace, podName, rest.at(-1) ?? '', url.searchParams);
     const serve = (client: CommandClient) =>
       serveSession(client, session, streams, kind === 'attach', (error) =>

@@ -1,4 +1,4 @@
-// How a client wants to speak after its upgrade: over a WebSocket or SPDY/3.1, and which protocol on it.
+// Negotiates a streaming request's transport (WebSocket or SPDY/3.1) and its subprotocol.
 import type { IncomingMessage } from 'node:http';
 import { commandChannelProtocols } from './command-channels.ts';
 import { commandSpdyProtocols } from './command-spdy.ts';
@@ -25,16 +25,16 @@ function listOf(header: string | readonly string[] | undefined): readonly string
     .filter((name) => name !== '');
 }
 
-/** @throws HttpError when there is nothing both sides can speak */
+/** @throws HttpError when client and server share no protocol */
 export function negotiate(
   { headers }: IncomingMessage,
   kind: StreamKind,
 ): { readonly upgrade: UpgradeTo; readonly protocol: string } {
-  const asked = headers.upgrade?.toLowerCase();
-  if (asked !== 'websocket' && asked !== 'spdy/3.1') {
+  const requested = headers.upgrade?.toLowerCase();
+  if (requested !== 'websocket' && requested !== 'spdy/3.1') {
     throw new HttpError(400, `unable to upgrade: unknown protocol "${headers.upgrade ?? ''}"`);
   }
-  const upgrade = asked === 'websocket' ? asked : 'spdy';
+  const upgrade = requested === 'websocket' ? requested : 'spdy';
   const offered = listOf(
     upgrade === 'websocket' ? headers['sec-websocket-protocol'] : headers['x-stream-protocol-version'],
   );

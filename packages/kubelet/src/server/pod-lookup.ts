@@ -1,4 +1,4 @@
-// From the names in a URL to the container of the runtime they mean.
+// Resolves the names in a URL to a pod and a container of the runtime.
 
 import { type Container, isPodTerminal, type Pod } from '@wherry/api';
 import type { PodDirectory } from '../pods/pod-directory.ts';
@@ -17,7 +17,9 @@ export function runningPods(pods: readonly RuntimePod[]): readonly Pod[] {
   return pods.flatMap(({ uid, name, namespace, sandboxes, containers }) => {
     const running = containers.filter(({ phase }) => phase === 'running');
     if (running.length === 0 && !sandboxes.some(({ ready }) => ready)) return [];
-    const spec = { containers: running.map((one) => ({ name: one.name, image: one.image, resources: {} })) };
+    const spec = {
+      containers: running.map((candidate) => ({ name: candidate.name, image: candidate.image, resources: {} })),
+    };
     return [{ metadata: { name, namespace, uid }, spec, status: {} }];
   });
 }
@@ -48,26 +50,28 @@ export function runningContainer(found: FoundContainer): RuntimeContainer {
   return running;
 }
 
-const pullTroubles = new Map([
+const pullFailures = new Map([
   ['ErrImagePull', "image can't be pulled"],
   ['ImagePullBackOff', 'trying and failing to pull image'],
 ]);
 
-/** The run whose log is meant. @throws HttpError with upstream's words when there is none */
+/** The container run whose log is requested. @throws HttpError with upstream's message when there is none */
 export function loggedContainer(found: FoundContainer, previous: boolean): RuntimeContainer {
   const name = found.spec.name;
   const podName = found.pod.metadata?.name ?? '';
-  const begun = found.runtime.containers.filter((one) => one.name === name && one.phase !== 'created');
+  const begun = found.runtime.containers.filter(
+    (candidate) => candidate.name === name && candidate.phase !== 'created',
+  );
   const state = everyStatus(found.pod).find((status) => status.name === name)?.state;
   const waits = state?.waiting !== undefined;
-  // While a container waits to be restarted, the run that ended last is its previous one and all it has to show.
-  const answer = begun[previous && !waits ? 1 : 0];
-  if (answer !== undefined) return answer;
+  // While a container waits for a restart, its last run is both the previous one and the only one with a log.
+  const run = begun[previous && !waits ? 1 : 0];
+  if (run !== undefined) return run;
   if (previous) throw new HttpError(400, `previous terminated container "${name}" in pod "${podName}" not found`);
   const subject = `container "${name}" in pod "${podName}"`;
   if (state?.terminated !== undefined) throw new HttpError(400, `${subject} is terminated`);
   if (state === undefined && isPodTerminal(found.pod)) throw new HttpError(400, `${subject} is not available`);
   const reason = state?.waiting?.reason ?? 'ContainerCreating';
-  const trouble = pullTroubles.get(reason) ?? reason;
-  throw new HttpError(400, `${subject} is waiting to start: ${trouble}`);
+  const detail = pullFailures.get(reason) ?? reason;
+  throw new HttpError(400, `${subject} is waiting to start: ${detail}`);
 }

@@ -7,15 +7,15 @@ import { dialPod, type ForwardTarget } from './port-forward.ts';
 import { SpdyConnection, type SpdyStream } from './spdy/connection.ts';
 
 export const portForwardProtocol = 'portforward.k8s.io';
-/** The same, inside a WebSocket: kubectl's first choice since 1.30. */
+/** SPDY tunnelled through a WebSocket: kubectl's first choice since 1.30. */
 export const tunnelledPortForwardProtocol = `SPDY/3.1+${portForwardProtocol}`;
 
-/** For the second stream of a pair to come. */
+/** Time for the second stream of a pair to arrive. */
 const PAIR_MS_MAX = 30_000;
 
 export interface ForwardOptions {
   readonly target: ForwardTarget;
-  /** For messages: name and uid. */
+  /** For error messages. */
   readonly pod: { readonly name: string; readonly uid: string };
   readonly clock: Clock;
   readonly onProblem: (error: unknown) => void;
@@ -28,8 +28,8 @@ interface Pair {
 
 type StreamType = keyof Pair;
 
-/** @throws Error when the stream is none of a forwarded connection */
-function describe(stream: SpdyStream): {
+/** @throws Error when the stream's headers are not those of a forwarded connection */
+function parseStreamHeaders(stream: SpdyStream): {
   readonly type: StreamType;
   readonly requestId: string;
   readonly port: number;
@@ -48,7 +48,7 @@ function describe(stream: SpdyStream): {
 export async function servePortForwardSpdy(transport: Duplex, options: ForwardOptions): Promise<void> {
   const pairs = new Map<string, Pair>();
   const connection = new SpdyConnection(transport, (stream) => {
-    const { type, requestId, port } = describe(stream);
+    const { type, requestId, port } = parseStreamHeaders(stream);
     const known = pairs.get(requestId);
     if (known?.[type] !== undefined) throw new Error(`${type} stream already assigned`);
     const pair: Pair = { ...known, [type]: stream };
@@ -58,13 +58,13 @@ export async function servePortForwardSpdy(transport: Duplex, options: ForwardOp
       return;
     }
     pairs.set(requestId, pair);
-    const patience = options.clock.setTimer(PAIR_MS_MAX, () => {
+    const timeout = options.clock.setTimer(PAIR_MS_MAX, () => {
       if (pairs.get(requestId) !== pair) return;
       pairs.delete(requestId);
       stream.destroy();
     });
     stream.once('close', () => {
-      patience.cancel();
+      timeout.cancel();
       if (pairs.get(requestId) === pair) pairs.delete(requestId);
     });
   });
@@ -80,18 +80,18 @@ async function forward(data: SpdyStream, errors: SpdyStream, port: number, optio
     errors.end();
   } catch (error) {
     data.end();
-    // A connection that either side cut is over, and the next one is welcome; only what never stood is told: clients
-    // give up the whole command on a message here.
-    if (isCut(error)) errors.end();
+    // A connection that either side reset is not reported, because clients abort the whole command on any error
+    // message. Only a failure to connect is.
+    if (isReset(error)) errors.end();
     else errors.end(`error forwarding port ${port} to pod ${pod.name}, uid ${pod.uid}: ${messageOf(error)}`);
     onProblem(error);
   }
 }
 
-const cutCodes: readonly unknown[] = ['ECONNRESET', 'EPIPE', 'ERR_STREAM_PREMATURE_CLOSE'];
+const resetCodes: readonly unknown[] = ['ECONNRESET', 'EPIPE', 'ERR_STREAM_PREMATURE_CLOSE'];
 
-function isCut(error: unknown): boolean {
-  return error instanceof Error && (error.name === 'SpdyError' || ('code' in error && cutCodes.includes(error.code)));
+function isReset(error: unknown): boolean {
+  return error instanceof Error && (error.name === 'SpdyError' || ('code' in error && resetCodes.includes(error.code)));
 }
 
 function messageOf(error: unknown): string {

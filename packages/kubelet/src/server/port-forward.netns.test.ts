@@ -5,7 +5,7 @@ import { WebSocket, WebSocketServer } from 'ws';
 import { ChannelSocket } from './channel-socket.ts';
 import { servePortForward } from './port-forward.ts';
 
-/** What a client is told that asks for a port of a pod that only answers inside. */
+/** What a client receives from a port that listens only on the pod's loopback. */
 async function forwarded(port: number): Promise<readonly string[]> {
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1' });
   const served = new Promise<void>((resolve, reject) => {

@@ -15,9 +15,9 @@ export const portForwardChannelProtocols: readonly string[] = [
 ];
 
 export interface ForwardTarget {
-  /** Where to ask, in this order, until one takes the connection. */
+  /** Addresses to try, in order. */
   readonly addresses: readonly string[];
-  /** A process in the pod's network namespace; undefined where that is this process's own. */
+  /** A process in the pod's network namespace; undefined for the host network. */
   readonly pid: number | undefined;
 }
 
@@ -44,7 +44,7 @@ function dial(host: string, port: number): Promise<Duplex> {
   });
 }
 
-/** Runs in the pod's namespace: joins its standard streams to a port of the pod's loopback, in either family. */
+/** A program for the pod's network namespace that connects its stdio to a loopback port, in either IP family. */
 function relayProgram(port: number): string {
   return `
 const fail = (error) => { process.stderr.write(error.message); process.exit(1); };
@@ -61,20 +61,20 @@ dial('127.0.0.1', (error) => dial('::1', () => fail(error)));
 `;
 }
 
-/** Servers that listen on the pod's loopback only are reached from inside (a process for each connection). */
+/** Reaches servers that listen only on the pod's loopback, with one process for each connection. */
 function dialInside(pid: number, port: number): Duplex {
   const child = spawn('nsenter', [`--net=/proc/${pid}/ns/net`, process.execPath, '-e', relayProgram(port)]);
   const [outer, inner] = duplexPair();
-  // How it ended only the relay's exit tells.
+  // Only the relay's exit code tells whether the stream ended normally.
   child.stdout.pipe(inner, { end: false });
   inner.pipe(child.stdin);
-  const words: Buffer[] = [];
-  child.stderr.on('data', (chunk: Buffer) => void words.push(chunk));
+  const stderr: Buffer[] = [];
+  child.stderr.on('data', (chunk: Buffer) => void stderr.push(chunk));
   child.stdin.on('error', () => undefined);
   child.on('error', (error) => outer.destroy(error));
   child.on('close', (code) => {
     if (code === 0) inner.end();
-    else outer.destroy(new Error(Buffer.concat(words).toString('utf8') || `the relay ended with ${code}`));
+    else outer.destroy(new Error(Buffer.concat(stderr).toString('utf8') || `the relay ended with ${code}`));
   });
   // The client may have left by then.
   outer.on('error', () => undefined);
@@ -84,15 +84,15 @@ function dialInside(pid: number, port: number): Duplex {
 
 /** A connection to a port of the pod. */
 export async function dialPod({ addresses, pid }: ForwardTarget, port: number): Promise<Duplex> {
-  const refusals: unknown[] = [];
+  const errors: unknown[] = [];
   for (const address of addresses) {
     try {
       return await dial(address, port);
     } catch (error) {
-      refusals.push(error);
+      errors.push(error);
     }
   }
-  if (pid === undefined) throw refusals[0];
+  if (pid === undefined) throw errors[0];
   return dialInside(pid, port);
 }
 
@@ -107,7 +107,7 @@ async function forwardOne(socket: ChannelSocket, index: number, port: number, op
   }
 }
 
-/** Carries all ports until each connection has ended or the client leaves. */
+/** Forwards all ports until each connection has closed or the client disconnects. */
 export async function servePortForward(
   socket: ChannelSocket,
   ports: readonly number[],
@@ -120,13 +120,13 @@ export async function servePortForward(
     const stream = streams.get(channel ?? -1);
     if (stream === undefined) return;
     socket.pause();
-    // One message at a time, in order, and no more than the connection takes.
+    // Writes one message at a time, in order, with backpressure.
     order = order.then(async () => {
       try {
         const open = await stream;
         if (!open.destroyed) await new Promise<void>((resolve) => open.write(payload, () => resolve()));
       } catch {
-        // Told to the client on the error channel already.
+        // `forwardOne` has reported this on the error channel.
       } finally {
         socket.resume();
       }

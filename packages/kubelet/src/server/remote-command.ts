@@ -1,5 +1,5 @@
-// exec and attach: a session of the runtime, carried to a client. How streams are told apart is the client's protocol:
-// a number before each message (command-channels.ts) or a stream each (command-spdy.ts).
+// Connects an exec or attach session of the runtime to a client. The client's protocol separates the streams: by a
+// channel number in each message (command-channels.ts), or with one stream each (command-spdy.ts).
 import type { Status } from '@wherry/api';
 import { RuntimeError, type Session } from '../runtime/runtime.ts';
 
@@ -14,7 +14,7 @@ export type OutputStream = 'stdout' | 'stderr';
 
 /** What a client sends. */
 export interface CommandInput {
-  /** False: no more until `resume`. */
+  /** Returns false to pause input until `resume`. */
   stdin(chunk: Buffer): boolean;
   stdinEnd(): void;
   /** JSON with Width and Height. */
@@ -28,7 +28,7 @@ export interface CommandClient {
   resume(): void;
   /** Resolves when the client may be sent more. */
   send(stream: OutputStream, payload: Uint8Array): Promise<void>;
-  /** Tells how it ended. Resolves when the client has been told all. */
+  /** Sends the final status. Resolves when everything has been sent. */
   finish(status: Status): Promise<void>;
 }
 
@@ -56,7 +56,7 @@ function exitStatus(exitCode: number): Status {
   };
 }
 
-/** As upstream's API machinery wraps what nobody expected. */
+/** The Status of upstream's NewInternalError. */
 function internalError(message: string): Status {
   return {
     metadata: {},
@@ -68,9 +68,11 @@ function internalError(message: string): Status {
   };
 }
 
-function wordsOf(error: unknown): string {
-  const words = error instanceof Error ? error.message : String(error);
-  return error instanceof RuntimeError && error.failure === 'start' ? `failed to exec in container: ${words}` : words;
+function errorText(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  return error instanceof RuntimeError && error.failure === 'start'
+    ? `failed to exec in container: ${message}`
+    : message;
 }
 
 function onResize(session: Session, payload: Buffer, onProblem: (error: unknown) => void): void {
@@ -116,7 +118,9 @@ async function forward(
   for await (const chunk of output) if (wanted) await client.send(stream, chunk);
 }
 
-/** Carries a session until its process ends or the client leaves. `attached`: its exit code is not the command's. */
+/**
+ * Runs until the process exits or the client disconnects. @param attached true for attach, which reports no exit code
+ */
 export async function serveSession(
   client: CommandClient,
   session: Session,
@@ -134,7 +138,7 @@ export async function serveSession(
     status = exitStatus(attached ? 0 : await session.exitCode());
   } catch (error) {
     if (!client.open) return;
-    status = internalError(`error executing command in container: ${wordsOf(error)}`);
+    status = internalError(`error executing command in container: ${errorText(error)}`);
   }
   await client.finish(status);
 }

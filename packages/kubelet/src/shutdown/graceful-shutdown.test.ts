@@ -3,19 +3,19 @@ import { systemClock, systemRandom } from '@wherry/daemon';
 import { afterEach, expect, it } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { isReady, putPod, startTestKubelet, statusOf, type TestKubelet, until } from '../testing/test-kubelet.ts';
-import type { Machine } from './graceful-shutdown.ts';
+import type { ShutdownInhibitor } from './graceful-shutdown.ts';
 
 const running: TestKubelet[] = [];
 afterEach(async () => {
   for (const kubelet of running.splice(0)) await kubelet[Symbol.asyncDispose]();
 });
 
-/** Says what it is told to say, and remembers for whom it waits. */
-class FakeMachine implements Machine {
+/** A fake inhibitor: the test triggers the shutdown, and it records the locks. */
+class FakeMachine implements ShutdownInhibitor {
   heldMs: number | undefined;
-  say: (isGoingOff: boolean) => void = () => undefined;
+  say: (isShuttingDown: boolean) => void = () => undefined;
 
-  async follow(onChange: (isGoingOff: boolean) => void, signal: AbortSignal): Promise<void> {
+  async follow(onChange: (isShuttingDown: boolean) => void, signal: AbortSignal): Promise<void> {
     this.say = onChange;
     await new Promise((resolve) => signal.addEventListener('abort', resolve));
   }
@@ -28,19 +28,19 @@ class FakeMachine implements Machine {
   }
 }
 
-it('ends pods before the machine goes off, critical ones last, and takes no others', async () => {
-  const machine = new FakeMachine();
+it('terminates pods before a shutdown, critical ones last, and admits no others', async () => {
+  const inhibitor = new FakeMachine();
   const runtime = new HollowRuntime({ clock: systemClock, random: systemRandom });
-  const kubelet = await startTestKubelet({ runtime, adapters: { machine } });
+  const kubelet = await startTestKubelet({ runtime, adapters: { inhibitor } });
   running.push(kubelet);
   const { api } = kubelet;
   putPod(api, { name: 'ordinary' });
   putPod(api, { name: 'critical', spec: { priority: 2_000_001_000 } });
   await until('both are ready', () => isReady(api, 'ordinary') && isReady(api, 'critical'));
-  expect(machine.heldMs).toBe(30_000);
+  expect(inhibitor.heldMs).toBe(30_000);
 
   const order: string[] = [];
-  machine.say(true);
+  inhibitor.say(true);
   await until('both have ended', () => {
     for (const name of ['ordinary', 'critical'])
       if (statusOf(api, name).phase === 'Failed' && !order.includes(name)) order.push(name);
@@ -51,7 +51,7 @@ it('ends pods before the machine goes off, critical ones last, and takes no othe
     reason: 'Terminated',
     message: 'Pod was terminated in response to imminent node shutdown.',
   });
-  await until('the machine may go', () => machine.heldMs === undefined);
+  await until('the machine may go', () => inhibitor.heldMs === undefined);
   const ready = () =>
     (api.get('nodes', '', 'n1') as unknown as Node).status?.conditions?.find(({ type }) => type === 'Ready');
   await until('the node is not ready', () => ready()?.message === 'node is shutting down');
@@ -59,7 +59,7 @@ it('ends pods before the machine goes off, critical ones last, and takes no othe
   putPod(api, { name: 'late' });
   await until('it is refused', () => statusOf(api, 'late').reason === 'NodeShutdown');
 
-  machine.say(false);
+  inhibitor.say(false);
   await until('the node is ready again', () => ready()?.status === 'True');
-  await until('the machine would wait the next time too', () => machine.heldMs === 30_000);
+  await until('the machine would wait the next time too', () => inhibitor.heldMs === 30_000);
 });

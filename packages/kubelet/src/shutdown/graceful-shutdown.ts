@@ -1,19 +1,20 @@
-// Ends the pods of a machine that goes off, in their order, while the machine waits.
+// Graceful node shutdown: delays the machine's shutdown until its pods have terminated, critical pods last.
+// Upstream: pkg/kubelet/nodeshutdown/nodeshutdown_manager_linux.go.
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import type { PodVerdict } from '../pods/pod-environment.ts';
+import type { TerminationReason } from '../pods/pod-environment.ts';
 import type { PodWorkers } from '../pods/pod-workers.ts';
 import { type ShutdownGrace, shutdownWaves } from './plan/shutdown-order.ts';
 
-/** The machine, as far as it tells and can be asked to wait. */
-export interface Machine {
-  /** Calls back with true when it is about to go off, and with false when it stays after all; until the signal. */
-  follow(onChange: (isGoingOff: boolean) => void, signal: AbortSignal): Promise<void>;
-  /** From now on it waits, at most as long as is told, until the function is called. */
+/** Delays a machine's shutdown and reports when one begins. */
+export interface ShutdownInhibitor {
+  /** Calls back with true when a shutdown begins and with false when it is cancelled, until the signal aborts. */
+  follow(onChange: (isShuttingDown: boolean) => void, signal: AbortSignal): Promise<void>;
+  /** Takes an inhibitor lock that delays a shutdown by at most `graceMs`. @returns a function that releases it */
   hold(graceMs: number): Promise<() => void>;
 }
 
 export interface GracefulShutdownOptions {
-  readonly machine: Machine;
+  readonly inhibitor: ShutdownInhibitor;
   readonly grace: ShutdownGrace;
   readonly workers: Pick<PodWorkers, 'active' | 'evict' | 'isOver'>;
   readonly onChange: () => void;
@@ -22,12 +23,12 @@ export interface GracefulShutdownOptions {
 }
 
 const message = 'Pod was terminated in response to imminent node shutdown.';
-const verdict: PodVerdict = {
+const termination: TerminationReason = {
   reason: 'Terminated',
   message,
   disruption: { reason: 'TerminationByKubelet', message },
 };
-const lookMs = 100;
+const pollMs = 100;
 const retryMs = 1_000;
 
 export class GracefulShutdown {
@@ -38,64 +39,65 @@ export class GracefulShutdown {
     this.#options = options;
   }
 
-  /** While true, no pod is taken and the node is not ready. */
-  get isGoingOff(): boolean {
+  /** While true, the node admits no pod and is not ready. */
+  get isShuttingDown(): boolean {
     return this.#ending !== undefined;
   }
 
-  /** Holds the machine and follows it; anew when it stays on after all, and when its manager has been restarted. */
+  /** Takes the lock and watches for a shutdown. Starts over after a cancelled shutdown or a restart of logind. */
   async run(signal: AbortSignal): Promise<void> {
-    const { machine, grace, clock, logger } = this.#options;
-    let isTold = false;
+    const { inhibitor, grace, clock, logger } = this.#options;
+    let hasWarned = false;
     do {
       let release: (() => void) | undefined;
       try {
-        release = await machine.hold(grace.allMs);
+        release = await inhibitor.hold(grace.allMs);
         const held = release;
-        isTold = false;
+        hasWarned = false;
         const round = new AbortController();
-        const onChange = (isGoingOff: boolean): void => {
-          this.#changed(isGoingOff, held, signal);
-          // It was let go when its pods had ended.
-          if (!isGoingOff) round.abort();
+        const onChange = (isShuttingDown: boolean): void => {
+          this.#changed(isShuttingDown, held, signal);
+          // The shutdown was cancelled after the lock was released, so a new one is needed.
+          if (!isShuttingDown) round.abort();
         };
-        await machine.follow(onChange, AbortSignal.any([signal, round.signal]));
+        await inhibitor.follow(onChange, AbortSignal.any([signal, round.signal]));
       } catch (error) {
-        if (!isTold) logger.warn({ err: error }, 'this machine would not wait for its pods when it goes off');
-        isTold = true;
+        if (!hasWarned)
+          logger.warn({ err: error }, 'cannot take the inhibitor lock: a shutdown will not wait for pods');
+        hasWarned = true;
       }
-      // While pods end, their end lets it go.
-      if (!this.isGoingOff) release?.();
+      // During a shutdown the lock is released once the pods have terminated.
+      if (!this.isShuttingDown) release?.();
     } while (await pause(clock, retryMs, signal));
   }
 
-  #changed(isGoingOff: boolean, release: () => void, signal: AbortSignal): void {
+  #changed(isShuttingDown: boolean, release: () => void, signal: AbortSignal): void {
     const { logger, onChange } = this.#options;
-    if (isGoingOff === this.isGoingOff) return;
-    if (!isGoingOff) {
+    if (isShuttingDown === this.isShuttingDown) return;
+    if (!isShuttingDown) {
       this.#ending?.abort();
       this.#ending = undefined;
-      logger.info({}, 'the machine stays on');
+      logger.info({}, 'the node shutdown was cancelled');
       onChange();
       return;
     }
     const ending = new AbortController();
     this.#ending = ending;
-    logger.info({}, 'the machine goes off');
+    logger.info({}, 'the node is shutting down');
     onChange();
-    this.#endAll(AbortSignal.any([signal, ending.signal]))
-      .catch((error: unknown) => logger.error({ err: error }, 'pods could not be ended before the machine goes off'))
+    this.#terminatePods(AbortSignal.any([signal, ending.signal]))
+      .catch((error: unknown) => logger.error({ err: error }, 'cannot terminate the pods before the node shuts down'))
       .finally(release);
   }
 
-  async #endAll(signal: AbortSignal): Promise<void> {
+  async #terminatePods(signal: AbortSignal): Promise<void> {
     const { workers, grace, clock } = this.#options;
     for (const wave of shutdownWaves(workers.active(), grace)) {
       const untilMs = clock.monotonicMs() + wave.graceMs;
       const uids = wave.pods.map(({ metadata }) => metadata?.uid ?? '');
-      for (const uid of uids) workers.evict(uid, verdict, wave.graceMs);
+      for (const uid of uids) workers.evict(uid, termination, wave.graceMs);
       while (!uids.every((uid) => workers.isOver(uid)) && clock.monotonicMs() < untilMs) {
-        if (!(await pause(clock, lookMs, signal))) return;
+        if (!(await pause(clock, pollMs, signal))) return;
       }
     }
   }

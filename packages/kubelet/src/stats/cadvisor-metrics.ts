@@ -1,7 +1,7 @@
-// GET /metrics/cadvisor: the names that dashboards and rules of Prometheus ask for, as far as we have the figure.
+// GET /metrics/cadvisor: those of cAdvisor's metrics that common dashboards and rules use and this kubelet can measure.
 
 import type { Pod } from '@wherry/api';
-import { podGroup } from '../cgroups/plan/pod-cgroup.ts';
+import { podCgroupPath } from '../cgroups/plan/pod-cgroup.ts';
 import type { InterfaceCounters, MemoryUsage } from '../cgroups/plan/resource-usage.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import { qosClass } from '../podspec/qos.ts';
@@ -17,7 +17,7 @@ interface Group {
   readonly startedAtMs: number;
 }
 
-const memoryFigures: readonly (readonly [name: string, help: string, read: (memory: MemoryUsage) => number])[] = [
+const memoryMetrics: readonly (readonly [name: string, help: string, read: (memory: MemoryUsage) => number])[] = [
   [
     'container_memory_usage_bytes',
     'Current memory usage in bytes, including all memory regardless of when it was accessed',
@@ -28,7 +28,7 @@ const memoryFigures: readonly (readonly [name: string, help: string, read: (memo
   ['container_spec_memory_limit_bytes', 'Memory limit for the container.', (memory) => memory.limitBytes ?? 0],
 ];
 
-const networkFigures: readonly (readonly [
+const networkMetrics: readonly (readonly [
   name: string,
   help: string,
   field: Exclude<keyof InterfaceCounters, 'name'>,
@@ -47,8 +47,8 @@ function labelsOf(id: string, container = '', image = '', name = '', namespace =
   return { container, id, image, name, namespace, pod };
 }
 
-/** As upstream's nodes name it, wherever this one's groups lie. */
-const groupOf = (pod: Pod): string => `/${podGroup(qosClass(pod), pod.metadata?.uid ?? '')}`;
+/** Upstream's cgroup path, whatever the real path is on this node. */
+const groupOf = (pod: Pod): string => `/${podCgroupPath(qosClass(pod), pod.metadata?.uid ?? '')}`;
 
 function groupsOf(node: MeasuredNode): readonly Group[] {
   return [
@@ -65,17 +65,17 @@ function groupsOf(node: MeasuredNode): readonly Group[] {
         };
       });
       if (total === undefined) return inside;
-      const startedAtMs = Math.min(...inside.map((one) => one.startedAtMs));
+      const startedAtMs = Math.min(...inside.map((item) => item.startedAtMs));
       return [{ labels: labelsOf(group, '', '', '', namespace, name), measured: total, startedAtMs }, ...inside];
     }),
   ];
 }
 
-/** A pod's network is counted for its sandbox, as upstream's. */
+/** As upstream, a pod's network usage is attributed to its sandbox. */
 function networkSamples(node: MeasuredNode, directory: PodDirectory, field: Exclude<keyof InterfaceCounters, 'name'>) {
   const atMs = node.total.usage.atMs;
   const samplesOf = (labels: Sample['labels'], interfaces: readonly InterfaceCounters[]): readonly Sample[] =>
-    interfaces.map((one) => ({ labels: { ...labels, interface: one.name }, value: one[field], atMs }));
+    interfaces.map((item) => ({ labels: { ...labels, interface: item.name }, value: item[field], atMs }));
   const sandboxLabels = ({ pod }: MeasuredPod) => {
     const { name = '', namespace = '', uid = '' } = pod.metadata ?? {};
     const runtime = directory.runtimePod(uid);
@@ -104,7 +104,7 @@ export function cadvisorMetrics(node: MeasuredNode, directory: PodDirectory, cpu
   );
   return [
     { ...cpu, samples: cpu.samples.map((sample) => ({ ...sample, labels: { ...sample.labels, cpu: 'total' } })) },
-    ...memoryFigures.map(([name, help, read]) =>
+    ...memoryMetrics.map(([name, help, read]) =>
       family(name, help, 'gauge', ({ measured }) => read(measured.usage.memory)),
     ),
     {
@@ -124,10 +124,10 @@ export function cadvisorMetrics(node: MeasuredNode, directory: PodDirectory, cpu
         },
       ]),
     },
-    ...networkFigures.map(
-      ([name, what, field]): Family => ({
+    ...networkMetrics.map(
+      ([name, description, field]): Family => ({
         name: `container_network_${name}_total`,
-        help: `Cumulative count of ${what}`,
+        help: `Cumulative count of ${description}`,
         type: 'counter',
         samples: networkSamples(node, directory, field),
       }),

@@ -1,4 +1,4 @@
-// How much CPU something uses now, from counters that are read whenever somebody asks.
+// Computes CPU usage rates from cumulative counters, which are read at each request.
 
 interface Reading {
   readonly atMs: number;
@@ -6,27 +6,27 @@ interface Reading {
   readonly nanoCores: number;
 }
 
-/** Two readers that ask one after the other must not get the rate of the moment between them. */
+/** Minimum window of a rate, so that two requests in quick succession do not get a noisy value. */
 const windowMsMin = 5_000;
 
 export class CpuRates {
   #readings = new Map<string, Reading>();
   #seen = new Map<string, Reading>();
 
-  /** Thousand-millionths of a CPU since the last reading that is old enough; since the start at first. */
+  /** Nanocores since the last reading that is old enough, or at first since the start. */
   rate(key: string, { atMs, cpuNanos }: Pick<Reading, 'atMs' | 'cpuNanos'>, startedAtMs: number): number {
     const before = this.#readings.get(key);
     const isFresh = before !== undefined && atMs - before.atMs < windowMsMin;
-    const from = before ?? { atMs: startedAtMs, cpuNanos: 0 };
-    const elapsedMs = atMs - from.atMs;
-    const used = Math.max(0, cpuNanos - from.cpuNanos);
+    const start = before ?? { atMs: startedAtMs, cpuNanos: 0 };
+    const elapsedMs = atMs - start.atMs;
+    const used = Math.max(0, cpuNanos - start.cpuNanos);
     const nanoCores = elapsedMs > 0 ? Math.round((used * 1000) / elapsedMs) : 0;
     const reading = isFresh ? before : { atMs, cpuNanos, nanoCores };
     this.#seen.set(key, reading);
     return reading.nanoCores;
   }
 
-  /** Forgets everything that was not asked for since the last call. */
+  /** Drops the keys that were not read since the last call. */
   forgetOthers(): void {
     this.#readings = this.#seen;
     this.#seen = new Map();

@@ -1,8 +1,9 @@
-// What folders and files take on the disk. Walking through them is slow, so an answer is good for a minute, as upstream's.
+// Measures the disk usage of files and directories. Walking them is slow, so results are cached for a minute, as
+// upstream.
 import { lstat, opendir, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Clock, pause } from '@wherry/daemon';
-import { Gate } from '../concurrency/semaphore.ts';
+import { Semaphore } from '../concurrency/semaphore.ts';
 
 export interface DiskUse {
   readonly bytes: number;
@@ -16,58 +17,58 @@ export interface FileSystem {
   readonly inodes: number;
 }
 
-interface Answer {
+interface CacheEntry {
   readonly atMs: number;
   readonly use: Promise<DiskUse>;
 }
 
-const answerMs = 60_000;
+const cacheMs = 60_000;
 const walksMax = 2;
 const bytesPerBlock = 512;
-const answersMax = 2_000;
+const cacheEntriesMax = 2_000;
 
 export class DiskUsage {
   readonly #clock: Clock;
-  readonly #walks = new Gate(walksMax);
-  readonly #answers = new Map<string, Answer>();
+  readonly #walks = new Semaphore(walksMax);
+  readonly #cache = new Map<string, CacheEntry>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Of a file, or of a folder with everything below it on the same file system; nothing when it has gone. */
+  /** The usage of a file or directory tree, within one file system. Zero if it does not exist. */
   use(path: string): Promise<DiskUse> {
-    return this.#kept(path, () => walk(path));
+    return this.#cached(path, () => walk(path));
   }
 
-  /** Of something that only the runtime can measure; it counts no inodes. */
+  /** Caches a size that only the runtime can measure. It has no inode count. */
   measured(id: string, bytes: () => Promise<number>): Promise<DiskUse> {
-    return this.#kept(id, async () => ({ bytes: await bytes(), inodes: 0 }));
+    return this.#cached(id, async () => ({ bytes: await bytes(), inodes: 0 }));
   }
 
-  #kept(key: string, measure: () => Promise<DiskUse>): Promise<DiskUse> {
+  #cached(key: string, measure: () => Promise<DiskUse>): Promise<DiskUse> {
     const atMs = this.#clock.now();
-    const known = this.#answers.get(key);
-    if (known !== undefined && atMs - known.atMs < answerMs) return known.use;
+    const known = this.#cache.get(key);
+    if (known !== undefined && atMs - known.atMs < cacheMs) return known.use;
     const use = this.#walks.run(measure);
-    this.#answers.delete(key);
-    this.#answers.set(key, { atMs, use });
-    for (const [oldest, answer] of this.#answers) {
-      if (this.#answers.size <= answersMax && atMs - answer.atMs < answerMs) break;
-      this.#answers.delete(oldest);
+    this.#cache.delete(key);
+    this.#cache.set(key, { atMs, use });
+    for (const [oldest, result] of this.#cache) {
+      if (this.#cache.size <= cacheEntriesMax && atMs - result.atMs < cacheMs) break;
+      this.#cache.delete(oldest);
     }
     return use;
   }
 }
 
-/** A volume of somebody's may be large, or its server away: what is being measured is told at the next question. */
-const patienceMs = 1_000;
+/** A volume may be large or its server down. A slow measurement is left out, and shows in a later request. */
+const waitMsMax = 1_000;
 
-export async function soon<T>(answer: Promise<T>, clock: Clock): Promise<T | undefined> {
+export async function unlessSlow<T>(result: Promise<T>, clock: Clock): Promise<T | undefined> {
   const late = new AbortController();
-  const patience = pause(clock, patienceMs, late.signal).then(() => undefined);
+  const timeout = pause(clock, waitMsMax, late.signal).then(() => undefined);
   try {
-    return await Promise.race([answer, patience]);
+    return await Promise.race([result, timeout]);
   } finally {
     late.abort();
   }
@@ -82,7 +83,7 @@ export async function ifThere<T>(read: () => Promise<T>): Promise<T | undefined>
   try {
     return await read();
   } catch (error) {
-    // It went while we were looking, or is not ours to look into.
+    // The file was removed meanwhile, or may not be read.
     if (error instanceof Error && 'code' in error) return undefined;
     throw error;
   }
@@ -96,15 +97,15 @@ async function walk(path: string): Promise<DiskUse> {
   const folders = top.isDirectory() ? [path] : [];
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
     const parent = folder;
-    // A folder may also go between its opening and its end.
+    // A directory may also be removed while it is read.
     await ifThere(async () => {
       for await (const entry of await opendir(parent)) {
         const child = join(parent, entry.name);
-        const facts = await ifThere(() => lstat(child));
-        if (facts === undefined || facts.dev !== top.dev) continue;
-        bytes += facts.blocks * bytesPerBlock;
+        const stats = await ifThere(() => lstat(child));
+        if (stats === undefined || stats.dev !== top.dev) continue;
+        bytes += stats.blocks * bytesPerBlock;
         inodes++;
-        if (facts.isDirectory()) folders.push(child);
+        if (stats.isDirectory()) folders.push(child);
       }
     });
   }

@@ -1,16 +1,16 @@
-// What is used beside the pods: by the whole machine where it is the node, by this very process where nodes share one.
+// Usage outside of pods: that of the whole machine for a real node, and that of this process for virtual nodes.
 import { readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import type { Clock } from '@wherry/daemon';
-import { ControlGroups } from '../cgroups/cgroup-files.ts';
+import { CgroupReader } from '../cgroups/cgroup-files.ts';
 import { type InterfaceCounters, interfaceCounters, type ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 
 export interface Machine {
-  /** Of everything that runs on it, or in this container if it is one. */
+  /** The whole machine, or the container that this process runs in. */
   total(): ResourceUsage;
-  /** Of this kubelet. */
+  /** This kubelet process. */
   ownProcess(): ResourceUsage;
-  /** Of the network namespace of that process; of the node itself without one. Empty when the process has gone. */
+  /** The interfaces in the network namespace of `pid`, by default the node's. Empty if the process has exited. */
   interfaces(pid?: number): readonly InterfaceCounters[];
 }
 
@@ -22,7 +22,7 @@ function numberIn(text: string, pattern: RegExp): number {
 }
 
 export function linuxMachine(clock: Clock): Machine {
-  const groups = new ControlGroups();
+  const groups = new CgroupReader();
   return {
     total() {
       const container = groups.container(clock.now());

@@ -1,4 +1,4 @@
-// One look at what a node, its pods and their containers use. Everything that is served about it begins here.
+// Measures the usage of a node, its pods and their containers. All statistics endpoints are built from this snapshot.
 
 import type { Pod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
@@ -11,7 +11,7 @@ import type { Machine } from './machine.ts';
 
 export interface Measured {
   readonly usage: ResourceUsage;
-  /** CPU in use now, in thousand-millionths of one. */
+  /** Current CPU usage, in billionths of a core. */
   readonly nanoCores: number;
 }
 
@@ -32,7 +32,7 @@ export interface MeasuredNode {
   readonly startedAtMs: number;
   readonly memoryCapacityBytes: number;
   readonly total: Measured;
-  /** What all pods use, and what this kubelet does; the latter not on hollow nodes. */
+  /** The usage of all pods, and of the kubelet (absent on hollow nodes). */
   readonly parts: { readonly pods: Measured; readonly kubelet?: Measured };
   readonly interfaces: readonly InterfaceCounters[];
   readonly pods: readonly MeasuredPod[];
@@ -52,9 +52,9 @@ export class NodeMeter {
   readonly #options: NodeMeterOptions;
   readonly #startedAtMs: number;
   readonly #rates = new CpuRates();
-  /** CPU time by container at the last look. */
+  /** CPU time by container at the last measurement. */
   #counted = new Map<string, number>();
-  /** CPU time of all pods, those that have gone included: counters never go back. */
+  /** CPU time of all pods, including deleted ones, so that the counter never decreases. */
   #podNanos = 0;
 
   constructor(options: NodeMeterOptions) {
@@ -107,12 +107,12 @@ export class NodeMeter {
       pod,
       containers,
       total: containers.length === 0 ? undefined : this.#total(containers, sandbox),
-      // The node's own network is nobody's in particular.
+      // Traffic on the host network cannot be attributed to a pod.
       interfaces: pid === undefined || pod.spec?.hostNetwork === true ? [] : (machine?.interfaces(pid) ?? []),
     };
   }
 
-  /** As the pod's own control group counts it: what containers have used that have gone, and what lies in memory volumes, too. */
+  /** Prefers the pod's cgroup, which also counts exited containers and memory-backed volumes. */
   #total(containers: readonly MeasuredContainer[], sandbox: RuntimeSandbox | undefined): Measured {
     const sum = sumUsage(containers.map(({ usage }) => usage));
     const whole = sandbox && this.#options.runtime.podUsage(sandbox.id);

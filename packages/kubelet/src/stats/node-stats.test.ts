@@ -90,7 +90,7 @@ beforeEach(() => {
 const meterOf = () => new NodeMeter({ nodeName: 'n', memoryCapacityBytes: 1000, directory, runtime, machine, clock });
 
 describe('NodeMeter', () => {
-  it('tells the rate since the start first, then since the last look but for those that follow at once', async () => {
+  it('computes the rate since the start at first, then since the last reading that is old enough', async () => {
     const meter = meterOf();
     const rateAfter = async (ms: number, cpuSeconds: number) => {
       await clock.advance(ms);
@@ -194,7 +194,7 @@ describe('NodeStats', () => {
     expect(text.match(/^# TYPE/gm)).toHaveLength(6);
   });
 
-  it('leaves out volumes that go while it looks', async () => {
+  it('leaves out volumes that are removed during the measurement', async () => {
     volumePath = '/not/there';
     const summary = JSON.parse((await answer('/stats/summary')) ?? '') as object;
     expect(summary).toMatchObject({ pods: [{ podRef: { name: 'web' }, 'ephemeral-storage': {} }] });

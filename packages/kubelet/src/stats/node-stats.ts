@@ -1,4 +1,4 @@
-// What :10250 answers about the use of resources: one object for each node.
+// Serves one node's statistics endpoints.
 
 import type { Clock } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
@@ -21,15 +21,15 @@ export interface NodeStatsOptions {
   readonly directory: PodDirectory;
   readonly runtime: Runtime;
   readonly clock: Clock;
-  /** How often probes succeeded and failed. */
+  /** The counters of probe results. */
   readonly probes: () => readonly Family[];
-  /** undefined on hollow nodes, which are nowhere. */
+  /** Undefined on hollow nodes, which have no machine or disk. */
   readonly place:
     | (Pick<NodeDisks, 'rootDirectory' | 'persistent'> & { readonly machine: Machine; readonly run: RunCommand })
     | undefined;
 }
 
-export interface StatsAnswer {
+export interface StatsResponse {
   readonly contentType: string;
   readonly body: string;
 }
@@ -65,7 +65,7 @@ export class NodeStats {
   }
 
   /** @returns undefined for any other path */
-  async answer({ pathname, searchParams }: URL): Promise<StatsAnswer | undefined> {
+  async answer({ pathname, searchParams }: URL): Promise<StatsResponse | undefined> {
     const { meter, directory, cpus, probes } = this.#options;
     switch (pathname) {
       case '/stats/summary':
@@ -81,20 +81,21 @@ export class NodeStats {
     }
   }
 
-  /** Figures of volumes, which stand among the kubelet's own metrics. */
+  /** Volume statistics, which are part of the kubelet's own /metrics. */
   async volumes(): Promise<string> {
     const { directory, disks } = this.#options;
     return disks === undefined ? '' : exposition(await volumeMetrics(directory.list(), disks));
   }
 
-  async #summary(isShort: boolean): Promise<StatsAnswer> {
+  async #summary(onlyCpuAndMemory: boolean): Promise<StatsResponse> {
     const { meter, disks } = this.#options;
     const node = meter.measure();
-    const summary = isShort || disks === undefined ? cpuAndMemorySummary(node) : await fullSummary(node, disks);
+    const summary =
+      onlyCpuAndMemory || disks === undefined ? cpuAndMemorySummary(node) : await fullSummary(node, disks);
     return { contentType: 'application/json', body: JSON.stringify(summary) };
   }
 }
 
-function asText(families: readonly Family[]): StatsAnswer {
+function asText(families: readonly Family[]): StatsResponse {
   return { contentType: expositionContentType, body: exposition(families) };
 }

@@ -2,7 +2,7 @@ import { systemClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { type NodeDisks, podDisks } from './pod-disks.ts';
 
-it('a persistent volume that takes long to measure holds nobody up', async () => {
+it('a persistent volume that is slow to measure does not delay the response', async () => {
   const disks = {
     rootDirectory: '/not/there',
     persistent: () => new Map([['data', { path: '/large', kind: 'files', readOnly: false }]]),

@@ -4,18 +4,18 @@ import type { Clock } from '@wherry/daemon';
 import type { PodUsage } from '../eviction/plan/eviction.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
-import { volumePlaces } from '../volumes/volume-directories.ts';
-import { type DiskUsage, type DiskUse, type FileSystem, soon } from './disk-usage.ts';
+import { volumeDirectories } from '../volumes/volume-directories.ts';
+import { type DiskUsage, type DiskUse, type FileSystem, unlessSlow } from './disk-usage.ts';
 import type { MeasuredContainer, MeasuredPod } from './node-meter.ts';
 import type { VolumeMeter } from './volume-meter.ts';
 
-/** Where a real node keeps its things. */
+/** What is needed to measure disk usage on a real node. */
 export interface NodeDisks {
   readonly rootDirectory: string;
-  /** Volumes of a pod that outlive it. */
+  /** The pod's persistent volumes. */
   readonly persistent: (podUid: string) => HostVolumes;
   readonly usage: DiskUsage;
-  /** For volumes that are not the node's own files. */
+  /** Measures persistent volumes, which may be remote. */
   readonly volumes: VolumeMeter;
   readonly runtime: Runtime;
   readonly clock: Clock;
@@ -31,60 +31,60 @@ interface VolumeDisk {
   readonly name: string;
   readonly path: string;
   readonly use: DiskUse;
-  /** undefined: it can be asked at the path. */
+  /** Undefined for a local volume, whose file system is read from its path. */
   readonly system?: FileSystem;
 }
 
 export interface PodDisks {
   readonly containers: readonly ContainerDisks[];
   readonly volumes: readonly VolumeDisk[];
-  /** Everything that goes with the pod. */
+  /** The pod's ephemeral storage usage. */
   readonly ephemeral: DiskUse;
 }
 
-const nothing: DiskUse = { bytes: 0, inodes: 0 };
+const zeroUsage: DiskUse = { bytes: 0, inodes: 0 };
 
-function together(uses: readonly DiskUse[]): DiskUse {
-  return uses.reduce((sum, one) => ({ bytes: sum.bytes + one.bytes, inodes: sum.inodes + one.inodes }), nothing);
+function sumUsage(uses: readonly DiskUse[]): DiskUse {
+  return uses.reduce((sum, item) => ({ bytes: sum.bytes + item.bytes, inodes: sum.inodes + item.inodes }), zeroUsage);
 }
 
 async function containerDisks({ container }: MeasuredContainer, disks: NodeDisks): Promise<ContainerDisks> {
   const { writableLayer, log } = disks.runtime.disk(container.id);
   const layerUse = async (): Promise<DiskUse> => {
-    if (writableLayer === undefined) return nothing;
+    if (writableLayer === undefined) return zeroUsage;
     return typeof writableLayer === 'string'
       ? disks.usage.use(writableLayer)
       : disks.usage.measured(container.id, writableLayer);
   };
   const [layer, logs] = await Promise.all([
     layerUse(),
-    // In a folder of its own, with what was rotated away.
-    log === undefined ? nothing : disks.usage.use(dirname(log)),
+    // The log has its own directory, which also holds the rotated files.
+    log === undefined ? zeroUsage : disks.usage.use(dirname(log)),
   ]);
   return { name: container.name, layer, logs };
 }
 
 export async function podDisks({ pod, containers }: MeasuredPod, disks: NodeDisks): Promise<PodDisks> {
   const uid = pod.metadata?.uid ?? '';
-  const own = (await volumePlaces(disks.rootDirectory, uid)).map(
+  const own = (await volumeDirectories(disks.rootDirectory, uid)).map(
     async ({ name, path }): Promise<VolumeDisk[]> => [{ name, path, use: await disks.usage.use(path) }],
   );
   const persistent = [...disks.persistent(uid)].map(async ([name, { kind, path }]) => {
-    const figures = kind === 'files' ? await soon(disks.volumes.measure(path), disks.clock) : undefined;
-    return figures === undefined ? [] : [{ name, path, ...figures }];
+    const measured = kind === 'files' ? await unlessSlow(disks.volumes.measure(path), disks.clock) : undefined;
+    return measured === undefined ? [] : [{ name, path, ...measured }];
   });
   const volumes = (await Promise.all([...own, ...persistent])).flat();
-  const perContainer = await Promise.all(containers.map((one) => containerDisks(one, disks)));
+  const perContainer = await Promise.all(containers.map((item) => containerDisks(item, disks)));
   const isEphemeral = (name: string) => {
     const source = pod.spec?.volumes?.find((volume) => volume.name === name);
     return source?.emptyDir !== undefined && source.emptyDir.medium !== 'Memory';
   };
   const local = volumes.filter(({ name }) => isEphemeral(name)).map(({ use }) => use);
   const written = perContainer.flatMap(({ layer, logs }) => [layer, logs]);
-  return { containers: perContainer, volumes, ephemeral: together([...written, ...local]) };
+  return { containers: perContainer, volumes, ephemeral: sumUsage([...written, ...local]) };
 }
 
-/** As evictions want to know it. */
+/** The pod's usage for the eviction manager. */
 export async function podUsage(measured: MeasuredPod, disks: NodeDisks): Promise<PodUsage> {
   const { containers, volumes, ephemeral } = await podDisks(measured, disks);
   const { total, pod } = measured;

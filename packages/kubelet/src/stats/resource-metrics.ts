@@ -1,4 +1,5 @@
-// GET /metrics/resource: what autoscalers and `kubectl top` live on. Names, labels and units are upstream's stable ones.
+// GET /metrics/resource, the source of the metrics-server. Names, labels and units are upstream's stable ones.
+// Upstream: pkg/kubelet/metrics/collectors/resource_metrics.go.
 import type { Family, Sample } from '../prometheus/exposition.ts';
 import type { Measured, MeasuredContainer, MeasuredNode } from './node-meter.ts';
 
@@ -18,7 +19,7 @@ const memory = ({ usage }: Measured, labels: Sample['labels']): Sample => ({
 export function resourceMetrics(node: MeasuredNode): readonly Family[] {
   const pods = node.pods.flatMap(({ pod, total }) => (total === undefined ? [] : [{ total, labels: podLabels(pod) }]));
   const containers = node.pods.flatMap(({ pod, containers: all }) =>
-    all.map((one) => ({ one, labels: { container: one.container.name, ...podLabels(pod) } })),
+    all.map((measured) => ({ measured, labels: { container: measured.container.name, ...podLabels(pod) } })),
   );
   const startedAt = ({ container }: MeasuredContainer) => (container.startedAtMs ?? container.createdAtMs) / 1000;
   return [
@@ -26,19 +27,19 @@ export function resourceMetrics(node: MeasuredNode): readonly Family[] {
       name: 'container_cpu_usage_seconds_total',
       help: '[STABLE] Cumulative cpu time consumed by the container in core-seconds',
       type: 'counter',
-      samples: containers.map(({ one, labels }) => cpu(one, labels)),
+      samples: containers.map(({ measured, labels }) => cpu(measured, labels)),
     },
     {
       name: 'container_memory_working_set_bytes',
       help: '[STABLE] Current working set of the container in bytes',
       type: 'gauge',
-      samples: containers.map(({ one, labels }) => memory(one, labels)),
+      samples: containers.map(({ measured, labels }) => memory(measured, labels)),
     },
     {
       name: 'container_start_time_seconds',
       help: '[STABLE] Start time of the container since unix epoch in seconds',
       type: 'gauge',
-      samples: containers.map(({ one, labels }) => ({ labels, value: startedAt(one) })),
+      samples: containers.map(({ measured, labels }) => ({ labels, value: startedAt(measured) })),
     },
     {
       name: 'node_cpu_usage_seconds_total',

@@ -1,46 +1,46 @@
-// How full persistent volumes are. They may lie with a file server or a driver that never answers, so other processes look.
+// Measures persistent volumes. A file server or driver may never answer, so child processes do the reading.
 import type { Clock } from '@wherry/daemon';
-import { Gate } from '../concurrency/semaphore.ts';
+import { Semaphore } from '../concurrency/semaphore.ts';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import type { DiskUse, FileSystem } from './disk-usage.ts';
 
-export interface VolumeFigures {
+export interface VolumeStats {
   readonly use: DiskUse;
   readonly system: FileSystem;
 }
 
-interface Answer {
+interface CacheEntry {
   readonly atMs: number;
-  readonly figures: Promise<VolumeFigures | undefined>;
+  readonly stats: Promise<VolumeStats | undefined>;
 }
 
-const answerMs = 60_000;
+const cacheMs = 60_000;
 const walksMax = 2;
 const systemMsMax = 5_000;
-/** A volume with more files than can be counted in this time has no figures. */
+/** A volume whose files cannot be counted in this time gets no statistics. */
 const walkMsMax = 120_000;
 
 export class VolumeMeter {
   readonly #run: RunCommand;
   readonly #clock: Clock;
-  readonly #walks = new Gate(walksMax);
-  readonly #answers = new Map<string, Answer>();
+  readonly #walks = new Semaphore(walksMax);
+  readonly #cache = new Map<string, CacheEntry>();
 
   constructor(run: RunCommand, clock: Clock) {
     this.#run = run;
     this.#clock = clock;
   }
 
-  /** Good for a minute. @returns undefined when the volume has gone or does not answer */
-  measure(path: string): Promise<VolumeFigures | undefined> {
+  /** Cached for a minute. @returns undefined when the volume is gone or does not respond */
+  measure(path: string): Promise<VolumeStats | undefined> {
     const atMs = this.#clock.now();
-    for (const [known, answer] of this.#answers) if (atMs - answer.atMs >= answerMs) this.#answers.delete(known);
-    const answer = this.#answers.get(path) ?? { atMs, figures: this.#look(path) };
-    this.#answers.set(path, answer);
-    return answer.figures;
+    for (const [known, entry] of this.#cache) if (atMs - entry.atMs >= cacheMs) this.#cache.delete(known);
+    const entry = this.#cache.get(path) ?? { atMs, stats: this.#read(path) };
+    this.#cache.set(path, entry);
+    return entry.stats;
   }
 
-  async #look(path: string): Promise<VolumeFigures | undefined> {
+  async #read(path: string): Promise<VolumeStats | undefined> {
     try {
       const format = '--format=%S %b %a %c %d';
       const text = await this.#run('stat', ['--file-system', format, '--', path], { timeoutMs: systemMsMax });
@@ -62,13 +62,13 @@ export class VolumeMeter {
     }
   }
 
-  async #sum(what: string, path: string): Promise<number> {
-    const args = ['--summarize', '--one-file-system', what, '--', path];
+  async #sum(unitFlag: string, path: string): Promise<number> {
+    const args = ['--summarize', '--one-file-system', unitFlag, '--', path];
     try {
       return Number.parseInt(await this.#run('du', args, { timeoutMs: walkMsMax }), 10);
     } catch (error) {
-      // Files that went meanwhile make it complain; it counts the others.
-      const sum = error instanceof CommandError && !error.isLate ? Number.parseInt(error.output, 10) : Number.NaN;
+      // du fails for files that were removed meanwhile, but still prints the sum of the others.
+      const sum = error instanceof CommandError && !error.timedOut ? Number.parseInt(error.output, 10) : Number.NaN;
       if (Number.isNaN(sum)) throw error;
       return sum;
     }

@@ -1,15 +1,15 @@
-// How full the volumes of claims are: `kubelet_volume_stats_*`, part of the kubelet's own /metrics.
+// `kubelet_volume_stats_*` for PersistentVolumeClaims, part of the kubelet's own /metrics.
 import { claimNameOf, type Pod } from '@wherry/api';
 import type { Family, Sample } from '../prometheus/exposition.ts';
-import { soon } from './disk-usage.ts';
+import { unlessSlow } from './disk-usage.ts';
 import type { NodeDisks } from './pod-disks.ts';
-import type { VolumeFigures } from './volume-meter.ts';
+import type { VolumeStats } from './volume-meter.ts';
 
-interface ClaimUse extends VolumeFigures {
+interface ClaimUse extends VolumeStats {
   readonly labels: Sample['labels'];
 }
 
-const figures: readonly (readonly [name: string, help: string, read: (claim: ClaimUse) => number])[] = [
+const metrics: readonly (readonly [name: string, help: string, read: (claim: ClaimUse) => number])[] = [
   ['capacity_bytes', 'Capacity in bytes of the volume', ({ system }) => system.capacityBytes],
   ['available_bytes', 'Number of available bytes in the volume', ({ system }) => system.availableBytes],
   ['used_bytes', 'Number of used bytes in the volume', ({ use }) => use.bytes],
@@ -18,27 +18,27 @@ const figures: readonly (readonly [name: string, help: string, read: (claim: Cla
   ['inodes_used', 'Number of used inodes in the volume', ({ use }) => use.inodes],
 ];
 
-async function claimsOf(pod: Pod, disks: NodeDisks): Promise<readonly ClaimUse[]> {
+async function measureClaims(pod: Pod, disks: NodeDisks): Promise<readonly ClaimUse[]> {
   const persistent = disks.persistent(pod.metadata?.uid ?? '');
   const found = await Promise.all(
     (pod.spec?.volumes ?? []).map(async (volume) => {
       const claim = claimNameOf(pod, volume);
       const place = persistent.get(volume.name);
       if (claim === undefined || place?.kind !== 'files') return [];
-      const figures = await soon(disks.volumes.measure(place.path), disks.clock);
-      if (figures === undefined) return [];
+      const stats = await unlessSlow(disks.volumes.measure(place.path), disks.clock);
+      if (stats === undefined) return [];
       const labels = { namespace: pod.metadata?.namespace ?? '', persistentvolumeclaim: claim };
-      return [{ labels, ...figures }];
+      return [{ labels, ...stats }];
     }),
   );
   return found.flat();
 }
 
 export async function volumeMetrics(pods: readonly Pod[], disks: NodeDisks): Promise<readonly Family[]> {
-  const all = (await Promise.all(pods.map((pod) => claimsOf(pod, disks)))).flat();
+  const all = (await Promise.all(pods.map((pod) => measureClaims(pod, disks)))).flat();
   // Several pods may share a claim.
   const claims = [...new Map(all.map((claim) => [JSON.stringify(claim.labels), claim])).values()];
-  return figures.map(([name, help, read]) => ({
+  return metrics.map(([name, help, read]) => ({
     name: `kubelet_volume_stats_${name}`,
     help: `[ALPHA] ${help}`,
     type: 'gauge',

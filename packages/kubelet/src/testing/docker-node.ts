@@ -3,7 +3,7 @@ import { type Logger, silentLogger, systemClock, systemRandom } from '@wherry/da
 import Docker from 'dockerode';
 import { expect } from 'vitest';
 import { runCommand } from '../host/commands.ts';
-import { KernelWiring } from '../network/kernel-plugin.ts';
+import { KernelNetworkPlugin } from '../network/kernel-plugin.ts';
 import { ipv4, ipv6 } from '../network/plan/ip-family.ts';
 import { routeProtocol } from '../network/plan/node-routes.ts';
 import { nodeTable } from '../network/plan/node-ruleset.ts';
@@ -24,15 +24,15 @@ async function makeBusybox(): Promise<void> {
   await runCommand('sh', ['-c', `${archive} | docker import ${change} - ${busybox}`]);
 }
 
-/** What the library knows of the engine's place: $DOCKER_HOST, or where engines usually are. Its types do not tell. */
-interface Place {
+/** dockerode's view of the engine's address: $DOCKER_HOST or the default socket. Its types lack these members. */
+interface Modem {
   readonly host?: string;
   readonly port?: string;
   getSocketPath(): Promise<string> | undefined;
 }
 
 async function engineEndpoint(): Promise<string> {
-  const place = new Docker().modem as unknown as Place;
+  const place = new Docker().modem as unknown as Modem;
   const socket = await place.getSocketPath();
   return socket === undefined ? `tcp://${place.host}:${place.port}` : `unix://${socket}`;
 }
@@ -72,7 +72,7 @@ export class DockerNode {
       ...options,
       config: { drainMs: 300, ...options.config },
       adapters: {
-        wiring: new KernelWiring(runCommand),
+        networkPlugin: new KernelNetworkPlugin(runCommand),
         prober: realProber(this.runtime, systemClock),
         ...options.adapters,
       },
@@ -81,7 +81,7 @@ export class DockerNode {
     return test;
   }
 
-  /** Whatever a test left, it must not disturb the next. */
+  /** Removes whatever a test left behind. */
   async cleanUp(): Promise<void> {
     for (const test of this.#started) await test.stop();
     for (const pod of await this.runtime.list()) {
@@ -114,7 +114,7 @@ export class DockerNode {
   async end({ api }: Pick<TestKubelet, 'api'>): Promise<void> {
     for (const pod of api.list('pods')) api.delete('pods', 'default', pod.metadata.name, 1);
     await until('all pods are gone', () => api.list('pods').length === 0, 15_000);
-    // Its object goes as soon as nothing of a pod can run any more; the rest follows.
+    // A pod's object is deleted as soon as it cannot run any more; its containers follow.
     const left = async () => [
       ...(await this.runtime.list()),
       ...((await runCommand('ip', ['-o', 'link'])).match(/\bwh[0-9a-f]{11}/g) ?? []),

@@ -49,12 +49,12 @@ function mergeByType(old: readonly unknown[], patch: readonly unknown[]): unknow
 
 export class FakeApi implements Transport {
   readonly requests: string[] = [];
-  /** Whom the writes were made as, where a process acts as others. */
+  /** The impersonated users and their requests. */
   readonly actors = new Set<string>();
   readonly #objects = new Map<string, Stored>();
   readonly #watchers = new Set<Watcher>();
   #revision = 1;
-  /** Refuses every request while set, as a server that is away. */
+  /** While true, every request fails as if the server were down. */
   away = false;
 
   async close(): Promise<void> {}

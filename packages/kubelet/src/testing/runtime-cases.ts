@@ -1,4 +1,4 @@
-// What every runtime must do, as cases that any of them can be held against.
+// The cases that every Runtime implementation must pass.
 import type { ContainerSpec, PodIdentity, Runtime, RuntimeHint, SandboxSpec } from '../runtime/runtime.ts';
 
 export interface CaseContext {
@@ -56,7 +56,7 @@ function containerOf(
     graceSeconds: 7,
     image: context.image,
     imageId: 'image-id',
-    imageFacts: { id: context.image, user: '' },
+    imageInfo: { id: context.image, user: '' },
     command: undefined,
     args: context.args,
     environment: new Map(),
@@ -224,7 +224,7 @@ export const runtimeCases: readonly RuntimeCase[] = [
       const image = await context.runtime.image(context.image);
       expectThat(image !== undefined && image.sizeBytes > 0, 'the image is known');
       expectThat((await context.runtime.image('wherry-test/does-not-exist:1')) === undefined, 'another is not');
-      const names = (await context.runtime.images()).flatMap((one) => one.names);
+      const names = (await context.runtime.images()).flatMap((candidate) => candidate.names);
       expectThat(names.includes(context.image), 'it is among the images of the node');
     },
   },

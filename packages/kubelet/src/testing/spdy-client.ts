@@ -1,13 +1,13 @@
 import { Duplex } from 'node:stream';
 import { dataHead, FrameReader, HeaderReader, HeaderWriter, ping, synStream } from '@wherry/daemon/spdy';
 
-/** What a stream of the server sent until its end or reset. */
+/** What the server sent on a stream until its end or reset. */
 export interface Heard {
   readonly text: string;
   readonly reset: boolean;
 }
 
-/** The client's side, as kubectl has it: opens streams, sends, and hears until the end. */
+/** A SPDY client like kubectl's: opens streams, sends, and reads until the end. */
 export class SpdyTestClient {
   readonly #transport: Duplex;
   readonly #headersOut = new HeaderWriter();

@@ -1,4 +1,4 @@
-// What a runtime may be asked for, for tests.
+// Sample runtime specs for tests.
 import type { NodeSettings } from '../runtime/docker/create-options.ts';
 import type { ContainerSpec, SandboxSpec } from '../runtime/runtime.ts';
 
@@ -40,7 +40,7 @@ export const containerSpec: ContainerSpec = {
   graceSeconds: 30,
   image: 'x:1',
   imageId: 'i',
-  imageFacts: { id: 'sha256:1', user: '1000' },
+  imageInfo: { id: 'sha256:1', user: '1000' },
   command: ['/run'],
   args: undefined,
   environment: new Map([['A', 'b']]),

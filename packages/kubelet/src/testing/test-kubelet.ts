@@ -6,7 +6,7 @@ import type { ContainerStatus, Pod, PodSpec, PodStatus } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
 import { createMetrics, type Logger, Scope, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
 import type { KubeletAdapters, KubeletConfig } from '../config/kubelet-config.ts';
-import { hollowAdapters, hollowWiring } from '../hollow/adapters.ts';
+import { hollowAdapters, hollowNetworkPlugin } from '../hollow/adapters.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { runCommand } from '../host/commands.ts';
 import { type Kubelet, startKubelet } from '../kubelet.ts';
@@ -18,7 +18,7 @@ export interface TestKubelet extends AsyncDisposable {
   readonly api: FakeApi;
   readonly kubelet: Kubelet;
   readonly rootDirectory: string;
-  /** Stops the kubelet as a kill would: containers go on. */
+  /** Stops the kubelet as a kill would: its containers keep running. */
   stop(): Promise<void>;
 }
 
@@ -58,7 +58,7 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
     drainMs: 0,
     allowedUnsafeSysctls: [],
     manifestPath: undefined,
-    imageGarbage: { high: 1, low: 1, ageMsMin: 0 },
+    imageGc: { high: 1, low: 1, ageMsMin: 0 },
     eviction: { thresholds: [], transitionMs: 0, softGraceMs: 0 },
     shutdown: { allMs: 30_000, criticalMs: 10_000 },
     ...options.config,
@@ -66,7 +66,7 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
   const kubelet = await startKubelet(config, {
     client: new ApiClient(api),
     runtime: options.runtime,
-    wiring: hollowWiring,
+    networkPlugin: hollowNetworkPlugin,
     prober: realProber(options.runtime, systemClock),
     ...(options.runtime instanceof HollowRuntime && hollowAdapters(options.runtime, systemClock)),
     run: runCommand,
@@ -89,7 +89,7 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
   };
 }
 
-export interface PodWish {
+export interface TestPodOptions {
   readonly name: string;
   readonly spec?: Partial<PodSpec>;
   readonly container?: Partial<PodSpec['containers'][number]>;
@@ -98,21 +98,26 @@ export interface PodWish {
 }
 
 /** Stores a pod that is bound to the test's node already. */
-export function putPod(api: FakeApi, wish: PodWish): Pod {
-  const container = { name: 'c', image: 'wherry-test/busybox:1', imagePullPolicy: 'IfNotPresent', ...wish.container };
+export function putPod(api: FakeApi, options: TestPodOptions): Pod {
+  const container = {
+    name: 'c',
+    image: 'wherry-test/busybox:1',
+    imagePullPolicy: 'IfNotPresent',
+    ...options.container,
+  };
   const spec = {
     nodeName: 'n1',
     restartPolicy: 'Always',
     terminationGracePeriodSeconds: 2,
     containers: [container],
-    ...wish.spec,
+    ...options.spec,
   };
   const metadata = {
-    name: wish.name,
+    name: options.name,
     namespace: 'default',
     generation: 1,
-    labels: wish.labels ?? {},
-    ...(wish.annotations !== undefined && { annotations: wish.annotations }),
+    labels: options.labels ?? {},
+    ...(options.annotations !== undefined && { annotations: options.annotations }),
     uid: systemRandom.uuid(),
   };
   return api.put('pods', { apiVersion: 'v1', kind: 'Pod', metadata, spec, status: { phase: 'Pending' } });
@@ -134,7 +139,7 @@ export function isReady(api: FakeApi, name: string): boolean {
   return statusOf(api, name).conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 }
 
-/** Waits until it holds. @throws Error naming what did not come true */
+/** Polls until the condition holds. @throws Error with `what` on a timeout */
 export async function until(what: string, holds: () => unknown, timeoutMs = 10_000): Promise<void> {
   const endsAtMs = systemClock.monotonicMs() + timeoutMs;
   while (!holds()) {

@@ -1,5 +1,6 @@
-// Files that change all at once for whoever reads them: each version is a directory of its own, and one rename of the
-// `..data` link switches over. User-visible names are links through `..data`.
+// Updates a volume's files atomically. Each version is a directory, and one rename of the `..data` symlink switches to
+// it. The visible names are symlinks through `..data`.
+// Upstream: pkg/volume/util/atomic_writer.go.
 import {
   chmod,
   chown,
@@ -22,7 +23,7 @@ const newDataLink = '..data_tmp';
 export interface AtomicWriteOptions {
   /** Name of this version's directory; unique within the volume, and beginning with `..`. */
   readonly version: string;
-  /** Group that gets the files and folders. */
+  /** The pod's fsGroup, which owns the files and directories. */
   readonly group: number | undefined;
   /** Gives the volume's folder the sticky bit, as the root of a tmpfs has. @default false */
   readonly sticky?: boolean;
@@ -38,7 +39,7 @@ async function exists(path: string): Promise<boolean> {
   }
 }
 
-/** With a group it has the setgid bit, so links made in it get the group too. */
+/** With a group the directory gets the setgid bit, so symlinks created in it get the group too. */
 async function makeFolder(path: string, mode: number, group: number | undefined): Promise<void> {
   await mkdir(path, { recursive: true });
   if (group !== undefined) await chown(path, 0, group);
@@ -57,7 +58,7 @@ async function writeVersion(root: string, payload: Payload, group: number | unde
     await writeFile(target, file.content);
     const { user = 0 } = file;
     if (group !== undefined || user !== 0) await chown(target, user, group ?? 0);
-    // After the chown, which clears set-id bits; and whatever the umask is.
+    // After chown, which clears set-ID bits, and regardless of the umask.
     await chmod(target, file.mode);
   }
 }
@@ -79,7 +80,7 @@ export async function writeAtomically(directory: string, payload: Payload, optio
     const { name } = entry;
     if (name === dataLink || name === options.version || names.has(name)) continue;
     if (name.startsWith('..')) await rm(join(directory, name), { recursive: true, force: true });
-    // What is no link is the mount point of a nested volume.
+    // An entry that is not a symlink is the mount point of a nested volume.
     else if (entry.isSymbolicLink()) await unlink(join(directory, name));
   }
   if (previous !== undefined && previous !== options.version) {
@@ -87,7 +88,7 @@ export async function writeAtomically(directory: string, payload: Payload, optio
   }
 }
 
-/** Directory name of the version in force; undefined if nothing has been written yet. */
+/** The directory name of the current version; undefined before the first write. */
 export async function currentVersion(directory: string): Promise<string | undefined> {
   try {
     return await readlink(join(directory, dataLink));

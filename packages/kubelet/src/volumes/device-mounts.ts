@@ -1,5 +1,5 @@
-// File systems on local block devices: mounted on the node once (upstream's global mount), and from there into the folder of
-// each pod that uses them. Who uses one is read from the kernel's table of mounts.
+// Local volumes on block devices. The file system is mounted once for the node (upstream's global mount) and
+// bind-mounted into each pod's directory. Its users are found in the kernel's mount table.
 import { mkdir, readdir, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CommandError, type RunCommand } from '../host/commands.ts';
@@ -7,7 +7,7 @@ import { mountsBelow, mountTable } from './mount/mounts.ts';
 import { podPaths, podsRoot } from './mount/paths.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
-/** A large disk takes a while. */
+/** Formatting a large disk takes minutes. */
 const formatMsMax = 600_000;
 const fsTypeDefault = 'ext4';
 
@@ -21,7 +21,7 @@ export interface DeviceVolume {
 const globalFolder = (rootDirectory: string): string =>
   join(rootDirectory, 'plugins/kubernetes.io/local-volume/mounts');
 
-/** @returns where the pod finds the files */
+/** @returns the pod's mount point */
 export async function mountDevice(
   run: RunCommand,
   rootDirectory: string,
@@ -42,7 +42,7 @@ export async function mountDevice(
   return own;
 }
 
-/** Unmounts what no pod has any more. */
+/** Unmounts the devices that no pod uses. */
 export async function releaseDevices(run: RunCommand, rootDirectory: string): Promise<void> {
   const folder = globalFolder(rootDirectory);
   const names = await readdir(folder).catch((error: unknown) => {
@@ -63,18 +63,18 @@ export async function releaseDevices(run: RunCommand, rootDirectory: string): Pr
   }
 }
 
-/** The type of what is on the device; undefined when it is blank. */
+/** The device's file system type; undefined if it is blank. */
 async function fileSystemOn(run: RunCommand, device: string): Promise<string | undefined> {
   try {
     const found = await run('blkid', ['-p', '-s', 'TYPE', '-s', 'PTTYPE', '-o', 'export', device]);
     const type = /^TYPE=(.+)$/m.exec(found)?.[1];
     if (type !== undefined) return type;
   } catch (error) {
-    // Exit code 2: it found nothing that it knows.
+    // Exit code 2 means that blkid found no signature.
     if (error instanceof CommandError && error.message.includes('(exit code 2)')) return undefined;
     throw error;
   }
-  throw new VolumeError(`device ${device} holds data that is no file system: it is not formatted`);
+  throw new VolumeError(`device ${device} holds data that is not a file system and will not be formatted`);
 }
 
 async function format(run: RunCommand, device: string, fsType: string): Promise<void> {

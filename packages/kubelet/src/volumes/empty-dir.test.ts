@@ -5,7 +5,7 @@ import type { Pod } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { emptyDir } from './empty-dir.ts';
 
-it('emptyDir is open to everybody at first, and then as its containers want it', async () => {
+it('emptyDir starts world-writable, and keeps the mode that its containers set', async () => {
   const root = await mkdtemp(join(tmpdir(), 'wherry-empty-'));
   const path = join(root, 'volumes/data');
   const pod: Pod = { spec: { containers: [] } };

@@ -1,16 +1,20 @@
+// emptyDir volumes, on disk or on a tmpfs.
+// Upstream: pkg/volume/emptydir/empty_dir.go.
 import { chmod, chown, mkdir, rename, stat } from 'node:fs/promises';
 import { type Container, type EmptyDirVolumeSource, type Pod, quantityValue } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
 import { mountsBelow, mountTmpfs } from './mount/mounts.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
-/** Everybody may write, as upstream; a tmpfs keeps the sticky bit that the kernel gives it. */
+/** World-writable, as upstream. A tmpfs keeps the sticky bit that the kernel gives it. */
 const openToAll = 0o777;
 const sticky = 0o1000;
-/** Files made below keep the pod's group. */
-const keepsGroup = 0o2000;
+/** The setgid bit: new files inherit the pod's fsGroup. */
+const setgid = 0o2000;
 
-/** Makes the directory unless it is there: from then on it is its containers', and so are its mode and owner. */
+/**
+ * Creates the directory if it does not exist. Containers may change its mode and owner afterwards, and those are kept.
+ */
 export async function emptyDir(
   run: RunCommand,
   pod: Pod,
@@ -21,24 +25,24 @@ export async function emptyDir(
   const inMemory = medium === 'Memory';
   if (!inMemory && medium !== '') throw new VolumeError(`storage medium "${medium}" is not supported`);
   const group = pod.spec?.securityContext?.fsGroup;
-  const mode = openToAll | (inMemory ? sticky : 0) | (group === undefined ? 0 : keepsGroup);
+  const mode = openToAll | (inMemory ? sticky : 0) | (group === undefined ? 0 : setgid);
   if (inMemory) {
-    // A node that was restarted has the directory, and has lost what was mounted there.
+    // After a node restart the directory exists, but its tmpfs is gone.
     if ((await mountsBelow(path)).includes(path)) return;
     await mkdir(path, { recursive: true });
     const limit = sizeLimit === undefined ? 0 : quantityValue(sizeLimit);
     await mountTmpfs(run, path, memoryBytes(pod, limit, allocatableBytes));
-    await open(path, mode, group);
+    await setOwnership(path, mode, group);
   } else if (!(await exists(path))) {
-    // Under its name it is there as it has to be, or not at all. No volume has a dot in its name.
+    // Prepared under a temporary name, so that it appears with the right mode or not at all. Volume names have no dots.
     const draft = `${path}.new`;
     await mkdir(draft, { recursive: true });
-    await open(draft, mode, group);
+    await setOwnership(draft, mode, group);
     await rename(draft, path);
   }
 }
 
-async function open(path: string, mode: number, group: number | undefined): Promise<void> {
+async function setOwnership(path: string, mode: number, group: number | undefined): Promise<void> {
   if (group !== undefined) await chown(path, 0, group);
   await chmod(path, mode);
 }
@@ -53,7 +57,7 @@ async function exists(path: string): Promise<boolean> {
   }
 }
 
-/** No more than the pod may use, since what lies there is its memory. */
+/** The size of the tmpfs. Its contents count as the pod's memory, so it is at most the pod's limit. */
 export function memoryBytes(pod: Pod, limitBytes: number, allocatableBytes: number): number {
   const containers = pod.spec?.containers ?? [];
   const limits = containers.map(memoryLimit);

@@ -1,4 +1,5 @@
-// hostPath volumes: a path of the node, checked or made as its type says.
+// hostPath volumes: checks or creates a path of the node according to its type.
+// Upstream: pkg/volume/hostpath/host_path.go.
 import { mkdir, open, stat } from 'node:fs/promises';
 import type { HostPathVolumeSource } from '@wherry/api';
 import { VolumeError } from './plan/volume-payload.ts';
@@ -7,19 +8,19 @@ type Kind = 'directory' | 'file' | 'socket' | 'character device' | 'block device
 
 async function kindOf(path: string): Promise<Kind> {
   try {
-    const facts = await stat(path);
-    if (facts.isDirectory()) return 'directory';
-    if (facts.isFile()) return 'file';
-    if (facts.isSocket()) return 'socket';
-    if (facts.isCharacterDevice()) return 'character device';
-    return facts.isBlockDevice() ? 'block device' : 'other';
+    const stats = await stat(path);
+    if (stats.isDirectory()) return 'directory';
+    if (stats.isFile()) return 'file';
+    if (stats.isSocket()) return 'socket';
+    if (stats.isCharacterDevice()) return 'character device';
+    return stats.isBlockDevice() ? 'block device' : 'other';
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return 'nothing';
     throw error;
   }
 }
 
-const wanted: Readonly<Record<string, Kind>> = {
+const requiredKinds: Readonly<Record<string, Kind>> = {
   Directory: 'directory',
   File: 'file',
   Socket: 'socket',
@@ -27,7 +28,7 @@ const wanted: Readonly<Record<string, Kind>> = {
   BlockDevice: 'block device',
 };
 
-/** The path once it is what the type asks for. @throws VolumeError with upstream's words if it is not */
+/** Returns the path once it has the required type. @throws VolumeError with upstream's message if it has not */
 export async function hostPath(source: HostPathVolumeSource): Promise<string> {
   const { path, type = '' } = source;
   const kind = await kindOf(path);
@@ -35,8 +36,9 @@ export async function hostPath(source: HostPathVolumeSource): Promise<string> {
   else if (type === 'DirectoryOrCreate' && kind !== 'directory') throw mismatch(path, 'directory');
   else if (type === 'FileOrCreate' && kind === 'nothing') await (await open(path, 'a', 0o644)).close();
   else if (type === 'FileOrCreate' && kind !== 'file') throw mismatch(path, 'file');
-  const asked = wanted[type];
-  if (asked !== undefined && kind !== asked) throw mismatch(path, asked === 'socket' ? 'socket file' : asked);
+  const required = requiredKinds[type];
+  if (required !== undefined && kind !== required)
+    throw mismatch(path, required === 'socket' ? 'socket file' : required);
   return path;
 }
 

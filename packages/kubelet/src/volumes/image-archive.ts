@@ -1,4 +1,4 @@
-// The files of an image from an engine that does not show its layers: a copy, from the archive that it makes of them.
+// Copies an image's files from a container export, for engines that do not expose image layers.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { lstat, mkdir, rm, rmdir } from 'node:fs/promises';
@@ -7,7 +7,7 @@ import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { CommandError } from '../host/commands.ts';
 
-/** What an engine adds for the container that an archive is made of, the innermost first. */
+/** The paths that the engine adds to an exported container, children first. */
 const additions = [
   '.dockerenv',
   'dev/console',
@@ -25,30 +25,30 @@ const additions = [
 
 /** @throws CommandError */
 export async function unpackImage(archive: Readable, folder: string): Promise<void> {
-  // What an earlier try left.
+  // Removes the leftovers of an earlier attempt.
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true, mode: 0o755 });
   const tar = spawn('tar', ['--extract', '--numeric-owner', '--directory', folder], {
     stdio: ['pipe', 'ignore', 'pipe'],
   });
-  let words = '';
+  let stderr = '';
   tar.stderr.setEncoding('utf8').on('data', (text: string) => {
-    words = (words + text).slice(0, 1_000);
+    stderr = (stderr + text).slice(0, 1_000);
   });
   const ended = once(tar, 'close');
   const [sent] = await Promise.allSettled([pipeline(archive, tar.stdin), ended]);
   if (sent.status === 'rejected' || tar.exitCode !== 0) {
-    throw new CommandError(`cannot unpack the image: ${words.trim() || (sent.status === 'rejected' && sent.reason)}`);
+    throw new CommandError(`cannot unpack the image: ${stderr.trim() || (sent.status === 'rejected' && sent.reason)}`);
   }
   for (const path of additions) await removeEmpty(join(folder, path));
 }
 
-/** Whatever has something in it is the image's own. */
+/** A path with content belongs to the image and is kept. */
 async function removeEmpty(path: string): Promise<void> {
   try {
-    const facts = await lstat(path);
-    if (facts.isDirectory()) await rmdir(path);
-    else if (facts.size === 0 || facts.isSymbolicLink()) await rm(path);
+    const stats = await lstat(path);
+    if (stats.isDirectory()) await rmdir(path);
+    else if (stats.size === 0 || stats.isSymbolicLink()) await rm(path);
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && ['ENOENT', 'ENOTEMPTY'].includes(String(error.code))))
       throw error;

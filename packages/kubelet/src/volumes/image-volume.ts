@@ -1,4 +1,4 @@
-// The files of an image as a volume: its layers, which the engine has unpacked already, mounted one over the other.
+// Mounts an image as a volume: an overlay of the layers that the engine has already unpacked.
 import { mkdir, mkdtemp, rm, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { RunCommand } from '../host/commands.ts';
@@ -7,15 +7,15 @@ import { mountsBelow } from './mount/mounts.ts';
 
 const options = 'ro,nosuid,nodev';
 
-/** What the mount allows counts, not what a container asks for: it is read-only, and its programs can be run. */
+/** The mount is read-only and allows execution, whatever a container requests. */
 const volumeAt = (path: string): HostVolume => ({ path, kind: 'files', readOnly: true, keepsOptions: true });
 
-/** @returns undefined while the pod does not have it */
+/** @returns undefined if the volume is not mounted */
 export async function mountedImage(target: string): Promise<HostVolume | undefined> {
   return (await mountsBelow(target)).includes(target) ? volumeAt(target) : undefined;
 }
 
-/** @param layers folders, the uppermost first */
+/** @param layers directories, topmost first */
 export async function mountLayers(run: RunCommand, layers: readonly string[], target: string): Promise<HostVolume> {
   await mkdir(target, { recursive: true, mode: 0o750 });
   const [only = '', ...others] = layers;
@@ -24,7 +24,7 @@ export async function mountLayers(run: RunCommand, layers: readonly string[], ta
     await run('mount', ['-o', `remount,bind,${options}`, target]);
     return volumeAt(target);
   }
-  // The kernel takes 4 KiB of options, which the paths of some forty layers fill: each gets a name of a few characters.
+  // Mount options are limited to 4 KiB, which about forty layer paths fill, so each layer gets a short symlink.
   const names = await mkdtemp(join(dirname(target), '.layers-'));
   try {
     for (const [index, layer] of layers.entries()) await symlink(layer, join(names, String(index)));

@@ -14,7 +14,7 @@ interface Mounter {
   directory(path: string, mountOptions: readonly string[]): Promise<string>;
 }
 
-/** undefined if the volume is of another kind. */
+/** Undefined if the PersistentVolume is neither `local` nor `hostPath`. */
 export async function localVolume(
   { metadata, spec }: PersistentVolume,
   readOnly: boolean,
@@ -24,23 +24,23 @@ export async function localVolume(
   if (path === undefined) return undefined;
   // Like a pod's own hostPath, it need not exist: the runtime creates a directory.
   if (spec?.hostPath !== undefined && spec.volumeMode !== 'Block') return { ...files(path, readOnly), relabel: false };
-  const facts = await stat(path).catch((error: unknown) => {
+  const stats = await stat(path).catch((error: unknown) => {
     if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) throw error;
     throw new VolumeError(`path "${path}" does not exist`, { cause: error });
   });
   if (spec?.volumeMode === 'Block') {
-    if (facts.isBlockDevice()) return { path, kind: 'device', readOnly };
-    throw new VolumeError(`path "${path}" is no block device`);
+    if (stats.isBlockDevice()) return { path, kind: 'device', readOnly };
+    throw new VolumeError(`path "${path}" is not a block device`);
   }
   const { mountOptions = [] } = spec ?? {};
   const isReadOnly = readOnly || mountOptions.includes('ro');
   const at = (point: string): HostVolume => ({ ...files(point, isReadOnly), relabel: !isReadOnly });
-  if (facts.isBlockDevice()) {
+  if (stats.isBlockDevice()) {
     return at(
       await mount.device({ name: metadata?.name ?? '', device: path, fsType: spec?.local?.fsType, mountOptions }),
     );
   }
-  return at(facts.isDirectory() && mountOptions.length > 0 ? await mount.directory(path, mountOptions) : path);
+  return at(stats.isDirectory() && mountOptions.length > 0 ? await mount.directory(path, mountOptions) : path);
 }
 
 /** A bind mount takes options only by a remount. */

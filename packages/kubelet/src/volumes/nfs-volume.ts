@@ -4,7 +4,7 @@ import type { RunCommand } from '../host/commands.ts';
 import { files, type HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
 
-/** A server that does not answer keeps mount(8) for long (upstream's limit is the same). */
+/** mount(8) blocks for a long time on an unresponsive server. Upstream has the same timeout. */
 const mountMsMax = 120_000;
 
 /** Mounts an export below the pod's folder, once. The host needs the program mount.nfs. */
@@ -14,7 +14,7 @@ export async function nfsVolume(
   mountOptions: readonly string[],
   target: string,
 ): Promise<HostVolume> {
-  // Its server may have died: what is mounted is not touched.
+  // An existing mount is not touched, because its server may be down.
   if (!(await mountsBelow(target)).includes(target)) {
     await mkdir(target, { recursive: true, mode: 0o750 });
     const options = [...mountOptions, ...(readOnly ? ['ro'] : [])];

@@ -1,4 +1,5 @@
-// Fetches what configMap, secret, downwardAPI and projected volumes are made of.
+// Fetches the contents of configMap, secret, downwardAPI and projected volumes.
+// Upstream: pkg/volume/projected/projected.go, collectData.
 import type { Pod, Volume, VolumeProjection } from '@wherry/api';
 import type { References } from '../apiclient/object-cache.ts';
 import type { NodeAllocatable } from '../podspec/resource-ref.ts';
@@ -60,7 +61,7 @@ async function fromProjection(context: Context, projection: VolumeProjection, mo
   if (serviceAccountToken !== undefined) {
     const { audience, expirationSeconds = 3600, path } = serviceAccountToken;
     const content = await context.sources.tokens.token(context.pod, { audience, expirationSeconds });
-    // Where the pod's group or its only user can read it, nobody else needs to (upstream).
+    // As upstream, the token is private if it can be owned by the pod's fsGroup or its only user.
     const user = commonUser(context.pod);
     const isOwned = user !== undefined || context.pod.spec?.securityContext?.fsGroup !== undefined;
     return new Map([[cleanPath(path), { content, mode: isOwned ? 0o600 : mode, user }]]);
@@ -74,7 +75,7 @@ function fromDownward(context: Context, items: Parameters<typeof downwardPayload
   return downwardPayload(context.pod, items, mode, { podIps, hostIps }, allocatable());
 }
 
-/** The volume's files; undefined if it is not of a kind that consists of given files. @throws VolumeError */
+/** The volume's files; undefined for other volume types. @throws VolumeError */
 export async function volumePayload(
   pod: Pod,
   volume: Volume,

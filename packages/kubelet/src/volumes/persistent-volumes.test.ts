@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '@wherry/api';
 import { expect, it, onTestFinished } from 'vitest';
-import { StoredVolumes, type StoredVolumesOptions } from './persistent-volumes.ts';
+import { PersistentVolumes, type PersistentVolumesOptions } from './persistent-volumes.ts';
 
 const bound: PersistentVolumeClaim = {
   metadata: { name: 'c', uid: 'c', annotations: { 'pv.kubernetes.io/bind-completed': 'yes' } },
@@ -11,7 +11,7 @@ const bound: PersistentVolumeClaim = {
   status: { phase: 'Bound' },
 };
 
-it('StoredVolumes has a volume grow with its claim, and leaves it to the pod when the claim is to go', async () => {
+it('PersistentVolumes has a volume grow with its claim, and leaves it to the pod when the claim is to go', async () => {
   let claim = bound;
   const persistent: PersistentVolume = { metadata: { name: 'pv' }, spec: { claimRef: { uid: 'c' } } };
   const there = { path: '/v', kind: 'files', readOnly: false, grows: true } as const;
@@ -22,7 +22,7 @@ it('StoredVolumes has a volume grow with its claim, and leaves it to the pod whe
     csi: { persistent: async () => there, grow: async () => void looks++, refresh: async () => undefined },
     run: async () => '',
   };
-  const volumes = new StoredVolumes(options as unknown as StoredVolumesOptions);
+  const volumes = new PersistentVolumes(options as unknown as PersistentVolumesOptions);
   const volume: Volume = { name: 'v', persistentVolumeClaim: { claimName: 'c' } };
   const pod: Pod = { metadata: { uid: 'u' }, spec: { containers: [], volumes: [volume] } };
   await volumes.setUp(pod, volume, 0);
@@ -47,7 +47,9 @@ it.each([
   };
   const volume: Volume = { name: 'v', persistentVolumeClaim: { claimName: 'c' } };
   const pod: Pod = { spec: { containers: [], volumes: [volume] } };
-  expect((await new StoredVolumes(options as unknown as StoredVolumesOptions).setUp(pod, volume, 0)).group).toBe(group);
+  expect(
+    (await new PersistentVolumes(options as unknown as PersistentVolumesOptions).setUp(pod, volume, 0)).group,
+  ).toBe(group);
 });
 
 it.runIf(process.getuid?.() === 0).each([
@@ -66,6 +68,6 @@ it.runIf(process.getuid?.() === 0).each([
   };
   const volume: Volume = { name: 'v', persistentVolumeClaim: { claimName: 'c', readOnly } };
   const pod: Pod = { spec: { containers: [], volumes: [volume], securityContext: { fsGroup: 1234 } } };
-  await new StoredVolumes(options as unknown as StoredVolumesOptions).setUp(pod, volume, 0);
+  await new PersistentVolumes(options as unknown as PersistentVolumesOptions).setUp(pod, volume, 0);
   expect(statSync(join(folder, 'disk')).gid).toBe(group);
 });

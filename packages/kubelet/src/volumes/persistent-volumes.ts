@@ -1,61 +1,60 @@
-// Volumes with storage behind them: a claim's, a CSI driver's, a file server's. Once they are there they stay as they are,
-// but for their size.
+// Volumes with external storage: claims, CSI and NFS. Once set up they change only in size.
 import { realpath } from 'node:fs/promises';
 import type { PersistentVolume, Pod, Volume } from '@wherry/api';
-import { KeyedTurns } from '../concurrency/keyed-mutex.ts';
+import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { numericId } from '../podspec/security.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
 import { mountDevice, releaseDevices } from './device-mounts.ts';
 import { bindWithOptions, localVolume } from './local-volume.ts';
 import type { HostVolume, HostVolumes } from './mount/host-volume.ts';
-import { mustAnswer } from './mount/network-filesystem.ts';
-import { giveToGroup } from './mount/ownership.ts';
+import { assertResponsive } from './mount/network-filesystem.ts';
+import { applyFsGroup } from './mount/ownership.ts';
 import { podPaths } from './mount/paths.ts';
 import { nfsVolume } from './nfs-volume.ts';
 import { type ClaimedVolume, claimedVolume } from './objects/claimed-volume.ts';
 import type { StorageObjects } from './objects/storage-objects.ts';
 import { VolumeError } from './plan/volume-payload.ts';
-import { misuse, volumeUse } from './plan/volume-use.ts';
+import { volumeModeMismatch, volumeUse } from './plan/volume-use.ts';
 
-export interface StoredVolumesOptions {
+export interface PersistentVolumesOptions {
   readonly rootDirectory: string;
   readonly objects: StorageObjects;
   readonly csi: CsiVolumes;
   readonly run: RunCommand;
 }
 
-/** Devices are mounted for one pod and let go by another at the same moment. */
+/** The mutex key that keeps one pod from mounting a device while another releases it. */
 const DEVICES = 'devices';
 
-export class StoredVolumes {
-  readonly #options: StoredVolumesOptions;
+export class PersistentVolumes {
+  readonly #options: PersistentVolumesOptions;
   /** By pod and volume. */
-  readonly #made = new Map<string, Map<string, HostVolume>>();
-  readonly #turns = new KeyedTurns();
+  readonly #mounted = new Map<string, Map<string, HostVolume>>();
+  readonly #mutex = new KeyedMutex();
 
-  constructor(options: StoredVolumesOptions) {
+  constructor(options: PersistentVolumesOptions) {
     this.#options = options;
   }
 
-  /** The pod's, as far as they are there. */
+  /** The pod's volumes that are set up. */
   ofPod(podUid: string): HostVolumes {
-    return this.#made.get(podUid) ?? new Map();
+    return this.#mounted.get(podUid) ?? new Map();
   }
 
-  /** Makes the volume ready for the pod, unless it is. @throws VolumeError */
+  /** Sets up the volume, or refreshes it if it exists. @throws VolumeError */
   async setUp(pod: Pod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
     const uid = pod.metadata?.uid ?? '';
-    const known = this.#made.get(uid)?.get(volume.name);
+    const known = this.#mounted.get(uid)?.get(volume.name);
     if (known !== undefined) {
       await this.#options.csi.refresh(pod, known.path, notOlderThanMs);
       if (known.grows === true) await this.#grow(pod, volume, known, notOlderThanMs);
       return known;
     }
-    const made = await this.#make(pod, volume, notOlderThanMs);
-    const ofPod = this.#made.get(uid) ?? new Map<string, HostVolume>();
-    this.#made.set(uid, ofPod.set(volume.name, made));
-    return made;
+    const mounted = await this.#make(pod, volume, notOlderThanMs);
+    const ofPod = this.#mounted.get(uid) ?? new Map<string, HostVolume>();
+    this.#mounted.set(uid, ofPod.set(volume.name, mounted));
+    return mounted;
   }
 
   async #make(pod: Pod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
@@ -64,11 +63,11 @@ export class StoredVolumes {
     if (volume.nfs !== undefined) return nfsVolume(run, volume.nfs, [], this.#nfsFolder(pod, volume));
     const claimed = await claimedVolume(pod, volume, objects, notOlderThanMs);
     if (claimed === undefined) throw new VolumeError(`no volume plugin matched: ${kindOf(volume)}`);
-    const misused = misuse(volume.name, claimed.volume.spec?.volumeMode, volumeUse(pod));
+    const misused = volumeModeMismatch(volume.name, claimed.volume.spec?.volumeMode, volumeUse(pod));
     if (misused !== undefined) throw new VolumeError(misused);
     const group = annotatedGroup(claimed.volume);
-    const made = await this.#persistent(pod, volume, claimed, notOlderThanMs);
-    return group === undefined ? made : { ...made, group };
+    const mounted = await this.#persistent(pod, volume, claimed, notOlderThanMs);
+    return group === undefined ? mounted : { ...mounted, group };
   }
 
   async #persistent(pod: Pod, volume: Volume, claimed: ClaimedVolume, notOlderThanMs: number): Promise<HostVolume> {
@@ -87,9 +86,9 @@ export class StoredVolumes {
     const { run, rootDirectory } = this.#options;
     const uid = pod.metadata?.uid ?? '';
     const place = volume.spec?.local?.path ?? volume.spec?.hostPath?.path;
-    if (place !== undefined) await mustAnswer(run, place);
+    if (place !== undefined) await assertResponsive(run, place);
     const found = await localVolume(volume, readOnly, {
-      device: (device) => this.#turns.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
+      device: (device) => this.#mutex.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
       directory: (path, options) =>
         bindWithOptions(
           run,
@@ -99,19 +98,19 @@ export class StoredVolumes {
         ),
     });
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
-    // Host paths are the node's own files, whoever mounts them.
+    // fsGroup never applies to a hostPath volume, whose files belong to the node.
     if (group !== undefined && found?.kind === 'files' && !found.readOnly && volume.spec?.local !== undefined) {
-      // This one link is the administrator's; those inside the volume are not followed.
-      await giveToGroup(run, await realpath(found.path), { group, policy, readOnly });
+      // The administrator's symlink at the volume's path is followed. Symlinks inside the volume are not.
+      await applyFsGroup(run, await realpath(found.path), { group, policy, readOnly });
     }
     return found;
   }
 
-  /** A volume that was expanded for its claim may need the node's help to be of use. */
+  /** An expanded volume may need its file system resized on the node. */
   async #grow(pod: Pod, volume: Volume, known: HostVolume, notOlderThanMs: number): Promise<void> {
     const { csi, objects } = this.#options;
     const claimed = await claimedVolume(pod, volume, objects, notOlderThanMs).catch((error: unknown) => {
-      // The claim may be on its way out: a pod that has its volume keeps it as it is.
+      // The claim may be being deleted. The pod then keeps its volume as it is.
       if (error instanceof VolumeError) return undefined;
       throw error;
     });
@@ -122,20 +121,20 @@ export class StoredVolumes {
     return podPaths(this.#options.rootDirectory, metadata?.uid ?? '').volume('nfs', name);
   }
 
-  /** Takes the pod's volumes back from their drivers; its mounts are left to the caller. */
+  /** Unpublishes the pod's CSI volumes. The caller unmounts the others. */
   async tearDown(podUid: string): Promise<void> {
-    this.#made.delete(podUid);
+    this.#mounted.delete(podUid);
     await this.#options.csi.tearDown(podUid);
   }
 
-  /** Once a pod's mounts are gone. */
+  /** Call after a pod's mounts are gone. */
   releaseDevices(): Promise<void> {
     const { run, rootDirectory } = this.#options;
-    return this.#turns.run(DEVICES, () => releaseDevices(run, rootDirectory));
+    return this.#mutex.run(DEVICES, () => releaseDevices(run, rootDirectory));
   }
 }
 
-/** The group that may use the volume, as on a file server. Upstream ignores what is no number. */
+/** The supplemental group from the volume's GID annotation. As upstream, a value that is not a number is ignored. */
 function annotatedGroup({ metadata }: PersistentVolume): number | undefined {
   return numericId(metadata?.annotations?.['pv.beta.kubernetes.io/gid'] ?? '');
 }

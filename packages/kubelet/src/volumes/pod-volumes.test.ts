@@ -11,14 +11,14 @@ it('DiskVolumes leaves no work behind when one of several volumes cannot be made
   const rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-volumes-'));
   const slow = Promise.withResolvers<HostVolume>();
   const asked = Promise.withResolvers<void>();
-  const stored = {
+  const persistentVolumes = {
     setUp: () => {
       asked.resolve();
       return slow.promise;
     },
   };
   const sources = { allocatable: () => ({ cpuMillis: 0, memoryBytes: 0, ephemeralStorageBytes: 0 }) };
-  const options = { rootDirectory, stored, sources, clock: new VirtualClock(), logger: silentLogger };
+  const options = { rootDirectory, persistentVolumes, sources, clock: new VirtualClock(), logger: silentLogger };
   const volumes = new DiskVolumes(options as unknown as DiskVolumesOptions);
   const mounts = ['bad', 'slow'].map((name) => ({ name, mountPath: `/${name}` }));
   const pod: Pod = {

@@ -1,11 +1,12 @@
-// A pod's volumes on this node: made before its containers, refreshed while they run, removed after them.
+// A pod's volumes: set up before its containers start, refreshed while they run, and removed afterwards.
+// Upstream: pkg/kubelet/volumemanager/volume_manager.go.
 import { chmod, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type Pod, StatusError, type Volume } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { realPath } from '../plugins/node-paths.ts';
-import { type ImageFacts, type Runtime, RuntimeError } from '../runtime/runtime.ts';
+import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { currentVersion, writeAtomically } from './atomic-writer.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
 import { emptyDir } from './empty-dir.ts';
@@ -14,30 +15,30 @@ import { unpackImage } from './image-archive.ts';
 import { mountedImage, mountLayers } from './image-volume.ts';
 import { files, type HostVolume, type HostVolumes, relabelled } from './mount/host-volume.ts';
 import { mountsBelow, mountTmpfs, shareMounts, unmountBelow } from './mount/mounts.ts';
-import { mustAnswer } from './mount/network-filesystem.ts';
+import { assertResponsive } from './mount/network-filesystem.ts';
 import { podPaths, podsRoot, secretRoot } from './mount/paths.ts';
 import { type PayloadSources, volumePayload } from './payloads.ts';
-import type { StoredVolumes } from './persistent-volumes.ts';
+import type { PersistentVolumes } from './persistent-volumes.ts';
 import { type Payload, type PayloadFile, samePayload, VolumeError, VolumePending } from './plan/volume-payload.ts';
 import { volumeUse } from './plan/volume-use.ts';
 
-/** What the pod workers need of volumes; hollow nodes have none. */
+/** The volume operations of the pod workers. Hollow nodes implement them with no-ops. */
 export interface PodVolumes {
-  /** Makes all volumes, or brings them up to date. @throws VolumeError naming the volume that cannot be made */
+  /** Sets up or refreshes all volumes. @throws VolumeError that names the failed volume */
   setUp(pod: Pod, notOlderThanMs: number): Promise<HostVolumes>;
-  /** Takes the volumes back from a pod that has ended: others may wait for them, or for their space. */
+  /** Releases the volumes of a terminated pod, since other pods may be waiting for them or their space. */
   release(podUid: string): Promise<void>;
   /** Unmounts and removes everything of the pod. */
   tearDown(podUid: string): Promise<void>;
-  /** Pods that have left something on this node. */
+  /** UIDs of the pods that have files on this node. */
   pods(): Promise<readonly string[]>;
-  /** Volumes of a pod that outlive it, as far as they are there. */
+  /** The pod's persistent volumes that are set up. */
   persistent(podUid: string): HostVolumes;
-  /** The files of an image, if the pod has them. */
+  /** An image volume, if it is mounted. */
   image(pod: Pod, name: string): Promise<HostVolume | undefined>;
-  /** @param image which the node has. @throws RuntimeError when the runtime cannot show its files */
-  mountImage(pod: Pod, name: string, image: ImageFacts): Promise<HostVolume>;
-  /** Names of mounted volumes that an attacher brought to the node, for its status. */
+  /** @param image an image that the node has. @throws RuntimeError when the runtime cannot provide its files */
+  mountImage(pod: Pod, name: string, image: ImageInfo): Promise<HostVolume>;
+  /** The attached volumes that are mounted, for the node's `volumesInUse`. */
   readonly inUse: readonly string[];
 }
 
@@ -45,7 +46,7 @@ export interface DiskVolumesOptions {
   readonly rootDirectory: string;
   readonly sources: PayloadSources;
   readonly csi: CsiVolumes;
-  readonly stored: StoredVolumes;
+  readonly persistentVolumes: PersistentVolumes;
   readonly runtime: Pick<Runtime, 'holdImage' | 'releaseImages'>;
   readonly run: RunCommand;
   readonly clock: Clock;
@@ -72,7 +73,7 @@ export class DiskVolumes implements PodVolumes {
     } catch (error) {
       logger.warn(
         { err: error, path: rootDirectory },
-        'cannot share mounts: what pods mount in volumes stays their own',
+        'cannot share mounts: mount propagation from pods will not work',
       );
     }
     await this.#options.csi.refreshUse();
@@ -83,25 +84,25 @@ export class DiskVolumes implements PodVolumes {
     } catch (error) {
       logger.warn(
         { err: error, path: memory },
-        'cannot mount a tmpfs: secrets and tokens of pods will lie on the disk',
+        'cannot mount a tmpfs: secrets and tokens of pods will be stored on disk',
       );
     }
   }
 
   persistent(podUid: string): HostVolumes {
-    return this.#options.stored.ofPod(podUid);
+    return this.#options.persistentVolumes.ofPod(podUid);
   }
 
   async setUp(pod: Pod, notOlderThanMs: number): Promise<HostVolumes> {
     const uid = pod.metadata?.uid ?? '';
     await mkdir(podPaths(this.#options.rootDirectory, uid).root, { recursive: true, mode: 0o750 });
     const use = volumeUse(pod);
-    // What no container has is not made, as upstream. Images come with the containers that mount them.
+    // As upstream, volumes that no container uses are skipped. Image volumes are mounted when their container starts.
     const volumes = (pod.spec?.volumes ?? []).filter(
       ({ name, image }) => image === undefined && (use.asFiles.has(name) || use.asDevice.has(name)),
     );
     const made = await Promise.allSettled(volumes.map((volume) => this.#setUpOne(pod, volume, notOlderThanMs)));
-    // Only now: a volume that is still being made would come after the pod's end, or twice.
+    // Fails only after all have settled. A setup still in progress could outlast the pod, or overlap with a retry.
     const failed = made.find((outcome) => outcome.status === 'rejected');
     if (failed !== undefined) throw failed.reason;
     return new Map(made.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : [])));
@@ -111,7 +112,7 @@ export class DiskVolumes implements PodVolumes {
     return mountedImage(this.#imagePath(pod, name));
   }
 
-  async mountImage(pod: Pod, name: string, image: ImageFacts): Promise<HostVolume> {
+  async mountImage(pod: Pod, name: string, image: ImageInfo): Promise<HostVolume> {
     const { run, runtime } = this.#options;
     const { layers, archive } = await runtime.holdImage(pod.metadata?.uid ?? '', name, image.id);
     const target = this.#imagePath(pod, name);
@@ -134,7 +135,7 @@ export class DiskVolumes implements PodVolumes {
       return [volume.name, await this.#make(pod, volume, notOlderThanMs)];
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      // The API server learns of a new pod's rights a moment after its node learns of the pod.
+      // The Node authorizer may learn of a new pod slightly later than its node does.
       const isPending = error instanceof VolumePending || (error instanceof StatusError && error.code === 403);
       const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`;
       throw new (isPending ? VolumePending : VolumeError)(message, { cause: error });
@@ -142,12 +143,12 @@ export class DiskVolumes implements PodVolumes {
   }
 
   async #make(pod: Pod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
-    const { rootDirectory, run, sources, stored } = this.#options;
+    const { rootDirectory, run, sources, persistentVolumes } = this.#options;
     const uid = pod.metadata?.uid ?? '';
     if (volume.hostPath !== undefined) {
-      // Plugins look for the kubelet's folders where they usually are.
+      // Maps /var/lib/kubelet, which plugin manifests assume, to this node's root directory.
       const path = realPath(volume.hostPath.path, rootDirectory);
-      await mustAnswer(run, path);
+      await assertResponsive(run, path);
       return files(await hostPath({ ...volume.hostPath, path }));
     }
     if (volume.emptyDir !== undefined) {
@@ -156,10 +157,10 @@ export class DiskVolumes implements PodVolumes {
       return relabelled(files(path));
     }
     const payload = await volumePayload(pod, volume, sources, notOlderThanMs);
-    // What the kubelet writes is not the container's to change (upstream).
+    // As upstream, these volumes are always mounted read-only.
     if (payload !== undefined)
       return { ...relabelled(files(await this.#write(pod, volume, payload), true)), hasPayload: true };
-    return stored.setUp(pod, volume, notOlderThanMs);
+    return persistentVolumes.setUp(pod, volume, notOlderThanMs);
   }
 
   async #write(pod: Pod, volume: Volume, plain: Payload): Promise<string> {
@@ -168,7 +169,7 @@ export class DiskVolumes implements PodVolumes {
     const { path, inMemory } = await this.#payloadPlace(pod.metadata?.uid ?? '', volume);
     if (samePayload(await readPayload(path), payload)) return path;
     const at = new Date(this.#options.clock.now()).toISOString().replace(/[-:T]/g, '_').slice(0, -1);
-    // The volume's own folder is open to all, as upstream's: the one above keeps the node's other users out.
+    // The volume's directory is world-accessible, as upstream, so its parent keeps the node's other users out.
     await mkdir(dirname(path), { recursive: true });
     await chmod(dirname(path), 0o750);
     await writeAtomically(path, payload, { version: `..${at}${this.#versions++}`, group, sticky: inMemory });
@@ -185,12 +186,12 @@ export class DiskVolumes implements PodVolumes {
   }
 
   async release(podUid: string): Promise<void> {
-    const { rootDirectory, run, stored, runtime } = this.#options;
+    const { rootDirectory, run, persistentVolumes, runtime } = this.#options;
     const { root, volumes } = podPaths(rootDirectory, podUid);
-    await stored.tearDown(podUid);
+    await persistentVolumes.tearDown(podUid);
     await unmountBelow(run, root);
     await runtime.releaseImages(podUid);
-    await stored.releaseDevices();
+    await persistentVolumes.releaseDevices();
     await removeUnmounted(volumes);
     await rm(join(secretRoot(rootDirectory), podUid), { recursive: true, force: true });
     this.#options.sources.tokens.forget(podUid);
@@ -211,7 +212,9 @@ export class DiskVolumes implements PodVolumes {
   }
 }
 
-/** Something mounted meanwhile would be emptied with the rest: it may be somebody's data. */
+/**
+ * Checks the mount table once more, because removing a directory with a mount below it would delete that volume's data.
+ */
 async function removeUnmounted(folder: string): Promise<void> {
   const left = await mountsBelow(folder);
   if (left.length > 0) throw new Error(`Cannot remove ${folder}: ${left[0]} is still mounted`);
@@ -222,7 +225,7 @@ function readableByGroup(payload: Payload): Payload {
   return new Map([...payload].map(([path, file]) => [path, { ...file, mode: file.mode | 0o440 }]));
 }
 
-/** The files that the volume shows now; undefined if it was never written. */
+/** The volume's current files; undefined if it was never written. */
 async function readPayload(directory: string): Promise<Payload | undefined> {
   const version = await currentVersion(directory);
   if (version === undefined) return undefined;
@@ -231,8 +234,8 @@ async function readPayload(directory: string): Promise<Payload | undefined> {
   for (const entry of await readdir(root, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue;
     const path = join(entry.parentPath, entry.name);
-    const [content, facts] = await Promise.all([readFile(path), stat(path)]);
-    found.set(path.slice(root.length + 1), { content, mode: facts.mode & 0o7777 });
+    const [content, stats] = await Promise.all([readFile(path), stat(path)]);
+    found.set(path.slice(root.length + 1), { content, mode: stats.mode & 0o7777 });
   }
   return found;
 }

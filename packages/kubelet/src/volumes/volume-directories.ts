@@ -1,9 +1,9 @@
-// Which folders a pod's volumes have on this node, as they lie there.
+// Finds the directories of a pod's local volumes on disk.
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { podPaths, secretRoot } from './mount/paths.ts';
 
-export interface VolumePlace {
+export interface VolumeDirectory {
   readonly name: string;
   readonly path: string;
 }
@@ -17,16 +17,16 @@ async function namesIn(folder: string): Promise<readonly string[]> {
   }
 }
 
-/** Files of others: `PodVolumes.persistent` knows those that count. */
-const foreign: ReadonlySet<string> = new Set(
+/** Volume plugins with external storage. `PodVolumes.persistent` lists those that are measured. */
+const external: ReadonlySet<string> = new Set(
   ['csi', 'nfs', 'local-volume', 'image'].map((plugin) => `kubernetes.io~${plugin}`),
 );
 
-/** Volumes that go with the pod, by name; host paths have none, for they are not the pod's. */
-export async function volumePlaces(rootDirectory: string, podUid: string): Promise<readonly VolumePlace[]> {
+/** The volumes that are deleted with the pod. hostPath volumes have no directory here. */
+export async function volumeDirectories(rootDirectory: string, podUid: string): Promise<readonly VolumeDirectory[]> {
   const { volumes: plugins } = podPaths(rootDirectory, podUid);
   const folders = [
-    ...(await namesIn(plugins)).filter((plugin) => !foreign.has(plugin)).map((plugin) => join(plugins, plugin)),
+    ...(await namesIn(plugins)).filter((plugin) => !external.has(plugin)).map((plugin) => join(plugins, plugin)),
     join(secretRoot(rootDirectory), podUid),
   ];
   const found = await Promise.all(

@@ -1,4 +1,5 @@
-// A container's share of its pod's volumes: mounts and devices for the runtime.
+// Converts a container's volumeMounts and volumeDevices for the runtime.
+// Upstream: pkg/kubelet/kubelet_pods.go, makeMounts.
 import { resolve } from 'node:path';
 import type { Container, Pod, VolumeMount } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
@@ -9,7 +10,7 @@ import type { Device, Mount } from '../runtime/runtime.ts';
 import type { HostVolume, HostVolumes } from './mount/host-volume.ts';
 import { makeMountPoints, visibleMounts } from './mount/mount-points.ts';
 import { mountTable } from './mount/mounts.ts';
-import { mustAnswer } from './mount/network-filesystem.ts';
+import { assertResponsive } from './mount/network-filesystem.ts';
 import type { PodPaths } from './mount/paths.ts';
 import { mountSubPath } from './mount/sub-path.ts';
 import { VolumeError } from './plan/volume-payload.ts';
@@ -24,7 +25,7 @@ export interface MountInputs {
   readonly lookUp: (name: string) => string | undefined;
 }
 
-/** One after the other: parts of volumes are made on the way, and one may lie in another. */
+/** Sequential, because subPath directories are created on the way and may be nested. */
 export async function volumeMounts(inputs: MountInputs): Promise<readonly Mount[]> {
   const mounts: Mount[] = [];
   for (const [index, mount] of (inputs.container.volumeMounts ?? []).entries()) {
@@ -42,7 +43,7 @@ export function volumeDevices({ container, volumes }: MountInputs): readonly Dev
   return (container.volumeDevices ?? []).map(({ name, devicePath }) => {
     const volume = volumeNamed(volumes, name, container);
     if (volume.kind !== 'device') {
-      throw new ContainerConfigError(`volume "${name}" of container "${container.name}" is no block device`);
+      throw new ContainerConfigError(`volume "${name}" of container "${container.name}" is not a block device`);
     }
     return { hostPath: volume.path, containerPath: devicePath, readOnly: volume.readOnly };
   });
@@ -65,12 +66,12 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: MountInput
     const problem = `volume "${mount.name}" requested recursive read-only mode, but it is not supported by the runtime`;
     throw new ContainerConfigError(`failed to resolve recursive read-only mode: ${problem}`);
   }
-  // The engine would wait for it as well, and with it all who start containers.
-  await mustAnswer(inputs.run, volume.path).catch((cause: unknown) => {
+  // The engine would also hang on an unresponsive file system, and block other containers' starts.
+  await assertResponsive(inputs.run, volume.path).catch((cause: unknown) => {
     throw cause instanceof VolumeError ? new ContainerConfigError(cause.message, { cause }) : cause;
   });
   return {
-    hostPath: await partOf(volume, mount, index, inputs),
+    hostPath: await hostPathOf(volume, mount, index, inputs),
     containerPath: resolve('/', mount.mountPath),
     readOnly: volume.keepsOptions !== true && (mount.readOnly === true || volume.readOnly),
     propagation: await propagationOf(mount, volume.path),
@@ -78,7 +79,7 @@ async function volumeMount(mount: VolumeMount, index: number, inputs: MountInput
   };
 }
 
-async function partOf(volume: HostVolume, mount: VolumeMount, index: number, inputs: MountInputs): Promise<string> {
+async function hostPathOf(volume: HostVolume, mount: VolumeMount, index: number, inputs: MountInputs): Promise<string> {
   const { container, paths, run, lookUp } = inputs;
   const sub = subPathOf(mount, lookUp);
   if (!sub) return volume.path;
@@ -93,7 +94,7 @@ async function partOf(volume: HostVolume, mount: VolumeMount, index: number, inp
   }
 }
 
-/** The part of the volume that the mount asks for, its variables filled in. @throws ContainerConfigError, as upstream */
+/** The mount's subPath, or its expanded subPathExpr. @throws ContainerConfigError with upstream's message */
 export function subPathOf(
   { subPath, subPathExpr }: VolumeMount,
   lookUp: (name: string) => string | undefined,
@@ -118,7 +119,7 @@ export function subPathOf(
 async function propagationOf({ mountPropagation }: VolumeMount, path: string): Promise<Mount['propagation']> {
   if (mountPropagation === 'Bidirectional') return 'rshared';
   if (mountPropagation !== 'HostToContainer') return 'private';
-  // Where the host shares no mounts there is nothing to follow; Docker would refuse.
+  // On a private mount there is nothing to propagate, and Docker would reject `rslave`.
   const mount = mountAt(await mountTable(), path);
   return mount?.shared === true || mount?.follows === true ? 'rslave' : 'private';
 }

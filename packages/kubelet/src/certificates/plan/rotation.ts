@@ -1,14 +1,14 @@
-// When a certificate is to be renewed, and whether it still is what the node needs.
+// When to rotate a certificate.
 
-/** What a node wants to be known as. */
+/** The subject and addresses that the node's certificate must have. */
 export interface CertificateTemplate {
   readonly commonName: string;
   readonly organization: string;
   readonly ipAddresses: readonly string[];
 }
 
-/** What a certificate says; times in milliseconds since the epoch. */
-export interface CertificateFacts {
+/** The contents of a certificate. Times are milliseconds since the epoch. */
+export interface CertificateInfo {
   readonly commonName: string;
   readonly organizations: readonly string[];
   readonly ipAddresses: readonly string[];
@@ -16,26 +16,28 @@ export interface CertificateFacts {
   readonly notAfterMs: number;
 }
 
-/** Nodes that were made together would otherwise all renew together: between 70 and 90 % of the life (upstream's). */
+/**
+ * As upstream, rotation falls between 70 and 90 % of the lifetime, so nodes created together do not rotate together.
+ */
 const LIFE_SHARE_MIN = 0.7;
 const LIFE_SHARE_SPREAD = 0.2;
 
 /**
- * The instant at which to renew a certificate; the past when it is missing or not what is wanted.
- * @param luck uniform in [0, 1), drawn once for each certificate
+ * The time at which to rotate; -Infinity if the certificate is missing or does not match the template.
+ * @param random uniform in [0, 1), drawn once for each certificate
  */
 export function renewAtMs(
-  certificate: CertificateFacts | undefined,
+  certificate: CertificateInfo | undefined,
   template: CertificateTemplate,
-  luck: number,
+  random: number,
 ): number {
   if (certificate === undefined || !satisfies(certificate, template)) return Number.NEGATIVE_INFINITY;
   const { notBeforeMs, notAfterMs } = certificate;
-  return notBeforeMs + (notAfterMs - notBeforeMs) * (LIFE_SHARE_MIN + LIFE_SHARE_SPREAD * luck);
+  return notBeforeMs + (notAfterMs - notBeforeMs) * (LIFE_SHARE_MIN + LIFE_SHARE_SPREAD * random);
 }
 
-/** More than is wanted does no harm. */
-function satisfies(certificate: CertificateFacts, template: CertificateTemplate): boolean {
+/** Additional organizations and addresses are accepted. */
+function satisfies(certificate: CertificateInfo, template: CertificateTemplate): boolean {
   return (
     certificate.commonName === template.commonName &&
     certificate.organizations.includes(template.organization) &&

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { folderNames, sliceNames } from './cgroup-names.ts';
 
-describe('names of a pod’s control group', () => {
+describe('names of a pod’s cgroup', () => {
   it.each([
     {
       kind: 'folders',

@@ -1,17 +1,17 @@
-// What control groups are called: as folders, or as systemd's slices where it keeps them. Groups are given as in upstream,
-// `kubepods/burstable/pod<uid>`.
+// Cgroup names for the cgroupfs driver (directories) and the systemd driver (slices). A cgroup is given in upstream's
+// form, `kubepods/burstable/pod<uid>`.
 
-export interface GroupNames {
-  /** What the engine is told. */
+export interface CgroupNames {
+  /** The name that the engine gets as CgroupParent. */
   name(group: string): string;
-  /** The folder below the hierarchy's top. */
+  /** The directory, relative to the root of the hierarchy. */
   folder(name: string): string;
-  /** Uid of the pod that a folder inside its class's belongs to; undefined if it is no pod's. */
+  /** The pod UID of a directory inside a QoS cgroup; undefined if it is not a pod's. */
   podUid(folder: string): string | undefined;
 }
 
-/** @param parent folder of the node's groups; empty for the topmost */
-export function folderNames(parent: string): GroupNames {
+/** @param parent directory of the node's cgroups; empty for the root */
+export function folderNames(parent: string): CgroupNames {
   return {
     name: (group) => `${parent}/${group}`,
     folder: (name) => name,
@@ -23,10 +23,10 @@ const suffix = '.slice';
 const beforeUid = '-pod';
 
 /**
- * A dash in a slice's name leads one level down, so dashes of ours become underscores, as upstream's do.
- * @param parents names of the groups above, from the top
+ * A dash in a slice name separates levels, so dashes within a name become underscores, as upstream.
+ * @param parents names of the ancestor cgroups, outermost first
  */
-export function sliceNames(parents: readonly string[]): GroupNames {
+export function sliceNames(parents: readonly string[]): CgroupNames {
   return {
     name: (group) => [...parents, ...group.split('/')].map((part) => part.replaceAll('-', '_')).join('-') + suffix,
     folder: (name) => {

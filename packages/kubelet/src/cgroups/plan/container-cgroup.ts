@@ -1,8 +1,9 @@
-// Requests and limits as the numbers that the kernel's control groups take.
+// Converts a container's requests and limits to cgroup values.
+// Upstream: pkg/kubelet/cm/helpers_linux.go, MilliCPUToShares and MilliCPUToQuota.
 import { type Container, milliValue, type Pod, quantityValue } from '@wherry/api';
 import { oomScoreAdjust } from '../../podspec/qos.ts';
 
-export interface CgroupNumbers {
+export interface CgroupSettings {
   /** Relative weight, 2 … 262144; 1024 is one CPU. */
   readonly cpuShares: number;
   /** Microseconds of CPU in each period; 0 is no limit. */
@@ -13,22 +14,22 @@ export interface CgroupNumbers {
   readonly oomScoreAdj: number;
 }
 
-/** What can be changed while a container runs. */
-export type CgroupLimits = Pick<CgroupNumbers, 'cpuShares' | 'cpuQuotaMicros' | 'memoryBytes'>;
+/** The values that can change while a container runs. */
+export type CgroupLimits = Pick<CgroupSettings, 'cpuShares' | 'cpuQuotaMicros' | 'memoryBytes'>;
 
-/** Of CPU quotas. */
+/** The CFS period of CPU quotas. */
 export const periodMicros = 100_000;
 const QUOTA_MICROS_MIN = 1_000;
 export const SHARES_MIN = 2;
 export const SHARES_MAX = 262_144;
 
-/** CPU shares of so many thousandths of a CPU. */
+/** Converts millicores to CPU shares. */
 export function cpuShares(millis: number): number {
   if (millis === 0) return SHARES_MIN;
   return sharesWithin(Math.floor((millis * 1024) / 1000));
 }
 
-/** The nearest number that the kernel takes. */
+/** Clamps shares to the range that the kernel accepts. */
 export function sharesWithin(shares: number): number {
   return Math.min(SHARES_MAX, Math.max(SHARES_MIN, shares));
 }
@@ -50,19 +51,19 @@ export function roundedQuota<Limits extends CgroupLimits>(limits: Limits, stepMi
   return { ...limits, cpuQuotaMicros: Math.ceil(limits.cpuQuotaMicros / stepMicros) * stepMicros };
 }
 
-export function isSameQuota(one: CgroupLimits, other: CgroupLimits, stepMicros: number): boolean {
-  return roundedQuota(one, stepMicros).cpuQuotaMicros === roundedQuota(other, stepMicros).cpuQuotaMicros;
+export function isSameQuota(left: CgroupLimits, right: CgroupLimits, stepMicros: number): boolean {
+  return roundedQuota(left, stepMicros).cpuQuotaMicros === roundedQuota(right, stepMicros).cpuQuotaMicros;
 }
 
 function millisOf(quantity: string | undefined): number | undefined {
   return quantity === undefined ? undefined : Number(milliValue(quantity));
 }
 
-export function cgroupNumbers(pod: Pod, container: Container, memoryCapacityBytes: number): CgroupNumbers {
+export function cgroupSettings(pod: Pod, container: Container, memoryCapacityBytes: number): CgroupSettings {
   // A container without a limit of its own may use what the whole pod may.
   const limits = { ...pod.spec?.resources?.limits, ...container.resources?.limits };
   const cpuLimit = millisOf(limits['cpu']);
-  // Without a request the limit is what was asked for.
+  // An absent request defaults to the limit.
   const cpuRequest = millisOf(container.resources?.requests?.['cpu']) ?? cpuLimit ?? 0;
   const memory = limits['memory'];
   return {

@@ -1,6 +1,6 @@
 import type { Container, Pod, ResourceRequirements } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { type GroupVersion, groupFiles, podCgroup, podGroup, podResize, readGroup } from './pod-cgroup.ts';
+import { type CgroupVersion, cgroupFiles, podCgroup, podCgroupPath, podResize, readCgroup } from './pod-cgroup.ts';
 
 const pod = (all: readonly ResourceRequirements[], resources?: ResourceRequirements, init?: Container): Pod => ({
   spec: {
@@ -51,8 +51,8 @@ describe('podCgroup', () => {
   });
 });
 
-it('podGroup has upstream’s names', () => {
-  expect((['Guaranteed', 'Burstable', 'BestEffort'] as const).map((qos) => podGroup(qos, 'u'))).toEqual([
+it('podCgroupPath has upstream’s names', () => {
+  expect((['Guaranteed', 'Burstable', 'BestEffort'] as const).map((qos) => podCgroupPath(qos, 'u'))).toEqual([
     'kubepods/podu',
     'kubepods/burstable/podu',
     'kubepods/besteffort/podu',
@@ -61,12 +61,12 @@ it('podGroup has upstream’s names', () => {
 
 const exact = { version: 1, pageBytes: 4096, quotaStepMicros: 1 } as const;
 
-describe('files of a group', () => {
+describe('cgroup files', () => {
   const limits = { cpuShares: 1024, cpuQuotaMicros: 50_000, memoryBytes: mebibyte, processes: 7 };
-  const written = (version: GroupVersion, of: typeof limits) =>
-    groupFiles(version, of).map(({ name, text }) => `${name}=${text}`);
+  const written = (version: CgroupVersion, of: typeof limits) =>
+    cgroupFiles(version, of).map(({ name, text }) => `${name}=${text}`);
 
-  it('say limits, and that there are none', () => {
+  it('hold limits and their absence', () => {
     const none = { cpuShares: 262_144, cpuQuotaMicros: 0, memoryBytes: 0, processes: 0 };
     expect(written(1, limits)).toEqual([
       'cpu.shares=1024',
@@ -81,20 +81,20 @@ describe('files of a group', () => {
 
   it.each([1, 2] as const)('are read back the same in version %i', (version) => {
     const { processes: _, ...kept } = limits;
-    const files = new Map(groupFiles(version, kept).map(({ name, text }) => [name, `${text}\n`]));
-    const state = readGroup({ ...exact, version }, (_controller, name) => files.get(name) ?? '');
+    const files = new Map(cgroupFiles(version, kept).map(({ name, text }) => [name, `${text}\n`]));
+    const state = readCgroup({ ...exact, version }, (_controller, name) => files.get(name) ?? '');
     expect(podResize(kept, state)).toBeUndefined();
     expect(podResize({ ...kept, cpuShares: 1100 }, state)).toBeDefined();
   });
 
   it('of version 1 may show the largest number for no limit', () => {
     const text = { 'memory.limit_in_bytes': '9223372036854771712\n', 'cpu.cfs_quota_us': '-1\n', 'cpu.shares': '2\n' };
-    const state = readGroup(exact, (_, name) => text[name as keyof typeof text]);
+    const state = readCgroup(exact, (_, name) => text[name as keyof typeof text]);
     expect(state).toEqual({ ...exact, cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 0 });
   });
 });
 
-it('podResize gives room before containers grow, and takes it after they have shrunk', () => {
+it('podResize grows the pod before its containers, and shrinks it after them', () => {
   const actual = { ...exact, cpuShares: 100, cpuQuotaMicros: 20_000, memoryBytes: 64 * mebibyte } as const;
   const wanted = { cpuShares: 200, cpuQuotaMicros: 0, memoryBytes: 32 * mebibyte };
   expect(podResize(wanted, actual)).toEqual({

@@ -1,4 +1,5 @@
-// A pod's own control group: what all of its containers may use together, where it lies, and how the kernel is told.
+// A pod's cgroup: its limits, its name, and the cgroup files that hold the limits.
+// Upstream: pkg/kubelet/cm/helpers_linux.go, ResourceConfigForPod.
 import { amounts, type Pod, podLimits, podRequests } from '@wherry/api';
 import { type QosClass, qosClass } from '../../podspec/qos.ts';
 import {
@@ -11,15 +12,15 @@ import {
   SHARES_MIN,
 } from './container-cgroup.ts';
 
-/** What a pod may use as a whole, and which group that is counted in. */
+/** The pod's limits, and the QoS class that determines the parent cgroup. */
 export interface PodCgroup {
   readonly qos: QosClass;
   readonly limits: CgroupLimits;
 }
 
 /**
- * Upstream's ResourceConfigForPod: a limit of the pod's own counts; without one the containers' do together, if each of
- * them has one.
+ * A pod-level limit applies if it is set. Otherwise the sum of the containers' limits applies, if every container has
+ * one.
  */
 export function podCgroup(pod: Pod): PodCgroup {
   const qos = qosClass(pod);
@@ -45,32 +46,32 @@ function isLimited({ spec }: Pod, name: string): boolean {
   );
 }
 
-/** Upstream's names, as they are with the driver cgroupfs. Guaranteed pods have no group of their class. */
-export const podsGroup = 'kubepods';
-export const classGroups: Readonly<Record<QosClass, string>> = {
-  Guaranteed: podsGroup,
-  Burstable: `${podsGroup}/burstable`,
-  BestEffort: `${podsGroup}/besteffort`,
+/** Upstream's names under the cgroupfs driver. Guaranteed pods have no QoS cgroup. */
+export const kubepodsCgroup = 'kubepods';
+export const qosCgroups: Readonly<Record<QosClass, string>> = {
+  Guaranteed: kubepodsCgroup,
+  Burstable: `${kubepodsCgroup}/burstable`,
+  BestEffort: `${kubepodsCgroup}/besteffort`,
 };
-export function podGroup(qos: QosClass, podUid: string): string {
-  return `${classGroups[qos]}/pod${podUid}`;
+export function podCgroupPath(qos: QosClass, podUid: string): string {
+  return `${qosCgroups[qos]}/pod${podUid}`;
 }
 
-export type GroupVersion = 1 | 2;
+export type CgroupVersion = 1 | 2;
 
-export interface GroupFile {
+export interface CgroupFile {
   readonly controller: 'cpu' | 'memory' | 'pids';
   readonly name: string;
   readonly text: string;
 }
 
-/** What is absent is left as it is; 0 takes a limit away. */
-export type GroupLimits = Partial<CgroupLimits> & { readonly processes?: number };
+/** An absent value is left unchanged; 0 removes the limit. */
+export type CgroupUpdate = Partial<CgroupLimits> & { readonly processes?: number };
 
-/** Files of a group that say so, in the order in which they are written. */
-export function groupFiles(version: GroupVersion, limits: GroupLimits): readonly GroupFile[] {
-  const files: GroupFile[] = [];
-  const add = (controller: GroupFile['controller'], name: string, value: number | string) =>
+/** The files to write for these limits, in order. */
+export function cgroupFiles(version: CgroupVersion, limits: CgroupUpdate): readonly CgroupFile[] {
+  const files: CgroupFile[] = [];
+  const add = (controller: CgroupFile['controller'], name: string, value: number | string) =>
     files.push({ controller, name, text: String(value) });
   const { cpuShares: shares, cpuQuotaMicros: quota, memoryBytes, processes } = limits;
   if (version === 1) {
@@ -86,38 +87,38 @@ export function groupFiles(version: GroupVersion, limits: GroupLimits): readonly
   return files;
 }
 
-/** Upstream's way from shares, 2 … 262144, to weights, 1 … 10000. */
+/** Upstream's conversion from shares (2 … 262144) to weights (1 … 10000). */
 export function weightOfShares(shares: number): number {
   if (shares >= SHARES_MAX) return 10_000;
   return 1 + Math.floor(((shares - SHARES_MIN) * 9_999) / (SHARES_MAX - SHARES_MIN));
 }
 
-/** The fewest shares of that weight. */
+/** The smallest number of shares that converts to this weight. */
 export function sharesOfWeight(weight: number): number {
   return SHARES_MIN + Math.ceil(((weight - 1) * (SHARES_MAX - SHARES_MIN)) / 9_999);
 }
 
-/** Larger ones are the kernel's way to say that there is none. */
+/** The kernel reports "no limit" as a value above this. */
 const memoryBytesMax = 2 ** 62;
 
-/** How coarsely a machine keeps limits. */
-export interface GroupPrecision {
-  /** Version 2 knows weights, each of which stands for many numbers of shares. */
-  readonly version: GroupVersion;
+/** How this machine rounds limits. */
+export interface CgroupPrecision {
+  /** cgroup v2 has weights, each of which stands for a range of shares. */
+  readonly version: CgroupVersion;
   /** Memory limits are rounded down to whole pages. */
   readonly pageBytes: number;
   /** CPU quotas are rounded up to a multiple of this. */
   readonly quotaStepMicros: number;
 }
 
-/** What the kernel shows of a pod's group. */
-export interface GroupState extends CgroupLimits, GroupPrecision {}
+/** The limits that the kernel reports for a pod's cgroup. */
+export interface CgroupState extends CgroupLimits, CgroupPrecision {}
 
-/** @param read text of a group's file */
-export function readGroup(
-  precision: GroupPrecision,
-  read: (controller: GroupFile['controller'], name: string) => string,
-): GroupState {
+/** @param read returns the content of a cgroup file */
+export function readCgroup(
+  precision: CgroupPrecision,
+  read: (controller: CgroupFile['controller'], name: string) => string,
+): CgroupState {
   const positive = (text: string | undefined) => Math.max(0, Number(text) || 0);
   if (precision.version === 1) {
     const memoryBytes = positive(read('memory', 'memory.limit_in_bytes'));
@@ -136,18 +137,18 @@ export function readGroup(
   };
 }
 
-/** Other limits for a pod that goes on running, in two steps around those of its containers. */
+/** A resize of a running pod's cgroup, in one step before and one after the containers are resized. */
 export interface PodResize {
-  /** The larger of old and new: no container may have more than its pod. */
+  /** The larger of the old and new limits, since no container's limit may exceed its pod's. */
   readonly before: CgroupLimits;
   readonly after: CgroupLimits;
 }
 
-/** 0 is no limit, more than any other. */
-const larger = (one: number, other: number): number => (one === 0 || other === 0 ? 0 : Math.max(one, other));
+/** 0 means no limit, so it is the largest value. */
+const larger = (left: number, right: number): number => (left === 0 || right === 0 ? 0 : Math.max(left, right));
 
-/** How a pod's group has to change to be what its spec says; undefined if it is. */
-export function podResize(wanted: CgroupLimits, actual: GroupState): PodResize | undefined {
+/** How the pod's cgroup must change to match the spec; undefined if it matches. */
+export function podResize(wanted: CgroupLimits, actual: CgroupState): PodResize | undefined {
   const { version, pageBytes, quotaStepMicros } = actual;
   const pages = ({ memoryBytes }: CgroupLimits) => Math.floor(memoryBytes / pageBytes);
   const shown = (shares: number) => (version === 1 ? shares : weightOfShares(shares));

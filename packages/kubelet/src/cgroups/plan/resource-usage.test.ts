@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
   cgroupMounts,
-  cgroupPlace,
-  containerPlace,
-  cpuNanosOfVersion2,
+  cgroupPaths,
   interfaceCounters,
-  memoryOfVersion1,
-  memoryOfVersion2,
+  ownContainerCgroups,
+  parseCpuNanosV2,
+  parseMemoryV1,
+  parseMemoryV2,
   sumUsage,
 } from './resource-usage.ts';
 
@@ -15,7 +15,7 @@ const version1 = `25 30 0:23 / /sys/fs/cgroup ro,nosuid - tmpfs tmpfs ro,mode=75
 34 25 0:31 / /sys/fs/cgroup/memory rw,nosuid shared:10 - cgroup cgroup rw,memory
 35 25 0:32 / /sys/fs/cgroup/unified rw - cgroup2 cgroup2 rw`;
 
-describe('cgroupPlace', () => {
+describe('cgroupPaths', () => {
   it.each([
     [
       'version 1, whose hierarchies may be split',
@@ -37,11 +37,11 @@ describe('cgroupPlace', () => {
     ],
     ['a machine without any', '25 30 0:23 / /sys rw - sysfs sysfs rw', '0::/a\n', undefined],
   ])('finds the folders on %s', (_, mounts, groups, expected) => {
-    expect(cgroupPlace(cgroupMounts(mounts), groups)).toEqual(expected);
+    expect(cgroupPaths(cgroupMounts(mounts), groups)).toEqual(expected);
   });
 });
 
-describe('containerPlace', () => {
+describe('ownContainerCgroups', () => {
   const split = (root: string) =>
     `33 25 0:30 ${root} /sys/fs/cgroup/cpuacct rw - cgroup cgroup rw,cpuacct\n34 25 0:31 ${root} /sys/fs/cgroup/memory rw - cgroup cgroup rw,memory`;
   it.each([
@@ -53,7 +53,7 @@ describe('containerPlace', () => {
     ],
     ['version 2', '30 25 0:26 / /sys/fs/cgroup rw - cgroup2 cgroup2 rw', { version: 2, path: '/sys/fs/cgroup' }],
   ])('is the topmost group of %s', (_, mounts, expected) => {
-    expect(containerPlace(cgroupMounts(mounts))).toEqual(expected);
+    expect(ownContainerCgroups(cgroupMounts(mounts))).toEqual(expected);
   });
 });
 
@@ -61,17 +61,17 @@ describe('memory', () => {
   it('leaves out of the working set what the kernel could drop', () => {
     const stat = 'rss 1\ninactive_file 2\ntotal_rss 30\ntotal_inactive_file 40\ntotal_pgfault 5\ntotal_pgmajfault 6\n';
     const expected = { usageBytes: 100, workingSetBytes: 60, rssBytes: 30, pageFaults: 5, majorPageFaults: 6 };
-    expect(memoryOfVersion1('100\n', '9223372036854771712\n', stat)).toEqual({ ...expected, limitBytes: undefined });
+    expect(parseMemoryV1('100\n', '9223372036854771712\n', stat)).toEqual({ ...expected, limitBytes: undefined });
     const stat2 = 'anon 30\nfile 50\ninactive_file 40\npgfault 5\npgmajfault 6\n';
-    expect(memoryOfVersion2('100\n', 'max\n', stat2)).toEqual({ ...expected, limitBytes: undefined });
-    expect(memoryOfVersion2('10\n', '4096\n', stat2)).toMatchObject({ workingSetBytes: 0, limitBytes: 4096 });
+    expect(parseMemoryV2('100\n', 'max\n', stat2)).toEqual({ ...expected, limitBytes: undefined });
+    expect(parseMemoryV2('10\n', '4096\n', stat2)).toMatchObject({ workingSetBytes: 0, limitBytes: 4096 });
   });
 
   it('adds up', () => {
     const one = {
       atMs: 5,
-      cpuNanos: cpuNanosOfVersion2('usage_usec 7\nuser_usec 3\n'),
-      memory: memoryOfVersion2('10', 'max', ''),
+      cpuNanos: parseCpuNanosV2('usage_usec 7\nuser_usec 3\n'),
+      memory: parseMemoryV2('10', 'max', ''),
       processes: 1,
     };
     expect(sumUsage([one, { ...one, atMs: 4 }])).toMatchObject({

@@ -1,4 +1,4 @@
-// What a container or node uses, and how the kernel's control groups say so.
+// Resource usage, and parsers for the cgroup and /proc files that report it.
 
 export interface MemoryUsage {
   readonly usageBytes: number;
@@ -19,21 +19,21 @@ export interface ResourceUsage {
   readonly processes: number;
 }
 
-/** A mounted hierarchy of control groups. */
+/** A mounted cgroup hierarchy. */
 export interface CgroupMount {
-  /** Controllers of version 1; empty for version 2. */
+  /** The cgroup v1 controllers; empty for v2. */
   readonly controllers: readonly string[];
-  /** Which group of the hierarchy is mounted: not the topmost one inside a container. */
+  /** The cgroup that is mounted. Inside a container it is not the root. */
   readonly root: string;
   readonly path: string;
 }
 
-/** Folders of one process's groups. */
-export type CgroupPlace =
+/** The cgroup directories of one process. */
+export type CgroupPaths =
   | { readonly version: 1; readonly cpu: string; readonly memory: string }
   | { readonly version: 2; readonly path: string };
 
-/** Larger ones are the kernel's way to say that there is none (cAdvisor's rule). */
+/** The kernel reports "no limit" as a value above this (cAdvisor's rule). */
 const limitBytesMax = 2 ** 62;
 
 /** @param mountInfo `/proc/self/mountinfo` */
@@ -49,9 +49,9 @@ export function cgroupMounts(mountInfo: string): readonly CgroupMount[] {
 
 /**
  * @param processGroups `/proc/<pid>/cgroup`
- * @returns undefined when its CPU and memory are counted nowhere that is mounted
+ * @returns undefined when its CPU and memory cgroups are not mounted
  */
-export function cgroupPlace(mounts: readonly CgroupMount[], processGroups: string): CgroupPlace | undefined {
+export function cgroupPaths(mounts: readonly CgroupMount[], processGroups: string): CgroupPaths | undefined {
   const groups = processGroups.split('\n').map((line) => {
     const [, controllers = '', ...rest] = line.split(':');
     return { controllers: controllers.split(','), path: rest.join(':') };
@@ -69,10 +69,10 @@ export function cgroupPlace(mounts: readonly CgroupMount[], processGroups: strin
 }
 
 /**
- * The groups of everything in this container.
- * @returns undefined where the topmost groups of version 1 are the machine's; those of version 2 do not say whose they are
+ * The cgroups of the container that this process runs in.
+ * @returns undefined under v1 when the mounted cgroups are the machine's root; v2 does not reveal that
  */
-export function containerPlace(mounts: readonly CgroupMount[]): CgroupPlace | undefined {
+export function ownContainerCgroups(mounts: readonly CgroupMount[]): CgroupPaths | undefined {
   const [cpu, memory] = ['cpuacct', 'memory'].map((name) =>
     mounts.find(({ controllers }) => controllers.includes(name)),
   );
@@ -87,8 +87,8 @@ function below(mount: CgroupMount, group: string): string {
   return `${mount.path}${inside === '/' ? '' : inside}`;
 }
 
-/** `name value` on each line. */
-function numbersOf(text: string): ReadonlyMap<string, number> {
+/** Parses lines of `name value`. */
+function parseFlatKeyed(text: string): ReadonlyMap<string, number> {
   return new Map(
     text.split('\n').map((line) => {
       const space = line.indexOf(' ');
@@ -108,8 +108,8 @@ function memoryUsage(usageBytes: number, inactive: number, rest: Omit<MemoryUsag
 }
 
 /** @param usage `memory.usage_in_bytes` @param limit `memory.limit_in_bytes` @param stat `memory.stat` */
-export function memoryOfVersion1(usage: string, limit: string, stat: string): MemoryUsage {
-  const numbers = numbersOf(stat);
+export function parseMemoryV1(usage: string, limit: string, stat: string): MemoryUsage {
+  const numbers = parseFlatKeyed(stat);
   const total = (name: string) => numbers.get(`total_${name}`) ?? numbers.get(name) ?? 0;
   return memoryUsage(Number(usage), total('inactive_file'), {
     rssBytes: total('rss'),
@@ -120,8 +120,8 @@ export function memoryOfVersion1(usage: string, limit: string, stat: string): Me
 }
 
 /** @param current `memory.current` @param max `memory.max` @param stat `memory.stat` */
-export function memoryOfVersion2(current: string, max: string, stat: string): MemoryUsage {
-  const numbers = numbersOf(stat);
+export function parseMemoryV2(current: string, max: string, stat: string): MemoryUsage {
+  const numbers = parseFlatKeyed(stat);
   return memoryUsage(Number(current), numbers.get('inactive_file') ?? 0, {
     rssBytes: numbers.get('anon') ?? 0,
     pageFaults: numbers.get('pgfault') ?? 0,
@@ -131,39 +131,39 @@ export function memoryOfVersion2(current: string, max: string, stat: string): Me
 }
 
 /** @param stat `cpu.stat` of version 2 */
-export function cpuNanosOfVersion2(stat: string): number {
-  return (numbersOf(stat).get('usage_usec') ?? 0) * 1000;
+export function parseCpuNanosV2(stat: string): number {
+  return (parseFlatKeyed(stat).get('usage_usec') ?? 0) * 1000;
 }
 
 /** @param events `memory.events` or `memory.events.local` of version 2 */
 export function oomKillsOf(events: string): number {
-  return numbersOf(events).get('oom_kill') ?? 0;
+  return parseFlatKeyed(events).get('oom_kill') ?? 0;
 }
 
-const nothing: ResourceUsage = {
+const zeroUsage: ResourceUsage = {
   atMs: 0,
   cpuNanos: 0,
   memory: { usageBytes: 0, workingSetBytes: 0, rssBytes: 0, pageFaults: 0, majorPageFaults: 0, limitBytes: undefined },
   processes: 0,
 };
 
-/** Together. The sum has no limit: each of them has its own. */
+/** The sum has no memory limit, since each limit applies separately. */
 export function sumUsage(usages: readonly ResourceUsage[]): ResourceUsage {
   return usages.reduce(
-    (sum, one) => ({
-      atMs: Math.max(sum.atMs, one.atMs),
-      cpuNanos: sum.cpuNanos + one.cpuNanos,
+    (sum, next) => ({
+      atMs: Math.max(sum.atMs, next.atMs),
+      cpuNanos: sum.cpuNanos + next.cpuNanos,
       memory: {
-        usageBytes: sum.memory.usageBytes + one.memory.usageBytes,
-        workingSetBytes: sum.memory.workingSetBytes + one.memory.workingSetBytes,
-        rssBytes: sum.memory.rssBytes + one.memory.rssBytes,
-        pageFaults: sum.memory.pageFaults + one.memory.pageFaults,
-        majorPageFaults: sum.memory.majorPageFaults + one.memory.majorPageFaults,
+        usageBytes: sum.memory.usageBytes + next.memory.usageBytes,
+        workingSetBytes: sum.memory.workingSetBytes + next.memory.workingSetBytes,
+        rssBytes: sum.memory.rssBytes + next.memory.rssBytes,
+        pageFaults: sum.memory.pageFaults + next.memory.pageFaults,
+        majorPageFaults: sum.memory.majorPageFaults + next.memory.majorPageFaults,
         limitBytes: undefined,
       },
-      processes: sum.processes + one.processes,
+      processes: sum.processes + next.processes,
     }),
-    nothing,
+    zeroUsage,
   );
 }
 

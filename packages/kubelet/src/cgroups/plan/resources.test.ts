@@ -2,7 +2,7 @@ import type { Container, Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { oomScoreAdjust, qosClass } from '../../podspec/qos.ts';
 import { effectiveSecurity, nonRootViolation } from '../../podspec/security.ts';
-import { cgroupNumbers } from './container-cgroup.ts';
+import { cgroupSettings } from './container-cgroup.ts';
 
 type Amounts = Readonly<Record<string, string>>;
 const container = (requests?: Amounts, limits?: Amounts): Container => ({
@@ -27,7 +27,7 @@ describe('qosClass', () => {
 });
 
 describe('oomScoreAdjust', () => {
-  it('spares those who asked for memory', () => {
+  it('protects containers that request memory', () => {
     const score = (one: Container) => oomScoreAdjust(pod(one), one, memoryBytes);
     expect(score(container())).toBe(1000);
     expect(score(container(undefined, { cpu: '1', memory: '1Gi' }))).toBe(-997);
@@ -37,7 +37,7 @@ describe('oomScoreAdjust', () => {
   });
 });
 
-describe('cgroupNumbers', () => {
+describe('cgroupSettings', () => {
   it.each([
     [container(), { cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 0 }],
     [container({ cpu: '500m' }), { cpuShares: 512, cpuQuotaMicros: 0 }],
@@ -48,7 +48,7 @@ describe('cgroupNumbers', () => {
     [container({ cpu: '1m' }, { cpu: '5m' }), { cpuShares: 2, cpuQuotaMicros: 1_000 }],
     [container({ cpu: '1000' }), { cpuShares: 262_144 }],
   ])('%#', (one, expected) => {
-    expect(cgroupNumbers(pod(one), one, memoryBytes)).toMatchObject(expected);
+    expect(cgroupSettings(pod(one), one, memoryBytes)).toMatchObject(expected);
   });
 });
 
@@ -97,6 +97,6 @@ it("a container shares what its pod as a whole requests, and weighs as the pod's
   const whole: Pod = {
     spec: { containers: [bare, own], resources: { requests: { memory: '3Gi' }, limits: { cpu: '200m' } } },
   };
-  expect(cgroupNumbers(whole, bare, memoryBytes)).toMatchObject({ cpuShares: 204, oomScoreAdj: 750 });
-  expect(cgroupNumbers(whole, own, memoryBytes)).toMatchObject({ cpuShares: 10, oomScoreAdj: 500 });
+  expect(cgroupSettings(whole, bare, memoryBytes)).toMatchObject({ cpuShares: 204, oomScoreAdj: 750 });
+  expect(cgroupSettings(whole, own, memoryBytes)).toMatchObject({ cpuShares: 10, oomScoreAdj: 500 });
 });

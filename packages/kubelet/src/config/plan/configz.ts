@@ -1,4 +1,4 @@
-// What /configz answers: upstream's KubeletConfiguration, as far as this kubelet has its settings.
+// The response of /configz: the fields of upstream's KubeletConfiguration that this kubelet has.
 import { quantityOf } from '@wherry/api';
 import { formatDuration } from '@wherry/formats';
 import type { Threshold } from '../../eviction/plan/eviction.ts';
@@ -12,8 +12,8 @@ function textsBySignal(thresholds: readonly Threshold[], text: (threshold: Thres
   return Object.fromEntries(thresholds.map((threshold) => [threshold.signal, text(threshold)]));
 }
 
-export function shownConfiguration(config: KubeletConfig): object {
-  const { eviction, imageGarbage, manifestPath, podCidrs, shutdown } = config;
+export function configz(config: KubeletConfig): object {
+  const { eviction, imageGc, manifestPath, podCidrs, shutdown } = config;
   const soft = eviction.thresholds.filter(({ graceMs }) => graceMs > 0);
   return {
     ...(manifestPath !== undefined && { staticPodPath: manifestPath }),
@@ -27,9 +27,9 @@ export function shownConfiguration(config: KubeletConfig): object {
     nodeStatusUpdateFrequency: formatDuration(config.statusCheckMs),
     nodeLeaseDurationSeconds: config.leaseSeconds,
     allowedUnsafeSysctls: config.allowedUnsafeSysctls,
-    imageGCHighThresholdPercent: Math.round(imageGarbage.high * 100),
-    imageGCLowThresholdPercent: Math.round(imageGarbage.low * 100),
-    imageMinimumGCAge: formatDuration(imageGarbage.ageMsMin),
+    imageGCHighThresholdPercent: Math.round(imageGc.high * 100),
+    imageGCLowThresholdPercent: Math.round(imageGc.low * 100),
+    imageMinimumGCAge: formatDuration(imageGc.ageMsMin),
     evictionHard: textsBySignal(
       eviction.thresholds.filter(({ graceMs }) => graceMs === 0),
       thresholdText,

@@ -1,4 +1,4 @@
-// Labels, taints and addresses as flags give them.
+// Parses the flags for labels, taints and addresses.
 import type { Taint } from '@wherry/api';
 import ipaddr from 'ipaddr.js';
 import { kernelFamilyOf } from '../../network/plan/ip-family.ts';
@@ -21,18 +21,21 @@ export function parseTaint(flag: string): Taint {
   return { key, ...(value !== undefined && value !== '' && { value }), effect };
 }
 
-/** @param flag of --node-ip: an address, or one of each family with a comma between @throws Error in upstream's words */
+/**
+ * @param flag --node-ip: an address, or one for each IP family with a comma between @throws Error with upstream's
+ * message
+ */
 export function parseNodeIps(flag: string): readonly string[] {
   const ips = listOf(flag);
-  const wrong = ips.find((ip) => !ipaddr.isValid(ip));
-  if (wrong !== undefined) throw new Error(`bad --node-ip "${flag}": could not parse "${wrong}"`);
+  const invalid = ips.find((ip) => !ipaddr.isValid(ip));
+  if (invalid !== undefined) throw new Error(`bad --node-ip "${flag}": could not parse "${invalid}"`);
   const families = new Set(ips.map(kernelFamilyOf));
   if (ips.length === 0 || families.size !== ips.length)
     throw new Error(`bad --node-ip "${flag}": must contain either a single IP or a dual-stack pair of IPs`);
   return ips.map((ip) => ipaddr.parse(ip).toString());
 }
 
-/** What stands between commas; none if nothing was given. */
+/** Splits a comma-separated flag; empty if the flag is absent. */
 export function listOf(flag: string | undefined): readonly string[] {
   return (flag ?? '')
     .split(',')

@@ -1,38 +1,43 @@
-// Which devices a container gets. Devices are those that a plugin of this node tells of, by their ids.
+// Chooses the devices for a container.
+// Upstream: pkg/kubelet/cm/devicemanager/manager.go, devicesToAllocate.
 
 /** Devices of containers: pod uid → container → resource → ids. */
-export type Holdings = ReadonlyMap<string, ReadonlyMap<string, ReadonlyMap<string, readonly string[]>>>;
+export type DeviceAssignments = ReadonlyMap<string, ReadonlyMap<string, ReadonlyMap<string, readonly string[]>>>;
 
-export interface DeviceWish {
+export interface DeviceRequest {
   readonly podUid: string;
   readonly resource: string;
   readonly count: number;
-  /** The pod's init containers that end before this container starts: what they had is free for it. */
+  /** The pod's init containers that exit before this container starts. It can reuse their devices. */
   readonly predecessors: readonly string[];
 }
 
 export interface DeviceOffer {
-  /** Taken first, in this order. */
+  /** Reused devices, which are chosen first. */
   readonly mustInclude: readonly string[];
-  /** All that may be taken, those included. */
+  /** All candidates, `mustInclude` among them. */
   readonly available: readonly string[];
 }
 
 /** @param healthy ids of the resource's healthy devices */
-export function offerDevices(wish: DeviceWish, healthy: readonly string[], holdings: Holdings): DeviceOffer {
+export function offerDevices(
+  request: DeviceRequest,
+  healthy: readonly string[],
+  assignments: DeviceAssignments,
+): DeviceOffer {
   const taken = new Set<string>();
   const inherited = new Set<string>();
-  for (const [podUid, containers] of holdings) {
+  for (const [podUid, containers] of assignments) {
     for (const [container, held] of containers) {
-      const isBefore = podUid === wish.podUid && wish.predecessors.includes(container);
-      for (const id of held.get(wish.resource) ?? []) (isBefore ? inherited : taken).add(id);
+      const isBefore = podUid === request.podUid && request.predecessors.includes(container);
+      for (const id of held.get(request.resource) ?? []) (isBefore ? inherited : taken).add(id);
     }
   }
   const available = healthy.filter((id) => !taken.has(id));
-  return { available, mustInclude: available.filter((id) => inherited.has(id)).slice(0, wish.count) };
+  return { available, mustInclude: available.filter((id) => inherited.has(id)).slice(0, request.count) };
 }
 
-/** @param preferred what the plugin would choose; whatever does not fit the offer is left out */
+/** @param preferred the plugin's preference; unavailable devices in it are ignored */
 export function chooseDevices(
   { available, mustInclude }: DeviceOffer,
   count: number,

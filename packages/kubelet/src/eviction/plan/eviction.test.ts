@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   diskLimitViolation,
   isMet,
-  memoryRoom,
+  memoryObservation,
   type Observations,
   type PodUsage,
   parseThresholds,
@@ -28,7 +28,7 @@ describe('parseThresholds', () => {
     expect(parseThresholds(['memory.available<100Mi'])[0]).toMatchObject({ min: { amount: 100 * mib }, graceMs: 0 });
   });
 
-  it('says what it cannot read', () => {
+  it('names an invalid threshold', () => {
     expect(() => parseThresholds(['memory<1'])).toThrow('eviction threshold "memory<1"');
   });
 });
@@ -74,7 +74,7 @@ describe('rankForEviction', () => {
     expect(diskLimitViolation({ ...usage, pod, containers })).toContain('Container c exceeded');
   });
 
-  it('says why in upstream’s words', () => {
+  it('gives upstream’s eviction message', () => {
     const low = observed({ 'memory.available': { available: 50 * mib, capacity: 4000 * mib } });
     expect(pressureMessage(uses('greedy', 300, 100), memory, low)).toBe(
       'The node was low on resource: memory. Threshold quantity: 100Mi, available: 50Mi. ' +
@@ -116,11 +116,11 @@ describe('diskLimitViolation', () => {
   ])('names $name', ({ usage, message }) => expect(diskLimitViolation(usage)).toBe(message));
 });
 
-it('memoryRoom is what the pods have left where the node is only a part of its machine', () => {
+it('memoryObservation is what the pods have left where the node is only a part of its machine', () => {
   const machine = { available: 500, capacity: 1000 };
   const pods = { usageBytes: 90, workingSetBytes: 80, rssBytes: 0, pageFaults: 0, majorPageFaults: 0 };
-  expect(memoryRoom(machine, undefined)).toBe(machine);
-  expect(memoryRoom(machine, { ...pods, limitBytes: undefined })).toBe(machine);
-  expect(memoryRoom(machine, { ...pods, limitBytes: 1000 })).toBe(machine);
-  expect(memoryRoom(machine, { ...pods, limitBytes: 100 })).toEqual({ available: 20, capacity: 100 });
+  expect(memoryObservation(machine, undefined)).toBe(machine);
+  expect(memoryObservation(machine, { ...pods, limitBytes: undefined })).toBe(machine);
+  expect(memoryObservation(machine, { ...pods, limitBytes: 1000 })).toBe(machine);
+  expect(memoryObservation(machine, { ...pods, limitBytes: 100 })).toEqual({ available: 20, capacity: 100 });
 });

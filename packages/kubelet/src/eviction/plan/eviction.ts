@@ -1,5 +1,5 @@
-// When a node runs short of memory, disk or process numbers, and which pod goes first. Signals, thresholds, ranking and
-// words are upstream's.
+// Eviction thresholds, the ranking of pods, and eviction messages.
+// Upstream: pkg/kubelet/eviction/helpers.go.
 import {
   amounts,
   type Container,
@@ -16,13 +16,13 @@ import type { MemoryUsage } from '../../cgroups/plan/resource-usage.ts';
 
 export type Signal = 'memory.available' | 'nodefs.available' | 'nodefs.inodesFree' | 'pid.available';
 
-interface SignalFacts {
+interface SignalInfo {
   readonly condition: 'MemoryPressure' | 'DiskPressure' | 'PIDPressure';
-  /** What pods are ranked by. */
+  /** The resource by which pods are ranked. */
   readonly resource: 'memory' | 'ephemeral-storage' | 'inodes' | 'pids';
 }
 
-const signals: Readonly<Record<Signal, SignalFacts>> = {
+const signals: Readonly<Record<Signal, SignalInfo>> = {
   'memory.available': { condition: 'MemoryPressure', resource: 'memory' },
   'nodefs.available': { condition: 'DiskPressure', resource: 'ephemeral-storage' },
   'nodefs.inodesFree': { condition: 'DiskPressure', resource: 'inodes' },
@@ -35,9 +35,9 @@ function isSignal(text: string): text is Signal {
 
 export interface Threshold {
   readonly signal: Signal;
-  /** Less than this available is too little: an amount, or a share of the capacity. */
+  /** The threshold is met below this much available: an amount, or a share of the capacity. */
   readonly min: { readonly amount: number } | { readonly share: number };
-  /** How long it may last; 0 for a hard threshold. */
+  /** How long the threshold must be met before an eviction; 0 for a hard threshold. */
   readonly graceMs: number;
 }
 
@@ -46,7 +46,7 @@ export function parseThresholds(flags: readonly string[], graces: readonly strin
   const periods = new Map(graces.map((text) => [text.split('=')[0], text.split('=')[1] ?? '']));
   return flags.flatMap((text) => {
     const [signal = '', value = ''] = text.split('<');
-    // One file system holds everything here.
+    // This kubelet treats images and pod data as one file system.
     if (signal === 'imagefs.available' || signal === 'imagefs.inodesFree') return [];
     if (!isSignal(signal) || value === '') {
       throw new Error(`Cannot read eviction threshold "${text}": write <signal><<quantity or percentage>`);
@@ -58,18 +58,18 @@ export function parseThresholds(flags: readonly string[], graces: readonly strin
   });
 }
 
-export interface Room {
+export interface Observation {
   readonly available: number;
   readonly capacity: number;
 }
 
-export type Observations = Readonly<Record<Signal, Room>>;
+export type Observations = Readonly<Record<Signal, Observation>>;
 
 /**
- * Pods may use up what their node has for them while the machine has plenty: upstream's `allocatableMemory.available`.
- * @param pods undefined, or without a limit, where nobody keeps the node's pods within it
+ * Pods can exhaust the node's cgroup while the machine has memory left: upstream's `allocatableMemory.available`.
+ * @param pods usage of the cgroup of all pods; undefined or without a limit if that is not enforced
  */
-export function memoryRoom(machine: Room, pods: MemoryUsage | undefined): Room {
+export function memoryObservation(machine: Observation, pods: MemoryUsage | undefined): Observation {
   if (pods?.limitBytes === undefined) return machine;
   const available = Math.max(0, pods.limitBytes - pods.workingSetBytes);
   return available < machine.available ? { available, capacity: pods.limitBytes } : machine;
@@ -88,11 +88,11 @@ export function conditionOf({ signal }: Threshold): string {
   return signals[signal].condition;
 }
 
-export function resourceOf({ signal }: Threshold): SignalFacts['resource'] {
+export function resourceOf({ signal }: Threshold): SignalInfo['resource'] {
   return signals[signal].resource;
 }
 
-/** Memory first: it is what kills processes by itself. */
+/** Memory comes first, because the kernel would otherwise kill processes itself. */
 export function mostUrgent(thresholds: readonly Threshold[]): Threshold | undefined {
   return thresholds.find(({ signal }) => signal === 'memory.available') ?? thresholds[0];
 }
@@ -108,13 +108,13 @@ export interface PodUsage {
   readonly emptyDirs: ReadonlyMap<string, number>;
 }
 
-function usedOf(usage: PodUsage, resource: SignalFacts['resource']): number {
+function usedOf(usage: PodUsage, resource: SignalInfo['resource']): number {
   if (resource === 'memory') return usage.memoryBytes;
   if (resource === 'ephemeral-storage') return usage.diskBytes;
   return resource === 'inodes' ? usage.inodes : usage.processes;
 }
 
-/** First who uses more than requested, then low priority, then who is furthest above the request. */
+/** Pods that exceed their request come first, then lower priority, then the larger excess. */
 export function rankForEviction(pods: readonly PodUsage[], threshold: Threshold): readonly PodUsage[] {
   const resource = resourceOf(threshold);
   const above = (usage: PodUsage) => usedOf(usage, resource) - (podRequests(usage.pod)[resource] ?? 0);
@@ -129,7 +129,7 @@ function containersWithResources({ spec }: Pod): readonly Container[] {
   return [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
 }
 
-/** Why this pod is evicted for the others' sake. */
+/** The status message of a pod that is evicted because of node pressure. */
 export function pressureMessage(usage: PodUsage, threshold: Threshold, observed: Observations): string {
   const resource = resourceOf(threshold);
   const { available, capacity } = observed[threshold.signal];
@@ -142,7 +142,7 @@ export function pressureMessage(usage: PodUsage, threshold: Threshold, observed:
   for (const { name, memoryBytes, diskBytes } of usage.containers) {
     if (resource !== 'memory' && resource !== 'ephemeral-storage') break;
     // Ephemeral containers have no requests, and are not named.
-    const spec = containersWithResources(usage.pod).find((one) => one.name === name);
+    const spec = containersWithResources(usage.pod).find((container) => container.name === name);
     if (spec === undefined) continue;
     const request = spec.resources?.requests?.[resource] ?? '0';
     const used = resource === 'memory' ? memoryBytes : diskBytes;
@@ -154,13 +154,13 @@ export function pressureMessage(usage: PodUsage, threshold: Threshold, observed:
   return parts.join('');
 }
 
-/** Whether a pod has a limit on what it writes to the disk: only then has anybody to look. */
+/** Whether the pod has a local storage limit. Only such pods need their disk usage measured regularly. */
 export function limitsDisk(pod: Pod): boolean {
   const hasSizeLimit = (pod.spec?.volumes ?? []).some(({ emptyDir }) => emptyDir?.sizeLimit !== undefined);
   return hasSizeLimit || podLimits(pod)['ephemeral-storage'] !== undefined;
 }
 
-/** Which of its own limits on the disk a pod breaks; undefined if none. */
+/** The eviction message if the pod exceeds one of its local storage limits. */
 export function diskLimitViolation({ pod, containers, emptyDirs, diskBytes }: PodUsage): string | undefined {
   for (const { name, emptyDir } of pod.spec?.volumes ?? []) {
     const limit = emptyDir?.sizeLimit;
@@ -176,7 +176,7 @@ export function diskLimitViolation({ pod, containers, emptyDirs, diskBytes }: Po
   }
   for (const { name, resources } of containersWithResources(pod)) {
     const limit = amounts(resources?.limits)['ephemeral-storage'];
-    const used = containers.find((one) => one.name === name)?.diskBytes ?? 0;
+    const used = containers.find((container) => container.name === name)?.diskBytes ?? 0;
     if (limit !== undefined && limit > 0 && used > limit) {
       return `Container ${name} exceeded its local ephemeral storage limit "${resources?.limits?.['ephemeral-storage']}". `;
     }

@@ -1,12 +1,11 @@
-// Hollow nodes live in one process and yet have addresses of their own, of the loopback network: so whoever dials one
-// says which node is meant.
+// Each hollow node has its own loopback address, so the address that a client dials identifies the node.
 import ipaddr from 'ipaddr.js';
 import { addressAt } from '../../network/plan/ipam.ts';
 
 /**
- * Address of the node at an index from 0; the network's own is no node's.
- * @param network CIDR, `127.128.0.0/16`
- * @throws RangeError when the network is no IPv4 CIDR, or too small
+ * The address of the node with a zero-based index. The network address itself is skipped.
+ * @param network a CIDR such as `127.128.0.0/16`
+ * @throws RangeError when the network is not an IPv4 CIDR, or too small
  */
 export function hollowAddress(network: string, index: number): string {
   if (!ipaddr.IPv4.isValidCIDRFourPartDecimal(network)) {

@@ -1,6 +1,6 @@
 import type { Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { hollowAnswer, hollowBehaviour, hollowMistakes } from './behaviour.ts';
+import { hollowAnnotationErrors, hollowBehaviour, hollowProbeResult } from './behaviour.ts';
 
 const defaults = { pullMs: 5, startMs: 20, stopMs: 10 };
 const never = Number.POSITIVE_INFINITY;
@@ -14,7 +14,7 @@ function podOf(said: Readonly<Record<string, string>>, more: Partial<NonNullable
 }
 
 describe('hollowBehaviour', () => {
-  it('runs for ever and is ready at once when nothing is said', () => {
+  it('runs forever and is ready at once without annotations', () => {
     expect(hollowBehaviour(podOf({}), 'main', defaults)).toMatchObject({
       ...defaults,
       readyAfterMs: 0,
@@ -47,23 +47,23 @@ describe('hollowBehaviour', () => {
   });
 });
 
-describe('hollowMistakes', () => {
+describe('hollowAnnotationErrors', () => {
   it.each([
-    [{ 'run-time': '5' }, 'annotation hollow.wherry.io/run-time: "5" is no duration, and not "never"'],
-    [{ 'exit-code': '256' }, 'annotation hollow.wherry.io/exit-code: "256" is no exit code from 0 to 255'],
+    [{ 'run-time': '5' }, 'annotation hollow.wherry.io/run-time: "5" is neither a duration nor "never"'],
+    [{ 'exit-code': '256' }, 'annotation hollow.wherry.io/exit-code: "256" is not an exit code from 0 to 255'],
     [{ 'run-time.gone': '5s' }, 'annotation hollow.wherry.io/run-time.gone: the pod has no container "gone"'],
     [{ runtime: '5s' }, 'annotation hollow.wherry.io/runtime: hollow nodes know only pull-time, '],
   ])('names %o', (said, words) => {
-    expect(hollowMistakes(podOf(said)).join()).toContain(words);
+    expect(hollowAnnotationErrors(podOf(said)).join()).toContain(words);
   });
 
-  it('finds none in what is right', () => {
-    expect(hollowMistakes(podOf({ 'run-time.main': '1s', 'pull-failure': '', 'exit-code': '0' }))).toEqual([]);
-    expect(hollowMistakes({ metadata: { annotations: { 'example.com/run-time': 'x' } } })).toEqual([]);
+  it('finds none in valid annotations', () => {
+    expect(hollowAnnotationErrors(podOf({ 'run-time.main': '1s', 'pull-failure': '', 'exit-code': '0' }))).toEqual([]);
+    expect(hollowAnnotationErrors({ metadata: { annotations: { 'example.com/run-time': 'x' } } })).toEqual([]);
   });
 });
 
-describe('hollowAnswer', () => {
+describe('hollowProbeResult', () => {
   const late = hollowBehaviour(
     podOf({ 'ready-after': '5s', 'unready-after': '20s', 'unready-for': '4s' }),
     'main',
@@ -81,7 +81,7 @@ describe('hollowAnswer', () => {
     ['liveness', ill, 4_000, 'success', 5_000],
     ['liveness', ill, 9_000, 'failure', undefined],
   ] as const)('%s of %o at %d ms is a %s', (kind, behaviour, ageMs, answer, sameForMs) => {
-    const result = hollowAnswer(kind, behaviour, ageMs);
+    const result = hollowProbeResult(kind, behaviour, ageMs);
     expect(result.kind).toBe(answer);
     expect(result.kind === 'success' ? result.sameForMs : undefined).toBe(sameForMs);
   });

@@ -1,5 +1,5 @@
-// How simulated containers behave, as annotations of their pod say: `hollow.wherry.io/<what>` for all of its regular
-// containers, `hollow.wherry.io/<what>.<container>` for one, init containers included.
+// Pod annotations control how simulated containers behave: `hollow.wherry.io/<setting>` for all regular containers, and
+// `hollow.wherry.io/<setting>.<container>` for one container, which may be an init container.
 import { type Pod, quantityToNumber } from '@wherry/api';
 import { parseDuration } from '@wherry/formats';
 import { everyContainer } from '../../podspec/pod-containers.ts';
@@ -18,19 +18,19 @@ export interface HollowBehaviour {
   readonly unreadyAfterMs: number;
   /** … for so long. */
   readonly unreadyForMs: number;
-  /** Liveness probes fail from then on; a restarted container is well again. */
+  /** Liveness probes fail from then on, until the container is restarted. */
   readonly unhealthyAfterMs: number;
-  /** It exits by itself after so long; Infinity: it runs until it is stopped. */
+  /** The container exits after this time. With Infinity it runs until it is stopped. */
   readonly runMs: number;
   readonly exitCode: number;
-  /** How long it takes to obey SIGTERM; with more than the grace period it is killed. */
+  /** Time from SIGTERM to exit. If it exceeds the grace period, the container is killed. */
   readonly stopMs: number;
 }
 
-/** Of a container that nothing is said about. */
+/** The values for containers without annotations. */
 export type HollowDefaults = Pick<HollowBehaviour, 'pullMs' | 'startMs' | 'stopMs'>;
 
-/** Containers of pods that are meant to end (Jobs') end by themselves, and so do init containers. */
+/** By default, containers exit in pods whose restartPolicy is not Always (Jobs), and so do init containers. */
 const jobRunMs = 1_000;
 const initRunMs = 100;
 
@@ -51,7 +51,7 @@ const others: readonly string[] = ['pull-failure', 'exit-code', ...usages];
 const never = Number.POSITIVE_INFINITY;
 
 /** `never` and Go's durations, not negative; undefined for anything else. */
-function durationOf(text: string): number | undefined {
+function parseBehaviourDuration(text: string): number | undefined {
   if (text === 'never') return never;
   const ms = parseDuration(text);
   return ms === undefined || ms < 0 ? undefined : ms;
@@ -66,7 +66,7 @@ export function isUsage(text: string): boolean {
   }
 }
 
-function exitCodeOf(text: string): number | undefined {
+function parseExitCode(text: string): number | undefined {
   const code = Number(text);
   return /^\d{1,3}$/.test(text) && code <= 255 ? code : undefined;
 }
@@ -76,21 +76,21 @@ function isInitContainer(pod: Pod, container: string): boolean {
   return found === true;
 }
 
-/** What a pod says of a container: of this one, or of all regular ones. */
-export function hollowAnnotation(pod: Pod, what: string, container: string): string | undefined {
+/** A setting for one container, or else the one for all regular containers. */
+export function hollowAnnotation(pod: Pod, setting: string, container: string): string | undefined {
   const annotations = pod.metadata?.annotations ?? {};
-  const own = annotations[`${prefix}${what}.${container}`];
-  return own ?? (isInitContainer(pod, container) ? undefined : annotations[prefix + what]);
+  const own = annotations[`${prefix}${setting}.${container}`];
+  return own ?? (isInitContainer(pod, container) ? undefined : annotations[prefix + setting]);
 }
 
 function hasOwnAnnotations(pod: Pod): boolean {
   return Object.keys(pod.metadata?.annotations ?? {}).some((key) => key.startsWith(prefix));
 }
 
-/** What is written and cannot be read counts as not written; `hollowMistakes` tells. */
+/** Invalid annotations are ignored here; `hollowAnnotationErrors` reports them. */
 export function hollowBehaviour(pod: Pod, container: string, defaults: HollowDefaults): HollowBehaviour {
   const ends = (pod.spec?.restartPolicy ?? 'Always') !== 'Always';
-  const usual: HollowBehaviour = {
+  const fallback: HollowBehaviour = {
     ...defaults,
     pullFailure: undefined,
     readyAfterMs: 0,
@@ -100,42 +100,45 @@ export function hollowBehaviour(pod: Pod, container: string, defaults: HollowDef
     runMs: isInitContainer(pod, container) ? initRunMs : ends ? jobRunMs : never,
     exitCode: 0,
   };
-  if (!hasOwnAnnotations(pod)) return usual;
-  const said = (what: string): string | undefined => hollowAnnotation(pod, what, container);
+  if (!hasOwnAnnotations(pod)) return fallback;
+  const annotated = (setting: string): string | undefined => hollowAnnotation(pod, setting, container);
   const read: Partial<Record<keyof HollowBehaviour, number>> = {};
-  for (const [what, field] of Object.entries(durations)) {
-    const text = said(what);
-    const ms = text === undefined ? undefined : durationOf(text);
+  for (const [setting, field] of Object.entries(durations)) {
+    const text = annotated(setting);
+    const ms = text === undefined ? undefined : parseBehaviourDuration(text);
     if (ms !== undefined) read[field] = ms;
   }
-  const code = exitCodeOf(said('exit-code') ?? '');
+  const code = parseExitCode(annotated('exit-code') ?? '');
   return {
-    ...usual,
+    ...fallback,
     ...read,
     ...(code !== undefined && { exitCode: code }),
-    pullFailure: said('pull-failure'),
+    pullFailure: annotated('pull-failure'),
   };
 }
 
-/** Annotations of ours that say nothing, each in a sentence. */
-export function hollowMistakes(pod: Pod): readonly string[] {
+/** One message for each invalid annotation. */
+export function hollowAnnotationErrors(pod: Pod): readonly string[] {
   if (!hasOwnAnnotations(pod)) return [];
   const names = everyContainer(pod).map(({ name }) => name);
   return Object.entries(pod.metadata?.annotations ?? {}).flatMap(([key, text]) => {
     if (!key.startsWith(prefix)) return [];
-    const [what = '', container] = splitOnce(key.slice(prefix.length));
+    const [setting = '', container] = splitOnce(key.slice(prefix.length));
     if (container !== undefined && !names.includes(container))
       return [`annotation ${key}: the pod has no container "${container}"`];
-    if (Object.hasOwn(durations, what)) {
-      return durationOf(text) === undefined ? [`annotation ${key}: "${text}" is no duration, and not "never"`] : [];
+    if (Object.hasOwn(durations, setting)) {
+      return parseBehaviourDuration(text) === undefined
+        ? [`annotation ${key}: "${text}" is neither a duration nor "never"`]
+        : [];
     }
-    if (!others.includes(what)) {
+    if (!others.includes(setting)) {
       const known = [...Object.keys(durations), ...others].join(', ');
       return [`annotation ${key}: hollow nodes know only ${known}`];
     }
-    if (usages.includes(what)) return isUsage(text) ? [] : [`annotation ${key}: "${text}" is no quantity from 0 on`];
-    const isBad = what === 'exit-code' && exitCodeOf(text) === undefined;
-    return isBad ? [`annotation ${key}: "${text}" is no exit code from 0 to 255`] : [];
+    if (usages.includes(setting))
+      return isUsage(text) ? [] : [`annotation ${key}: "${text}" is not a non-negative quantity`];
+    const isBad = setting === 'exit-code' && parseExitCode(text) === undefined;
+    return isBad ? [`annotation ${key}: "${text}" is not an exit code from 0 to 255`] : [];
   });
 }
 
@@ -144,18 +147,18 @@ function splitOnce(text: string): readonly (string | undefined)[] {
   return dot === -1 ? [text] : [text.slice(0, dot), text.slice(dot + 1)];
 }
 
-/** How a container answers a probe at an age, and how long it will go on to answer so. */
-export function hollowAnswer(kind: ProbeKind, behaviour: HollowBehaviour, ageMs: number): ProbeResult {
-  const failing = troubles(kind, behaviour).find(({ fromMs, toMs }) => ageMs >= fromMs && ageMs < toMs);
-  if (failing !== undefined) return { kind: 'failure', output: `hollow container ${failing.words}` };
-  const next = troubles(kind, behaviour).filter(({ fromMs, toMs }) => fromMs > ageMs && toMs > fromMs);
+/** The result of a probe at a container's age, and how long that result stays the same. */
+export function hollowProbeResult(kind: ProbeKind, behaviour: HollowBehaviour, ageMs: number): ProbeResult {
+  const failing = failureWindows(kind, behaviour).find(({ fromMs, toMs }) => ageMs >= fromMs && ageMs < toMs);
+  if (failing !== undefined) return { kind: 'failure', output: `hollow container ${failing.problem}` };
+  const next = failureWindows(kind, behaviour).filter(({ fromMs, toMs }) => fromMs > ageMs && toMs > fromMs);
   return { kind: 'success', output: '', sameForMs: Math.min(never, ...next.map(({ fromMs }) => fromMs - ageMs)) };
 }
 
-function troubles(kind: ProbeKind, behaviour: HollowBehaviour) {
+function failureWindows(kind: ProbeKind, behaviour: HollowBehaviour) {
   const { readyAfterMs, unreadyAfterMs, unreadyForMs, unhealthyAfterMs } = behaviour;
-  if (kind === 'liveness') return [{ fromMs: unhealthyAfterMs, toMs: never, words: 'is not well any more' }];
-  const starting = { fromMs: 0, toMs: readyAfterMs, words: 'is not ready yet' };
+  if (kind === 'liveness') return [{ fromMs: unhealthyAfterMs, toMs: never, problem: 'is unhealthy' }];
+  const starting = { fromMs: 0, toMs: readyAfterMs, problem: 'is not ready yet' };
   if (kind === 'startup') return [starting];
-  return [starting, { fromMs: unreadyAfterMs, toMs: unreadyAfterMs + unreadyForMs, words: 'is not ready now' }];
+  return [starting, { fromMs: unreadyAfterMs, toMs: unreadyAfterMs + unreadyForMs, problem: 'is not ready now' }];
 }

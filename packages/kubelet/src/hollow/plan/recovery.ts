@@ -1,5 +1,4 @@
-// A hollow node's memory is the API: what its pods show is what runs. So a process that was killed goes on where it
-// stopped, and restarts nothing.
+// Rebuilds a hollow node's runtime state from pod statuses, so a restarted process restarts no container.
 
 import type { Container, ContainerStateTerminated, ContainerStatus, Pod } from '@wherry/api';
 import { exponentialBackoffMs, parseApiTime } from '@wherry/formats';
@@ -34,7 +33,12 @@ function ended(base: RuntimeContainer, terminated: ContainerStateTerminated): Ru
   };
 }
 
-function containersOf(pod: Pod, spec: Container, status: ContainerStatus, sandboxId: string): RuntimeContainer[] {
+function recoveredContainers(
+  pod: Pod,
+  spec: Container,
+  status: ContainerStatus,
+  sandboxId: string,
+): RuntimeContainer[] {
   const { containerID, state, lastState, restartCount } = status;
   if (containerID === undefined) return [];
   const base: RuntimeContainer = {
@@ -59,11 +63,11 @@ function containersOf(pod: Pod, spec: Container, status: ContainerStatus, sandbo
     return before?.containerID === undefined || restartCount === 0 ? [now] : [now, ended(previous, before)];
   }
   if (state?.terminated?.containerID !== undefined) return [ended(base, state.terminated)];
-  // It waits to be started again: its last run is the newest there is.
+  // The container waits for a restart, so its last run is the newest one.
   return before?.containerID === undefined ? [] : [ended(base, before)];
 }
 
-/** What runs of a pod as its status says; undefined if nothing of it does, or never will again. */
+/** The runtime state that the pod's status implies; undefined if the pod has not started or has terminated. */
 export function recoveredPod(pod: Pod): RuntimePod | undefined {
   const { uid = '', name = '', namespace = '' } = pod.metadata ?? {};
   const { phase, podIPs = [] } = pod.status ?? {};
@@ -71,8 +75,8 @@ export function recoveredPod(pod: Pod): RuntimePod | undefined {
   const sandboxId = uid.replaceAll('-', '').repeat(2);
   const statuses = everyStatus(pod);
   const containers = everyContainer(pod).flatMap((spec) => {
-    const status = statuses.find((one) => one.name === spec.name);
-    return status === undefined ? [] : containersOf(pod, spec, status, sandboxId);
+    const status = statuses.find((candidate) => candidate.name === spec.name);
+    return status === undefined ? [] : recoveredContainers(pod, spec, status, sandboxId);
   });
   const hostNetwork = pod.spec?.hostNetwork === true;
   if (containers.length === 0 && (podIPs.length === 0 || hostNetwork)) return undefined;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hollowMistakes } from './behaviour.ts';
+import { hollowAnnotationErrors } from './behaviour.ts';
 import { hollowUsage } from './usage.ts';
 
 const said = (annotations: Record<string, string>) => ({
@@ -22,8 +22,8 @@ it.each([
   expect(hollowUsage(said(annotations), container)).toMatchObject(expected);
 });
 
-it('says which usage cannot be read', () => {
-  expect(hollowMistakes(said({ 'hollow.wherry.io/usage-cpu': 'much' }))).toEqual([
-    'annotation hollow.wherry.io/usage-cpu: "much" is no quantity from 0 on',
+it('reports an invalid usage annotation', () => {
+  expect(hollowAnnotationErrors(said({ 'hollow.wherry.io/usage-cpu': 'much' }))).toEqual([
+    'annotation hollow.wherry.io/usage-cpu: "much" is not a non-negative quantity',
   ]);
 });

@@ -1,24 +1,24 @@
 // Images of one hollow node: names only.
 import type { Clock } from '@wherry/daemon';
-import { type ImageFacts, RuntimeError } from '../../runtime/runtime.ts';
+import { type ImageInfo, RuntimeError } from '../../runtime/runtime.ts';
 
 const imageSizeBytes = 10 << 20;
 
 export class HollowImages {
   readonly #clock: Clock;
   readonly #missing: ReadonlySet<string>;
-  readonly #present = new Map<string, ImageFacts>();
+  readonly #present = new Map<string, ImageInfo>();
 
   constructor(clock: Clock, missing: ReadonlySet<string> = new Set()) {
     this.#clock = clock;
     this.#missing = missing;
   }
 
-  get(reference: string): ImageFacts | undefined {
+  get(reference: string): ImageInfo | undefined {
     return this.#present.get(reference);
   }
 
-  list(): readonly ImageFacts[] {
+  list(): readonly ImageInfo[] {
     return [...this.#present.values()];
   }
 

@@ -1,11 +1,11 @@
-// What `kubectl logs` shows of a container that runs no program: when it started and how it ended.
+// The log of a simulated container: one line for its start and one for its exit.
 import { Readable } from 'node:stream';
 import { type Clock, pause } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
 import type { LogOptions, PodIdentity } from '../../runtime/runtime.ts';
 
-/** How often a follower learns of the end. */
+/** Poll interval of `logs --follow`. */
 const followMs = 500;
 
 interface Line {
@@ -16,10 +16,10 @@ interface Line {
 function linesOf(pod: PodIdentity, container: RuntimeContainer | undefined): readonly Line[] {
   if (container?.startedAtMs === undefined) return [];
   const { name, image, startedAtMs, finishedAtMs, exitCode } = container;
-  const who = `container "${name}" of pod "${pod.namespace}/${pod.name}"`;
-  const began = { atMs: startedAtMs, text: `hollow: simulated ${who} started; image ${image} is not run` };
+  const subject = `container "${name}" of pod "${pod.namespace}/${pod.name}"`;
+  const began = { atMs: startedAtMs, text: `hollow: simulated ${subject} started; image ${image} is not run` };
   if (finishedAtMs === undefined) return [began];
-  return [began, { atMs: finishedAtMs, text: `hollow: simulated ${who} ended with exit code ${exitCode ?? 0}` }];
+  return [began, { atMs: finishedAtMs, text: `hollow: simulated ${subject} ended with exit code ${exitCode ?? 0}` }];
 }
 
 /** @param read the container as it is now; undefined once it has been removed */

@@ -1,10 +1,10 @@
-// Containers that exist in memory only: thousands of simulated nodes in one process. Everything takes its time on the
-// injected clock, so that a test decides when it passes; how much time, annotations of the pods say.
+// A Runtime whose containers exist only in memory, so that one process can simulate thousands of nodes. Delays come
+// from pod annotations and pass on the injected clock.
 import { Readable } from 'node:stream';
 import type { Pod } from '@wherry/api';
 import type { Clock, Random, Timer } from '@wherry/daemon';
 import type { PodSource } from '../../apiclient/pod-source.ts';
-import type { CgroupNumbers } from '../../cgroups/plan/container-cgroup.ts';
+import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import type { ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
 import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../../runtime/plan/runtime-state.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type ContainerSpec,
   type ExecResult,
   type HeldImage,
-  type ImageFacts,
+  type ImageInfo,
   type LogOptions,
   type PodIdentity,
   type PullPurpose,
@@ -44,7 +44,7 @@ interface HollowPod {
   readonly containers: Map<string, RuntimeContainer>;
 }
 
-const usual: HollowDefaults = { pullMs: 0, startMs: 20, stopMs: 10 };
+const builtInDefaults: HollowDefaults = { pullMs: 0, startMs: 20, stopMs: 10 };
 const killedExitCode = 137;
 /** CPU time of a thousandth of a CPU in a millisecond. */
 const nanosPerMilliCpuMs = 1_000;
@@ -54,11 +54,11 @@ export class HollowRuntime implements Runtime {
   readonly #options: HollowRuntimeOptions;
   readonly #defaults: HollowDefaults;
   readonly #pods = new Map<string, HollowPod>();
-  /** By id of a sandbox or container. */
+  /** The pod of each sandbox and container, by ID. */
   readonly #owners = new Map<string, HollowPod>();
-  /** Ends of containers that are still to come. */
-  readonly #ends = new Map<string, Timer>();
-  /** CPU time of containers that somebody asked for. */
+  /** Timers of containers that will exit by themselves. */
+  readonly #exitTimers = new Map<string, Timer>();
+  /** The last reported CPU time of each container. */
   readonly #used = new Map<string, { readonly atMs: number; readonly cpuNanos: number }>();
   readonly #images: HollowImages;
   readonly #watchers = new Set<(hint: RuntimeHint) => void>();
@@ -66,7 +66,7 @@ export class HollowRuntime implements Runtime {
 
   constructor(options: HollowRuntimeOptions) {
     this.#options = options;
-    this.#defaults = { ...usual, ...options.defaults };
+    this.#defaults = { ...builtInDefaults, ...options.defaults };
     this.#images = new HollowImages(options.clock, options.missingImages);
   }
 
@@ -74,22 +74,22 @@ export class HollowRuntime implements Runtime {
     this.#source = pods;
     for (const pod of pods.list()) {
       const found = recoveredPod(pod);
-      if (found !== undefined && !this.#pods.has(found.uid)) this.#takeOver(found);
+      if (found !== undefined && !this.#pods.has(found.uid)) this.#adopt(found);
     }
   }
 
-  #takeOver(found: RuntimePod): void {
+  #adopt(found: RuntimePod): void {
     const { uid, name, namespace } = found;
-    const pod = this.#podOf({ uid, name, namespace });
-    for (const sandbox of found.sandboxes) this.#keepSandbox(pod, sandbox);
+    const pod = this.#ensurePod({ uid, name, namespace });
+    for (const sandbox of found.sandboxes) this.#storeSandbox(pod, sandbox);
     for (const container of found.containers) {
-      this.#keepContainer(pod, container);
+      this.#storeContainer(pod, container);
       this.#images.add(container.image);
-      if (container.phase === 'running') this.#endInTime(pod.identity, container);
+      if (container.phase === 'running') this.#scheduleExit(pod.identity, container);
     }
   }
 
-  #podOf(identity: PodIdentity): HollowPod {
+  #ensurePod(identity: PodIdentity): HollowPod {
     const known = this.#pods.get(identity.uid);
     if (known !== undefined) return known;
     const pod: HollowPod = { identity, sandboxes: new Map(), containers: new Map() };
@@ -97,12 +97,12 @@ export class HollowRuntime implements Runtime {
     return pod;
   }
 
-  #keepSandbox(pod: HollowPod, sandbox: RuntimeSandbox): void {
+  #storeSandbox(pod: HollowPod, sandbox: RuntimeSandbox): void {
     pod.sandboxes.set(sandbox.id, sandbox);
     this.#owners.set(sandbox.id, pod);
   }
 
-  #keepContainer(pod: HollowPod, container: RuntimeContainer): void {
+  #storeContainer(pod: HollowPod, container: RuntimeContainer): void {
     pod.containers.set(container.id, container);
     this.#owners.set(container.id, pod);
   }
@@ -116,7 +116,7 @@ export class HollowRuntime implements Runtime {
     return hollowBehaviour(this.#specOf(identity) ?? {}, container, this.#defaults);
   }
 
-  /** How a container behaves, and for how long it has been running. @throws RuntimeError */
+  /** A container's behaviour and age. @throws RuntimeError */
   inspect(id: string): { readonly behaviour: HollowBehaviour; readonly ageMs: number } {
     const { pod, container } = this.#find(id);
     const ageMs = this.#options.clock.now() - (container.startedAtMs ?? container.createdAtMs);
@@ -128,15 +128,15 @@ export class HollowRuntime implements Runtime {
   }
 
   list(): Promise<readonly RuntimePod[]> {
-    return Promise.resolve([...this.#pods.values()].map((pod) => this.#show(pod)));
+    return Promise.resolve([...this.#pods.values()].map((pod) => this.#snapshot(pod)));
   }
 
   pod(identity: PodIdentity): Promise<RuntimePod> {
     const pod = this.#pods.get(identity.uid);
-    return Promise.resolve(pod === undefined ? { ...identity, sandboxes: [], containers: [] } : this.#show(pod));
+    return Promise.resolve(pod === undefined ? { ...identity, sandboxes: [], containers: [] } : this.#snapshot(pod));
   }
 
-  #show(pod: HollowPod): RuntimePod {
+  #snapshot(pod: HollowPod): RuntimePod {
     return {
       ...pod.identity,
       sandboxes: [...pod.sandboxes.values()].sort((left, right) => right.attempt - left.attempt),
@@ -150,7 +150,7 @@ export class HollowRuntime implements Runtime {
     return new Promise((resolve) => {
       const stop = () => {
         this.#watchers.delete(onHint);
-        for (const timer of this.#ends.values()) timer.cancel();
+        for (const timer of this.#exitTimers.values()) timer.cancel();
         resolve();
       };
       if (signal.aborted) stop();
@@ -168,7 +168,7 @@ export class HollowRuntime implements Runtime {
   }
 
   createSandbox(spec: SandboxSpec): Promise<string> {
-    const pod = this.#podOf(spec.pod);
+    const pod = this.#ensurePod(spec.pod);
     const id = this.#newId();
     const sandbox: RuntimeSandbox = {
       id,
@@ -179,7 +179,7 @@ export class HollowRuntime implements Runtime {
       hostNetwork: spec.hostNetwork,
       ...(spec.ips !== undefined && { ips: spec.ips }),
     };
-    this.#keepSandbox(pod, sandbox);
+    this.#storeSandbox(pod, sandbox);
     return Promise.resolve(id);
   }
 
@@ -228,7 +228,7 @@ export class HollowRuntime implements Runtime {
       backoffMs,
       graceSeconds,
     };
-    this.#keepContainer(pod, container);
+    this.#storeContainer(pod, container);
     return Promise.resolve(id);
   }
 
@@ -238,11 +238,11 @@ export class HollowRuntime implements Runtime {
     const { pod, container } = this.#find(id);
     const running: RuntimeContainer = { ...container, phase: 'running', startedAtMs: this.#options.clock.now() };
     pod.containers.set(id, running);
-    this.#endInTime(pod.identity, running);
+    this.#scheduleExit(pod.identity, running);
     this.#hint(pod.identity.uid, id, 'start');
   }
 
-  updateContainer(id: string, { cpuShares, cpuQuotaMicros, memoryBytes }: CgroupNumbers): Promise<void> {
+  updateContainer(id: string, { cpuShares, cpuQuotaMicros, memoryBytes }: CgroupSettings): Promise<void> {
     const { pod, container } = this.#find(id);
     pod.containers.set(id, { ...container, cgroup: { cpuShares, cpuQuotaMicros, memoryBytes } });
     return Promise.resolve();
@@ -252,13 +252,13 @@ export class HollowRuntime implements Runtime {
     return Promise.resolve();
   }
 
-  /** A container that exits by itself does so at its time, whoever simulates it then. */
-  #endInTime(identity: PodIdentity, container: RuntimeContainer): void {
+  /** Schedules the container's exit relative to its start time, so that it survives a restart of this process. */
+  #scheduleExit(identity: PodIdentity, container: RuntimeContainer): void {
     const { runMs, exitCode } = this.#behaviour(identity, container.name);
     if (!Number.isFinite(runMs)) return;
     const { clock } = this.#options;
     const leftMs = (container.startedAtMs ?? clock.now()) + runMs - clock.now();
-    this.#ends.set(
+    this.#exitTimers.set(
       container.id,
       clock.setTimer(Math.max(0, leftMs), () => this.exit(container.id, exitCode)),
     );
@@ -274,7 +274,7 @@ export class HollowRuntime implements Runtime {
 
   /** Ends a container as if its process had exited. */
   exit(id: string, exitCode: number, reason = exitCode === 0 ? 'Completed' : 'Error'): void {
-    this.#cancelEnd(id);
+    this.#cancelExit(id);
     const found = this.#lookUp(id);
     if (found === undefined || found.container.phase === 'exited') return;
     const { pod, container } = found;
@@ -284,13 +284,13 @@ export class HollowRuntime implements Runtime {
     this.#hint(pod.identity.uid, id, 'die');
   }
 
-  #cancelEnd(id: string): void {
-    this.#ends.get(id)?.cancel();
-    this.#ends.delete(id);
+  #cancelExit(id: string): void {
+    this.#exitTimers.get(id)?.cancel();
+    this.#exitTimers.delete(id);
   }
 
   remove(id: string): Promise<void> {
-    this.#cancelEnd(id);
+    this.#cancelExit(id);
     const pod = this.#owners.get(id);
     if (pod === undefined) return Promise.resolve();
     this.#owners.delete(id);
@@ -314,11 +314,11 @@ export class HollowRuntime implements Runtime {
     return found;
   }
 
-  image(reference: string): Promise<ImageFacts | undefined> {
+  image(reference: string): Promise<ImageInfo | undefined> {
     return Promise.resolve(this.#images.get(reference));
   }
 
-  images(): Promise<readonly ImageFacts[]> {
+  images(): Promise<readonly ImageInfo[]> {
     return Promise.resolve(this.#images.list());
   }
 
@@ -342,7 +342,7 @@ export class HollowRuntime implements Runtime {
     await this.#images.pull(reference, behaviour?.pullMs ?? this.#defaults.pullMs, behaviour?.pullFailure, signal);
   }
 
-  /** Commands of hooks and probes: nothing runs, and all goes well. */
+  /** Exec hooks and probes always succeed. */
   exec(containerId: string): Promise<ExecResult> {
     this.#find(containerId);
     return Promise.resolve({ exitCode: 0, output: '' });
@@ -358,7 +358,7 @@ export class HollowRuntime implements Runtime {
 
   #refuse(containerId: string): Promise<never> {
     const { name } = this.#find(containerId).container;
-    // Without a colon: kubectl would take a word with one for YAML, and show nothing.
+    // The message has no colon, because kubectl would parse it as YAML and show nothing.
     const message = `container "${name}" is simulated (its node is hollow), there is no process to talk to`;
     return Promise.reject(new RuntimeError('refused', message));
   }
@@ -371,7 +371,7 @@ export class HollowRuntime implements Runtime {
 
   readonly ownsMachine = false;
 
-  /** Time that passed since somebody asked is counted at what the pod says now: a counter that never goes back. */
+  /** The time since the last call is charged at the current rate, so the counter never decreases. */
   usage(id: string): ResourceUsage | undefined {
     const found = this.#lookUp(id);
     if (found?.container.phase !== 'running') return undefined;

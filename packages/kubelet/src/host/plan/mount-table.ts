@@ -6,13 +6,13 @@ export interface MountEntry {
   readonly device: string;
   /** Which part of the file system is mounted. */
   readonly root: string;
-  /** What is mounted below is mounted at its peers too. */
+  /** Mounts below it propagate to its peer group. */
   readonly shared: boolean;
-  /** It gets what is mounted at its master. */
+  /** It receives mounts from a master (a slave mount). */
   readonly follows: boolean;
   readonly type: string;
   readonly source: string;
-  /** Of the file system, as `seclabel` or `upperdir=/a`. */
+  /** The file system's options, such as `seclabel` or `upperdir=/a`. */
   readonly options: readonly string[];
 }
 
@@ -40,7 +40,7 @@ export function parseMountTable(text: string): readonly MountEntry[] {
     });
 }
 
-/** The mount that a path lies on: the innermost, and of several on one point the last. */
+/** The mount that holds a path: the innermost one, and the last of several on one mount point. */
 export function mountAt(table: readonly MountEntry[], path: string): MountEntry | undefined {
   let found: MountEntry | undefined;
   for (const entry of table) {

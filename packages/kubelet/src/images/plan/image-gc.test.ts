@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bytesToFree, imagesToRemove, type KeptImage } from './image-gc.ts';
+import { bytesToFree, type ImageRecord, imagesToRemove } from './image-gc.ts';
 
 const limits = { high: 0.85, low: 0.8, ageMsMin: 0 };
 
@@ -12,7 +12,7 @@ it.each([
 });
 
 describe('imagesToRemove', () => {
-  const kept = (id: string, lastUsedMs: number, firstSeenMs = 0): KeptImage => ({
+  const kept = (id: string, lastUsedMs: number, firstSeenMs = 0): ImageRecord => ({
     image: { id, reference: id, names: [id], sizeBytes: 10, user: '' },
     lastUsedMs,
     firstSeenMs,

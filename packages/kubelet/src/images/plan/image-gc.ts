@@ -1,38 +1,38 @@
-// Which images a node that runs out of disk can do without: the ones that nobody has used for longest go first.
-import type { ImageFacts } from '../../runtime/runtime.ts';
+// Chooses the images that garbage collection removes: the least recently used first.
+import type { ImageInfo } from '../../runtime/runtime.ts';
 
-export interface KeptImage {
-  readonly image: ImageFacts;
+export interface ImageRecord {
+  readonly image: ImageInfo;
   readonly firstSeenMs: number;
   readonly lastUsedMs: number;
 }
 
-export interface GarbageLimits {
-  /** Share of the disk in use, 0 to 1, from which on images are removed; 1: never. */
+export interface ImageGcPolicy {
+  /** Disk usage, from 0 to 1, at which collection starts; 1 disables it. */
   readonly high: number;
-  /** Down to this share. */
+  /** Disk usage at which collection stops. */
   readonly low: number;
   readonly ageMsMin: number;
 }
 
-/** Bytes to free; 0 when there is room enough. */
-export function bytesToFree(usedBytes: number, capacityBytes: number, { high, low }: GarbageLimits): number {
+/** Bytes to free; 0 below the high threshold. */
+export function bytesToFree(usedBytes: number, capacityBytes: number, { high, low }: ImageGcPolicy): number {
   if (high >= 1 || capacityBytes === 0 || usedBytes / capacityBytes < high) return 0;
   return Math.ceil(usedBytes - capacityBytes * low);
 }
 
-/** @param isUsed whether a container needs the image, or the node itself does */
+/** @param isUsed whether a container or the node itself needs the image */
 export function imagesToRemove(
-  images: readonly KeptImage[],
-  isUsed: (image: ImageFacts) => boolean,
+  images: readonly ImageRecord[],
+  isUsed: (image: ImageInfo) => boolean,
   wantedBytes: number,
   nowMs: number,
   ageMsMin: number,
-): readonly ImageFacts[] {
+): readonly ImageInfo[] {
   const removable = images
     .filter(({ image, firstSeenMs }) => !isUsed(image) && nowMs - firstSeenMs >= ageMsMin)
     .sort((left, right) => left.lastUsedMs - right.lastUsedMs || left.firstSeenMs - right.firstSeenMs);
-  const chosen: ImageFacts[] = [];
+  const chosen: ImageInfo[] = [];
   let freed = 0;
   for (const { image } of removable) {
     if (freed >= wantedBytes) break;

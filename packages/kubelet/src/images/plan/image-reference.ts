@@ -1,4 +1,4 @@
-// Image names as a pod writes them.
+// Parses image references.
 
 export interface ImageReference {
   /** Registry host with port; `docker.io` when none is written. */
@@ -6,7 +6,7 @@ export interface ImageReference {
   readonly repository: string;
   readonly tag: string | undefined;
   readonly digest: string | undefined;
-  /** What to ask the engine for: with `:latest` when there is neither tag nor digest. */
+  /** The reference for the engine, with `:latest` if there is neither tag nor digest. */
   readonly text: string;
 }
 
@@ -14,7 +14,7 @@ const component = /^[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*$/;
 const tagPattern = /^[\w][\w.-]{0,127}$/;
 const digestPattern = /^[a-z0-9]+(?:[.+_-][a-z0-9]+)*:[0-9a-fA-F]{32,}$/;
 
-/** undefined if the name cannot be one: the pod waits with `InvalidImageName`. */
+/** Undefined for an invalid name; the pod then waits with `InvalidImageName`. */
 export function parseImageReference(name: string): ImageReference | undefined {
   const at = name.indexOf('@');
   const digest = at === -1 ? undefined : name.slice(at + 1);
@@ -37,9 +37,9 @@ export function parseImageReference(name: string): ImageReference | undefined {
   return { registry, repository: library + components.join('/'), tag: effective, digest, text };
 }
 
-/** Why `parseImageReference` refuses a name, in the words of the reference library of Docker and Kubernetes. */
+/** Why `parseImageReference` rejects a name, with the messages of the distribution/reference library. */
 export function imageNameProblem(name: string): string {
-  // A first step with capitals counts as a registry there.
+  // That library takes a first component with capitals for a registry.
   const path = name.includes('/') ? name.replace(/^(localhost|[^/]*[.:A-Z][^/]*)\//, '') : `library/${name}`;
   const [repository = ''] = path.split(':');
   const hint = repository === repository.toLowerCase() ? '' : `: repository name (${repository}) must be lowercase`;
@@ -48,7 +48,7 @@ export function imageNameProblem(name: string): string {
 
 export type PullPolicy = 'Always' | 'IfNotPresent' | 'Never';
 
-/** The policy of a container; the API defaults it, so the rule by tag is for specs that came another way. */
+/** The API server defaults the policy. The rule by tag covers specs that bypassed it. */
 export function pullPolicy(image: string, given: string | undefined): PullPolicy {
   if (given === 'Always' || given === 'IfNotPresent' || given === 'Never') return given;
   return parseImageReference(image)?.tag === 'latest' ? 'Always' : 'IfNotPresent';

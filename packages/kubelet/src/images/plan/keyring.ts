@@ -1,4 +1,5 @@
-// Which credentials of pull secrets match an image: the rules of upstream's keyring (pkg/credentialprovider).
+// Matches the credentials of pull secrets against an image.
+// Upstream: pkg/credentialprovider/keyring.go and config.go.
 import { isObject } from '@wherry/formats';
 import type { ImageReference } from './image-reference.ts';
 
@@ -24,7 +25,7 @@ export function credentialsIn(base64: string): {
   const auths = isObject(config) ? (field(config, 'auths') ?? config) : undefined;
   if (!isObject(auths)) return { credentials: [], isMalformed: true };
   const entries = Object.entries(auths).flatMap(([server, entry]) =>
-    isObject(entry) ? credentialOf(server, entry) : [],
+    isObject(entry) ? parseEntry(server, entry) : [],
   );
   const credentials = entries.filter((entry) => entry !== 'malformed');
   return { credentials, isMalformed: credentials.length < entries.length };
@@ -44,7 +45,7 @@ function field(object: Readonly<Record<string, unknown>>, name: string): unknown
 }
 
 /** `auth` wins over `username` and `password`. */
-function credentialOf(
+function parseEntry(
   server: string,
   entry: Readonly<Record<string, unknown>>,
 ): readonly (PullCredential | 'malformed')[] {
@@ -64,7 +65,7 @@ const hubHost = 'index.docker.io';
  * is a prefix of the image's.
  */
 export function lookUp<T extends PullCredential>(credentials: readonly T[], image: ImageReference): readonly T[] {
-  const keyed = credentials.map((credential) => ({ credential, ...keyOf(credential.server) }));
+  const keyed = credentials.map((credential) => ({ credential, ...parseKey(credential.server) }));
   const target = labelsAndPort(image.registry);
   const matching = keyed.filter(({ host, path }) => {
     const { labels, port } = labelsAndPort(host);
@@ -79,13 +80,13 @@ export function lookUp<T extends PullCredential>(credentials: readonly T[], imag
     .map(({ credential }) => credential);
 }
 
-/** What the engine is told: the containerd image store sends credentials only to the host that they name. */
+/** The server address for the engine. The containerd image store sends credentials only to the host that they name. */
 export function serverAddress({ registry }: ImageReference): string {
   return registry === 'docker.io' ? `https://${hubHost}/v1/` : registry;
 }
 
 /** Without the scheme, and without the `/v1/` or `/v2/` that Docker's clients add. */
-function keyOf(server: string): { readonly host: string; readonly path: string; readonly key: string } {
+function parseKey(server: string): { readonly host: string; readonly path: string; readonly key: string } {
   const [, host = '', written = ''] = /^(?:https?:\/\/)?(?:[^/?#]*@)?([^/?#]*)([^?#]*)/.exec(server) ?? [];
   const path = written.replace(/^\/v[12]\//, '/').replace(/^\/$/, '');
   return { host, path, key: host + path };
@@ -96,7 +97,7 @@ function labelsAndPort(host: string): { readonly labels: readonly string[]; read
   return { labels: host.slice(0, host.length - port.length).split('.'), port };
 }
 
-/** Without a regular expression, which a key of many stars could keep busy for good. */
+/** Avoids a regular expression, which a key with many stars would make backtrack exponentially. */
 function matches(glob: string, text: string): boolean {
   const [first = '', ...middle] = glob.split('*');
   const last = middle.pop();

@@ -1,13 +1,13 @@
 import type { Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import {
-  fittingResolver,
   formatResolvConf,
   nodeHostsFile,
   parseResolvConf,
   podHostname,
   podHostsFile,
   podResolver,
+  truncateResolver,
 } from './dns.ts';
 
 const pod = (spec: Partial<NonNullable<Pod['spec']>>): Pod => ({
@@ -42,14 +42,14 @@ describe('podResolver', () => {
   });
 });
 
-describe('fittingResolver', () => {
+describe('truncateResolver', () => {
   const many = (count: number, name: string) => Array.from({ length: count }, (_, index) => `${name}${index}`);
   const own = { options: [], nameservers: ['1.1.1.1', '2.2.2.2', '3.3.3.3'], searches: many(32, 'x') };
-  it('leaves alone what clients read in whole', () => {
-    expect(fittingResolver(own)).toEqual({ resolver: own, problems: [] });
+  it('keeps a configuration within the limits', () => {
+    expect(truncateResolver(own)).toEqual({ resolver: own, problems: [] });
   });
-  it('leaves out what they would not read, and says so', () => {
-    const { resolver, problems } = fittingResolver({
+  it('truncates a configuration beyond the limits, and reports it', () => {
+    const { resolver, problems } = truncateResolver({
       ...own,
       nameservers: [...own.nameservers, '4.4.4.4'],
       searches: many(33, 'x'),
@@ -60,7 +60,7 @@ describe('fittingResolver', () => {
       `Search Line limits were exceeded, some search paths have been omitted, the applied search line is: ${own.searches.join(' ')}`,
     ]);
     const long = many(10, 'l'.repeat(249));
-    expect(fittingResolver({ ...own, searches: long }).resolver.searches).toEqual(long.slice(0, 8));
+    expect(truncateResolver({ ...own, searches: long }).resolver.searches).toEqual(long.slice(0, 8));
   });
 });
 

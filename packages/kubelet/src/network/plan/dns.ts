@@ -1,4 +1,5 @@
-// The two files that decide how names are resolved inside a pod.
+// A pod's /etc/resolv.conf, /etc/hosts and host name.
+// Upstream: pkg/kubelet/network/dns/dns.go.
 import type { HostAlias, Pod } from '@wherry/api';
 
 export interface ResolverConfig {
@@ -12,7 +13,7 @@ export interface ClusterDns {
   readonly domain: string;
 }
 
-/** What resolvers read of the file; upstream's numbers. */
+/** Limits of resolvers, with upstream's values. */
 const searchesMax = 32;
 const searchCharsMax = 2048;
 const nameserversMax = 3;
@@ -44,21 +45,21 @@ function unique(list: readonly string[]): readonly string[] {
   return [...new Set(list)];
 }
 
-export interface FittingResolver {
+export interface TruncatedResolver {
   readonly resolver: ResolverConfig;
-  /** What had to be left out, in upstream's words. */
+  /** Upstream's warning for each list that was truncated. */
   readonly problems: readonly string[];
 }
 
-/** As much of a resolver as clients read. */
-export function fittingResolver({ nameservers: given, searches: all, options }: ResolverConfig): FittingResolver {
+/** Truncates the configuration to the limits of resolvers. */
+export function truncateResolver({ nameservers: given, searches: all, options }: ResolverConfig): TruncatedResolver {
   const nameservers = given.slice(0, nameserversMax);
   const fits = (count: number) => all.slice(0, count).join(' ').length <= searchCharsMax;
   let count = Math.min(all.length, searchesMax);
   while (!fits(count)) count--;
   const searches = all.slice(0, count);
-  const problem = (what: string, omitted: string, line: string, applied: readonly string[]) =>
-    `${what} limits were exceeded, some ${omitted} have been omitted, the applied ${line} line is: ${applied.join(' ')}`;
+  const problem = (limit: string, omitted: string, line: string, applied: readonly string[]) =>
+    `${limit} limits were exceeded, some ${omitted} have been omitted, the applied ${line} line is: ${applied.join(' ')}`;
   const problems = [
     ...(nameservers.length < given.length ? [problem('Nameserver', 'nameservers', 'nameserver', nameservers)] : []),
     ...(count < all.length ? [problem('Search Line', 'search paths', 'search', searches)] : []),
@@ -66,7 +67,7 @@ export function fittingResolver({ nameservers: given, searches: all, options }: 
   return { resolver: { nameservers, searches, options }, problems };
 }
 
-/** The resolver of a pod by its dnsPolicy and dnsConfig, of any length. */
+/** The pod's resolver configuration from its dnsPolicy and dnsConfig, before truncation. */
 export function podResolver(pod: Pod, cluster: ClusterDns, host: ResolverConfig): ResolverConfig {
   const spec = pod.spec;
   let policy = spec?.dnsPolicy ?? 'ClusterFirst';
@@ -103,7 +104,7 @@ export function formatResolvConf(config: ResolverConfig): string {
 /** The pod's host name, and its domain if it has a subdomain. */
 export function podHostname(pod: Pod, clusterDomain: string): { readonly hostname: string; readonly domain: string } {
   const spec = pod.spec;
-  // It takes the place of everything that the name would be made of (KEP-4762).
+  // The override replaces hostname, subdomain and pod name (KEP-4762).
   if (spec?.hostnameOverride !== undefined) return { hostname: spec.hostnameOverride, domain: '' };
   const name = pod.metadata?.name ?? '';
   // 63 is the longest name that the kernel's and DNS' labels allow.

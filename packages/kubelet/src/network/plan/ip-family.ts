@@ -1,15 +1,15 @@
-// The two families of addresses, and what the kernel's tools call what belongs to them.
+// The two IP families, with their names in `ip` and nftables.
 
 export interface KernelFamily {
   readonly name: 'IPv4' | 'IPv6';
   /** `ip`'s flag. */
   readonly flag: '-4' | '-6';
-  /** nftables' word for its tables and headers, and its type of addresses. */
+  /** The nftables family and address type. */
   readonly nft: 'ip' | 'ip6';
   readonly nftType: 'ipv4_addr' | 'ipv6_addr';
   /** Prefix length of a single address. */
   readonly bits: 32 | 128;
-  /** Of this family on both its inside and outside. */
+  /** The VXLAN device, which uses this family both inside and outside. */
   readonly overlayDevice: string;
   /** What the tunnel adds to each packet: Ethernet, VXLAN, UDP and the family's own header. */
   readonly overlayBytes: number;
@@ -38,7 +38,7 @@ export const ipv6: KernelFamily = {
 /** @param text an address or a network */
 export const kernelFamilyOf = (text: string): KernelFamily => (text.includes(':') ? ipv6 : ipv4);
 
-/** The same addresses or networks, those of the family of `primary` first. */
+/** Sorts addresses or CIDRs so that those in the family of `primary` come first. */
 export const primaryFirst = (texts: readonly string[], primary: string): readonly string[] =>
   [true, false].flatMap((isPrimary) =>
     texts.filter((text) => (kernelFamilyOf(text) === kernelFamilyOf(primary)) === isPrimary),

@@ -1,27 +1,27 @@
-// Addresses of a node's pod CIDRs. Which are taken is read back from the running sandboxes, so nothing is stored but
-// the last one given out: an address is used again as late as possible, so that nobody talks to its former owner.
+// IP address management for a node's pod CIDRs, like CNI's host-local. Addresses are allocated round-robin, so that one
+// is reused as late as possible and traffic for its former pod has ceased.
 import ipaddr from 'ipaddr.js';
 import { ipv4, type KernelFamily, kernelFamilyOf } from './ip-family.ts';
 
 export interface PodRange {
   readonly family: KernelFamily;
   readonly cidr: string;
-  /** The network's own address, byte by byte. */
+  /** The network address, as bytes. */
   readonly network: readonly number[];
   /** Its first address is the pods' gateway: `10.244.1.1`. */
   readonly gateway: string;
-  /** Pods that find room. */
+  /** Number of addresses for pods. */
   readonly size: number;
 }
 
-/** Upstream gives out no more of an IPv6 network. */
+/** Upstream's limit for an IPv6 network. */
 const addressesMax = 65_536;
-/** Network and gateway. */
+/** Offset of the first pod, after the network address and the gateway. */
 const firstPod = 2;
-/** Those two, and the last, to which IPv4 broadcasts. */
+/** The network address, the gateway and the IPv4 broadcast address. */
 const notForPods = 3;
 
-/** The range of a CIDR; undefined if it is no network with room for a gateway and a pod. */
+/** Undefined if the CIDR is invalid or too small for a gateway and a pod. */
 export function podRange(cidr: string): PodRange | undefined {
   if (!ipaddr.isValidCIDR(cidr)) return undefined;
   const family = kernelFamilyOf(cidr);
@@ -38,17 +38,17 @@ export function podRange(cidr: string): PodRange | undefined {
 }
 
 /**
- * The next free address of each range after `lastGiven`, going round: a pod's have the same number in all of them.
+ * The next free address of each range after `lastAllocated`, wrapping around. A pod has the same offset in every range.
  * Undefined when all are taken.
- * @param lastGiven of the first range
+ * @param lastAllocated an address of the first range
  */
 export function nextAddresses(
   ranges: readonly PodRange[],
   taken: ReadonlySet<string>,
-  lastGiven: string | undefined,
+  lastAllocated: string | undefined,
 ): readonly string[] | undefined {
   const size = Math.min(...ranges.map((range) => range.size));
-  const last = lastGiven === undefined ? undefined : offsetOf(ranges[0]?.network ?? [], lastGiven);
+  const last = lastAllocated === undefined ? undefined : offsetOf(ranges[0]?.network ?? [], lastAllocated);
   const start = last === undefined || last < firstPod || last >= firstPod + size ? 0 : last - firstPod + 1;
   for (let step = 0; step < size; step++) {
     const offset = firstPod + ((start + step) % size);
@@ -58,7 +58,7 @@ export function nextAddresses(
   return undefined;
 }
 
-/** The address that many after the network's own. */
+/** The address at an offset from the network address. */
 export function addressAt(network: readonly number[], offset: number): string {
   const bytes = [...network];
   for (let at = bytes.length - 1, rest = offset; rest > 0 && at >= 0; at--) {

@@ -1,4 +1,4 @@
-// The node's own rules for iptables: the same as node-ruleset.ts has for nftables.
+// The node's rules for iptables, equivalent to the nftables rules in node-ruleset.ts.
 import type { IptablesRules } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { ipv4, kernelFamilyOf } from './ip-family.ts';

@@ -88,7 +88,7 @@ describe('overlay', () => {
     expect(routeChanges([{ cidr: '10.244.2.0/24', via: '10.244.2.0' }], wanted.slice(1))).toBe('');
   });
 
-  it('knows the other end’s addresses without asking', () => {
+  it('derives the other end’s addresses from its pod CIDR', () => {
     expect(overlayPeers(routes.slice(1), ipv4)).toEqual({
       neighbours: 'neigh replace 10.244.2.0 lladdr 02:57:0a:f4:02:00 dev wherry-vxlan nud permanent',
       forwarding: 'fdb replace 02:57:0a:f4:02:00 dev wherry-vxlan dst 192.0.2.9',

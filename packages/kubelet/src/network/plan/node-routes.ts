@@ -8,16 +8,16 @@ import { tunnelAddress } from './overlay.ts';
 export interface NodeRoute {
   readonly cidr: string;
   readonly via: string;
-  /** The gateway is on no link of this node: packets go there through the overlay. */
+  /** The gateway shares no link with this node, so the route goes through the overlay. */
   readonly far?: boolean;
 }
 
-/** What the kernel is told: the far end of the overlay is a gateway of its own. */
+/** The route's next hop. For an overlay route it is the other node's end of the tunnel. */
 function hop({ cidr, via, far }: NodeRoute): string {
   return far === true ? `${tunnelAddress(cidr)} dev ${kernelFamilyOf(cidr).overlayDevice} onlink` : via;
 }
 
-/** Hollow nodes have loopback addresses: nothing leads there from elsewhere, and no pod of theirs would answer. */
+/** Hollow nodes have loopback addresses and no real pods, so they get no routes. */
 const loopback = '127.';
 
 function internalIp(node: Node, family: KernelFamily): string | undefined {
@@ -26,12 +26,12 @@ function internalIp(node: Node, family: KernelFamily): string | undefined {
   )?.address;
 }
 
-/** Whether a node is no place on the network. */
-export function isNowhere(node: Node): boolean {
+/** Whether the node has a loopback address. */
+export function isLoopbackNode(node: Node): boolean {
   return internalIp(node, ipv4)?.startsWith(loopback) === true;
 }
 
-/** Networks of a node's pods, the primary family's first; older nodes have only one. */
+/** A node's pod CIDRs, the primary family first. Older nodes have only `podCIDR`. */
 export function podCidrsOf({ spec }: Node): readonly string[] {
   const { podCIDRs = [], podCIDR = '' } = spec ?? {};
   return podCIDRs.length > 0 ? podCIDRs : [podCIDR].filter((cidr) => cidr !== '');
@@ -42,7 +42,7 @@ export function routesToNodes(nodes: readonly Node[], ownName: string, family: K
   const routes: NodeRoute[] = [];
   for (const node of nodes) {
     const via = internalIp(node, family);
-    if (node.metadata?.name === ownName || isNowhere(node) || via === undefined) continue;
+    if (node.metadata?.name === ownName || isLoopbackNode(node) || via === undefined) continue;
     for (const cidr of podCidrsOf(node)) if (kernelFamilyOf(cidr) === family) routes.push({ cidr, via });
   }
   return routes.sort((left, right) => (left.cidr < right.cidr ? -1 : 1));
@@ -51,11 +51,11 @@ export function routesToNodes(nodes: readonly Node[], ownName: string, family: K
 /** Kernel route protocol number that marks our routes: only those are ever removed. */
 export const routeProtocol = 87;
 
-/** What turns the routes the kernel has into those that are wanted; empty when nothing is to be done. */
+/** The commands that turn the present routes into the wanted ones; empty if they are equal. */
 export function routeChanges(present: readonly NodeRoute[], wanted: readonly NodeRoute[]): string {
   const has = (list: readonly NodeRoute[], route: NodeRoute) =>
-    list.some((one) => one.cidr === route.cidr && one.via === hop(route).split(' ')[0]);
-  const gone = present.filter((route) => !wanted.some((one) => one.cidr === route.cidr));
+    list.some((other) => other.cidr === route.cidr && other.via === hop(route).split(' ')[0]);
+  const gone = present.filter((route) => !wanted.some((other) => other.cidr === route.cidr));
   const added = wanted.filter((route) => !has(present, route));
   return [
     ...gone.map((route) => `route del ${route.cidr} proto ${routeProtocol}`),
@@ -63,17 +63,19 @@ export function routeChanges(present: readonly NodeRoute[], wanted: readonly Nod
   ].join('\n');
 }
 
-/** Of what `ip -json route show` says, the routes with our mark. */
+/** The routes with our protocol number, from `ip -json route show`. */
 const marked = (json: string) => entriesOf(json).filter(({ protocol }) => protocol === String(routeProtocol));
 
-/** Routes of ours to other nodes. @param json all routes of a family */
+/** Our routes to other nodes. @param json all routes of one IP family */
 export function parseRoutes(json: string): readonly NodeRoute[] {
   return marked(json).flatMap(({ dst, gateway }) =>
     gateway === undefined ? [] : [{ cidr: String(dst), via: String(gateway) }],
   );
 }
 
-/** Addresses of this node that no pod has are told to be nobody's: they would leave by the default route. */
+/**
+ * Makes unallocated addresses of the node's pod CIDR unreachable. Their packets would otherwise take the default route.
+ */
 export function ownRange({ cidr }: PodRange, json: string): string {
   const isThere = marked(json).some(({ type, dst }) => type === 'unreachable' && dst === cidr);
   return isThere ? '' : `route replace unreachable ${cidr} proto ${routeProtocol}`;

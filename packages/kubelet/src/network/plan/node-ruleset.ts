@@ -13,7 +13,7 @@ export interface HostPort {
 
 export const nodeTable = 'wherry-node';
 
-/** Of one family. */
+/** The rules of one IP family. */
 export interface NodeRules {
   readonly podCidr: string;
   /** Networks in which pods keep their own source address: the cluster's pods and nodes. */
@@ -60,13 +60,13 @@ export function nodeRuleset(rules: NodeRules): string {
     ...loop,
     `    ${nft} saddr ${rules.podCidr} ${nft} daddr != @cluster masquerade`,
     '  }',
-    ...(family === ipv4 ? strangersToLoopback : []),
+    ...(family === ipv4 ? loopbackGuard : []),
     '}',
     '',
   ].join('\n');
 }
 
-/** What the kernel holds of that table, unless it was flushed. */
+/** What the kernel's table must contain unless it was flushed. */
 export function nodeExpectation({ podCidr, hostPorts }: NodeRules): NftExpectation {
   // Two jumps and the masquerading; IPv4 also protects its loopback addresses.
   const fixed = kernelFamilyOf(podCidr) === ipv4 ? 4 : 3;
@@ -94,8 +94,8 @@ export function changedUdpPorts(before: readonly NodeRules[], after: readonly No
   );
 }
 
-/** Host ports on 127.0.0.1 need the kernel to route such addresses; nobody else may come to them from outside. */
-const strangersToLoopback: readonly string[] = [
+/** Host ports on 127.0.0.1 need route_localnet. This chain keeps other machines from reaching loopback addresses. */
+const loopbackGuard: readonly string[] = [
   '  chain input {',
   '    type filter hook input priority filter; policy accept;',
   '    iifname != "lo" ip daddr 127.0.0.0/8 ct direction original drop',

@@ -1,5 +1,5 @@
-// Nodes that share no link: their pods' packets travel inside UDP (VXLAN). All a node must know of another is its pod
-// CIDR and address: link and hardware addresses at the tunnel's ends are made from the CIDR, so nothing is published.
+// A VXLAN overlay for nodes that share no link. The IP and MAC addresses of a tunnel's ends are derived from the pod
+// CIDR, so nodes need to publish nothing.
 import { isInCidr } from '@wherry/formats';
 import ipaddr from 'ipaddr.js';
 import type { KernelFamily } from './ip-family.ts';
@@ -9,10 +9,10 @@ import type { NodeRoute } from './node-routes.ts';
 
 /** Linux' own port for VXLAN, which flannel uses too; 4789 is Docker's. */
 const port = 8472;
-/** Tunnels of others on the same hosts have other numbers. */
+/** Differs from the VNIs of other overlays on the same hosts. */
 const vni = 87;
 
-/** Networks that the node reaches without a gateway. @param json what `ip -json route show` says of a family */
+/** Networks that the node reaches without a gateway. @param json `ip -json route show` for one IP family */
 export function connectedNetworks(json: string): readonly string[] {
   return entriesOf(json)
     .filter(({ gateway, type }) => gateway === undefined && type === undefined)
@@ -25,7 +25,7 @@ export function throughOverlay(routes: readonly NodeRoute[], connected: readonly
   return routes.map((route) => (connected.some((cidr) => contains(cidr, route.via)) ? route : { ...route, far: true }));
 }
 
-/** Commands that make this node's end of the tunnel; `ip` refuses nothing of them when it is there already. */
+/** Idempotent commands that create this node's end of the tunnel. */
 export function overlayLink(own: PodRange, mtu: number): string {
   const address = tunnelAddress(own.cidr);
   const { overlayDevice: device, overlayBytes, flag, bits } = own.family;
@@ -36,7 +36,7 @@ export function overlayLink(own: PodRange, mtu: number): string {
   ].join(' && ');
 }
 
-/** Where the tunnel leads: input of `ip -batch` and of `bridge -batch`. */
+/** The tunnel's peers, as input for `ip -batch` and `bridge -batch`. */
 export function overlayPeers(
   far: readonly NodeRoute[],
   { overlayDevice: device }: KernelFamily,
@@ -57,11 +57,14 @@ export function tunnelAddress(cidr: string): string {
   return cidr.split('/')[0] ?? '';
 }
 
-/** Another one for each node: their networks differ in less than four bytes, wherever these are in the address. */
+/**
+ * Folds the address into four bytes. Pod CIDRs differ in fewer than four adjacent bytes, so the result is unique for
+ * each node.
+ */
 function hardwareAddress(address: string): string {
   const octets = [0, 0, 0, 0];
   for (const [at, byte] of ipaddr.parse(address).toByteArray().entries()) octets[at % 4] = (octets[at % 4] ?? 0) ^ byte;
-  // Locally administered, by its first digits.
+  // 02 marks a locally administered address.
   return ['02', '57', ...octets.map((octet) => octet.toString(16).padStart(2, '0'))].join(':');
 }
 

@@ -5,21 +5,21 @@ import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
 
 /** Ethernet's usual size, where the node's own link does not say otherwise; the veth adds no encapsulation. */
-export const usualMtu = 1500;
+export const defaultMtu = 1500;
 
 /** Name of the node's end of a pod's veth: at most 15 characters, found again from the sandbox's id. */
 export function vethName(sandboxId: string): string {
   return `wh${sandboxId.slice(0, 11)}`;
 }
 
-/** The pod's addresses with the ranges they are of; one whose range the node has lost cannot be wired. */
+/** Pairs each address with its range. An address whose family the node no longer has is skipped. */
 function withRanges(podIps: readonly string[], ranges: readonly PodRange[]) {
   return podIps.flatMap((ip) =>
     ranges.filter(({ family }) => family === kernelFamilyOf(ip)).map((range) => ({ ip, ...range })),
   );
 }
 
-/** Commands in the node's namespace; the peer is born inside the sandbox's namespace. */
+/** Commands for the node's namespace. The veth's peer is created directly in the sandbox's namespace. */
 export function attachOnNode(
   veth: string,
   sandboxPid: number,
@@ -30,12 +30,12 @@ export function attachOnNode(
   const addresses = withRanges(podIps, ranges);
   return [
     `link add name ${veth} mtu ${mtu} type veth peer name eth0 mtu ${mtu} netns ${sandboxPid}`,
-    // Who asks for a pod's hardware address on behalf of others does so from a link-local address. The kernel's own
-    // would be of no use for a second, until nobody has objected to it.
+    // Neighbour solicitations for forwarded packets need a link-local source address. The kernel's own would be
+    // unusable for a second, during duplicate address detection.
     ...(addresses.some(({ family }) => family === ipv6)
       ? [`link set ${veth} addrgenmode none`, `addr add fe80::1/64 dev ${veth} nodad`]
       : []),
-    ...addresses.map(({ gateway, family }) => `addr add ${ownAddress(gateway, family)} dev ${veth}${unasked(family)}`),
+    ...addresses.map(({ gateway, family }) => `addr add ${hostPrefix(gateway, family)} dev ${veth}${noDad(family)}`),
     `link set ${veth} up`,
     ...addresses.map((address) => podRoute(veth, address)),
   ].join('\n');
@@ -44,16 +44,16 @@ export function attachOnNode(
 /** Commands that give an existing link its gateway addresses and its routes back. */
 export function restoreOnNode(veth: string, podIps: readonly string[], ranges: readonly PodRange[]): readonly string[] {
   return withRanges(podIps, ranges).flatMap((address) => [
-    `addr replace ${ownAddress(address.gateway, address.family)} dev ${veth}${unasked(address.family)}`,
+    `addr replace ${hostPrefix(address.gateway, address.family)} dev ${veth}${noDad(address.family)}`,
     podRoute(veth, address),
   ]);
 }
 
 function podRoute(veth: string, { ip, gateway, family }: PodRange & { readonly ip: string }): string {
-  return `route replace ${ownAddress(ip, family)} dev ${veth} src ${gateway}`;
+  return `route replace ${hostPrefix(ip, family)} dev ${veth} src ${gateway}`;
 }
 
-/** Links that a route of the family leads to. @param json what `ip -json route show` says */
+/** The links that the family's routes use. @param json output of `ip -json route show` */
 export function routedLinks(json: string): ReadonlySet<string> {
   return new Set(entriesOf(json).flatMap(({ dev, prefsrc }) => (prefsrc === undefined ? [] : [String(dev)])));
 }
@@ -63,7 +63,7 @@ export function attachInPod(podIps: readonly string[], ranges: readonly PodRange
   const addresses = withRanges(podIps, ranges);
   return [
     'link set lo up',
-    ...addresses.map(({ ip, family }) => `addr add ${ownAddress(ip, family)} dev eth0${unasked(family)}`),
+    ...addresses.map(({ ip, family }) => `addr add ${hostPrefix(ip, family)} dev eth0${noDad(family)}`),
     'link set eth0 up',
     ...addresses.flatMap(({ ip, gateway }) => [
       `route add ${gateway} dev eth0 scope link src ${ip}`,
@@ -72,10 +72,10 @@ export function attachInPod(podIps: readonly string[], ranges: readonly PodRange
   ].join('\n');
 }
 
-const ownAddress = (address: string, { bits }: KernelFamily): string => `${address}/${bits}`;
+const hostPrefix = (address: string, { bits }: KernelFamily): string => `${address}/${bits}`;
 
-/** Nobody else has it: it may be used at once, instead of after a second of asking. */
-const unasked = (family: KernelFamily): string => (family === ipv6 ? ' nodad' : '');
+/** The address is known to be unique, so the second of duplicate address detection is skipped. */
+const noDad = (family: KernelFamily): string => (family === ipv6 ? ' nodad' : '');
 
 /** The link of the default route, from `ip -json route show default`; undefined if there is none. */
 export function defaultLink(json: string): string | undefined {
@@ -83,10 +83,10 @@ export function defaultLink(json: string): string | undefined {
   return typeof device === 'string' ? device : undefined;
 }
 
-/** The size of a link's packets, from `ip -json link show dev NAME`. */
+/** The link's MTU, from `ip -json link show dev NAME`. */
 export function linkMtu(json: string): number {
   const mtu = entriesOf(json)[0]?.['mtu'];
-  return typeof mtu === 'number' ? mtu : usualMtu;
+  return typeof mtu === 'number' ? mtu : defaultMtu;
 }
 
 /** From `ip -json link show`. */

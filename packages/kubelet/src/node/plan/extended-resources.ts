@@ -1,24 +1,24 @@
 import type { NodeStatus } from '@wherry/api';
 
-/** Named with a domain that is not Kubernetes' own: advertised by others (a device's operator, an administrator). */
-function isForeign(name: string): boolean {
+/** An extended resource has a domain outside kubernetes.io. An operator or an administrator advertises it. */
+function isExtended(name: string): boolean {
   return name.includes('/') && !name.slice(0, name.indexOf('/')).endsWith('kubernetes.io');
 }
 
 /**
- * Adds what others have written into the node's capacity: it stays there, and as much of it can be given to pods.
- * @returns the status, and the patch that also takes back what has left the capacity
+ * Keeps the extended resources that other clients wrote into the node's capacity, and makes them allocatable.
+ * @returns the status, and a patch that also deletes allocatable resources that have left the capacity
  */
-export function withForeignResources(
+export function withExtendedResources(
   own: NodeStatus,
   known: NodeStatus | undefined,
 ): { readonly status: NodeStatus; readonly patch: object } {
-  const isOthers = (name: string) => isForeign(name) && !(name in (own.capacity ?? {}));
-  const foreign = Object.fromEntries(Object.entries(known?.capacity ?? {}).filter(([name]) => isOthers(name)));
-  const gone = Object.keys(known?.allocatable ?? {}).filter((name) => isOthers(name) && !(name in foreign));
-  if (Object.keys(foreign).length + gone.length === 0) return { status: own, patch: own };
-  const allocatable = { ...own.allocatable, ...foreign };
-  const status: NodeStatus = { ...own, capacity: { ...own.capacity, ...foreign }, allocatable };
-  const taken = Object.fromEntries(gone.map((name) => [name, null]));
-  return { status, patch: { ...status, allocatable: { ...allocatable, ...taken } } };
+  const isExternal = (name: string) => isExtended(name) && !(name in (own.capacity ?? {}));
+  const external = Object.fromEntries(Object.entries(known?.capacity ?? {}).filter(([name]) => isExternal(name)));
+  const gone = Object.keys(known?.allocatable ?? {}).filter((name) => isExternal(name) && !(name in external));
+  if (Object.keys(external).length + gone.length === 0) return { status: own, patch: own };
+  const allocatable = { ...own.allocatable, ...external };
+  const status: NodeStatus = { ...own, capacity: { ...own.capacity, ...external }, allocatable };
+  const deletions = Object.fromEntries(gone.map((name) => [name, null]));
+  return { status, patch: { ...status, allocatable: { ...allocatable, ...deletions } } };
 }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { conditionEvents, type NodeFacts, nodeConditions, sameConditions } from './node-conditions.ts';
+import { conditionEvents, type NodeHealth, nodeConditions, sameConditions } from './node-conditions.ts';
 
-const well: NodeFacts = { pressures: [], problems: [] };
+const well: NodeHealth = { pressures: [], problems: [] };
 const nowMs = Date.UTC(2025, 0, 1);
-const of = (facts: Partial<NodeFacts>) =>
+const of = (health: Partial<NodeHealth>) =>
   Object.fromEntries(
-    nodeConditions(undefined, { ...well, ...facts }, nowMs).map(({ type, status, reason }) => [
+    nodeConditions(undefined, { ...well, ...health }, nowMs).map(({ type, status, reason }) => [
       type,
       `${status} ${reason}`,
     ]),
@@ -47,7 +47,7 @@ describe('nodeConditions', () => {
     expect(sameConditions(before, nodeConditions(before, well, nowMs + 1000))).toBe(true);
   });
 
-  it('tells all conditions when there were none', () => {
+  it('gives an event for every condition at first', () => {
     expect(conditionEvents(undefined, nodeConditions(undefined, well, nowMs))).toEqual([
       'NodeHasSufficientMemory',
       'NodeHasNoDiskPressure',

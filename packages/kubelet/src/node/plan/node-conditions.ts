@@ -1,30 +1,31 @@
-// A node's own conditions, with upstream's reasons and messages.
+// The node conditions that the kubelet owns.
+// Upstream: pkg/kubelet/nodestatus/setters.go.
 import type { NodeCondition } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 
-export interface NodeFacts {
-  /** `MemoryPressure`, `DiskPressure`, `PIDPressure`, as far as they hold. */
+export interface NodeHealth {
+  /** Those of `MemoryPressure`, `DiskPressure` and `PIDPressure` that are true. */
   readonly pressures: readonly string[];
-  /** Each a sentence; none means that pods can run. */
+  /** Why the node is not ready; empty if it is ready. */
   readonly problems: readonly string[];
 }
 
-type Verdict = Pick<NodeCondition, 'type' | 'status' | 'reason' | 'message'>;
+type ConditionState = Pick<NodeCondition, 'type' | 'status' | 'reason' | 'message'>;
 
-function pressure(type: string, under: boolean | undefined, noun: string, yes: string, no: string): Verdict {
+function pressure(type: string, under: boolean | undefined, noun: string, yes: string, no: string): ConditionState {
   return under
     ? { type, status: 'True', reason: `KubeletHas${yes}`, message: `kubelet has ${noun}` }
     : { type, status: 'False', reason: `KubeletHas${no}`, message: `kubelet has ${noun}` };
 }
 
-function verdicts(facts: NodeFacts): readonly Verdict[] {
+function conditionStates(health: NodeHealth): readonly ConditionState[] {
   const [memory, disk, processes] = ['MemoryPressure', 'DiskPressure', 'PIDPressure'].map((type) =>
-    facts.pressures.includes(type),
+    health.pressures.includes(type),
   );
-  const ready: Verdict =
-    facts.problems.length === 0
+  const ready: ConditionState =
+    health.problems.length === 0
       ? { type: 'Ready', status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' }
-      : { type: 'Ready', status: 'False', reason: 'KubeletNotReady', message: facts.problems.join(', ') };
+      : { type: 'Ready', status: 'False', reason: 'KubeletNotReady', message: health.problems.join(', ') };
   return [
     pressure(
       'MemoryPressure',
@@ -45,25 +46,25 @@ function verdicts(facts: NodeFacts): readonly Verdict[] {
   ];
 }
 
-/** Conditions of now; a status that did not change keeps its transition time. */
+/** The current conditions. An unchanged status keeps its transition time. */
 export function nodeConditions(
   previous: readonly NodeCondition[] | undefined,
-  facts: NodeFacts,
+  health: NodeHealth,
   nowMs: number,
 ): readonly NodeCondition[] {
   const now = rfc3339(nowMs);
-  return verdicts(facts).map((verdict) => {
-    const old = previous?.find((condition) => condition.type === verdict.type);
-    const transition = old?.status === verdict.status ? (old.lastTransitionTime ?? now) : now;
-    return { ...verdict, lastHeartbeatTime: now, lastTransitionTime: transition };
+  return conditionStates(health).map((state) => {
+    const old = previous?.find((condition) => condition.type === state.type);
+    const transition = old?.status === state.status ? (old.lastTransitionTime ?? now) : now;
+    return { ...state, lastHeartbeatTime: now, lastTransitionTime: transition };
   });
 }
 
-/** Whether two lists say the same, heartbeats aside: then the API need not hear of it before the report is due. */
+/** Compares without heartbeat times. Equal conditions need no write before the next periodic report. */
 export function sameConditions(left: readonly NodeCondition[] | undefined, right: readonly NodeCondition[]): boolean {
   if (left === undefined || left.length !== right.length) return false;
   return right.every((condition) => {
-    const old = left.find((one) => one.type === condition.type);
+    const old = left.find((other) => other.type === condition.type);
     return old?.status === condition.status && old.reason === condition.reason && old.message === condition.message;
   });
 }
@@ -74,7 +75,7 @@ export function conditionEvents(
   next: readonly NodeCondition[],
 ): readonly string[] {
   return next.flatMap((condition) => {
-    const old = previous?.find((one) => one.type === condition.type);
+    const old = previous?.find((other) => other.type === condition.type);
     if (old?.status === condition.status) return [];
     if (condition.type === 'Ready') return [condition.status === 'True' ? 'NodeReady' : 'NodeNotReady'];
     return [(condition.reason ?? '').replace('Kubelet', 'Node')];

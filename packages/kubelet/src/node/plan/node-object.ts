@@ -1,9 +1,9 @@
-// The Node object as this kubelet describes itself.
+// Builds the Node object that this kubelet registers.
 import type { Node, NodeStatus, NodeSystemInfo, Taint } from '@wherry/api';
 
 export interface NodeDescription {
   readonly name: string;
-  /** One, or one of each family, the primary first. */
+  /** One address, or one for each IP family with the primary first. */
   readonly ips: readonly string[];
   readonly architecture: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -16,7 +16,7 @@ export interface NodeDescription {
   readonly kubeletPort: number;
 }
 
-/** Kept free by eviction, so pods cannot have it: upstream's hard thresholds. */
+/** Upstream's default hard eviction thresholds, which are subtracted from allocatable. */
 const memoryReserveBytes = 100 * 1024 * 1024;
 const storageReserveShare = 0.1;
 
@@ -63,7 +63,7 @@ export function nodeResources(description: NodeDescription): Required<Pick<NodeS
   return { capacity: amounts(description, false), allocatable: amounts(description, true) };
 }
 
-/** Everything of the status but its conditions and images. */
+/** The node's status without conditions and images. */
 export function nodeStatusBase(description: NodeDescription, nodeInfo: NodeSystemInfo): NodeStatus {
   return {
     addresses: [
@@ -77,7 +77,7 @@ export function nodeStatusBase(description: NodeDescription, nodeInfo: NodeSyste
   };
 }
 
-/** The node's amounts with those of its devices, by resource. */
+/** Adds device plugin resources to capacity and allocatable. */
 export function withDevices(
   status: NodeStatus,
   devices: Readonly<Record<string, { readonly capacity: number; readonly allocatable: number }>>,

@@ -1,6 +1,6 @@
 import type { Container, Node, Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { admissionRefusal, claimOf, type NodeRoom } from './admission.ts';
+import { type AdmissionContext, admissionRejection, reservationOf } from './admission.ts';
 
 const node: Node = {
   metadata: { name: 'n1', labels: { disk: 'fast' } },
@@ -21,7 +21,7 @@ interface Case {
   readonly name: string;
   readonly pod: Pod;
   readonly others?: readonly Pod[];
-  readonly room?: Partial<NodeRoom>;
+  readonly room?: Partial<AdmissionContext>;
   readonly reason: string | undefined;
   readonly message?: string;
 }
@@ -110,12 +110,12 @@ const cases: readonly Case[] = [
   },
 ];
 
-describe('admissionRefusal', () => {
+describe('admissionRejection', () => {
   it.each(cases)('$name: $reason', ({ pod: asked, others = [], room, reason, message }) => {
-    const claims = others.map(claimOf);
-    const all = { node, others: claims, allowedUnsafeSysctls: [], hasAppArmor: false, pressures: [], ...room };
-    const refusal = admissionRefusal(asked, claimOf(asked), all);
-    expect(refusal?.reason).toBe(reason);
-    if (message !== undefined) expect(refusal?.message).toBe(message);
+    const reservations = others.map(reservationOf);
+    const all = { node, others: reservations, allowedUnsafeSysctls: [], hasAppArmor: false, pressures: [], ...room };
+    const rejection = admissionRejection(asked, reservationOf(asked), all);
+    expect(rejection?.reason).toBe(reason);
+    if (message !== undefined) expect(rejection?.message).toBe(message);
   });
 });

@@ -1,5 +1,6 @@
-// Whether this node takes a pod that is bound to it. The scheduler is not the only one who binds, and two of its
-// decisions may meet: the kubelet has the last word, with upstream's reasons.
+// Kubelet admission: whether this node accepts a pod that is bound to it. Pods can be bound without the scheduler, and
+// scheduling decisions can race, so the kubelet checks again.
+// Upstream: pkg/kubelet/lifecycle/predicate.go, Admit.
 import {
   amounts,
   type Container,
@@ -16,10 +17,10 @@ import {
 } from '@wherry/api';
 import { everyContainer } from '../../podspec/pod-containers.ts';
 import { isCriticalPod, isStaticPod } from '../../podspec/pod-kind.ts';
-import { sysctlRefusal } from '../../podspec/sysctls.ts';
+import { forbiddenSysctl } from '../../podspec/sysctls.ts';
 
-/** What a pod takes away from the others of its node. */
-export interface Claim {
+/** The resources and host ports that a pod occupies on its node. */
+export interface Reservation {
   readonly requests: ResourceAmounts;
   readonly hostPorts: readonly HostPort[];
 }
@@ -30,28 +31,28 @@ interface HostPort {
   readonly port: number;
 }
 
-export interface Refusal {
+export interface Rejection {
   /** `OutOfcpu`, `NodeAffinity`, `SysctlForbidden`, … */
   readonly reason: string;
   readonly message: string;
 }
 
-export interface NodeRoom {
+export interface AdmissionContext {
   readonly node: Node;
-  /** Claims of the pods that are here already. */
-  readonly others: readonly Claim[];
-  /** Names or patterns (`net.*`) beyond the safe ones. */
+  /** What the pods that are already admitted occupy. */
+  readonly others: readonly Reservation[];
+  /** Unsafe sysctls that are allowed, as names or patterns (`net.*`). */
   readonly allowedUnsafeSysctls: readonly string[];
   readonly hasAppArmor: boolean;
-  /** Conditions that hold: `MemoryPressure`, `DiskPressure`, `PIDPressure`. */
+  /** The current pressure conditions: `MemoryPressure`, `DiskPressure`, `PIDPressure`. */
   readonly pressures: readonly string[];
 }
 
 const anyAddress = '0.0.0.0';
 
-export function claimOf(pod: Pod): Claim {
-  const lasting = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
-  const hostPorts = lasting.flatMap((container: Container) =>
+export function reservationOf(pod: Pod): Reservation {
+  const longRunning = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
+  const hostPorts = longRunning.flatMap((container: Container) =>
     (container.ports ?? []).flatMap(({ hostPort, hostIP, protocol }) =>
       hostPort === undefined || hostPort === 0
         ? []
@@ -66,15 +67,19 @@ function conflicts(left: HostPort, right: HostPort): boolean {
   return left.ip === right.ip || left.ip === anyAddress || right.ip === anyAddress;
 }
 
-export interface Shortage {
+export interface InsufficientResource {
   readonly resource: string;
   readonly requested: number;
   readonly used: number;
   readonly capacity: number;
 }
 
-/** The first resource of which too little is left; undefined if the requests fit. */
-export function shortageOf(requests: ResourceAmounts, others: readonly Claim[], node: Node): Shortage | undefined {
+/** The first resource that is insufficient; undefined if the requests fit. */
+export function findShortage(
+  requests: ResourceAmounts,
+  others: readonly Reservation[],
+  node: Node,
+): InsufficientResource | undefined {
   const capacities = amounts(node.status?.allocatable);
   const podsMax = capacities['pods'];
   if (podsMax !== undefined && others.length + 1 > podsMax) {
@@ -85,7 +90,7 @@ export function shortageOf(requests: ResourceAmounts, others: readonly Claim[], 
   for (const resource of names) {
     const requested = requests[resource] ?? 0;
     const capacity = capacities[resource];
-    // Extended resources that the node does not have belong to the cluster as a whole.
+    // An extended resource that the node does not advertise is a cluster-level resource.
     if (requested === 0 || capacity === undefined) continue;
     const used = others.reduce((sum, other) => sum + (other.requests[resource] ?? 0), 0);
     if (requested > capacity - used) return { resource, requested, used, capacity };
@@ -93,11 +98,11 @@ export function shortageOf(requests: ResourceAmounts, others: readonly Claim[], 
   return undefined;
 }
 
-export function shortageMessage({ resource, requested, used, capacity }: Shortage): string {
+export function shortageMessage({ resource, requested, used, capacity }: InsufficientResource): string {
   return `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`;
 }
 
-function predicate(name: string, why: string): Refusal {
+function predicate(name: string, why: string): Rejection {
   return { reason: name, message: `Predicate ${name} failed: ${why}` };
 }
 
@@ -109,9 +114,9 @@ function wantsAppArmor(pod: Pod): boolean {
   });
 }
 
-/** What no eviction could change. */
-function unsupported(pod: Pod, { hasAppArmor, allowedUnsafeSysctls }: NodeRoom): Refusal | undefined {
-  const sysctl = sysctlRefusal(pod, allowedUnsafeSysctls);
+/** Rejections that no preemption could resolve. */
+function unsupported(pod: Pod, { hasAppArmor, allowedUnsafeSysctls }: AdmissionContext): Rejection | undefined {
+  const sysctl = forbiddenSysctl(pod, allowedUnsafeSysctls);
   if (sysctl !== undefined) return { reason: 'SysctlForbidden', message: `forbidden sysctl: ${sysctl}` };
   if (wantsAppArmor(pod) && !hasAppArmor) {
     return { reason: 'AppArmor', message: 'Cannot enforce AppArmor: AppArmor is not enabled on the host' };
@@ -127,8 +132,8 @@ function unsupported(pod: Pod, { hasAppArmor, allowedUnsafeSysctls }: NodeRoom):
   return undefined;
 }
 
-/** Memory that runs short is a matter of those who promise nothing about theirs; everything else is everybody's. */
-function pressed(pod: Pod, pressures: readonly string[]): Refusal | undefined {
+/** Memory pressure alone rejects only BestEffort pods. Any other pressure rejects all pods that are not critical. */
+function pressureRejection(pod: Pod, pressures: readonly string[]): Rejection | undefined {
   if (pressures.length === 0 || isCriticalPod(pod)) return undefined;
   if (pressures.length === 1 && pressures[0] === 'MemoryPressure') {
     const taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' };
@@ -137,17 +142,23 @@ function pressed(pod: Pod, pressures: readonly string[]): Refusal | undefined {
   return { reason: 'Evicted', message: `The node had condition: [${pressures.join(' ')}]. ` };
 }
 
-/** Why the pod may not run here; undefined if it may. */
-export function admissionRefusal(pod: Pod, claim: Claim, room: NodeRoom): Refusal | undefined {
-  const { node, others } = room;
-  const refusal = pressed(pod, room.pressures) ?? unsupported(pod, room);
-  if (refusal !== undefined) return refusal;
-  const shortage = shortageOf(claim.requests, others, node);
+/** Why the pod is rejected; undefined if it is admitted. */
+export function admissionRejection(
+  pod: Pod,
+  reservation: Reservation,
+  context: AdmissionContext,
+): Rejection | undefined {
+  const { node, others } = context;
+  const rejection = pressureRejection(pod, context.pressures) ?? unsupported(pod, context);
+  if (rejection !== undefined) return rejection;
+  const shortage = findShortage(reservation.requests, others, node);
   if (shortage !== undefined) return { reason: `OutOf${shortage.resource}`, message: shortageMessage(shortage) };
   if (!nodeSuitsPod(pod, node)) {
     return predicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
   }
-  if (claim.hostPorts.some((own) => others.some((other) => other.hostPorts.some((port) => conflicts(own, port))))) {
+  if (
+    reservation.hostPorts.some((own) => others.some((other) => other.hostPorts.some((port) => conflicts(own, port))))
+  ) {
     return predicate('NodePorts', "node(s) didn't have free ports for the requested pod ports");
   }
   const tolerations: readonly Toleration[] = pod.spec?.tolerations ?? [];

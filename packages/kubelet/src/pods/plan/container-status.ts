@@ -1,10 +1,11 @@
-// The API's container statuses, made from what the runtime says, what the API last knew, and why the last start failed.
+// Computes container statuses from the runtime's state, the previous status and the last start failure.
+// Upstream: pkg/kubelet/kubelet_pods.go, convertToAPIContainerStatuses.
 
 import type { Container, ContainerState, ContainerStatus, Pod } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import { ephemeralContainers } from '../../podspec/pod-containers.ts';
-import type { ProbeVerdicts } from '../../probes/plan/probe-status.ts';
+import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
 import {
   latestContainer,
   type RuntimeContainer,
@@ -18,10 +19,10 @@ export interface StatusInputs {
   /** Scheme of container ids: `docker`, `hollow`. */
   readonly runtimeName: string;
   readonly runtime: RuntimePod;
-  readonly probes: ProbeVerdicts;
+  readonly probes: ProbeStatuses;
   /** By container name. */
   readonly startFailures: ReadonlyMap<string, StartFailure>;
-  /** Whether all init containers have done their part. */
+  /** Whether all init containers have completed and all sidecars have started. */
   readonly initialized: boolean;
 }
 
@@ -31,7 +32,7 @@ export const notLocated = {
   message: 'The container could not be located when the pod was terminated',
 };
 
-function stateOf(container: RuntimeContainer, runtimeName: string): ContainerState {
+function containerState(container: RuntimeContainer, runtimeName: string): ContainerState {
   const containerID = `${runtimeName}://${container.id}`;
   switch (container.phase) {
     case 'created':
@@ -71,7 +72,7 @@ function mountStatuses({ volumeMounts }: Container): Pick<ContainerStatus, 'volu
   };
 }
 
-/** A container that the runtime does not have: not begun yet, or lost. */
+/** The status of a container that the runtime does not have: it was never created, or it was lost. */
 function absentStatus(
   pod: Pod,
   container: Container,
@@ -108,8 +109,10 @@ function absentStatus(
   return { ...base, state: { waiting: { reason } } };
 }
 
-/** Only those who saw a container end may know that the kernel killed it: a kubelet that starts later believes the API. */
-function withKnownEnd(container: RuntimeContainer, old: ContainerStatus | undefined): RuntimeContainer {
+/**
+ * An OOM kill may be detectable only when it happens, so a restarted kubelet keeps the reason from the previous status.
+ */
+function withReportedOomKill(container: RuntimeContainer, old: ContainerStatus | undefined): RuntimeContainer {
   const ends = [old?.state?.terminated, old?.lastState?.terminated];
   const known = ends.find((end) => end?.containerID?.endsWith(`://${container.id}`));
   return known?.reason === 'OOMKilled' ? { ...container, reason: known.reason } : container;
@@ -124,10 +127,10 @@ function presentStatus(
 ): ContainerStatus {
   const { runtime, runtimeName } = inputs;
   const previous = runtime.containers.find((other) => other.name === latest.name && other.id !== latest.id);
-  const isBehind = latest.phase === 'running' && containerResize(pod, container, latest) !== undefined;
-  // Until a resize has been carried out, what was true before it still is.
-  const resources = isBehind ? (old?.resources ?? container.resources) : container.resources;
-  const previousState = previous === undefined ? {} : stateOf(withKnownEnd(previous, old), runtimeName);
+  const isResizing = latest.phase === 'running' && containerResize(pod, container, latest) !== undefined;
+  // Until a resize is actuated, the status keeps the previous resources.
+  const resources = isResizing ? (old?.resources ?? container.resources) : container.resources;
+  const previousState = previous === undefined ? {} : containerState(withReportedOomKill(previous, old), runtimeName);
   return {
     name: container.name,
     image: latest.image,
@@ -135,7 +138,7 @@ function presentStatus(
     containerID: `${runtimeName}://${latest.id}`,
     ready: false,
     restartCount: latest.attempt,
-    state: stateOf(withKnownEnd(latest, old), runtimeName),
+    state: containerState(withReportedOomKill(latest, old), runtimeName),
     lastState: previousState,
     ...(latest.user !== undefined && {
       user: { linux: { ...latest.user, supplementalGroups: [...latest.user.supplementalGroups] } },
@@ -167,17 +170,17 @@ function withStartFailure(
   };
 }
 
-function startedOf(container: Container, latest: RuntimeContainer | undefined, probes: ProbeVerdicts): boolean {
+function hasStarted(container: Container, latest: RuntimeContainer | undefined, probes: ProbeStatuses): boolean {
   if (latest?.phase !== 'running') return false;
   return container.startupProbe === undefined || probes.startup(latest.id) === 'success';
 }
 
-function readyOf(container: Container, latest: RuntimeContainer | undefined, probes: ProbeVerdicts): boolean {
-  if (latest === undefined || !startedOf(container, latest, probes)) return false;
+function isReady(container: Container, latest: RuntimeContainer | undefined, probes: ProbeStatuses): boolean {
+  if (latest === undefined || !hasStarted(container, latest, probes)) return false;
   return container.readinessProbe === undefined || probes.readiness(latest.id) === 'success';
 }
 
-function statusOf(
+function containerStatus(
   pod: Pod,
   container: Container,
   isInit: boolean,
@@ -194,8 +197,8 @@ function statusOf(
     const done = status.state?.terminated?.exitCode === 0;
     return { ...status, ready: done, started: status.state?.running !== undefined };
   }
-  const started = startedOf(container, latest, inputs.probes);
-  return { ...status, ready: readyOf(container, latest, inputs.probes), started };
+  const started = hasStarted(container, latest, inputs.probes);
+  return { ...status, ready: isReady(container, latest, inputs.probes), started };
 }
 
 export interface ContainerStatuses {
@@ -213,14 +216,14 @@ export function containerStatuses(pod: Pod, inputs: StatusInputs): ContainerStat
   const oldOf = (list: readonly ContainerStatus[] | undefined, name: string) => list?.find((old) => old.name === name);
   return {
     init: (pod.spec?.initContainers ?? []).map((container) =>
-      statusOf(pod, container, true, oldOf(pod.status?.initContainerStatuses, container.name), inputs),
+      containerStatus(pod, container, true, oldOf(pod.status?.initContainerStatuses, container.name), inputs),
     ),
     regular: byName(pod.spec?.containers ?? []).map((container) =>
-      statusOf(pod, container, false, oldOf(pod.status?.containerStatuses, container.name), inputs),
+      containerStatus(pod, container, false, oldOf(pod.status?.containerStatuses, container.name), inputs),
     ),
     ephemeral: byName(ephemeralContainers(pod)).map((container) => {
       const old = oldOf(pod.status?.ephemeralContainerStatuses, container.name);
-      const { started: _, ...status } = statusOf(pod, container, false, old, inputs);
+      const { started: _, ...status } = containerStatus(pod, container, false, old, inputs);
       return { ...status, ready: false };
     }),
   };

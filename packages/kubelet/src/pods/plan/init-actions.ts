@@ -1,10 +1,11 @@
-// Init containers in order, sidecars among them. We look at them from the last to the first: earlier ones may have
-// been removed from the runtime, so the newest trace of progress is what counts.
+// Decides which init containers and sidecars to start or kill. They are examined from last to first, because earlier
+// ones may have been removed from the runtime.
+// Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, computeInitContainerActions.
 
 import type { Container, Pod } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import { containerHash } from '../../podspec/container-hash.ts';
-import type { ProbeVerdicts } from '../../probes/plan/probe-status.ts';
+import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
 import { latestContainer, type RuntimeContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
 import type { ContainerKill, ContainerUpdate } from './pod-actions.ts';
 import { containerResize } from './resize.ts';
@@ -13,7 +14,7 @@ import { initContainerRestartsAfter } from './restart.ts';
 export interface InitActions {
   /** Whether the pod's containers may run. */
   readonly initialized: boolean;
-  /** An init container failed for good. */
+  /** An init container failed and will not be restarted. */
   readonly podFailed: boolean;
   readonly kill: readonly ContainerKill[];
   readonly update: readonly ContainerUpdate[];
@@ -30,38 +31,38 @@ interface Step {
   readonly why: string;
 }
 
-function killOf(status: RuntimeContainer, reason: ContainerKill['reason'], message: string): ContainerKill {
+function containerKill(status: RuntimeContainer, reason: ContainerKill['reason'], message: string): ContainerKill {
   return { id: status.id, name: status.name, reason, message };
 }
 
-function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeContainer, probes: ProbeVerdicts): Step {
+function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeContainer, probes: ProbeStatuses): Step {
   const name = container.name;
   if (status.specHash !== containerHash(container)) {
-    const kill = killOf(status, 'definition-changed', `Init container ${name} definition changed`);
+    const kill = containerKill(status, 'definition-changed', `Init container ${name} definition changed`);
     return { startSelf: true, startNext: true, kill, why: kill.message };
   }
   if (container.startupProbe !== undefined) {
     const startup = probes.startup(status.id);
     if (startup === undefined) return { why: `waiting for the startup probe of ${name}` };
     if (startup === 'failure') {
-      const kill = killOf(status, 'startup-probe', `Init container ${name} failed startup probe`);
+      const kill = containerKill(status, 'startup-probe', `Init container ${name} failed startup probe`);
       return { startSelf: true, kill, why: kill.message };
     }
   }
   if (container.livenessProbe !== undefined && probes.liveness(status.id) === 'failure') {
-    const kill = killOf(status, 'liveness-probe', `Init container ${name} failed liveness probe`);
+    const kill = containerKill(status, 'liveness-probe', `Init container ${name} failed liveness probe`);
     return { startSelf: true, startNext: true, kill, why: kill.message };
   }
   const resize = containerResize(pod, container, status);
   if (resize?.needsRestart === true) {
-    const kill = killOf(status, 'resize', `Container ${name} resize requires restart`);
+    const kill = containerKill(status, 'resize', `Container ${name} resize requires restart`);
     return { startSelf: true, startNext: true, kill, why: kill.message };
   }
   const update = resize === undefined ? {} : { update: { id: status.id, name, cgroup: resize.cgroup } };
   return { startNext: true, why: `sidecar ${name} has started`, ...update };
 }
 
-function stepOf(pod: Pod, container: Container, status: RuntimeContainer, probes: ProbeVerdicts): Step {
+function stepInitContainer(pod: Pod, container: Container, status: RuntimeContainer, probes: ProbeStatuses): Step {
   const name = container.name;
   const restartable = isSidecar(container);
   switch (status.phase) {
@@ -81,18 +82,19 @@ function stepOf(pod: Pod, container: Container, status: RuntimeContainer, probes
     }
     case 'unknown': {
       const message = 'Init container is in "Unknown" state, try killing it before restart';
-      return { startSelf: true, kill: killOf(status, 'unknown-state', message), why: message };
+      return { startSelf: true, kill: containerKill(status, 'unknown-state', message), why: message };
     }
   }
 }
 
 /** What the init containers need next. A pod without any is initialized. */
-export function computeInitActions(pod: Pod, all: RuntimePod, probes: ProbeVerdicts): InitActions {
+export function computeInitActions(pod: Pod, all: RuntimePod, probes: ProbeStatuses): InitActions {
   const containers = pod.spec?.initContainers ?? [];
   if (containers.length === 0) {
     return { initialized: true, podFailed: false, kill: [], update: [], start: [], why: 'no init containers' };
   }
-  // What ran in an earlier sandbox, as before a reboot, does not count: init containers prepare the sandbox, too.
+  // Containers of an earlier sandbox (before a reboot, say) do not count, since init containers also prepare the
+  // sandbox.
   const runtime = { ...all, containers: all.containers.filter(({ sandboxId }) => sandboxId === all.sandboxes[0]?.id) };
   let initialized = (pod.spec?.containers ?? []).some(({ name }) => latestContainer(runtime, name) !== undefined);
   let laterSeen = initialized;
@@ -110,7 +112,7 @@ export function computeInitActions(pod: Pod, all: RuntimePod, probes: ProbeVerdi
       if (laterSeen) start.push(container.name);
       continue;
     }
-    const step = stepOf(pod, container, status, probes);
+    const step = stepInitContainer(pod, container, status, probes);
     if (step.podFailed === true)
       return { initialized: false, podFailed: true, kill, update: [], start: [], why: step.why };
     if (step.startSelf === true) start.push(container.name);

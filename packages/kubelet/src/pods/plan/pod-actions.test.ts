@@ -1,7 +1,7 @@
 import type { Container, Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { containerHash } from '../../podspec/container-hash.ts';
-import { noVerdicts, type ProbeVerdicts } from '../../probes/plan/probe-status.ts';
+import { noProbeStatuses, type ProbeStatuses } from '../../probes/plan/probe-status.ts';
 import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../../runtime/plan/runtime-state.ts';
 import { computePodActions } from './pod-actions.ts';
 
@@ -79,7 +79,7 @@ const runtime = (sandboxes: readonly RuntimeSandbox[], ...containers: RuntimeCon
 
 const verdicts = (
   given: Partial<Record<'startup' | 'liveness', Record<string, 'success' | 'failure'>>>,
-): ProbeVerdicts => ({
+): ProbeStatuses => ({
   startup: (id) => given.startup?.[id],
   readiness: () => undefined,
   liveness: (id) => given.liveness?.[id],
@@ -89,7 +89,7 @@ interface Case {
   readonly name: string;
   readonly pod: Pod;
   readonly runtime: RuntimePod;
-  readonly probes?: ProbeVerdicts;
+  readonly probes?: ProbeStatuses;
   readonly expected: {
     readonly killPod?: boolean;
     readonly create?: number;
@@ -336,7 +336,7 @@ const cases: readonly Case[] = [
 ];
 
 describe('computePodActions', () => {
-  it.each(cases)('$name', ({ pod: spec, runtime: state, probes = noVerdicts, expected }) => {
+  it.each(cases)('$name', ({ pod: spec, runtime: state, probes = noProbeStatuses, expected }) => {
     const actions = computePodActions(spec, state, probes);
     expect({
       killPod: actions.killPod,
@@ -349,7 +349,7 @@ describe('computePodActions', () => {
   });
 
   it('says why in every plan', () => {
-    for (const { pod: spec, runtime: state, probes = noVerdicts } of cases) {
+    for (const { pod: spec, runtime: state, probes = noProbeStatuses } of cases) {
       expect(computePodActions(spec, state, probes).why).not.toBe('');
     }
   });

@@ -1,11 +1,11 @@
-// What to do next for one pod, decided from its spec, the runtime and the probes. Same decisions as upstream's
-// computePodActions; the shell in pods/ carries the value out.
+// Decides what to do next for a pod, from its spec, its runtime state and its probes. sync-pod.ts executes the result.
+// Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
 import type { Container, Pod } from '@wherry/api';
-import type { CgroupNumbers } from '../../cgroups/plan/container-cgroup.ts';
+import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import { type PodResize, podCgroup, podResize } from '../../cgroups/plan/pod-cgroup.ts';
 import { containerHash } from '../../podspec/container-hash.ts';
 import { ephemeralContainers } from '../../podspec/pod-containers.ts';
-import type { ProbeVerdicts } from '../../probes/plan/probe-status.ts';
+import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
 import { latestContainer, type RuntimeContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
 import { computeInitActions } from './init-actions.ts';
 import { containerResize } from './resize.ts';
@@ -21,17 +21,17 @@ export interface ContainerKill {
   readonly message: string;
 }
 
-/** Other limits for a container that goes on running. */
+/** New limits for a running container. */
 export interface ContainerUpdate {
   readonly id: string;
   readonly name: string;
-  readonly cgroup: CgroupNumbers;
+  readonly cgroup: CgroupSettings;
 }
 
 export interface PodActions {
   /** One sentence for the plan's log line. */
   readonly why: string;
-  /** Stop all containers and the sandbox first; with `createSandbox` the pod then begins anew. */
+  /** Stop all containers and the sandbox first. With `createSandbox` the pod then starts again. */
   readonly killPod: boolean;
   readonly createSandbox: boolean;
   /** Attempt number of the sandbox to create, or of the one in use. */
@@ -39,12 +39,12 @@ export interface PodActions {
   readonly sandboxId?: string;
   readonly kill: readonly ContainerKill[];
   readonly update: readonly ContainerUpdate[];
-  /** Other limits for the pod as a whole. */
+  /** New limits for the pod's cgroup. */
   readonly podResize?: PodResize;
-  /** Names, in order. Init containers and containers never stand in one plan while the first still run. */
+  /** Container names, in order. `start` is empty while the pod is not initialized. */
   readonly startInit: readonly string[];
   readonly start: readonly string[];
-  /** They need a sandbox and nothing else: whoever debugs an init container cannot wait for the others. */
+  /** Ephemeral containers need only a sandbox, so that an init container can be debugged. */
   readonly startEphemeral: readonly string[];
 }
 
@@ -116,44 +116,52 @@ type ContainerDecision =
   | { readonly kind: 'kill'; readonly kill: ContainerKill; readonly restart: boolean }
   | { readonly kind: 'leave' };
 
-function killOf(container: RuntimeContainer, reason: KillReason, message: string): ContainerKill {
+function containerKill(container: RuntimeContainer, reason: KillReason, message: string): ContainerKill {
   return { id: container.id, name: container.name, reason, message };
 }
 
-/** What a container ends with that has to be killed; only rules on exit codes can tell the difference. */
+/** The exit code of a killed container. It matters only to restart rules on exit codes. */
 const killedExitCode = 137;
 
 function decideContainer(
   pod: Pod,
   container: Container,
   runtime: RuntimePod,
-  probes: ProbeVerdicts,
+  probes: ProbeStatuses,
 ): ContainerDecision {
   const latest = latestContainer(runtime, container.name);
   if (latest === undefined || latest.phase !== 'running') {
     if (!shouldContainerBeStarted(pod, container, runtime)) return { kind: 'leave' };
     if (latest?.phase !== 'unknown') return { kind: 'start' };
     const message = 'Container is in "Unknown" state, try killing it before restart';
-    return { kind: 'start', kill: killOf(latest, 'unknown-state', message) };
+    return { kind: 'start', kill: containerKill(latest, 'unknown-state', message) };
   }
   const name = container.name;
   const restart = restartsAfterExit(pod, container, killedExitCode);
   if (latest.specHash !== containerHash(container)) {
     return {
       kind: 'kill',
-      kill: killOf(latest, 'definition-changed', `Container ${name} definition changed`),
+      kill: containerKill(latest, 'definition-changed', `Container ${name} definition changed`),
       restart: true,
     };
   }
   if (probes.liveness(latest.id) === 'failure') {
-    return { kind: 'kill', kill: killOf(latest, 'liveness-probe', `Container ${name} failed liveness probe`), restart };
+    return {
+      kind: 'kill',
+      kill: containerKill(latest, 'liveness-probe', `Container ${name} failed liveness probe`),
+      restart,
+    };
   }
   if (probes.startup(latest.id) === 'failure') {
-    return { kind: 'kill', kill: killOf(latest, 'startup-probe', `Container ${name} failed startup probe`), restart };
+    return {
+      kind: 'kill',
+      kill: containerKill(latest, 'startup-probe', `Container ${name} failed startup probe`),
+      restart,
+    };
   }
   const resize = containerResize(pod, container, latest);
   if (resize?.needsRestart === true) {
-    return { kind: 'start', kill: killOf(latest, 'resize', `Container ${name} resize requires restart`) };
+    return { kind: 'start', kill: containerKill(latest, 'resize', `Container ${name} resize requires restart`) };
   }
   return resize === undefined
     ? { kind: 'keep' }
@@ -161,7 +169,7 @@ function decideContainer(
 }
 
 /** The plan for a pod that is meant to run. */
-export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeVerdicts): PodActions {
+export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeStatuses): PodActions {
   const sandbox = decideSandbox(pod, runtime);
   if (sandbox.create) return planNewSandbox(pod, runtime, sandbox);
   const group = runtime.sandboxes[0]?.cgroup;
@@ -175,10 +183,10 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeVe
       .map(({ name }) => name)
       .filter((name) => latestContainer(runtime, name) === undefined),
   };
-  const ending = { ...base, killPod: true, update: [], startInit: [], start: [], startEphemeral: [] };
+  const terminating = { ...base, killPod: true, update: [], startInit: [], start: [], startEphemeral: [] };
   const init = computeInitActions(pod, runtime, probes);
   if (init.podFailed) {
-    return { ...ending, why: init.why, kill: [] };
+    return { ...terminating, why: init.why, kill: [] };
   }
   if (!init.initialized) {
     const { why, kill, update } = init;
@@ -209,7 +217,7 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeVe
   }
   if (kept === 0 && start.length === 0) {
     // Sidecars must not keep a pod alive whose containers are all done.
-    return { ...ending, why: 'all containers have completed', kill };
+    return { ...terminating, why: 'all containers have completed', kill };
   }
   if (base.startEphemeral.length > 0) reasons.push(`debugging with ${base.startEphemeral.join(', ')}`);
   if (update.length > 0) reasons.push(`resizing ${update.map(({ name }) => name).join(', ')}`);

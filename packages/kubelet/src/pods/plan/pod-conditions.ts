@@ -1,4 +1,5 @@
-// The conditions that the kubelet owns, with upstream's reasons and messages.
+// The pod conditions that the kubelet owns.
+// Upstream: pkg/kubelet/status/generate.go.
 
 import type { ContainerStatus, Pod, PodCondition } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
@@ -10,31 +11,31 @@ export interface ConditionInputs {
   readonly init: readonly ContainerStatus[];
   readonly regular: readonly ContainerStatus[];
   readonly sandboxReady: boolean;
-  /** What there is to say about a resize. */
-  readonly resize: readonly Verdict[];
+  /** PodResizePending and PodResizeInProgress, where they apply. */
+  readonly resize: readonly ConditionState[];
   readonly disruption: { readonly reason: string; readonly message: string } | undefined;
   readonly nowMs: number;
 }
 
-export type Verdict = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
+export type ConditionState = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
 
 function names(list: readonly string[]): string {
   return `[${list.join(' ')}]`;
 }
 
-function terminalVerdict(type: string, phase: PodPhase): Verdict | undefined {
+function terminalCondition(type: string, phase: PodPhase): ConditionState | undefined {
   if (phase === 'Failed') return { type, status: 'False', reason: 'PodFailed' };
   if (phase === 'Succeeded') return { type, status: 'False', reason: 'PodCompleted' };
   return undefined;
 }
 
-function sidecarOf(pod: Pod, name: string): boolean {
+function isSidecarName(pod: Pod, name: string): boolean {
   return (pod.spec?.initContainers ?? []).some((container) => container.name === name && isSidecar(container));
 }
 
-function containersReady(pod: Pod, inputs: ConditionInputs): Verdict {
+function containersReady(pod: Pod, inputs: ConditionInputs): ConditionState {
   const type = 'ContainersReady';
-  const terminal = terminalVerdict(type, inputs.phase);
+  const terminal = terminalCondition(type, inputs.phase);
   if (terminal !== undefined) return terminal;
   const unknown: string[] = [];
   const unready: string[] = [];
@@ -42,9 +43,9 @@ function containersReady(pod: Pod, inputs: ConditionInputs): Verdict {
     ...(pod.spec?.initContainers ?? []).filter(isSidecar).map((container) => container.name),
     ...(pod.spec?.containers ?? []).map((container) => container.name),
   ];
-  const statuses = [...inputs.init.filter((status) => sidecarOf(pod, status.name)), ...inputs.regular];
+  const statuses = [...inputs.init.filter((status) => isSidecarName(pod, status.name)), ...inputs.regular];
   for (const name of wanted) {
-    const status = statuses.find((one) => one.name === name);
+    const status = statuses.find((candidate) => candidate.name === name);
     if (status === undefined) unknown.push(name);
     else if (!status.ready) unready.push(name);
   }
@@ -56,11 +57,11 @@ function containersReady(pod: Pod, inputs: ConditionInputs): Verdict {
   return { type, status: 'False', reason: 'ContainersNotReady', message: parts.join(', ') };
 }
 
-function podReady(pod: Pod, containers: Verdict): Verdict {
+function podReady(pod: Pod, containers: ConditionState): ConditionState {
   if (containers.status !== 'True') return { ...containers, type: 'Ready' };
   const problems: string[] = [];
   for (const gate of pod.spec?.readinessGates ?? []) {
-    const condition = pod.status?.conditions?.find((one) => one.type === gate.conditionType);
+    const condition = pod.status?.conditions?.find((candidate) => candidate.type === gate.conditionType);
     if (condition === undefined) {
       problems.push(`corresponding condition of pod readiness gate "${gate.conditionType}" does not exist.`);
     } else if (condition.status !== 'True') {
@@ -71,18 +72,18 @@ function podReady(pod: Pod, containers: Verdict): Verdict {
   return { type: 'Ready', status: 'False', reason: 'ReadinessGatesNotReady', message: problems.join(', ') };
 }
 
-function podInitialized(pod: Pod, inputs: ConditionInputs): Verdict {
+function podInitialized(pod: Pod, inputs: ConditionInputs): ConditionState {
   const type = 'Initialized';
   const containers = pod.spec?.initContainers ?? [];
   if (inputs.phase === 'Succeeded') return { type, status: 'True', reason: 'PodCompleted' };
-  // Once one of the pod's containers has begun, initialization lies behind it even if a sidecar is restarting.
+  // Once a regular container has started, the pod stays initialized even while a sidecar restarts.
   const begun = inputs.regular.some(
     (status) => status.state?.running !== undefined || status.state?.terminated !== undefined,
   );
   if (begun) return { type, status: 'True' };
   const incomplete = containers
     .filter((container) => {
-      const status = inputs.init.find((one) => one.name === container.name);
+      const status = inputs.init.find((candidate) => candidate.name === container.name);
       return isSidecar(container) ? status?.started !== true : status?.ready !== true;
     })
     .map((container) => container.name);
@@ -94,7 +95,7 @@ function podInitialized(pod: Pod, inputs: ConditionInputs): Verdict {
 /** The kubelet's conditions; `lastTransitionTime` is kept where the status did not change. */
 export function podConditions(pod: Pod, inputs: ConditionInputs): readonly PodCondition[] {
   const containers = containersReady(pod, inputs);
-  const verdicts: Verdict[] = [
+  const states: ConditionState[] = [
     { type: 'PodReadyToStartContainers', status: inputs.sandboxReady ? 'True' : 'False' },
     podInitialized(pod, inputs),
     podReady(pod, containers),
@@ -104,11 +105,11 @@ export function podConditions(pod: Pod, inputs: ConditionInputs): readonly PodCo
     ...(inputs.disruption === undefined ? [] : [{ type: 'DisruptionTarget', status: 'True', ...inputs.disruption }]),
   ];
   const generation = pod.metadata?.generation;
-  return verdicts.map((verdict) => {
-    const old = pod.status?.conditions?.find((condition) => condition.type === verdict.type);
-    const unchanged = old?.status === verdict.status && old.lastTransitionTime !== undefined;
+  return states.map((state) => {
+    const old = pod.status?.conditions?.find((condition) => condition.type === state.type);
+    const unchanged = old?.status === state.status && old.lastTransitionTime !== undefined;
     return {
-      ...verdict,
+      ...state,
       lastTransitionTime: unchanged ? (old.lastTransitionTime ?? '') : rfc3339(inputs.nowMs),
       ...(generation !== undefined && { observedGeneration: generation }),
     };

@@ -1,4 +1,5 @@
-// A pod's phase from its containers' statuses, as upstream's getPhase.
+// Computes a pod's phase from its container statuses.
+// Upstream: pkg/kubelet/kubelet_pods.go, getPhase.
 
 import type { Container, ContainerStatus, Pod } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
@@ -32,7 +33,7 @@ function isFinalFailure(pod: Pod, container: Container, exitCode: number): boole
 function tallyInit(pod: Pod, statuses: readonly ContainerStatus[]): InitTally {
   const tally = { pending: 0, failed: 0, sidecarPending: 0, running: 0, waiting: 0, unknown: 0 };
   for (const container of pod.spec?.initContainers ?? []) {
-    const status = statuses.find((one) => one.name === container.name);
+    const status = statuses.find((candidate) => candidate.name === container.name);
     const state = status?.state;
     const last = status?.lastState?.terminated;
     if (isSidecar(container)) {
@@ -64,7 +65,7 @@ function tallyInit(pod: Pod, statuses: readonly ContainerStatus[]): InitTally {
 function tallyRegular(pod: Pod, statuses: readonly ContainerStatus[]) {
   const tally = { running: 0, waiting: 0, stopped: 0, succeeded: 0, restarting: 0, unknown: 0 };
   for (const container of pod.spec?.containers ?? []) {
-    const status = statuses.find((one) => one.name === container.name);
+    const status = statuses.find((candidate) => candidate.name === container.name);
     const state = status?.state;
     if (state?.running !== undefined) tally.running++;
     else if (state?.terminated !== undefined) {

@@ -1,9 +1,9 @@
 import type { Container, Pod } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { describe, expect, it } from 'vitest';
-import { noVerdicts } from '../../probes/plan/probe-status.ts';
+import { noProbeStatuses } from '../../probes/plan/probe-status.ts';
 import type { RuntimeContainer, RuntimePod, StartFailure } from '../../runtime/plan/runtime-state.ts';
-import { type PodStatusInputs, podStatus, refusedStatus, statusPatch } from './pod-status.ts';
+import { type PodStatusInputs, podStatus, rejectedStatus, statusPatch } from './pod-status.ts';
 
 const nowMs = Date.UTC(2025, 0, 1, 12);
 const container = (name: string, more: Partial<Container> = {}): Container => ({ name, image: 'x:1', ...more });
@@ -55,7 +55,7 @@ function status(spec: Pod, state: RuntimePod, more: Partial<PodStatusInputs> = {
   return podStatus(spec, {
     runtimeName: 'docker',
     runtime: state,
-    probes: noVerdicts,
+    probes: noProbeStatuses,
     startFailures: new Map(),
     terminal: false,
     hostIps: ['192.0.2.1'],
@@ -173,13 +173,13 @@ describe('podStatus', () => {
       ready: false,
       started: true,
     });
-    const probes = { ...noVerdicts, readiness: () => 'success' as const };
+    const probes = { ...noProbeStatuses, readiness: () => 'success' as const };
     expect(status(spec, runtime(ran('c', 'running')), { probes }).containerStatuses?.[0]?.ready).toBe(true);
   });
 
   it('is not started before its startup probe has passed, whatever readiness says', () => {
     const spec = pod({ containers: [container('c', { readinessProbe: {}, startupProbe: {} })] });
-    const probes = { ...noVerdicts, readiness: () => 'success' as const };
+    const probes = { ...noProbeStatuses, readiness: () => 'success' as const };
     expect(status(spec, runtime(ran('c', 'running')), { probes }).containerStatuses?.[0]).toMatchObject({
       ready: false,
       started: false,
@@ -206,7 +206,7 @@ describe('podStatus', () => {
     expect(shown.containerStatuses?.[0]?.state?.terminated).toMatchObject({ exitCode: 137, reason: 'OOMKilled' });
   });
 
-  it('goes on saying that the kernel killed a container for its memory, also when the engine does not', () => {
+  it('keeps the reason OOMKilled when the engine no longer reports it', () => {
     const dead = ran('c', 'exited', { exitCode: 137, reason: 'OOMKilled', finishedAtMs: nowMs });
     const before = status(pod(), runtime(dead));
     const now = { ...dead, reason: 'Error' };
@@ -304,10 +304,13 @@ describe('podStatus', () => {
     expect(ready({ conditions: [{ type: 'example.com/gate', status: 'True' }] })?.status).toBe('True');
   });
 
-  it('shows the kubelet’s own verdict', () => {
-    const verdict = { reason: 'DeadlineExceeded', message: 'too long' };
+  it('shows the kubelet’s own termination reason', () => {
+    const termination = { reason: 'DeadlineExceeded', message: 'too long' };
     const dead = ran('c', 'exited', { exitCode: 137, finishedAtMs: nowMs });
-    expect(status(pod(), runtime(dead), { verdict, terminal: true })).toMatchObject({ phase: 'Failed', ...verdict });
+    expect(status(pod(), runtime(dead), { termination, terminal: true })).toMatchObject({
+      phase: 'Failed',
+      ...termination,
+    });
   });
 });
 
@@ -357,14 +360,14 @@ describe('jsonEqual', () => {
 });
 
 describe('a refused pod', () => {
-  const refusal = { reason: 'SysctlForbidden', message: 'forbidden sysctl' };
+  const rejection = { reason: 'SysctlForbidden', message: 'forbidden sysctl' };
 
   it('gets no conditions', () => {
-    expect(refusedStatus(pod(), refusal, nowMs).conditions).toEqual([]);
+    expect(rejectedStatus(pod(), rejection, nowMs).conditions).toEqual([]);
   });
 
   it('is not ready any more if it was', () => {
     const ready = pod({}, { conditions: [{ type: 'Ready', status: 'True' }] });
-    expect(refusedStatus(ready, refusal, nowMs).conditions).toMatchObject([{ type: 'Ready', status: 'False' }]);
+    expect(rejectedStatus(ready, rejection, nowMs).conditions).toMatchObject([{ type: 'Ready', status: 'False' }]);
   });
 });

@@ -1,15 +1,16 @@
-// The whole status of a pod, and the patch that brings the API's copy to it.
+// Computes a pod's status, and the patch that applies it.
+// Upstream: pkg/kubelet/kubelet_pods.go, generateAPIPodStatus.
 
 import type { Container, ContainerStatus, Pod, PodStatus } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { everyContainer } from '../../podspec/pod-containers.ts';
 import { qosClass } from '../../podspec/qos.ts';
-import type { ProbeVerdicts } from '../../probes/plan/probe-status.ts';
+import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
 import { latestContainer, type RuntimePod, readySandbox, type StartFailure } from '../../runtime/plan/runtime-state.ts';
-import type { Refusal } from './admission.ts';
+import type { Rejection } from './admission.ts';
 import { type ContainerStatuses, containerStatuses, notLocated } from './container-status.ts';
-import { podConditions, type Verdict } from './pod-conditions.ts';
+import { type ConditionState, podConditions } from './pod-conditions.ts';
 import { type PodPhase, podPhase } from './pod-phase.ts';
 import { containerResize, type PendingResize } from './resize.ts';
 
@@ -17,19 +18,19 @@ export interface PodStatusInputs {
   /** Scheme of container ids: `docker`, `hollow`. */
   readonly runtimeName: string;
   readonly runtime: RuntimePod;
-  readonly probes: ProbeVerdicts;
+  readonly probes: ProbeStatuses;
   readonly startFailures: ReadonlyMap<string, StartFailure>;
   /** Set once the pod will never start a container again. */
   readonly terminal: boolean;
-  /** Why the kubelet itself ended the pod, for example `DeadlineExceeded`. */
-  readonly verdict?: {
+  /** Why the kubelet terminated the pod, for example `DeadlineExceeded`. */
+  readonly termination?: {
     readonly reason: string;
     readonly message: string;
     readonly disruption?: { readonly reason: string; readonly message: string };
   };
-  /** A resize that the node cannot grant. */
+  /** A resize that the node could not allocate. */
   readonly pendingResize?: PendingResize | undefined;
-  /** Why a granted resize could not be carried out. */
+  /** Why an allocated resize failed. */
   readonly resizeError?: string | undefined;
   readonly hostIps: readonly string[];
   readonly nowMs: number;
@@ -46,15 +47,18 @@ function initDone(pod: Pod, runtime: RuntimePod): boolean {
   });
 }
 
-function resizeVerdicts(pod: Pod, { runtime, pendingResize, resizeError }: PodStatusInputs): readonly Verdict[] {
-  const isBehind = everyContainer(pod).some((container) => {
+function resizeConditions(
+  pod: Pod,
+  { runtime, pendingResize, resizeError }: PodStatusInputs,
+): readonly ConditionState[] {
+  const isResizing = everyContainer(pod).some((container) => {
     const latest = latestContainer(runtime, container.name);
     return latest?.phase === 'running' && containerResize(pod, container, latest) !== undefined;
   });
   const error = resizeError === undefined ? {} : { reason: 'Error', message: resizeError };
   return [
     ...(pendingResize === undefined ? [] : [{ type: 'PodResizePending', status: 'True', ...pendingResize }]),
-    ...(isBehind ? [{ type: 'PodResizeInProgress', status: 'True', ...error }] : []),
+    ...(isResizing ? [{ type: 'PodResizeInProgress', status: 'True', ...error }] : []),
   ];
 }
 
@@ -64,35 +68,35 @@ function wasTerminal(pod: Pod): PodPhase | undefined {
 }
 
 /**
- * In a pod that has ended, a container that was due to run and has no known end counts as killed (upstream's TerminatePod).
- * Those behind an init container that never completed go on waiting.
+ * In a terminal pod, a container that should have run and has no known exit counts as killed (upstream's TerminatePod).
+ * Containers after an init container that never completed stay waiting.
  */
-function settled(statuses: ContainerStatuses, initialized: boolean): ContainerStatuses {
-  const settle = (status: ContainerStatus): ContainerStatus =>
+function withTerminalStates(statuses: ContainerStatuses, initialized: boolean): ContainerStatuses {
+  const terminate = (status: ContainerStatus): ContainerStatus =>
     status.state?.terminated === undefined ? { ...status, state: { terminated: notLocated } } : status;
   const hasRun = ({ state, lastState }: ContainerStatus) =>
     state?.waiting === undefined || lastState?.terminated !== undefined;
   const lastInit = Math.max(0, statuses.init.findLastIndex(hasRun));
   return {
     ...statuses,
-    init: statuses.init.map((status, index) => (index <= lastInit ? settle(status) : status)),
-    regular: initialized || statuses.regular.some(hasRun) ? statuses.regular.map(settle) : statuses.regular,
+    init: statuses.init.map((status, index) => (index <= lastInit ? terminate(status) : status)),
+    regular: initialized || statuses.regular.some(hasRun) ? statuses.regular.map(terminate) : statuses.regular,
   };
 }
 
-/** What the kubelet says about the pod; fields of others (`nominatedNodeName`, foreign conditions) are not in it. */
+/** The kubelet's part of the status. Fields of other writers (`nominatedNodeName`, their conditions) are left out. */
 export function podStatus(pod: Pod, inputs: PodStatusInputs): PodStatus {
   const { runtime, nowMs } = inputs;
   const initialized = initDone(pod, runtime);
   const found = containerStatuses(pod, { ...inputs, initialized });
-  const statuses = inputs.terminal ? settled(found, initialized) : found;
-  // A phase that says the end is never taken back.
+  const statuses = inputs.terminal ? withTerminalStates(found, initialized) : found;
+  // A terminal phase never changes.
   const phase =
     wasTerminal(pod) ??
-    (inputs.verdict !== undefined ? 'Failed' : podPhase(pod, { ...found, terminal: inputs.terminal, initialized }));
+    (inputs.termination !== undefined ? 'Failed' : podPhase(pod, { ...found, terminal: inputs.terminal, initialized }));
   const sandbox = readySandbox(runtime);
-  const { disruption } = inputs.verdict ?? {};
-  const resize = phase === 'Failed' || phase === 'Succeeded' ? [] : resizeVerdicts(pod, inputs);
+  const { disruption } = inputs.termination ?? {};
+  const resize = phase === 'Failed' || phase === 'Succeeded' ? [] : resizeConditions(pod, inputs);
   const conditions = podConditions(pod, {
     phase,
     ...found,
@@ -118,19 +122,19 @@ export function podStatus(pod: Pod, inputs: PodStatusInputs): PodStatus {
     containerStatuses: statuses.regular,
     ...(statuses.ephemeral.length > 0 && { ephemeralContainerStatuses: statuses.ephemeral }),
     ...(pod.metadata?.generation !== undefined && { observedGeneration: pod.metadata.generation }),
-    ...(inputs.verdict !== undefined && { reason: inputs.verdict.reason, message: inputs.verdict.message }),
+    ...(inputs.termination !== undefined && { reason: inputs.termination.reason, message: inputs.termination.message }),
   };
 }
 
-/** The end of a pod that never began here. */
-export function refusedStatus(pod: Pod, refusal: Refusal, nowMs: number): PodStatus {
+/** The status of a pod that admission rejected. */
+export function rejectedStatus(pod: Pod, rejection: Rejection, nowMs: number): PodStatus {
   const { generation } = pod.metadata ?? {};
   const observed = generation === undefined ? {} : { observedGeneration: generation };
   const unready = { status: 'False', reason: 'PodFailed', lastTransitionTime: rfc3339(nowMs), ...observed };
   return {
     phase: 'Failed',
-    reason: refusal.reason,
-    message: `Pod was rejected: ${refusal.message}`,
+    reason: rejection.reason,
+    message: `Pod was rejected: ${rejection.message}`,
     startTime: pod.status?.startTime ?? rfc3339(nowMs),
     qosClass: pod.status?.qosClass ?? qosClass(pod),
     conditions: ['Ready', 'ContainersReady']
@@ -141,19 +145,19 @@ export function refusedStatus(pod: Pod, refusal: Refusal, nowMs: number): PodSta
 }
 
 /**
- * The pod as if the API had our last report already: what it shows is the base of the next status, so that times of
- * change survive a slow or absent API server.
+ * The pod with the kubelet's last status applied. The next status builds on it, so transition times survive a slow or
+ * unreachable API server.
  */
 export function withReported(pod: Pod, reported: PodStatus | undefined): Pod {
   if (reported === undefined) return pod;
   const foreign = (pod.status?.conditions ?? []).filter(
-    (one) => !reported.conditions?.some(({ type }) => type === one.type),
+    (candidate) => !reported.conditions?.some(({ type }) => type === candidate.type),
   );
   return { ...pod, status: { ...pod.status, ...reported, conditions: [...(reported.conditions ?? []), ...foreign] } };
 }
 
-/** Conditions of the kubelet's that are there only while they hold. */
-const passingConditions: readonly string[] = ['PodResizePending', 'PodResizeInProgress'];
+/** Conditions that are removed instead of set to False. */
+const transientConditions: readonly string[] = ['PodResizePending', 'PodResizeInProgress'];
 
 /** The fields of `next` that differ from what the API has; undefined when there is nothing to write. */
 export function statusPatch(current: PodStatus | undefined, next: PodStatus): Partial<PodStatus> | undefined {
@@ -165,28 +169,29 @@ export function statusPatch(current: PodStatus | undefined, next: PodStatus): Pa
     changed[key] = key === 'podIPs' || key === 'hostIPs' ? replaceAddresses(current?.[key], next[key]) : value;
   }
   const conditions = (next.conditions ?? []).filter((condition) => {
-    const old = current?.conditions?.find((one) => one.type === condition.type);
+    const old = current?.conditions?.find((candidate) => candidate.type === condition.type);
     return !jsonEqual(dropNulls(old), dropNulls(condition));
   });
   const gone = (current?.conditions ?? []).filter(
-    ({ type }) => passingConditions.includes(type) && next.conditions?.some((one) => one.type === type) !== true,
+    ({ type }) =>
+      transientConditions.includes(type) && next.conditions?.some((candidate) => candidate.type === type) !== true,
   );
   if (conditions.length > 0 || gone.length > 0) {
-    // A strategic merge keeps what is not mentioned: a reason that is gone has to be taken back explicitly.
+    // A strategic merge keeps omitted fields, so a reason that no longer applies must be set to null.
     changed['conditions'] = [
-      ...conditions.map((condition) => ({ ...condition, ...goneFields(current, condition.type, condition) })),
+      ...conditions.map((condition) => ({ ...condition, ...removedFields(current, condition.type, condition) })),
       ...gone.map(({ type }) => ({ type, $patch: 'delete' })),
     ];
   }
   return Object.keys(changed).length === 0 ? undefined : changed;
 }
 
-/** A strategic merge joins these lists by address: the old ones must be taken out by name. */
+/** A strategic merge merges these lists by `ip`, so old entries must be deleted explicitly. */
 function replaceAddresses(
   old: readonly { readonly ip?: string }[] = [],
   next: readonly { readonly ip?: string }[] = [],
 ): readonly object[] {
-  const gone = old.filter(({ ip }) => !next.some((one) => one.ip === ip));
+  const gone = old.filter(({ ip }) => !next.some((candidate) => candidate.ip === ip));
   return [...gone.map(({ ip }) => ({ ip, $patch: 'delete' })), ...next];
 }
 
@@ -195,8 +200,8 @@ function dropNulls(value: object | undefined): object | undefined {
   return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== null && field !== undefined));
 }
 
-function goneFields(current: PodStatus | undefined, type: string, condition: object): Record<string, null> {
-  const old = current?.conditions?.find((one) => one.type === type);
+function removedFields(current: PodStatus | undefined, type: string, condition: object): Record<string, null> {
+  const old = current?.conditions?.find((candidate) => candidate.type === type);
   const gone = ['reason', 'message'].filter((key) => Object.hasOwn(old ?? {}, key) && !Object.hasOwn(condition, key));
   return Object.fromEntries(gone.map((key) => [key, null]));
 }

@@ -1,6 +1,6 @@
 import type { Node, Pod } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { claimOf } from './admission.ts';
+import { reservationOf } from './admission.ts';
 import { podsToPreempt } from './preemption.ts';
 
 const node: Node = { status: { allocatable: { cpu: '2', memory: '1Gi', pods: '10' } } };
@@ -8,7 +8,7 @@ const node: Node = { status: { allocatable: { cpu: '2', memory: '1Gi', pods: '10
 function tenant(name: string, cpu: string | undefined, priority = 0) {
   const resources = cpu === undefined ? {} : { requests: { cpu } };
   const pod: Pod = { metadata: { name }, spec: { priority, containers: [{ name: 'c', resources }] } };
-  return { pod, claim: claimOf(pod) };
+  return { pod, reservation: reservationOf(pod) };
 }
 
 const tenants = [
@@ -24,6 +24,6 @@ it.each([
   { cpu: '1500m', expected: ['large', 'valued'] },
   { cpu: '1900m', expected: undefined },
 ])('podsToPreempt for $cpu are $expected', ({ cpu, expected }) => {
-  const chosen = podsToPreempt(tenant('new', cpu).claim, tenants, node);
+  const chosen = podsToPreempt(tenant('new', cpu).reservation, tenants, node);
   expect(chosen?.map(({ metadata }) => metadata?.name)).toEqual(expected);
 });

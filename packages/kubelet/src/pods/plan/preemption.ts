@@ -1,41 +1,46 @@
-// Who makes room when the node has none for a pod of the system.
+// Chooses the pods to preempt so that a critical pod can be admitted.
+// Upstream: pkg/kubelet/preemption/preemption.go.
 import { type Node, type Pod, podQosClass } from '@wherry/api';
 import { isCriticalPod } from '../../podspec/pod-kind.ts';
-import { type Claim, shortageOf } from './admission.ts';
+import { findShortage, type Reservation } from './admission.ts';
 
-export interface Tenant {
+export interface AdmittedPod {
   readonly pod: Pod;
-  readonly claim: Claim;
+  readonly reservation: Reservation;
 }
 
-const promised = { BestEffort: 0, Burstable: 1, Guaranteed: 2 } as const;
+const qosRank = { BestEffort: 0, Burstable: 1, Guaranteed: 2 } as const;
 
 /**
- * The pods that have to go, those of least priority and with the fewest promises first; none when there is room.
- * @returns undefined when even that would not be enough
+ * The victims, lowest priority and QoS class first. Empty if the pod fits already.
+ * @returns undefined when preempting all candidates would not be enough
  */
-export function podsToPreempt(claim: Claim, tenants: readonly Tenant[], node: Node): readonly Pod[] | undefined {
-  const fitsWithout = (gone: ReadonlySet<Tenant>): boolean => {
-    const others = tenants.filter((tenant) => !gone.has(tenant)).map((tenant) => tenant.claim);
-    return shortageOf(claim.requests, others, node) === undefined;
+export function podsToPreempt(
+  reservation: Reservation,
+  admitted: readonly AdmittedPod[],
+  node: Node,
+): readonly Pod[] | undefined {
+  const fitsWithout = (victims: ReadonlySet<AdmittedPod>): boolean => {
+    const others = admitted.filter((candidate) => !victims.has(candidate)).map((candidate) => candidate.reservation);
+    return findShortage(reservation.requests, others, node) === undefined;
   };
-  const order = tenants
+  const order = admitted
     .filter(({ pod }) => !isCriticalPod(pod))
     .sort(
       (left, right) =>
         (left.pod.spec?.priority ?? 0) - (right.pod.spec?.priority ?? 0) ||
-        promised[podQosClass(left.pod)] - promised[podQosClass(right.pod)],
+        qosRank[podQosClass(left.pod)] - qosRank[podQosClass(right.pod)],
     );
-  const gone = new Set<Tenant>();
-  for (const tenant of order) {
-    if (fitsWithout(gone)) break;
-    gone.add(tenant);
+  const victims = new Set<AdmittedPod>();
+  for (const candidate of order) {
+    if (fitsWithout(victims)) break;
+    victims.add(candidate);
   }
-  if (!fitsWithout(gone)) return undefined;
-  // Some were chosen before it showed that they free nothing that is needed.
-  for (const tenant of [...gone].reverse()) {
-    gone.delete(tenant);
-    if (!fitsWithout(gone)) gone.add(tenant);
+  if (!fitsWithout(victims)) return undefined;
+  // Spares victims that turn out not to be needed.
+  for (const candidate of [...victims].reverse()) {
+    victims.delete(candidate);
+    if (!fitsWithout(victims)) victims.add(candidate);
   }
-  return order.filter((tenant) => gone.has(tenant)).map(({ pod }) => pod);
+  return order.filter((candidate) => victims.has(candidate)).map(({ pod }) => pod);
 }

@@ -1,7 +1,7 @@
 import type { Container, Node, Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
-import { claimOf } from './admission.ts';
+import { reservationOf } from './admission.ts';
 import { allocatedPod, containerResize, decideResize, knownAllocation } from './resize.ts';
 
 const node: Node = { status: { allocatable: { cpu: '2', memory: '1Gi', pods: '10' } } };
@@ -13,27 +13,27 @@ const asks = (cpu: string, memory = '100Mi', more: Partial<Container> = {}): Pod
 describe('decideResize', () => {
   const before = asks('500m');
   const allocation = knownAllocation(before);
-  const others = () => [claimOf(asks('1'))];
+  const others = () => [reservationOf(asks('1'))];
 
   it('has nothing to do for a pod that has what it asks for', () => {
     expect(decideResize(asks('500m'), allocation, others, node)).toBeUndefined();
     expect(allocatedPod(before, allocation)).toBe(before);
   });
 
-  it('grants what fits', () => {
+  it('allocates a resize that fits', () => {
     const outcome = decideResize(asks('1'), allocation, others, node);
     expect(outcome?.pending).toBeUndefined();
-    expect(outcome?.claim.requests['cpu']).toBe(1000);
+    expect(outcome?.reservation.requests['cpu']).toBe(1000);
     expect(allocatedPod(asks('1'), outcome?.allocation ?? new Map())).toEqual(asks('1'));
   });
 
-  it('defers what others leave no room for; the pod keeps what it has', () => {
+  it('defers a resize that does not fit beside other pods, and keeps the allocation', () => {
     const outcome = decideResize(asks('1100m'), allocation, others, node);
     expect(outcome?.pending).toEqual({
       reason: 'Deferred',
       message: "Node didn't have enough resource: cpu, requested: 1100, used: 1000, capacity: 2000",
     });
-    expect(outcome?.claim.requests['cpu']).toBe(500);
+    expect(outcome?.reservation.requests['cpu']).toBe(500);
     expect(allocatedPod(asks('1100m'), outcome?.allocation ?? new Map())).toEqual(before);
   });
 
@@ -45,7 +45,7 @@ describe('decideResize', () => {
   });
 });
 
-it('knownAllocation believes the status of running containers, which a restarted kubelet finds', () => {
+it('knownAllocation recovers the allocation from the status of running containers', () => {
   const resources = { requests: { cpu: '100m' } };
   const status = { name: 'c', image: '', imageID: '', ready: true, restartCount: 0, resources };
   const withState = (state: object): Pod => ({ ...asks('1'), status: { containerStatuses: [{ ...status, state }] } });

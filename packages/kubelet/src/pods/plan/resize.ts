@@ -1,5 +1,6 @@
-// In-place resize (KEP-1287): a pod asks for other resources than it has, the node grants them when it has room, and its
-// containers get them while they run. What a pod has been granted is its allocation.
+// In-place pod resize (KEP-1287). The spec has the desired resources. The node allocates them when they fit, and then
+// applies them to the running containers.
+// Upstream: pkg/kubelet/allocation/allocation_manager.go.
 import {
   amounts,
   type Container,
@@ -10,15 +11,15 @@ import {
   type ResourceRequirements,
 } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
-import { type CgroupNumbers, cgroupNumbers, isSameQuota } from '../../cgroups/plan/container-cgroup.ts';
+import { type CgroupSettings, cgroupSettings, isSameQuota } from '../../cgroups/plan/container-cgroup.ts';
 import { everyStatus } from '../../podspec/pod-containers.ts';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
-import { type Claim, claimOf, shortageMessage, shortageOf } from './admission.ts';
+import { findShortage, type Reservation, reservationOf, shortageMessage } from './admission.ts';
 
-/** Resources by container name. */
+/** Allocated resources by container name. */
 export type Allocation = ReadonlyMap<string, ResourceRequirements>;
 
-/** What was asked for and cannot be granted now, or not at all. */
+/** A resize that cannot be allocated now (Deferred) or ever (Infeasible). */
 export interface PendingResize {
   readonly reason: 'Deferred' | 'Infeasible';
   readonly message: string;
@@ -26,7 +27,7 @@ export interface PendingResize {
 
 export interface ResizeOutcome {
   readonly allocation: Allocation;
-  readonly claim: Claim;
+  readonly reservation: Reservation;
   readonly pending: PendingResize | undefined;
 }
 
@@ -34,31 +35,31 @@ function resizable(pod: Pod): readonly Container[] {
   return [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
 }
 
-function wantedAllocation(pod: Pod): Allocation {
+function desiredAllocation(pod: Pod): Allocation {
   return new Map(resizable(pod).map(({ name, resources }) => [name, resources ?? {}]));
 }
 
 /**
- * What a pod has that another kubelet has granted: its containers tell what they run with. Before they run, it is what the
- * pod asks for.
+ * Recovers the allocation after a kubelet restart: the resources in the status of a running container, or else those in
+ * the spec.
  */
 export function knownAllocation(pod: Pod): Allocation {
   const statuses = everyStatus(pod);
   return new Map(
     resizable(pod).map(({ name, resources }) => {
-      const status = statuses.find((one) => one.name === name);
+      const status = statuses.find((candidate) => candidate.name === name);
       return [name, (status?.state?.running === undefined ? undefined : status.resources) ?? resources ?? {}];
     }),
   );
 }
 
-/** The pod with what it has been granted in place of what it asks for. */
+/** The pod with its allocated resources in place of the desired ones. */
 export function allocatedPod(pod: Pod, allocation: Allocation): Pod {
-  const isGranted = resizable(pod).every(({ name, resources }) =>
+  const isAllocated = resizable(pod).every(({ name, resources }) =>
     jsonEqual(allocation.get(name) ?? {}, resources ?? {}),
   );
-  if (isGranted || pod.spec === undefined) return pod;
-  const granted = (container: Container): Container => {
+  if (isAllocated || pod.spec === undefined) return pod;
+  const allocated = (container: Container): Container => {
     const resources = allocation.get(container.name);
     return resources === undefined ? container : { ...container, resources };
   };
@@ -67,8 +68,8 @@ export function allocatedPod(pod: Pod, allocation: Allocation): Pod {
     ...pod,
     spec: {
       ...pod.spec,
-      containers: containers.map(granted),
-      ...(initContainers !== undefined && { initContainers: initContainers.map(granted) }),
+      containers: containers.map(allocated),
+      ...(initContainers !== undefined && { initContainers: initContainers.map(allocated) }),
     },
   };
 }
@@ -87,63 +88,63 @@ function infeasible(pod: Pod, node: Node): PendingResize | undefined {
 }
 
 /**
- * What becomes of a pod's wish.
- * @param others claims of the other pods of the node
- * @returns undefined when it has what it asks for
+ * Decides whether the desired resources can be allocated.
+ * @param others what the node's other pods occupy
+ * @returns undefined when they are allocated already
  */
 export function decideResize(
   pod: Pod,
   allocation: Allocation,
-  others: () => readonly Claim[],
+  others: () => readonly Reservation[],
   node: Node,
 ): ResizeOutcome | undefined {
   const before = allocatedPod(pod, allocation);
   if (before === pod) return undefined;
-  const kept = { allocation, claim: claimOf(before) };
+  const kept = { allocation, reservation: reservationOf(before) };
   const never = infeasible(pod, node);
   if (never !== undefined) return { ...kept, pending: never };
-  const claim = claimOf(pod);
-  const shortage = shortageOf(claim.requests, others(), node);
+  const reservation = reservationOf(pod);
+  const shortage = findShortage(reservation.requests, others(), node);
   if (shortage !== undefined) {
     return { ...kept, pending: { reason: 'Deferred', message: shortageMessage(shortage) } };
   }
-  return { allocation: wantedAllocation(pod), claim, pending: undefined };
+  return { allocation: desiredAllocation(pod), reservation, pending: undefined };
 }
 
-/** What is to have less memory than before, and how much it uses now. */
-export interface MemoryCut {
+/** A new memory limit, with the current usage. */
+export interface MemoryLimitChange {
   /** `pod` or `container "name"`. */
-  readonly what: string;
+  readonly subject: string;
   readonly limitBytes: number;
   readonly usageBytes: number;
 }
 
-/** The kernel would kill processes to get below a limit: upstream refuses the whole resize. */
-export function memoryRefusal(cuts: readonly MemoryCut[]): string | undefined {
+/** The kernel would kill processes to get below the new limit, so upstream rejects the whole resize. */
+export function memoryLimitError(cuts: readonly MemoryLimitChange[]): string | undefined {
   const refused = cuts
     .filter(({ limitBytes, usageBytes }) => limitBytes > 0 && usageBytes >= limitBytes)
     .map(
-      ({ what, limitBytes, usageBytes }) =>
-        `attempting to set ${what} memory limit (${limitBytes}) below current usage (${usageBytes})`,
+      ({ subject, limitBytes, usageBytes }) =>
+        `attempting to set ${subject} memory limit (${limitBytes}) below current usage (${usageBytes})`,
     );
   if (refused.length === 0) return undefined;
   return `cannot decrease memory limits: ${refused.length === 1 ? refused[0] : `[${refused.join(', ')}]`}`;
 }
 
 export interface ContainerResize {
-  readonly cgroup: CgroupNumbers;
-  /** A resource that changes asks for a restart (`resizePolicy`). */
+  readonly cgroup: CgroupSettings;
+  /** The `resizePolicy` of a changed resource requires a restart. */
   readonly needsRestart: boolean;
 }
 
-/** A memory request is in no control group. The container's status shows the one it has until a resize is carried out. */
+/** No cgroup file holds the memory request, so the current one is read from the container's status. */
 function hasOtherMemoryRequest(pod: Pod, container: Container, running: RuntimeContainer): boolean {
   const shown = everyStatus(pod).find(({ containerID }) => containerID?.endsWith(`://${running.id}`))?.resources;
   const bytes = (resources: ResourceRequirements | undefined) => amounts(resources?.requests)['memory'] ?? 0;
   return shown !== undefined && bytes(shown) !== bytes(container.resources);
 }
 
-/** How a running container has to change to have what its spec says; undefined if it has, or nobody can tell. */
+/** How a running container must change to match its spec; undefined if it matches, or its limits are unknown. */
 export function containerResize(
   pod: Pod,
   container: Container,
@@ -151,10 +152,12 @@ export function containerResize(
 ): ContainerResize | undefined {
   const actual = running.cgroup;
   if (actual === undefined) return undefined;
-  const cgroup = cgroupNumbers(pod, container, Number.POSITIVE_INFINITY);
+  const cgroup = cgroupSettings(pod, container, Number.POSITIVE_INFINITY);
   const hasQuota = isSameQuota(actual, cgroup, running.quotaStepMicros ?? 1);
   const restartsFor = (resource: string) =>
-    container.resizePolicy?.some((one) => one.resourceName === resource && one.restartPolicy === 'RestartContainer');
+    container.resizePolicy?.some(
+      (candidate) => candidate.resourceName === resource && candidate.restartPolicy === 'RestartContainer',
+    );
   const hasOtherRequest = restartsFor('memory') === true && hasOtherMemoryRequest(pod, container, running);
   const changed = [
     ...(actual.cpuShares !== cgroup.cpuShares || !hasQuota ? ['cpu'] : []),

@@ -1,4 +1,5 @@
-// Whether a container that is not running is to be started (again).
+// Whether a container that is not running must be started or restarted.
+// Upstream: pkg/kubelet/container/helpers.go, ShouldContainerBeRestarted.
 import type { Container, ContainerRestartRule, Pod } from '@wherry/api';
 import { latestContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
 

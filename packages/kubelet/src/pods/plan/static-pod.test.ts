@@ -14,7 +14,7 @@ const manifest = (image: string) => ({
 describe('staticPod', () => {
   const pod = staticPod(manifest('x:1'), origin);
 
-  it('belongs to its node, whatever becomes of that, and has the API’s defaults', () => {
+  it('is bound to its node, tolerates NoExecute taints, and has the API’s defaults', () => {
     expect(pod.metadata).toMatchObject({ name: 'web-node-1', namespace: 'default' });
     expect(pod.spec).toMatchObject({
       nodeName: 'Node-1',
@@ -23,7 +23,7 @@ describe('staticPod', () => {
     });
   });
 
-  it('is none of the API’s, whatever that one’s annotations say', () => {
+  it('cannot be faked by annotations on an API pod', () => {
     expect(isCriticalPod(pod)).toBe(true);
     const annotations = { ...pod.metadata?.annotations, 'kubernetes.io/config.mirror': 'x' };
     const metadata = { ...pod.metadata, annotations, creationTimestamp: '2026-01-01T00:00:00Z' };

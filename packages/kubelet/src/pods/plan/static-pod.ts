@@ -1,4 +1,5 @@
-// Pods from files of the node (static pods), and what the API shows of them (mirror pods).
+// Builds static pods from manifests, and their mirror pods.
+// Upstream: pkg/kubelet/config/common.go, applyDefaults.
 import { applyDefaults, type Node, type Pod } from '@wherry/api';
 import { fnv1a64, rfc3339 } from '@wherry/formats';
 import {
@@ -18,7 +19,10 @@ function isPodManifest(value: unknown): value is Pod {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'Pod' && 'spec' in value;
 }
 
-/** The pod that a manifest means on this node. A changed manifest is another pod. @throws Error when it is none */
+/**
+ * The static pod for a manifest on this node. A changed manifest gives a new UID. @throws Error when it is not a valid
+ * Pod
+ */
 export function staticPod(manifest: unknown, { file, nodeName, nowMs }: ManifestOrigin): Pod {
   if (!isPodManifest(manifest)) throw new Error(`Cannot run ${file}: it holds no Pod`);
   const { name, namespace, uid: given, annotations, creationTimestamp: _made, ...metadata } = manifest.metadata ?? {};
@@ -44,14 +48,14 @@ export function staticPod(manifest: unknown, { file, nodeName, nowMs }: Manifest
       containers: [],
       ...manifest.spec,
       nodeName,
-      // Nobody can move it elsewhere.
+      // A static pod cannot be rescheduled, so it tolerates all NoExecute taints.
       tolerations: [...(manifest.spec?.tolerations ?? []), anyTaint],
     },
     status: { phase: 'Pending' },
   });
 }
 
-/** The same, for everybody to see. It goes with its node. */
+/** The mirror pod of a static pod. The node owns it. */
 export function mirrorOf(pod: Pod, node: Node): Pod {
   const { uid: _uid, resourceVersion: _version, ...metadata } = pod.metadata ?? {};
   const { name = '', uid = '' } = node.metadata ?? {};

@@ -1,4 +1,5 @@
-// How a pod is brought to its end: how long it may take, and who stops before whom.
+// Grace periods, and the order in which a pod's containers stop.
+// Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, killContainer.
 
 import type { Container, Pod, Probe } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
@@ -7,7 +8,7 @@ import type { RuntimeContainer, RuntimePod } from '../../runtime/plan/runtime-st
 /** Whatever a preStop hook has used up, a process gets this long between SIGTERM and SIGKILL. */
 export const graceAfterHookMsMin = 2_000;
 
-/** Seconds that a pod is given, from its deletion if it is being deleted. At least 1. */
+/** The pod's grace period, taken from its deletion if it is being deleted. At least 1. */
 export function podGraceSeconds(pod: Pod): number {
   const given = pod.metadata?.deletionGracePeriodSeconds ?? pod.spec?.terminationGracePeriodSeconds ?? 30;
   return Math.max(1, Number(given));
@@ -44,8 +45,8 @@ export interface DrainInputs {
 }
 
 /**
- * How long SIGTERM is held back so that proxies can stop sending new connections first. Upstream leaves this to a
- * preStop sleep in every pod; we do it for pods that serve traffic, inside their grace period.
+ * How long SIGTERM is delayed, so that proxies stop sending new connections first. Upstream leaves this to a preStop
+ * sleep in each pod. The delay applies to pods that serve traffic and counts towards their grace period.
  */
 export function drainDelayMs(inputs: DrainInputs): number {
   if (!inputs.ready || !inputs.selected) return 0;

@@ -1,4 +1,6 @@
-// The request of an HTTP probe or hook, as upstream's Go client writes it. Applications route by its exact path and headers.
+// The request of an HTTP probe or hook, byte for byte as Go's client writes it, since applications route by path and
+// headers.
+// Upstream: pkg/probe/http/request.go.
 import { type Container, type HTTPGetAction, quote } from '@wherry/api';
 import { formatHostPort } from '@wherry/formats';
 
@@ -18,7 +20,7 @@ export interface HttpRequest {
 /** The number of a port given by number or by the name of one of the container's ports. @throws Error if there is none */
 export function portNumber(container: Container, port: number | string): number {
   if (typeof port === 'number') return port;
-  const named = container.ports?.find((one) => one.name === port)?.containerPort;
+  const named = container.ports?.find((candidate) => candidate.name === port)?.containerPort;
   const value = named ?? Number(port);
   if (!Number.isInteger(value) || value <= 0 || value > 65_535) throw new Error(`port ${quote(port)} not found`);
   return value;
@@ -71,7 +73,7 @@ function requestHeaders(action: HTTPGetAction, purpose: 'probe' | 'lifecycle'): 
     ...unlessEmpty('Accept', get('Accept') === undefined ? '*/*' : ''),
   ].sort(([left], [right]) => Number(left > right) - Number(left < right));
   const connection = get('Connection') ?? '';
-  const saysClose = /\bclose\b/i.test(connection) || (/\bupgrade\b/i.test(connection) && Boolean(get('Upgrade')));
+  const hasClose = /\bclose\b/i.test(connection) || (/\bupgrade\b/i.test(connection) && Boolean(get('Upgrade')));
   return [
     ...unlessEmpty('Host', get('Host')),
     ...unlessEmpty('User-Agent', get('User-Agent') ?? `kube-${purpose}/1.35`),
@@ -80,7 +82,7 @@ function requestHeaders(action: HTTPGetAction, purpose: 'probe' | 'lifecycle'): 
       'Accept-Encoding',
       purpose === 'lifecycle' && !get('Accept-Encoding') && !get('Range') ? 'gzip' : '',
     ),
-    ...unlessEmpty('Connection', purpose === 'probe' && !saysClose ? 'close' : ''),
+    ...unlessEmpty('Connection', purpose === 'probe' && !hasClose ? 'close' : ''),
   ];
 }
 
@@ -131,12 +133,13 @@ export function redirected(first: HttpRequest, from: HttpRequest, location: stri
   if (url.hostname !== URL.parse(base)?.hostname) return undefined;
   const scheme = url.protocol.slice(0, -1);
   if (scheme !== 'http' && scheme !== 'https') throw new Error(`unsupported protocol scheme ${quote(scheme)}`);
-  const keepsHost = !URL.canParse(location) && headerValue(from.headers, 'Host') !== undefined;
+  const keepsHost = !URL.canParse(location) && headerValue(previous.headers, 'Host') !== undefined;
   const { headers } = keepsHost ? first : withoutHeader(first, 'Host');
-  const addsReferer = headerValue(headers, 'Referer') === undefined && (from.scheme === 'http' || scheme === 'https');
+  const addsReferer =
+    headerValue(headers, 'Referer') === undefined && (previous.scheme === 'http' || scheme === 'https');
   return {
     scheme,
-    host: from.host,
+    host: previous.host,
     port: Number(url.port || (scheme === 'https' ? 443 : 80)),
     target: url.pathname + url.search,
     headers: addsReferer ? [...headers, ['Referer', base]] : headers,

@@ -7,7 +7,7 @@ import {
   type ProbeResult,
   probeTiming,
 } from './probe-state.ts';
-import type { ProbeKind, ProbeVerdict } from './probe-status.ts';
+import type { ProbeKind, ProbeStatus } from './probe-status.ts';
 
 const results: Readonly<Record<string, ProbeResult>> = {
   s: { kind: 'success', output: '' },
@@ -16,19 +16,19 @@ const results: Readonly<Record<string, ProbeResult>> = {
 };
 const letters = { success: 'S', failure: 'F' } as const;
 
-/** Verdict after each result: S, F or - for none yet; `!` once the probe has ended. */
+/** The status after each result: S, F or - for none yet; `!` once the probe has stopped. */
 function run(
   kind: ProbeKind,
   sequence: string,
   thresholds: { success?: number; failure?: number } = {},
-  known?: ProbeVerdict,
+  known?: ProbeStatus,
 ): string {
   const timing = probeTiming({ successThreshold: thresholds.success ?? 1, failureThreshold: thresholds.failure ?? 3 });
   let state = initialProbeState(kind, known);
   let shown = '';
   for (const letter of sequence) {
     state = nextProbeState(kind, timing, state, results[letter] ?? { kind: 'error', message: '' });
-    shown += (state.verdict === undefined ? '-' : letters[state.verdict]) + (state.stopped ? '!' : '');
+    shown += (state.status === undefined ? '-' : letters[state.status]) + (state.stopped ? '!' : '');
   }
   return shown;
 }
@@ -55,7 +55,7 @@ describe('nextProbeState', () => {
 
 describe('nextProbeDelayMs', () => {
   const timing = probeTiming({ periodSeconds: 4 });
-  const ready = { ...initialProbeState('readiness'), verdict: 'success' } as const;
+  const ready = { ...initialProbeState('readiness'), status: 'success' } as const;
   const success = (sameForMs?: number) =>
     ({ kind: 'success', output: '', ...(sameForMs !== undefined && { sameForMs }) }) as const;
   it('waits a period, or the periods in which nothing new can come', () => {
@@ -63,7 +63,7 @@ describe('nextProbeDelayMs', () => {
     expect(nextProbeDelayMs(timing, ready, success(9_000))).toBe(12_000);
     expect(nextProbeDelayMs(timing, ready, success(Number.POSITIVE_INFINITY))).toBe(Number.POSITIVE_INFINITY);
   });
-  it('goes on asking until the verdict has followed the answer', () => {
+  it('keeps probing until the status has followed the result', () => {
     expect(nextProbeDelayMs(timing, initialProbeState('readiness'), success(9_000))).toBe(4_000);
     expect(nextProbeDelayMs(timing, ready, { kind: 'failure', output: '' })).toBe(4_000);
   });

@@ -1,7 +1,7 @@
-// The state machine of one probe of one container: results in, verdict out. When to run it is decided here too, the
-// shell only measures and waits.
+// The state machine of one probe: thresholds and timing. probe-manager.ts runs the probe and waits.
+// Upstream: pkg/kubelet/prober/worker.go, doProbe.
 import type { Container, Probe } from '@wherry/api';
-import type { ProbeKind, ProbeVerdict } from './probe-status.ts';
+import type { ProbeKind, ProbeStatus } from './probe-status.ts';
 
 export type ProbeResult =
   | {
@@ -9,11 +9,11 @@ export type ProbeResult =
       readonly output: string;
       /** Passed, but the user should know of this. */
       readonly warning?: string;
-      /** Known ahead, of a simulated container: asking again before that would bring the same. */
+      /** Simulated containers only: how long the probe would keep returning this result. */
       readonly sameForMs?: number;
     }
   | { readonly kind: 'failure'; readonly output: string }
-  /** The probe itself could not be run; says nothing about the container. `state` only words the event. */
+  /** The probe could not be run, which says nothing about the container. `state` only affects the event's message. */
   | { readonly kind: 'error'; readonly message: string; readonly state?: 'failure' };
 
 export interface ProbeTiming {
@@ -25,11 +25,11 @@ export interface ProbeTiming {
 }
 
 export interface ProbeState {
-  readonly verdict: ProbeVerdict | undefined;
+  readonly status: ProbeStatus | undefined;
   readonly lastKind: 'success' | 'failure' | undefined;
   /** Results in a row of `lastKind`. */
   readonly run: number;
-  /** Set once a verdict ended the probe: a liveness or startup failure (the container is killed), a startup success. */
+  /** Set when probing ends: after a liveness or startup failure (the container is killed), or a startup success. */
   readonly stopped: boolean;
 }
 
@@ -50,15 +50,15 @@ export function probeOf(container: Container, kind: ProbeKind): Probe | undefine
 }
 
 /**
- * A probe that has not run: readiness begins as failed, liveness as passed, startup undecided. `known` is the
- * readiness that the API shows for this very container when the kubelet has just been restarted.
+ * Readiness starts as failed, liveness as passed, and startup as unknown.
+ * @param known what the API shows for this container, after a kubelet restart
  */
-export function initialProbeState(kind: ProbeKind, known?: ProbeVerdict): ProbeState {
+export function initialProbeState(kind: ProbeKind, known?: ProbeStatus): ProbeState {
   const initial = kind === 'readiness' ? 'failure' : kind === 'liveness' ? 'success' : undefined;
-  return { verdict: known ?? initial, lastKind: undefined, run: 0, stopped: kind === 'startup' && known === 'success' };
+  return { status: known ?? initial, lastKind: undefined, run: 0, stopped: kind === 'startup' && known === 'success' };
 }
 
-/** The state after one result. A result below its threshold leaves the verdict as it was. */
+/** The state after one result. The status changes only when the result reaches its threshold. */
 export function nextProbeState(
   kind: ProbeKind,
   timing: ProbeTiming,
@@ -69,10 +69,10 @@ export function nextProbeState(
   const run = state.lastKind === result.kind ? state.run + 1 : 1;
   const threshold = result.kind === 'success' ? timing.successThreshold : timing.failureThreshold;
   if (run < threshold) return { ...state, lastKind: result.kind, run };
-  // After a final failure the container dies; its successor begins with a state of its own.
+  // After a final failure the container is killed, and the next container starts with a new state.
   const final =
     (kind !== 'readiness' && result.kind === 'failure') || (kind === 'startup' && result.kind === 'success');
-  return { verdict: result.kind, lastKind: result.kind, run, stopped: final };
+  return { status: result.kind, lastKind: result.kind, run, stopped: final };
 }
 
 /**
@@ -89,9 +89,12 @@ export function firstProbeDelayMs(
   return freshKubelet ? initial + random * timing.periodMs : initial;
 }
 
-/** Milliseconds from the start of a run to that of the next: one period, or as many as bring nothing new; Infinity when nothing ever will. */
+/**
+ * Milliseconds from the start of one run to the next: one period, or more while the result cannot change. Infinity if
+ * it never will.
+ */
 export function nextProbeDelayMs(timing: ProbeTiming, state: ProbeState, result: ProbeResult): number {
-  const settled = result.kind === 'success' && state.verdict === 'success';
+  const settled = result.kind === 'success' && state.status === 'success';
   if (!settled || result.sameForMs === undefined) return timing.periodMs;
   return Math.max(1, Math.ceil(result.sameForMs / timing.periodMs)) * timing.periodMs;
 }

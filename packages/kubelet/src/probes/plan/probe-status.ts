@@ -1,16 +1,17 @@
-// What the probes last said, as the plans see it.
+// The status of each probe after its thresholds are applied.
+// Upstream: pkg/kubelet/prober/results/results_manager.go.
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
-export type ProbeVerdict = 'success' | 'failure';
+export type ProbeStatus = 'success' | 'failure';
 
-/** `undefined`: that container has no such probe, or it has not reached a verdict yet. */
-export interface ProbeVerdicts {
-  startup(containerId: string): ProbeVerdict | undefined;
-  readiness(containerId: string): ProbeVerdict | undefined;
-  liveness(containerId: string): ProbeVerdict | undefined;
+/** Each method returns undefined if the container has no such probe, or its status is not known yet. */
+export interface ProbeStatuses {
+  startup(containerId: string): ProbeStatus | undefined;
+  readiness(containerId: string): ProbeStatus | undefined;
+  liveness(containerId: string): ProbeStatus | undefined;
 }
 
-export const noVerdicts: ProbeVerdicts = {
+export const noProbeStatuses: ProbeStatuses = {
   startup: () => undefined,
   readiness: () => undefined,
   liveness: () => undefined,

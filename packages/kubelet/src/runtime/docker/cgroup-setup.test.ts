@@ -1,7 +1,7 @@
 import type { Logger } from '@wherry/daemon';
 import type Docker from 'dockerode';
 import { expect, it } from 'vitest';
-import { openPodGroups } from './cgroup-setup.ts';
+import { setUpPodCgroups } from './cgroup-setup.ts';
 
 it.each([
   {
@@ -16,7 +16,7 @@ it.each([
     pid: process.pid,
     expected: "the engine's containers are not in control groups that this process sees",
   },
-])('pods do without control groups of their own, and one line says so, when $why', async ({ info, pid, expected }) => {
+])('pods get no cgroups of their own, with one warning, when $why', async ({ info, pid, expected }) => {
   const lines: unknown[][] = [];
   const logger = { warn: (...line: unknown[]) => void lines.push(line) } as unknown as Logger;
   const anchor = { inspect: async () => ({ Id: 'f00', State: { Pid: pid } }) };
@@ -30,6 +30,6 @@ it.each([
     readOnlyIsRecursive: false,
   };
   const limits = { cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 0 };
-  expect(await openPodGroups(docker, settings, limits, async () => '', logger)).toBeUndefined();
+  expect(await setUpPodCgroups(docker, settings, limits, async () => '', logger)).toBeUndefined();
   expect(lines).toEqual([[{ why: expected }, expect.stringContaining('limits hold for each container')]]);
 });

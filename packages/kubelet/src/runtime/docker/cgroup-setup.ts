@@ -1,4 +1,4 @@
-// Finds out where on this machine pods' control groups can be, if we and the engine see the same ones.
+// Finds where pod cgroups can be created, which requires that the kubelet and the engine see the same cgroup hierarchy.
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { Logger } from '@wherry/daemon';
@@ -7,49 +7,46 @@ import type Docker from 'dockerode';
 import { pageBytes } from '../../cgroups/cgroup-files.ts';
 import { folderNames, sliceNames } from '../../cgroups/plan/cgroup-names.ts';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
-import { type CgroupMount, cgroupMounts, cgroupPlace } from '../../cgroups/plan/resource-usage.ts';
-import { groupVersion, PodGroups } from '../../cgroups/pod-cgroups.ts';
+import { type CgroupMount, cgroupMounts, cgroupPaths } from '../../cgroups/plan/resource-usage.ts';
+import { cgroupVersion, PodCgroups } from '../../cgroups/pod-cgroups.ts';
 import { Slices } from '../../cgroups/systemd-slices.ts';
 import type { RunCommand } from '../../host/commands.ts';
 import type { NodeSettings } from './create-options.ts';
 import { statusOf } from './errors.ts';
 import { type Ownership, scoutLabels } from './labels.ts';
 
-/** Where an engine puts containers that nobody wants elsewhere, by its cgroup driver. */
-const usualParents: Readonly<Record<string, string>> = { cgroupfs: '/docker', systemd: '/system.slice' };
+/** The engine's default cgroup parent, by cgroup driver. */
+const defaultParents: Readonly<Record<string, string>> = { cgroupfs: '/docker', systemd: '/system.slice' };
 
-/** @returns undefined where pods have to do without; then limits hold for each container */
-export async function openPodGroups(
+/** @returns undefined if pods cannot have cgroups; limits then apply only to each container */
+export async function setUpPodCgroups(
   docker: Docker,
   settings: NodeSettings,
   node: CgroupLimits,
   run: RunCommand,
   logger: Logger,
-): Promise<PodGroups | undefined> {
+): Promise<PodCgroups | undefined> {
   const { owner, anchor, podPidsMax } = settings;
   try {
     const driver: string = (await docker.info()).CgroupDriver;
-    const usualParent = usualParents[driver];
-    if (usualParent === undefined) throw new Error(`the engine's cgroup driver is "${driver}"`);
+    const defaultParent = defaultParents[driver];
+    if (defaultParent === undefined) throw new Error(`the engine's cgroup driver is "${driver}"`);
     const mounts = cgroupMounts(readFileSync('/proc/self/mountinfo', 'utf8'));
-    const engineParent = await parentOf(docker, settings, mounts);
-    const top = engineParent === usualParent ? '' : engineParent;
-    // Virtual nodes share a machine, and each has groups of its own.
+    const engineParent = await findEngineParent(docker, settings, mounts);
+    const top = engineParent === defaultParent ? '' : engineParent;
+    // Virtual nodes share a machine, so each gets its own subtree.
     const own = anchor === undefined ? [] : ['wherry', owner.cluster, owner.node];
     const isSystemd = driver === 'systemd';
     const names = isSystemd
       ? sliceNames([...partsOfSlice(top), ...own])
       : folderNames([top === '/' ? '' : top, ...own].join('/'));
-    const slices = isSystemd ? new Slices(run, groupVersion(mounts)) : undefined;
-    const groups = new PodGroups({ mounts, names, slices, podPidsMax, node, pageBytes: pageBytes() });
+    const slices = isSystemd ? new Slices(run, cgroupVersion(mounts)) : undefined;
+    const groups = new PodCgroups({ mounts, names, slices, podPidsMax, node, pageBytes: pageBytes() });
     await groups.prepare();
     return groups;
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    logger.warn(
-      { why },
-      'pods have no control groups of their own: their limits hold for each container, not for the sum',
-    );
+    logger.warn({ why }, 'pods get no cgroups of their own: pod limits apply to each container separately');
     return undefined;
   }
 }
@@ -61,11 +58,15 @@ function partsOfSlice(path: string): readonly string[] {
     .filter((part) => part !== '');
 }
 
-/** The group that the engine's containers are in: that of a virtual node's anchor, or of a container made to find out. */
-async function parentOf(docker: Docker, settings: NodeSettings, mounts: readonly CgroupMount[]): Promise<string> {
+/** The parent cgroup of the engine's containers, read from a virtual node's anchor or from a temporary container. */
+async function findEngineParent(
+  docker: Docker,
+  settings: NodeSettings,
+  mounts: readonly CgroupMount[],
+): Promise<string> {
   const { anchor, owner, sandboxImage } = settings;
   if (anchor !== undefined) return parentOfContainer(docker.getContainer(anchor), mounts);
-  const scout = await makeScout(docker, owner, sandboxImage);
+  const scout = await createScout(docker, owner, sandboxImage);
   try {
     await scout.start();
     return await parentOfContainer(scout, mounts);
@@ -74,7 +75,7 @@ async function parentOf(docker: Docker, settings: NodeSettings, mounts: readonly
   }
 }
 
-async function makeScout(docker: Docker, owner: Ownership, image: string): Promise<Docker.Container> {
+async function createScout(docker: Docker, owner: Ownership, image: string): Promise<Docker.Container> {
   const name = `wherry_${owner.cluster}_${owner.node}_scout`;
   const create = () =>
     docker.createContainer(
@@ -89,7 +90,7 @@ async function makeScout(docker: Docker, owner: Ownership, image: string): Promi
     return await create();
   } catch (error) {
     if (statusOf(error) !== 409) throw error;
-    // Of a kubelet that was killed half-way.
+    // A leftover of a kubelet that was killed during this step.
     await docker.getContainer(name).remove({ force: true });
     return create();
   }
@@ -98,7 +99,7 @@ async function makeScout(docker: Docker, owner: Ownership, image: string): Promi
 async function parentOfContainer(container: Docker.Container, mounts: readonly CgroupMount[]): Promise<string> {
   const { Id: id, State: state } = await container.inspect();
   const groups = readFileSync(`/proc/${state.Pid}/cgroup`, 'utf8');
-  const place = groups.includes(id) ? cgroupPlace(mounts, groups) : undefined;
+  const place = groups.includes(id) ? cgroupPaths(mounts, groups) : undefined;
   if (place === undefined) throw new Error("the engine's containers are not in control groups that this process sees");
   const folder = place.version === 1 ? place.memory : place.path;
   const mount = mounts.find(({ path, controllers }) =>

@@ -1,4 +1,5 @@
-// Finds the engine and, on a virtual node, the container whose network namespace is the node's.
+// Connects to the Docker engine and, on a virtual node, finds the anchor container that holds the node's network
+// namespace.
 import { globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { Agent } from 'node:http';
@@ -41,14 +42,16 @@ function breakable(path: string): { readonly agent?: Agent } {
 /** Bit of CAP_SYS_RESOURCE in a capability mask (linux/capability.h). */
 const sysResourceBit = 24n;
 
-/** Whether this process could lower an OOM score; the engine beside it is confined alike. */
+/**
+ * Whether this process may lower an OOM score. The engine on the same machine is assumed to have the same capabilities.
+ */
 async function mayLowerOomScores(): Promise<boolean> {
   const status = await readFile('/proc/self/status', 'utf8');
   const mask = BigInt(`0x${/^CapBnd:\s*([0-9a-f]+)/m.exec(status)?.[1] ?? '0'}`);
   return ((mask >> sysResourceBit) & 1n) === 1n;
 }
 
-async function anchorOf(docker: Docker, options: ConnectOptions): Promise<string | undefined> {
+async function findAnchor(docker: Docker, options: ConnectOptions): Promise<string | undefined> {
   const { owner, nodeContainer } = options;
   if (nodeContainer !== undefined) return (await docker.getContainer(nodeContainer).inspect()).Id;
   const label = [`io.wherry.cluster=${owner.cluster}`, `io.wherry.node=${owner.node}`, 'io.wherry.role=anchor'];
@@ -65,7 +68,7 @@ export async function connectDocker(options: ConnectOptions): Promise<DockerRunt
       'no CAP_SYS_RESOURCE here: containers run without OOM scores below 0, so sandboxes and guaranteed pods are not protected from the kernel',
     );
   }
-  const anchor = await anchorOf(docker, options);
+  const anchor = await findAnchor(docker, options);
   options.logger.info({ anchor, endpoint: options.endpoint }, 'using the Docker engine');
   const [major = 0, minor = 0] = (await docker.version()).ApiVersion.split('.').map(Number);
   const runtime = new DockerRuntime({

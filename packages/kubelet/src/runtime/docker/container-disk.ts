@@ -1,4 +1,4 @@
-// Where a container writes on its node's disk, in either of the engine's image stores.
+// Locates a container's writable layer and log, with either of the engine's image stores.
 import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
@@ -15,25 +15,25 @@ export function diskOf(docker: Docker, info: ContainerInspectInfo, dataRoot: str
   return { writableLayer, log: logFile(info, dataRoot) };
 }
 
-/** The upper folder of the overlay that is a running container's root, if this process sees the engine's files. */
+/** The upper directory of a running container's root overlay, if this process can see the engine's files. */
 function upperFolder({ Id: id, State: { Pid: pid } }: ContainerInspectInfo): string | undefined {
   try {
-    // Under an engine in another PID namespace that number is another process's.
+    // If the engine runs in another PID namespace, the PID belongs to a different process here.
     if (pid <= 0 || !read(`/proc/${pid}`, 'cgroup').includes(id)) return undefined;
     const options = mountAt(parseMountTable(read(`/proc/${pid}`, 'mountinfo')), '/')?.options;
     const folder = options?.find((option) => option.startsWith('upperdir='))?.slice('upperdir='.length);
     return folder !== undefined && existsSync(folder) ? folder : undefined;
   } catch (error) {
-    // It has ended meanwhile.
+    // The container exited meanwhile.
     if (error instanceof Error && 'code' in error) return undefined;
     throw error;
   }
 }
 
-/** For storage that is no overlay: btrfs, zfs, vfs. */
+/** For storage drivers without an overlay: btrfs, zfs, vfs. */
 async function writtenBytes(docker: Docker, id: string): Promise<number> {
   try {
-    // The library's types know neither the option nor the field.
+    // dockerode's types lack both the option and the field.
     const sized = (await docker.getContainer(id).inspect({ size: true } as object)) as { readonly SizeRw?: number };
     return Math.max(0, sized.SizeRw ?? 0);
   } catch (error) {

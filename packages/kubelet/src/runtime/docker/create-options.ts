@@ -1,7 +1,7 @@
-// What the kubelet wants, in the words of Docker's create call.
+// Translates sandbox and container specs into the options of Docker's create call.
 import { isIpv6 } from '@wherry/formats';
 import type { ContainerCreateOptions, MountSettings } from 'dockerode';
-import type { CgroupNumbers } from '../../cgroups/plan/container-cgroup.ts';
+import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import type { ProcessUser } from '../../podspec/process-user.ts';
 import type { ContainerSpec, Mount, SandboxSpec } from '../runtime.ts';
 import { containerLabels, type Ownership, sandboxLabels } from './labels.ts';
@@ -13,15 +13,15 @@ export interface NodeSettings {
   /** Container whose network namespace is the node's; undefined when the node is the host itself. */
   readonly anchor: string | undefined;
   readonly sandboxImage: string;
-  /** False where the kernel forbids it (no CAP_SYS_RESOURCE): then no score below 0 is asked for. */
+  /** False without CAP_SYS_RESOURCE. Negative OOM scores are then raised to 0. */
   readonly negativeOomScores: boolean;
-  /** Processes that a pod may have; 0 or less: as many as the node. */
+  /** Maximum of processes in a pod; 0 or less for the node's limit. */
   readonly podPidsMax: number;
   /** From Docker 25 on a read-only bind makes the mounts below it read-only too, unless told otherwise. */
   readonly readOnlyIsRecursive: boolean;
   /** Masked in containers besides the usual paths: each CPU's `thermal_throttle`, where the machine has it. */
   readonly hostMaskedPaths: readonly string[];
-  /** The engine's folder, as the engine sees it. */
+  /** The engine's data directory, as the engine sees it. */
   readonly dataRoot: string;
 }
 
@@ -32,15 +32,15 @@ function oomScore(settings: NodeSettings, wanted: number): number {
   return settings.negativeOomScores ? wanted : Math.max(0, wanted);
 }
 
-/** Docker's names allow fewer characters than a pod may have, but all of those that Kubernetes names have. */
+/** The dockershim's naming scheme. Docker accepts all characters that Kubernetes names can have. */
 export function containerName(name: string, spec: SandboxSpec | ContainerSpec): string {
   return `k8s_${name}_${spec.pod.name}_${spec.pod.namespace}_${spec.pod.uid}_${spec.attempt}`;
 }
 
-/** The engine switches it off wherever it has given no such address itself. */
+/** The engine disables IPv6 wherever it has not assigned an IPv6 address itself. */
 const enableIpv6 = { 'net.ipv6.conf.all.disable_ipv6': '0' };
 
-/** @param group the pod's own control group; undefined where it has none */
+/** @param group the pod's cgroup; undefined if it has none */
 export function sandboxOptions(
   settings: NodeSettings,
   spec: SandboxSpec,
@@ -52,10 +52,11 @@ export function sandboxOptions(
   return {
     name: containerName('POD', spec),
     Image: settings.sandboxImage,
-    // A container in another's network namespace takes that one's host name and may not have its own.
+    // A container that joins another's network namespace inherits its host name and may not set one.
     ...(!spec.hostNetwork && { Hostname: spec.hostname, ...(spec.domain !== '' && { Domainname: spec.domain }) }),
     Labels: { ...sandboxLabels(settings.owner, spec) },
-    // The pod network is the kubelet's affair. A network namespace that the engine manages takes it half of a sandbox's start.
+    // The kubelet sets up the pod network itself. Letting the engine manage the namespace doubles a sandbox's start
+    // time.
     NetworkDisabled: !spec.hostNetwork,
     HostConfig: {
       ...(spec.runtimeHandler !== undefined && { Runtime: spec.runtimeHandler }),
@@ -73,12 +74,15 @@ export function sandboxOptions(
   };
 }
 
-/** Only the text form of a bind can ask for SELinux labels; only the structured one takes all paths and options. */
+/**
+ * Only the text form of a bind can request SELinux relabelling, and only the structured form accepts all paths and
+ * options.
+ */
 function mountOptions(settings: NodeSettings, spec: ContainerSpec): { Binds: string[]; Mounts: MountSettings[] } {
-  // A privileged container reads any label, and its own would lock the others out.
+  // A privileged container can read any label, and relabelling for it would lock the other containers out.
   const mounts = spec.security.privileged ? spec.mounts.map((mount) => ({ ...mount, relabel: false })) : spec.mounts;
   const isStructured = ({ hostPath, containerPath, readOnly, relabel }: Mount): boolean =>
-    // As in /dev/disk/by-path/pci-0000:00:…
+    // Paths can contain colons, as in /dev/disk/by-path/pci-0000:00:…
     `${hostPath}${containerPath}`.includes(':') || (settings.readOnlyIsRecursive && readOnly && relabel !== true);
   return {
     Binds: mounts.filter((mount) => !isStructured(mount)).map(bindText),
@@ -92,7 +96,8 @@ function bindText({ hostPath, containerPath, readOnly, propagation, relabel }: M
 }
 
 function bindMount({ hostPath, containerPath, readOnly, propagation }: Mount): MountSettings {
-  // As a bind in text form has it: a missing source is made, and the engine chooses `rslave` for what holds its data root.
+  // Matches the text form: a missing source is created, and the engine chooses `rslave` for a path that contains its
+  // data root.
   const options = {
     CreateMountpoint: true,
     ReadOnlyNonRecursive: readOnly,
@@ -109,17 +114,17 @@ function processNamespace(spec: ContainerSpec): string {
   return `container:${spec.processes === 'pod' ? spec.sandboxId : spec.processes.container}`;
 }
 
-/** Also what an engine takes for a container that runs already. */
-export function limitOptions(cgroup: CgroupNumbers): object {
+/** Also the options of Docker's update call. */
+export function limitOptions(cgroup: CgroupSettings): object {
   return {
     CpuShares: cgroup.cpuShares,
     ...(cgroup.cpuQuotaMicros > 0 && { CpuQuota: cgroup.cpuQuotaMicros, CpuPeriod: cgroup.cpuPeriodMicros }),
-    // The same for memory with swap: none.
+    // Equal values disable swap.
     ...(cgroup.memoryBytes > 0 && { Memory: cgroup.memoryBytes, MemorySwap: cgroup.memoryBytes }),
   };
 }
 
-/** @param group the pod's own control group; undefined where it has none */
+/** @param group the pod's cgroup; undefined if it has none */
 export function containerOptions(
   settings: NodeSettings,
   spec: ContainerSpec & { readonly user: ProcessUser },
@@ -140,7 +145,7 @@ export function containerOptions(
     OpenStdin: spec.stdin,
     StdinOnce: spec.stdinOnce,
     ...(spec.stopSignal !== undefined && { StopSignal: spec.stopSignal }),
-    // The image's own health check is Docker's affair; Kubernetes has probes.
+    // Kubernetes uses probes and ignores the image's health check.
     Healthcheck: { Test: ['NONE'] },
     HostConfig: {
       ...(spec.runtimeHandler !== undefined && { Runtime: spec.runtimeHandler }),
@@ -159,10 +164,10 @@ export function containerOptions(
       ...limitOptions(cgroup),
       OomScoreAdj: oomScore(settings, cgroup.oomScoreAdj),
       ...securityOptions(spec, settings.hostMaskedPaths),
-      // The engine adds the primary group itself; given a group, it adds none of the image's.
+      // The engine adds the primary group itself. When a group is given, it adds none from the image.
       GroupAdd: user.supplementalGroups.filter((id) => id !== user.gid).map(String),
       ...(group !== undefined && { CgroupParent: group }),
-      // The best that can be done for a pod that has no group.
+      // Without a pod cgroup the limit can only apply to each container.
       ...(group === undefined && settings.podPidsMax > 0 && { PidsLimit: settings.podPidsMax }),
       LogConfig: logConfig,
       RestartPolicy: { Name: 'no' },

@@ -1,18 +1,18 @@
-// Containers through a Docker engine. What has ended never changes again, so inspections are kept by id and state:
-// listing a pod costs one call, not one for each container.
+// The Runtime implementation for a Docker engine. Inspections are cached by container ID and state, so reading a pod
+// costs one list call instead of one call for each container.
 import type { Readable } from 'node:stream';
 import type { SELinuxOptions } from '@wherry/api';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { architectureOf, createRequest, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { ContainerCreateOptions, ContainerInfo, ContainerInspectInfo } from 'dockerode';
-import { ControlGroups } from '../../cgroups/cgroup-files.ts';
-import { ContainerGroups } from '../../cgroups/container-cgroups.ts';
+import { CgroupReader } from '../../cgroups/cgroup-files.ts';
+import { ContainerCgroups } from '../../cgroups/container-cgroups.ts';
 import { OomKills } from '../../cgroups/oom-kills.ts';
-import { type CgroupLimits, type CgroupNumbers, roundedQuota } from '../../cgroups/plan/container-cgroup.ts';
+import { type CgroupLimits, type CgroupSettings, roundedQuota } from '../../cgroups/plan/container-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
-import type { PodGroups } from '../../cgroups/pod-cgroups.ts';
-import { Gate } from '../../concurrency/semaphore.ts';
+import type { PodCgroups } from '../../cgroups/pod-cgroups.ts';
+import { Semaphore } from '../../concurrency/semaphore.ts';
 import type { RunCommand } from '../../host/commands.ts';
 import { processUser } from '../../podspec/process-user.ts';
 import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../plan/runtime-state.ts';
@@ -22,7 +22,7 @@ import {
   type ExecOptions,
   type ExecResult,
   type HeldImage,
-  type ImageFacts,
+  type ImageInfo,
   type LogOptions,
   type PodIdentity,
   type RegistryAuth,
@@ -32,12 +32,12 @@ import {
   type SandboxSpec,
   type Session,
 } from '../runtime.ts';
-import { openPodGroups } from './cgroup-setup.ts';
+import { setUpPodCgroups } from './cgroup-setup.ts';
 import { diskOf } from './container-disk.ts';
 import { containerOptions, limitOptions, type NodeSettings, sandboxOptions } from './create-options.ts';
 import { asRuntimeError, statusOf } from './errors.ts';
 import { followEvents } from './event-stream.ts';
-import { EndCauses } from './exit-causes.ts';
+import { ExitCauses } from './exit-causes.ts';
 import { HeldImages } from './held-images.ts';
 import { ImageAccountsCache } from './image-accounts.ts';
 import { findImage, listImages, pull, removeImage } from './image-store.ts';
@@ -55,16 +55,18 @@ export interface DockerRuntimeOptions extends NodeSettings {
   readonly podLimits: CgroupLimits;
 }
 
-/** Calls at once in each of the two queues: the engine has the work of ten a second, more only makes it thrash. */
+/**
+ * Concurrent calls in each of the two queues. The engine completes about ten a second, and more only make it thrash.
+ */
 const heavyCallsMax = 6;
 const inspectionsMax = 8;
 
-/** How often it is checked whether a container that is being stopped has ended. */
+/** Poll interval while a container is being stopped. */
 const stopCheckMs = 2_000;
-/** The engine should have killed a container so long after its grace period; then we do. */
+/** If the engine has not killed a container this long after its grace period, the kubelet does. */
 const killAfterMs = 5_000;
 
-interface Known {
+interface Inspection {
   readonly listedState: string;
   readonly info: ContainerInspectInfo;
 }
@@ -73,22 +75,22 @@ export class DockerRuntime implements Runtime {
   readonly name = 'docker' as const;
   readonly #options: DockerRuntimeOptions;
   readonly #docker: Docker;
-  readonly #starts = new Gate(heavyCallsMax);
+  readonly #starts = new Semaphore(heavyCallsMax);
   /** Kills and removals have their own queue: a new pod does not wait for a hundred deleted ones. */
-  readonly #removals = new Gate(heavyCallsMax);
-  readonly #inspections = new Gate(inspectionsMax);
-  readonly #known = new Map<string, Known>();
-  readonly #controlGroups = new ControlGroups();
+  readonly #removals = new Semaphore(heavyCallsMax);
+  readonly #inspections = new Semaphore(inspectionsMax);
+  readonly #known = new Map<string, Inspection>();
+  readonly #cgroupReader = new CgroupReader();
   readonly #oomKills = new OomKills();
-  readonly #causes: EndCauses;
+  readonly #causes: ExitCauses;
   readonly #heldImages: HeldImages;
   readonly #accounts: ImageAccountsCache;
-  readonly #groups = new ContainerGroups();
+  readonly #groups = new ContainerCgroups();
 
   constructor(options: DockerRuntimeOptions) {
     this.#options = options;
     this.#docker = options.docker;
-    this.#causes = new EndCauses(options.clock, this.#oomKills);
+    this.#causes = new ExitCauses(options.clock, this.#oomKills);
     this.#heldImages = new HeldImages(options.docker, options.owner);
     this.#accounts = new ImageAccountsCache(this.#heldImages);
   }
@@ -97,7 +99,7 @@ export class DockerRuntime implements Runtime {
     return this.#options.anchor === undefined;
   }
 
-  /** Brings our sandbox image to the engine if it is not there, and begins with the node's control groups. */
+  /** Loads the sandbox image into the engine if it is missing, and starts to set up the node's cgroups. */
   async prepare(): Promise<void> {
     const { Arch: architecture } = await this.#docker.version();
     await ensureImages(this.#docker, [sandboxImage(architectureOf(architecture))]);
@@ -105,15 +107,15 @@ export class DockerRuntime implements Runtime {
     this.#groups.open(this.#openGroups());
   }
 
-  async #openGroups(): Promise<PodGroups | undefined> {
+  async #openGroups(): Promise<PodCgroups | undefined> {
     const { podLimits, run, logger } = this.#options;
-    const groups = await openPodGroups(this.#docker, this.#options, podLimits, run, logger);
+    const groups = await setUpPodCgroups(this.#docker, this.#options, podLimits, run, logger);
     try {
       const running = (await this.#listed()).filter(({ State: state }) => state === 'running');
       const uids = new Set(running.map(({ Labels: labels }) => podOf(labels).uid));
-      await groups?.removeLeft((uid) => uids.has(uid));
+      await groups?.removeOrphans((uid) => uids.has(uid));
     } catch (error) {
-      logger.warn({ err: error }, 'cannot remove the control groups of pods that are gone');
+      logger.warn({ err: error }, 'cannot remove the cgroups of deleted pods');
     }
     return groups;
   }
@@ -127,7 +129,7 @@ export class DockerRuntime implements Runtime {
     const listed = await this.#listed();
     const ids = new Set(listed.map(({ Id: id }) => id));
     for (const id of this.#known.keys()) if (!ids.has(id)) this.#forget(id);
-    // Removed by others.
+    // Containers that another client removed.
     for (const id of before) if (!ids.has(id)) await this.#removed(id);
     const byPod = new Map<string, ContainerInfo[]>();
     for (const info of listed) {
@@ -147,7 +149,7 @@ export class DockerRuntime implements Runtime {
   }
 
   async #podFrom(identity: PodIdentity, infos: readonly ContainerInfo[]): Promise<RuntimePod> {
-    // Before that, a rounded quota would look like a pending resize.
+    // Until the cgroup driver is known, a rounded quota would look like a pending resize.
     if (infos.length > 0) await this.#groups.opened;
     const inspected = (await Promise.all(infos.map((info) => this.#inspect(info)))).filter(
       (info) => info !== undefined,
@@ -176,7 +178,7 @@ export class DockerRuntime implements Runtime {
     if (folders !== undefined) this.#oomKills.track(id, folders);
   }
 
-  /** Under cgroup v2 an OOM kill ends the whole container, also one that came while memory.oom.group was not set. */
+  /** Under cgroup v2 an OOM kill must end the whole container, even if it happened before memory.oom.group was set. */
   async #enforceOomGroup(id: string): Promise<void> {
     this.#trackOomKills(id);
     if (!this.#oomKills.enforce(id)) return;
@@ -210,8 +212,8 @@ export class DockerRuntime implements Runtime {
   }
 
   watch(onHint: (hint: RuntimeHint) => void, signal: AbortSignal): Promise<void> {
-    // The engine tells of an end before its list shows it; an inspection waits for it. So what is known of that
-    // container is forgotten, and the next look inspects it whatever the list says.
+    // The engine sends an exit event before its list shows the exit, whereas an inspection waits for it. Dropping the
+    // cached inspection makes the next read inspect the container whatever the list says.
     const forget = (hint: RuntimeHint) => {
       if (hint.kind === 'container') this.#forget(hint.id);
       onHint(hint);
@@ -223,7 +225,7 @@ export class DockerRuntime implements Runtime {
     const group = await this.#groups.newName(spec.cgroup, spec.pod.uid);
     const options = sandboxOptions(this.#options, spec, group);
     const id = await this.#create(options, spec.pod, signal);
-    // Only now: a leftover with the same name takes its group along.
+    // Only after the create call, because removing a leftover container of the same name also removes its cgroup.
     await this.#groups.make(spec.cgroup, spec.pod.uid);
     this.#groups.note(id, group);
     return id;
@@ -239,7 +241,7 @@ export class DockerRuntime implements Runtime {
   async createContainer(spec: ContainerSpec, signal?: AbortSignal): Promise<string> {
     const group = this.#groups.nameOf(spec.sandboxId);
     const cgroup = roundedQuota(spec.cgroup, this.#groups.quotaStepMicros);
-    const { id: imageId, user: imageUser } = spec.imageFacts;
+    const { id: imageId, user: imageUser } = spec.imageInfo;
     const user = processUser(spec.security, imageUser, await this.#accounts.of(imageId, spec.pod.uid));
     if ('problem' in user) throw new RuntimeError('refused', user.problem);
     const security = { ...spec.security, seLinux: await this.#withSandboxLevel(spec) };
@@ -250,8 +252,8 @@ export class DockerRuntime implements Runtime {
   }
 
   /**
-   * A container that asks for no SELinux label gets its sandbox's. One that asks for a part would get a random level, and
-   * lock the others of its pod out of the volumes that it relabels.
+   * A container without SELinux options gets its sandbox's label. One with partial options would get a random level,
+   * and lock the pod's other containers out of the volumes that it relabels.
    */
   async #withSandboxLevel({ security: { seLinux }, sandboxId }: ContainerSpec): Promise<SELinuxOptions | undefined> {
     if (seLinux === undefined || seLinux.level) return seLinux;
@@ -259,7 +261,7 @@ export class DockerRuntime implements Runtime {
     return { ...seLinux, level: label.split(':').slice(3).join(':') };
   }
 
-  /** A name in use is a leftover of an attempt whose answer was lost: if it is ours, it goes. */
+  /** A name conflict means that the response to an earlier attempt was lost. The leftover is removed if it is ours. */
   async #create(options: ContainerCreateOptions, pod: PodIdentity, signal: AbortSignal | undefined): Promise<string> {
     const create = () => this.#starts.run(() => this.#docker.createContainer(createRequest(options)), signal);
     try {
@@ -293,7 +295,7 @@ export class DockerRuntime implements Runtime {
     }
   }
 
-  async updateContainer(id: string, cgroup: CgroupNumbers): Promise<void> {
+  async updateContainer(id: string, cgroup: CgroupSettings): Promise<void> {
     const limits = limitOptions(roundedQuota(cgroup, this.#groups.quotaStepMicros));
     try {
       await this.#starts.run(() => this.#docker.getContainer(id).update(limits));
@@ -322,12 +324,12 @@ export class DockerRuntime implements Runtime {
       if (status !== 304 && status !== 404) throw asRuntimeError(error, 'refused');
     } finally {
       over.abort();
-      // Given up: whatever it still says, the container has ended.
+      // The container has exited, so the result of the stop call no longer matters.
       stopping.catch(() => undefined);
     }
   }
 
-  /** Resolves when the container has ended. An engine that is told twice to stop one may never answer the second call. */
+  /** Resolves when the container has exited. The engine may never answer a second stop call for the same container. */
   async #ended(id: string, graceMs: number, signal: AbortSignal): Promise<void> {
     const { clock } = this.#options;
     const overdueAtMs = clock.monotonicMs() + graceMs + killAfterMs;
@@ -358,7 +360,7 @@ export class DockerRuntime implements Runtime {
       await this.#removals.run(() => this.#docker.getContainer(id).remove({ force: true, v: true }));
     } catch (error) {
       const status = statusOf(error);
-      // 409: another removal of it is under way.
+      // 409: another removal is in progress.
       if (status !== 404 && status !== 409) throw asRuntimeError(error, 'refused');
     }
     await this.#removed(id);
@@ -372,14 +374,14 @@ export class DockerRuntime implements Runtime {
 
   #forget(id: string): void {
     this.#known.delete(id);
-    this.#controlGroups.forget(id);
+    this.#cgroupReader.forget(id);
   }
 
-  image(reference: string): Promise<ImageFacts | undefined> {
+  image(reference: string): Promise<ImageInfo | undefined> {
     return findImage(this.#docker, reference);
   }
 
-  images(): Promise<readonly ImageFacts[]> {
+  images(): Promise<readonly ImageInfo[]> {
     return listImages(this.#docker);
   }
 
@@ -442,7 +444,7 @@ export class DockerRuntime implements Runtime {
 
   usage(id: string): ResourceUsage | undefined {
     const pid = this.#known.get(id)?.info.State.Pid ?? 0;
-    return pid === 0 ? undefined : this.#controlGroups.usage(id, pid, this.#options.clock.now());
+    return pid === 0 ? undefined : this.#cgroupReader.usage(id, pid, this.#options.clock.now());
   }
 
   podUsage(sandboxId: string): ResourceUsage | undefined {

@@ -1,4 +1,4 @@
-// Docker's refusals by their HTTP status.
+// Converts dockerode's errors.
 import { RuntimeError, type RuntimeFailure } from '../runtime.ts';
 
 export function statusOf(error: unknown): number | undefined {
@@ -7,13 +7,12 @@ export function statusOf(error: unknown): number | undefined {
     : undefined;
 }
 
-/** The engine's own sentence, without the HTTP wrapping of the client library. */
+/** The engine's own message, without dockerode's HTTP prefix. */
 export function engineMessage(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   if ('json' in error && typeof error.json === 'object' && error.json !== null && 'message' in error.json) {
     return String(error.json.message);
   }
-  // Or without the prefix that the library puts before it.
   return error.message.replace(/^\(HTTP code \d+\) [a-z ]+ - /, '').trim();
 }
 

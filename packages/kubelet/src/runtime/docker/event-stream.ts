@@ -1,14 +1,14 @@
-// Docker's event stream: hints that something of ours changed. Contents are not believed; the state is read again.
+// Turns Docker's events about our containers into hints. Their contents are not trusted; the state is read again.
 
 import type { Clock, Logger } from '@wherry/daemon';
 import { pause } from '@wherry/daemon';
 import type Docker from 'dockerode';
 import type { RuntimeHint } from '../runtime.ts';
-import type { EndCauses } from './exit-causes.ts';
+import type { ExitCauses } from './exit-causes.ts';
 import { isOwned, type Labels, type Ownership, ownedFilter, podOf } from './labels.ts';
 
 const reconnectMs = 1_000;
-/** One event is a few hundred bytes; more than this without a line end is no event stream. */
+/** An event has a few hundred bytes, so a longer line means that the stream is corrupt. */
 const lineBytesMax = 1 << 20;
 
 interface EngineEvent {
@@ -16,7 +16,7 @@ interface EngineEvent {
   readonly Actor?: { readonly ID?: string; readonly Attributes?: Labels };
 }
 
-function hintOf(owner: Ownership, event: EngineEvent, causes: EndCauses): RuntimeHint | undefined {
+function hintOf(owner: Ownership, event: EngineEvent, causes: ExitCauses): RuntimeHint | undefined {
   const labels = event.Actor?.Attributes;
   const id = event.Actor?.ID;
   const action = event.Action;
@@ -31,7 +31,7 @@ export async function followEvents(
   docker: Docker,
   owner: Ownership,
   onHint: (hint: RuntimeHint) => void,
-  environment: { readonly clock: Clock; readonly logger: Logger; readonly causes: EndCauses },
+  environment: { readonly clock: Clock; readonly logger: Logger; readonly causes: ExitCauses },
   signal: AbortSignal,
 ): Promise<void> {
   while (!signal.aborted) {
@@ -49,7 +49,7 @@ async function followOnce(
   docker: Docker,
   owner: Ownership,
   onHint: (hint: RuntimeHint) => void,
-  causes: EndCauses,
+  causes: ExitCauses,
   signal: AbortSignal,
 ): Promise<void> {
   const stream = await docker.getEvents({

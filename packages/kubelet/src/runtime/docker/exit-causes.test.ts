@@ -2,7 +2,7 @@ import { VirtualClock } from '@wherry/daemon';
 import type { ContainerInspectInfo } from 'dockerode';
 import { expect, it } from 'vitest';
 import { OomKills } from '../../cgroups/oom-kills.ts';
-import { EndCauses } from './exit-causes.ts';
+import { ExitCauses } from './exit-causes.ts';
 
 it.each<readonly [string, readonly string[], boolean, number]>([
   ['the kernel, which the engine hears late', ['die', 'oom'], true, 100],
@@ -11,7 +11,7 @@ it.each<readonly [string, readonly string[], boolean, number]>([
   ['nobody of whom the engine knows', ['die'], false, 1_000],
 ])('a container was killed by %s', async (_, actions, isOutOfMemory, waitMs) => {
   const clock = new VirtualClock();
-  const causes = new EndCauses(clock, new OomKills());
+  const causes = new ExitCauses(clock, new OomKills());
   const [state, end] = [{ Running: false, OOMKilled: false, ExitCode: 137 }, actions.indexOf('die')];
   for (const action of actions.slice(0, end)) causes.note('a', action);
   const FinishedAt = new Date(clock.now()).toISOString();

@@ -1,20 +1,20 @@
-// What killed a container. The engine sets OOMKilled when the container ends, but may learn of the kill a moment later, or
-// never: then its events tell, or the pod's cgroup does.
+// Determines whether a container was OOM-killed. The engine sets OOMKilled at the exit, but may learn of the kill later
+// or never. Its events or the pod's cgroup then give the answer.
 import type { Clock } from '@wherry/daemon';
 import type { ContainerInspectInfo } from 'dockerode';
 import type { OomKills } from '../../cgroups/oom-kills.ts';
 
-/** How long the engine may need to report why a container ended that has ended just now. */
+/** How long the engine may take to report the cause of a recent exit. */
 const lateMs = 1_000;
 const justNowMs = 10_000;
 const checkMs = 20;
 /** Exit code after SIGKILL. */
 const killedExitCode = 137;
 
-export class EndCauses {
+export class ExitCauses {
   readonly #clock: Clock;
   readonly #oomKills: OomKills;
-  /** By container; `kill` is a signal sent through the engine, `other` an end that was found to be neither. */
+  /** By container ID. `kill` is a signal sent through the engine, and `other` an exit with neither cause. */
   readonly #causes = new Map<string, 'oom' | 'kill' | 'other'>();
 
   constructor(clock: Clock, oomKills: OomKills) {
@@ -22,7 +22,7 @@ export class EndCauses {
     this.#oomKills = oomKills;
   }
 
-  /** @param action of an event of Docker's */
+  /** @param action the action of a Docker event */
   note(id: string, action: string | undefined): void {
     if (action === 'oom' || (action === 'kill' && !this.#causes.has(id))) this.#causes.set(id, action);
     if (action === 'destroy') this.forget(id);
@@ -39,8 +39,8 @@ export class EndCauses {
     if (state.Running) return info;
     const oomKilled = { ...info, State: { ...state, OOMKilled: true, ExitCode: killedExitCode } };
     if (state.ExitCode !== killedExitCode) {
-      // It outlived a killed child while memory.oom.group was not set. A privileged one may have nested cgroups, which the
-      // engine counts too.
+      // The container survived a killed child because memory.oom.group was not set yet. A privileged one is exempt: it
+      // may have nested cgroups, whose kills the engine counts too.
       const isOom = state.OOMKilled || this.#causes.get(id) === 'oom';
       return isOom && this.#oomKills.isTracked(id) && info.HostConfig.Privileged !== true ? oomKilled : info;
     }

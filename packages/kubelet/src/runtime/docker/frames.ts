@@ -9,10 +9,10 @@ export interface Frame {
 }
 
 const headerBytes = 8;
-/** Docker cuts at 16 KiB for logs and 32 KiB for attach; far more than this is not the protocol. */
+/** Docker's frames have at most 16 KiB for logs and 32 KiB for attach, so a far larger one means a corrupt stream. */
 const frameBytesMax = 16 << 20;
 
-/** @throws RangeError on a header that cannot be one */
+/** @throws RangeError on an invalid header */
 export async function* frames(chunks: AsyncIterable<Buffer>): AsyncGenerator<Frame> {
   let pending: Buffer = Buffer.alloc(0);
   for await (const chunk of chunks) {

@@ -1,5 +1,5 @@
-// Images that pods have as volumes. For each there is a container that is never started: as long as it is there the engine
-// keeps the image, whoever wants to remove it, and a restarted kubelet finds it again.
+// Pins the images that pods use as volumes. Each gets a container that is never started: the engine refuses to remove
+// an image that has a container, and a restarted kubelet finds the container by its labels.
 import type { Readable } from 'node:stream';
 import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';
@@ -48,7 +48,7 @@ export class HeldImages {
     }
   }
 
-  /** Lends a container of the image, to read files from. */
+  /** Runs `use` with a temporary container of the image, to read files from it. */
   async withContainer<T>(
     podUid: string,
     imageId: string,
@@ -73,7 +73,7 @@ export class HeldImages {
       createRequest({
         name,
         Image: imageId,
-        // An image of nothing but data names no program, and the engine wants one.
+        // A data-only image has no entrypoint, and the engine requires one.
         Entrypoint: ['/'],
         Labels: heldImageLabels(this.#owner, podUid),
         HostConfig: { NetworkMode: 'none', LogConfig: { Type: 'none', Config: {} } },
@@ -100,7 +100,7 @@ export class HeldImages {
   }
 }
 
-/** Only the storage driver overlay2 tells; with the containerd image store Docker 29 omits the field. */
+/** Only the overlay2 driver reports layers. With the containerd image store Docker 29 omits the field. */
 function layersOf(driver: Docker.ImageInspectInfo['GraphDriver'] | undefined): readonly string[] | undefined {
   const data: Readonly<Record<string, string>> = { ...driver?.Data };
   const { UpperDir: upper, LowerDir: lower = '' } = data;

@@ -1,4 +1,5 @@
-// An image's /etc/passwd and /etc/group. Docker gives out only the files of a container, so one is made and never started.
+// Reads an image's /etc/passwd and /etc/group. Docker serves files only from containers, so one is created and never
+// started.
 import type { IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
@@ -8,7 +9,7 @@ import { statusOf } from './errors.ts';
 import type { HeldImages } from './held-images.ts';
 
 const fileBytesMax = 4 << 20;
-/** Beyond it the image that was used longest ago is read again when it is needed. */
+/** Beyond this the least recently used image is dropped from the cache. */
 const cachedImagesMax = 32;
 
 export class ImageAccountsCache {
@@ -19,7 +20,7 @@ export class ImageAccountsCache {
     this.#images = images;
   }
 
-  /** @param podUid the pod whose clean-up removes the container, should the kubelet die meanwhile */
+  /** @param podUid the pod whose cleanup removes the temporary container if the kubelet dies meanwhile */
   of(imageId: string, podUid: string): Promise<ImageAccounts> {
     const accounts = this.#byImage.get(imageId) ?? this.#read(imageId, podUid);
     this.#byImage.delete(imageId);
@@ -32,8 +33,8 @@ export class ImageAccountsCache {
   async #read(imageId: string, podUid: string): Promise<ImageAccounts> {
     try {
       return await this.#images.withContainer(podUid, imageId, async (container) => ({
-        passwd: await fileOf(container, '/etc/passwd'),
-        group: await fileOf(container, '/etc/group'),
+        passwd: await readContainerFile(container, '/etc/passwd'),
+        group: await readContainerFile(container, '/etc/group'),
       }));
     } catch (error) {
       this.#byImage.delete(imageId);
@@ -44,16 +45,16 @@ export class ImageAccountsCache {
 
 interface PathStat {
   readonly size: number;
-  /** Go's FileMode: the bits above the permissions tell the type. */
+  /** Go's FileMode: the bits above the permissions give the file type. */
   readonly mode: number;
-  /** Resolved to its end, inside the container. */
+  /** Fully resolved, inside the container. */
   readonly linkTarget?: string;
 }
 
 const firstTypeBit = 2 ** 24;
 
 /** Empty if there is no such regular file. */
-async function fileOf(container: Docker.Container, path: string, followsLink = true): Promise<string> {
+async function readContainerFile(container: Docker.Container, path: string, followsLink = true): Promise<string> {
   let response: IncomingMessage;
   try {
     response = (await container.getArchive({ path })) as IncomingMessage;
@@ -65,7 +66,7 @@ async function fileOf(container: Docker.Container, path: string, followsLink = t
   const { size, mode, linkTarget } = JSON.parse(Buffer.from(header, 'base64').toString()) as PathStat;
   if (mode < firstTypeBit && size <= fileBytesMax) return firstFile(await buffer(response), size);
   response.destroy();
-  if (mode >= firstTypeBit) return linkTarget && followsLink ? fileOf(container, linkTarget, false) : '';
+  if (mode >= firstTypeBit) return linkTarget && followsLink ? readContainerFile(container, linkTarget, false) : '';
   throw new RuntimeError('refused', `the image's ${path} is larger than ${fileBytesMax} bytes`);
 }
 

@@ -1,9 +1,9 @@
-// Images of the engine, in either of its image stores.
+// Lists, pulls and removes images, with either of the engine's image stores.
 import type { Clock } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { readProgress } from '@wherry/images';
 import type Docker from 'dockerode';
-import { type ImageFacts, type RegistryAuth, RuntimeError } from '../runtime.ts';
+import { type ImageInfo, type RegistryAuth, RuntimeError } from '../runtime.ts';
 import { asRuntimeError, statusOf } from './errors.ts';
 
 interface InspectedImage {
@@ -13,7 +13,7 @@ interface InspectedImage {
   readonly Size: number;
 }
 
-function factsOf(image: InspectedImage, user: string): ImageFacts {
+function toImageInfo(image: InspectedImage, user: string): ImageInfo {
   const digests = (image.RepoDigests ?? []).filter((digest) => !digest.startsWith('<none>'));
   const tags = (image.RepoTags ?? []).filter((tag) => tag !== '<none>:<none>');
   return {
@@ -26,39 +26,40 @@ function factsOf(image: InspectedImage, user: string): ImageFacts {
   };
 }
 
-export async function findImage(docker: Docker, reference: string): Promise<ImageFacts | undefined> {
+export async function findImage(docker: Docker, reference: string): Promise<ImageInfo | undefined> {
   try {
     const image = await docker.getImage(reference).inspect();
-    return factsOf(image, image.Config?.User ?? '');
+    return toImageInfo(image, image.Config?.User ?? '');
   } catch (error) {
     if (statusOf(error) === 404) return undefined;
     throw asRuntimeError(error, 'refused');
   }
 }
 
-/** With those that have no name: the containerd image store leaves none to an image whose tag has moved on. */
-export async function listImages(docker: Docker): Promise<readonly ImageFacts[]> {
+/** Includes unnamed images: the containerd image store leaves an image without a name when its tag moves on. */
+export async function listImages(docker: Docker): Promise<readonly ImageInfo[]> {
   const images = await docker.listImages();
-  return images.map((image) => factsOf(image, ''));
+  return images.map((image) => toImageInfo(image, ''));
 }
 
-/** Removes an image with all its names. @throws RuntimeError while a container has it */
+/** Removes an image with all its names. @throws RuntimeError while a container uses it */
 export async function removeImage(docker: Docker, id: string): Promise<void> {
   const unlessGone = (error: unknown): undefined => {
     if (statusOf(error) !== 404) throw asRuntimeError(error, 'refused');
   };
   const names = (await findImage(docker, id))?.names ?? [];
-  // By its id alone the engine removes an image of one tag and one repository, and else wants force.
+  // Without `force`, the engine removes by ID only an image with one tag in one repository, so the names are removed
+  // first.
   const repositories = new Set(names.map((name) => name.replace(/@.*$|:[^:/]*$/, '')));
   const tags = names.filter((name) => !name.includes('@'));
   const first = tags.length > 1 || repositories.size > 1 ? names.toReversed() : [];
   for (const name of [...first, id]) await docker.getImage(name).remove().catch(unlessGone);
 }
 
-/** A pull that stands still for so long is given up, as containerd does (image_pull_progress_timeout). */
+/** A pull without progress is cancelled after this time, like containerd's image_pull_progress_timeout. */
 const pullSilenceMsMax = 300_000;
 
-/** Pulls to the end. @throws RuntimeError with the engine's words, also for a failure inside the progress stream */
+/** @throws RuntimeError with the engine's message, also for a failure inside the progress stream */
 export async function pull(
   { docker, clock }: { readonly docker: Docker; readonly clock: Clock },
   reference: string,
@@ -66,20 +67,20 @@ export async function pull(
   signal: AbortSignal,
 ): Promise<void> {
   const stalled = new AbortController();
-  const watch = () => clock.setTimer(pullSilenceMsMax, () => stalled.abort());
-  let timer = watch();
+  const armTimeout = () => clock.setTimer(pullSilenceMsMax, () => stalled.abort());
+  let timer = armTimeout();
   const layers = new Map<string | undefined, string>();
   try {
     // The engine ends the pull when the request ends. dockerode sends `authconfig` as a header, and not in the URL.
     const abortSignal = AbortSignal.any([signal, stalled.signal]);
     const stream = await docker.pull(reference, { ...(auth !== undefined && { authconfig: auth }), abortSignal });
     await readProgress(stream, ({ id, status, progressDetail }) => {
-      // The containerd image store repeats itself ten times a second.
+      // The containerd image store repeats an unchanged status ten times a second.
       const state = `${status} ${progressDetail?.current}`;
       if (layers.get(id) === state) return;
       layers.set(id, state);
       timer.cancel();
-      timer = watch();
+      timer = armTimeout();
     });
   } catch (error) {
     if (!stalled.signal.aborted) throw asRuntimeError(error, 'refused');

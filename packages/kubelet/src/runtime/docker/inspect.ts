@@ -1,4 +1,4 @@
-// Docker's inspection of a container, as the plans want it.
+// Converts Docker's inspection of a container to the runtime state that the plans use.
 import type { ContainerInspectInfo } from 'dockerode';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../plan/runtime-state.ts';
@@ -21,7 +21,7 @@ export function readSandbox(info: ContainerInspectInfo): RuntimeSandbox {
   };
 }
 
-/** Words of Docker's that a user can do nothing with. */
+/** Rewords Docker's start error as containerd has it. */
 function cleanStartError(message: string): string {
   return message.replace(/^OCI runtime create failed: /, 'failed to create containerd task: ');
 }
@@ -55,7 +55,7 @@ export function readContainer(info: ContainerInspectInfo): RuntimeContainer {
   const finishedAtMs = time(state.FinishedAt);
   if (finishedAtMs === undefined && state.ExitCode === 0) return { ...base, phase: 'created' };
   if (startedAtMs === undefined) {
-    // It could never be started: containerd's exit code and reason, which is what users of upstream see.
+    // The container never started. Exit code and reason are containerd's, which users of upstream see.
     const at = { startedAtMs: createdAtMs, finishedAtMs: createdAtMs };
     return {
       ...base,
@@ -70,7 +70,7 @@ export function readContainer(info: ContainerInspectInfo): RuntimeContainer {
   return {
     ...base,
     phase: 'exited',
-    // The engine may note the start of a short run after its end.
+    // For a very short run the engine may record the start after the exit.
     startedAtMs: Math.min(startedAtMs, finishedAtMs ?? startedAtMs),
     finishedAtMs: finishedAtMs ?? startedAtMs,
     exitCode: state.ExitCode,

@@ -1,5 +1,5 @@
-// Labels are the kubelet's memory: what a restarted kubelet has to know about a container stands in them. The
-// io.kubernetes names are upstream's, so that other tools find pods as they are used to.
+// Container labels are the kubelet's persistent state: they hold what it must know after a restart. The io.kubernetes
+// names are upstream's, so other tools can find pods.
 import type { RuntimeContainer, RuntimeSandbox } from '../plan/runtime-state.ts';
 import type { ContainerSpec, PodIdentity, SandboxSpec } from '../runtime.ts';
 
@@ -17,18 +17,18 @@ const roleLabel = 'io.wherry.role';
 const attemptLabel = 'io.wherry.attempt';
 const specHashLabel = 'io.wherry.spec-hash';
 const backoffLabel = 'io.wherry.backoff-ms';
-/** With two addresses, a comma is between them. */
+/** One address, or two separated by a comma. */
 const podIpLabel = 'io.wherry.pod-ip';
 const hostNetworkLabel = 'io.wherry.host-network';
 const imageLabel = 'io.wherry.image';
 const imageIdLabel = 'io.wherry.image-id';
-/** Not the label of pods: what has it is one of a pod's containers. */
+/** Differs from `podUidLabel`, which would make the container one of the pod's. */
 const holderLabel = 'io.wherry.image-volume-of';
 const heldImageRole = 'image-volume';
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** Whose containers a kubelet may touch: only those with both labels of its own. */
+/** A kubelet manages only containers that have both of these labels. */
 export interface Ownership {
   readonly cluster: string;
   readonly node: string;
@@ -45,12 +45,12 @@ function common(owner: Ownership, pod: PodIdentity, graceSeconds: number): Recor
   };
 }
 
-/** Of a container that belongs to no pod; found by whoever removes everything of a node. */
+/** Labels of the temporary container that reveals the engine's cgroup parent. Removing the node finds it by them. */
 export function scoutLabels(owner: Ownership): Record<string, string> {
   return { [clusterLabel]: owner.cluster, [nodeLabel]: owner.node, [roleLabel]: 'scout' };
 }
 
-/** Of a container that is never started: the engine keeps an image that one has. */
+/** Labels of a container that is never started and only pins an image. */
 export function heldImageLabels(owner: Ownership, podUid: string): Record<string, string> {
   return { [clusterLabel]: owner.cluster, [nodeLabel]: owner.node, [roleLabel]: heldImageRole, [holderLabel]: podUid };
 }
@@ -90,7 +90,7 @@ export function containerLabels(owner: Ownership, spec: ContainerSpec): Labels {
   };
 }
 
-/** Docker's filter for everything this kubelet owns; anchors have the first two labels but no pod. */
+/** Docker's filter for this kubelet's pods. Anchors have the first two labels, but no pod UID. */
 export function ownedFilter(owner: Ownership, podUid?: string): readonly string[] {
   return [
     `${clusterLabel}=${owner.cluster}`,

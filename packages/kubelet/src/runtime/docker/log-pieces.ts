@@ -1,15 +1,15 @@
-// Docker's log stream with timestamps, taken apart and joined again as upstream's kubelet shows a log.
+// Splits Docker's timestamped log stream into pieces, and joins them into the log that upstream's kubelet would return.
 import { frames } from './frames.ts';
 
 /** A line, or a part of a long one. */
 export interface LogPiece {
   readonly stream: string;
-  /** With the space after it; empty for a message of the engine's own. */
+  /** Includes the trailing space. Empty for a message from the engine itself. */
   readonly timestamp: string;
   readonly content: Buffer;
 }
 
-/** Whether the container's output ended with this piece, in the middle of a line; undefined if that cannot be told. */
+/** Whether the container's output ended with this piece, in the middle of a line; undefined if that is unknown. */
 export type UnterminatedCheck = (piece: LogPiece) => Promise<boolean | undefined>;
 
 const pieceBytesMax = 16 << 10;
@@ -48,7 +48,7 @@ async function* terminalPieces(chunks: AsyncIterable<Buffer>): AsyncGenerator<Lo
   if (pending.length > 0) yield pieceOf('stdout', pending);
 }
 
-/** undefined until all of the piece is there. @param last content of the piece before */
+/** Undefined until the piece is complete. @param last content of the previous piece */
 function terminalPieceLength(content: Buffer, last: Buffer | undefined): number | undefined {
   const lineBytes = content.subarray(0, pieceBytesMax).indexOf(newline) + 1;
   if (last?.at(-1) !== newline) {

@@ -14,7 +14,7 @@ import { logPieces, logText, type UnterminatedCheck } from './log-pieces.ts';
  */
 export const logConfig = { Type: 'local', Config: { 'max-size': '10m', 'max-file': '5', compress: 'false' } };
 
-/** @param dataRoot the engine's */
+/** @param dataRoot the engine's data directory */
 export function logFile(info: ContainerInspectInfo, dataRoot: string): string {
   return info.LogPath || join(dataRoot, 'containers', info.Id, 'local-logs', 'container.log');
 }
@@ -59,7 +59,7 @@ function logStream(docker: Docker, id: string, options: LogOptions, signal: Abor
   });
 }
 
-/** Room for the last entry of standard output and that of standard error. */
+/** Enough for the last entry of standard output and that of standard error. */
 const tailBytes = 40 << 10;
 
 /** Looks for the piece at the end of the driver's file, whose entries are protobuf messages (moby's logdriver.LogEntry). */

@@ -1,4 +1,4 @@
-// Interactive streams over a hijacked Docker connection.
+// exec and attach sessions over a hijacked Docker connection.
 import { readFile } from 'node:fs/promises';
 import { type Duplex, PassThrough, type Readable, Writable } from 'node:stream';
 import type Docker from 'dockerode';
@@ -22,19 +22,24 @@ async function* terminalFrames(connection: AsyncIterable<Buffer>): AsyncGenerato
   for await (const payload of connection) yield { stream: 'stdout', payload };
 }
 
-/** How the engine begins when it could not start a program: it says so where the program would have written. */
-const refusalWords = 'OCI runtime exec failed: ';
+/** The start of the error that the engine writes to the command's own output when it cannot start it. */
+const startErrorPrefix = 'OCI runtime exec failed: ';
 
 /**
- * Output that may be the engine's word instead of a program's is held back until the end shows whose it is.
+ * Holds back a first frame that looks like the engine's start error, until the end of the stream shows whether it is
+ * one.
  * @throws RuntimeError `start`
  */
-async function* ofProgram(output: AsyncIterable<Frame>, hasBegun: () => Promise<boolean>): AsyncGenerator<Frame> {
+async function* detectStartError(
+  output: AsyncIterable<Frame>,
+  hasBegun: () => Promise<boolean>,
+): AsyncGenerator<Frame> {
   let isFirst = true;
   let held: Frame | undefined;
   for await (const frame of output) {
     if (held !== undefined) yield held;
-    held = isFirst && frame.payload.toString('latin1', 0, refusalWords.length) === refusalWords ? frame : undefined;
+    held =
+      isFirst && frame.payload.toString('latin1', 0, startErrorPrefix.length) === startErrorPrefix ? frame : undefined;
     isFirst = false;
     if (held === undefined) yield frame;
   }
@@ -43,7 +48,7 @@ async function* ofProgram(output: AsyncIterable<Frame>, hasBegun: () => Promise<
   yield held;
 }
 
-/** Splits the output in two, and ends both with it. A reader that stalls holds the process back. */
+/** Splits the frames into stdout and stderr. A stalled reader applies backpressure to the process. */
 function split(output: AsyncIterable<Frame>): { readonly stdout: PassThrough; readonly stderr: PassThrough } {
   const stdout = new PassThrough();
   const stderr = new PassThrough();
@@ -97,13 +102,13 @@ async function beginExec(docker: Docker, containerId: string, options: ExecOptio
   const hasBegun = async () => (await exec.inspect()).Pid > 0;
   const session: Session = {
     stdin: stdinOf(connection),
-    ...split(ofProgram(framesOf(connection, options.tty), hasBegun)),
+    ...split(detectStartError(framesOf(connection, options.tty), hasBegun)),
     resize: async (columns, rows) => {
       await exec.resize({ w: columns, h: rows });
     },
     exitCode: async () => {
       const info = await exec.inspect();
-      // Docker leaves it open when the command could not be started at all.
+      // Docker reports no exit code when the command could not be started.
       return info.ExitCode ?? 126;
     },
     close: () => connection.destroy(),
@@ -135,21 +140,21 @@ export async function openAttach(
   };
 }
 
-/** What a probe or hook may say at most. */
+/** Output limit of a probe or hook. */
 const outputBytesMax = 10 * 1024;
 
-async function collect(readable: Readable, into: Buffer[], room: { left: number }): Promise<void> {
+async function collect(readable: Readable, into: Buffer[], budget: { left: number }): Promise<void> {
   for await (const chunk of readable as AsyncIterable<Buffer>) {
-    if (room.left <= 0) continue;
-    into.push(chunk.subarray(0, room.left));
-    room.left -= chunk.length;
+    if (budget.left <= 0) continue;
+    into.push(chunk.subarray(0, budget.left));
+    budget.left -= chunk.length;
   }
 }
 
 const timedOut = (): RuntimeError => new RuntimeError('timeout', 'command timed out');
 
 async function endExec({ session, exec }: BegunExec, containerId: string): Promise<void> {
-  // Nobody may be reading them, to hear that they broke off.
+  // The streams may have no reader to receive their error.
   for (const output of [session.stdout, session.stderr]) output.on('error', () => undefined);
   try {
     await killProcess((await exec.inspect()).Pid, containerId);
@@ -171,14 +176,15 @@ export async function execToEnd(
   const begins = beginExec(docker, containerId, { command, tty: false, stdin: false });
   const begun = await Promise.race([begins, expired]);
   if (begun === 'timeout') {
-    // An engine may never answer, for example when the container ends meanwhile. What begins late is ended at once.
+    // The engine may never answer, for example when the container exits meanwhile. An exec that starts late is killed
+    // at once.
     begins.then((late) => endExec(late, containerId)).catch(() => undefined);
     throw timedOut();
   }
   const { session } = begun;
   const chunks: Buffer[] = [];
-  const room = { left: outputBytesMax };
-  const ended = Promise.all([collect(session.stdout, chunks, room), collect(session.stderr, chunks, room)]);
+  const budget = { left: outputBytesMax };
+  const ended = Promise.all([collect(session.stdout, chunks, budget), collect(session.stderr, chunks, budget)]);
   const outcome = await Promise.race([ended, expired]);
   if (outcome === 'timeout') {
     ended.catch(() => undefined);
@@ -189,15 +195,15 @@ export async function execToEnd(
 }
 
 /**
- * The engine has no call that ends an exec. Its process is ours to see when the engine runs beside us, which its
- * control group proves; elsewhere that number could be anybody, and the process is left to end by itself.
+ * Docker has no call to kill an exec. If the engine runs on this machine, which the process's cgroup proves, it is
+ * killed directly. Otherwise the PID could be any process, and the exec is left to finish.
  */
 async function killProcess(pid: number, containerId: string): Promise<void> {
   try {
     if (pid <= 0 || !(await readFile(`/proc/${pid}/cgroup`, 'utf8')).includes(containerId)) return;
     process.kill(pid, 'SIGKILL');
   } catch (error) {
-    // Gone meanwhile.
+    // The process exited meanwhile.
     if (!(error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'ESRCH')))
       throw error;
   }

@@ -1,5 +1,6 @@
-// Exponential back-off as upstream's flowcontrol.Backoff, without state of its own: the entry is carried by
-// whoever has to remember it. For crashes that is a label of the container, so that a restarted kubelet goes on.
+// Exponential back-off without state: the caller keeps the entry. For crashes it is a container label, so the back-off
+// survives a kubelet restart.
+// Upstream: staging/src/k8s.io/client-go/util/flowcontrol/backoff.go.
 
 export interface BackoffLimits {
   readonly initialMs: number;

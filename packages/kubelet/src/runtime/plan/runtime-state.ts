@@ -1,6 +1,6 @@
-// What the container runtime says about a pod, as plain values: the input of every plan in this folder.
+// The runtime's view of a pod, as plain values. It is the input of the plans in pods/plan.
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
-import type { GroupState } from '../../cgroups/plan/pod-cgroup.ts';
+import type { CgroupState } from '../../cgroups/plan/pod-cgroup.ts';
 import type { ProcessUser } from '../../podspec/process-user.ts';
 
 export type ContainerPhase = 'created' | 'running' | 'exited' | 'unknown';
@@ -28,11 +28,11 @@ export interface RuntimeContainer {
   readonly sandboxId: string;
   /** Crash back-off that was in force when it was started; 0 for a first start. */
   readonly backoffMs: number;
-  /** Grace period of the pod when it was made: all that is known of a pod that has gone from the API. */
+  /** The pod's grace period when the container was created. It is used once the pod is gone from the API. */
   readonly graceSeconds: number;
-  /** As whom its first process runs; undefined where the runtime does not tell. */
+  /** The user of its first process; undefined if the runtime does not report it. */
   readonly user?: ProcessUser;
-  /** The limits it runs under; undefined where nobody keeps any. */
+  /** Its current limits; undefined if the runtime enforces none. */
   readonly cgroup?: CgroupLimits;
   /** Its CPU quota is rounded up to a multiple of this. @default 1 */
   readonly quotaStepMicros?: number;
@@ -44,13 +44,12 @@ export interface RuntimeSandbox {
   readonly attempt: number;
   readonly ready: boolean;
   readonly createdAtMs: number;
-  /** Address that was assigned to it; absent for pods on the host's network. */
-  /** One of each family, the primary first; absent on the node's network. */
+  /** One for each IP family, the primary first. Absent on the host network. */
   readonly ips?: readonly string[];
   readonly hostNetwork: boolean;
   readonly pid?: number;
-  /** Limits of the pod as a whole; undefined where nobody keeps any. */
-  readonly cgroup?: GroupState;
+  /** The limits of the pod's cgroup; undefined if it has none. */
+  readonly cgroup?: CgroupState;
 }
 
 /** One pod as the runtime knows it. Both lists are sorted newest first. */

@@ -17,13 +17,13 @@ import {
 
 export { SpdyError } from '@wherry/daemon/spdy';
 
-/** Open at a time; a forwarded connection takes two. */
+/** Maximum of open streams; a forwarded connection takes two. */
 const STREAMS_MAX = 1_024;
-/** Bytes of one stream that wait for their reader before the whole connection waits: SPDY as spoken here has no windows. */
+/** Unread bytes in one stream before the whole connection pauses. Kubernetes' clients use no SPDY flow control. */
 const STREAM_BYTES_MAX = 1 << 20;
 const DATA_BYTES_MAX = 1 << 20;
 
-/** One stream. Its end is the client's half-close, `end()` is ours, an error is a reset or a lost connection. */
+/** One stream. 'end' is the client's half-close, `end()` is ours, and an error is a reset or a lost connection. */
 export class SpdyStream extends Duplex {
   readonly id: number;
   readonly headers: Headers;
@@ -34,7 +34,7 @@ export class SpdyStream extends Duplex {
     this.#connection = connection;
     this.id = id;
     this.headers = headers;
-    // Whoever serves the stream sees the error as its end; without a listener it would end the process.
+    // Readers see an error as the stream's end. Without a listener it would crash the process.
     this.on('error', () => undefined);
   }
 
@@ -47,7 +47,7 @@ export class SpdyStream extends Duplex {
   }
 
   override _destroy(error: Error | null, done: (error?: Error | null) => void): void {
-    // Cut short: the client must not wait for more.
+    // Resets an unfinished stream, so that the client does not wait for more.
     if (!this.writableFinished) this.#connection.abandon(this.id);
     done(error);
   }
@@ -64,19 +64,19 @@ export class SpdyConnection {
   readonly #headersIn = new HeaderReader();
   readonly #headersOut = new HeaderWriter();
   readonly #streams = new Map<number, SpdyStream>();
-  /** What is to be sent on streams that are not accepted yet: official clients forget what comes before that. */
+  /** Writes that wait for their stream's SYN_REPLY, because official clients drop data that arrives before it. */
   readonly #unreplied = new Map<number, (() => void)[]>();
   readonly #full = new Set<SpdyStream>();
   #onDrained: (() => void) | undefined;
   #lastStreamId = 0;
 
-  /** `onStream` throws when it does not want the stream; the client sees a reset. */
+  /** `onStream` throws to reject a stream; the client then gets RST_STREAM. */
   constructor(transport: Duplex, onStream: (stream: SpdyStream) => void) {
     this.#transport = transport;
     this.#onStream = onStream;
   }
 
-  /** Serves until the connection ends, on either side. @throws SpdyError when the client speaks something else */
+  /** Serves until either side closes the connection. @throws SpdyError on a protocol error */
   async run(): Promise<void> {
     try {
       for await (const chunk of this.#transport as AsyncIterable<Buffer>) {
@@ -94,7 +94,7 @@ export class SpdyConnection {
     }
   }
 
-  /** Says that no stream follows, and ends once all is sent. */
+  /** Sends GOAWAY and closes after pending writes. */
   close(): void {
     if (this.#transport.writable) this.#transport.end(goAway(this.#lastStreamId));
   }

@@ -139,7 +139,7 @@ describe('a connection', () => {
     await serving;
   });
 
-  it('resets a stream that nobody wants, and goes on', async () => {
+  it('resets a rejected stream, and continues', async () => {
     const { client } = connect((stream) => {
       if (stream.headers.get('name') === 'bad') throw new Error('no');
       stream.end('welcome');

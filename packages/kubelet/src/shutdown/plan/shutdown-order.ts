@@ -1,11 +1,11 @@
-// Who ends when, on a machine that is about to go off: critical pods last, and each group in its part of the time.
+// The order of pods in a graceful node shutdown: critical pods last, and each group with its part of the grace period.
 import type { Pod } from '@wherry/api';
 import { isCriticalPod } from '../../podspec/pod-kind.ts';
 
 export interface ShutdownGrace {
-  /** For all pods together; 0: nothing waits for them. */
+  /** For all pods together; 0 disables graceful shutdown. */
   readonly allMs: number;
-  /** The part of it that is kept for critical pods. */
+  /** The part of `allMs` that is reserved for critical pods. */
   readonly criticalMs: number;
 }
 

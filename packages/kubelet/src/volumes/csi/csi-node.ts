@@ -1,4 +1,5 @@
-// The CSINode object: which drivers a node has, how they call it, and how many volumes each can attach.
+// The CSINode object: a node's drivers, their IDs for the node, and how many volumes each can attach.
+// Upstream: pkg/volume/csi/nodeinfomanager/nodeinfomanager.go.
 import { type CSINode, isAlreadyExists, isConflict, isNotFound, type Node, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { RegisteredDriver } from './plugin-registry.ts';
@@ -22,7 +23,7 @@ export function wantedCsiNode(node: Node, drivers: readonly RegisteredDriver[]):
   };
 }
 
-/** Writes it, and what drivers say of the node's place into the node's labels. */
+/** Writes the CSINode, and adds the drivers' topology to the node's labels. */
 export async function publishDrivers(
   client: ApiClient,
   nodeName: string,

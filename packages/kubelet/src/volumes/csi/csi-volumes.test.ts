@@ -25,7 +25,7 @@ describe('CsiVolumes', () => {
   let description: CSIDriver | undefined;
   let attached: StorageObjects['attachment'];
 
-  /** Remembers what it was asked, and makes the folders that a real one would mount. */
+  /** Records the calls, and creates the directories that a real driver would mount. */
   const driver = {
     can: async () => true,
     expand: async ({ capacityRange }: ExpandRequest) => void told.push(`expand to ${capacityRange.requiredBytes}`),
@@ -41,7 +41,7 @@ describe('CsiVolumes', () => {
 
   const volumes = (tokens = new ServiceAccountTokens(new ApiClient(new FakeApi()), systemClock, systemRandom)) => {
     const info = { nodeId: 'n', maxVolumesPerNode: 0 };
-    const registered = { name: 'd', driver, info, spell: (path: string) => path };
+    const registered = { name: 'd', driver, info, driverPath: (path: string) => path };
     return new CsiVolumes({
       rootDirectory,
       nodeName: 'n1',
@@ -91,7 +91,7 @@ describe('CsiVolumes', () => {
     expect(existsSync(join(rootDirectory, 'pods/p2/volumes/kubernetes.io~csi/pv'))).toBe(false);
   });
 
-  it('keeps the note of a volume until its driver has taken it back', async () => {
+  it('keeps vol_data.json until the driver has unpublished the volume', async () => {
     await volumes().persistent(pod('p1'), claimed, 0);
     isThere = false;
     await expect(volumes().tearDown('p1')).rejects.toThrow('driver name d not found');
@@ -100,7 +100,7 @@ describe('CsiVolumes', () => {
     expect(told.slice(2)).toEqual(['unpublish v', 'unstage v']);
   });
 
-  it('waits until a volume is attached, and passes on what the attacher said', async () => {
+  it('waits until a volume is attached, and passes on the publish context', async () => {
     description = undefined;
     await expect(volumes().persistent(pod('p1'), claimed, 0)).rejects.toThrow('not attached to the node yet');
     attached = async (name) => ({
@@ -116,7 +116,7 @@ describe('CsiVolumes', () => {
     expect(own.inUse).toEqual([]);
   });
 
-  it('replaces its notes, for others read them meanwhile', async () => {
+  it('replaces vol_data.json atomically', async () => {
     const note = join(rootDirectory, 'pods/p1/volumes/kubernetes.io~csi/pv/vol_data.json');
     await volumes().persistent(pod('p1'), claimed, 0);
     const before = await stat(note);
@@ -124,11 +124,11 @@ describe('CsiVolumes', () => {
     expect((await stat(note)).ino).not.toBe(before.ino);
   });
 
-  it('does not forget a volume that comes while it looks which are in use', async () => {
+  it('does not miss a volume that is published during a scan for volumes in use', async () => {
     const folder = join(rootDirectory, 'pods/p0/volumes/kubernetes.io~csi/slow');
     const note = join(folder, 'vol_data.json');
     await mkdir(folder, { recursive: true });
-    // Reading a pipe takes until somebody has written.
+    // Reading a pipe blocks until it is written.
     execFileSync('mkfifo', [note]);
     const own = volumes();
     const looking = own.refreshUse();
@@ -148,7 +148,7 @@ describe('CsiVolumes', () => {
     expect(own.inUse).toEqual(['kubernetes.io/csi/d^v']);
   });
 
-  it('publishes again, with tokens that live, what its driver wants to have refreshed', async () => {
+  it('republishes with fresh tokens where the driver requires it', async () => {
     const api = new FakeApi();
     const own = volumes(new ServiceAccountTokens(new ApiClient(api), systemClock, systemRandom));
     const tokenRequests = [{ audience: 'vault', expirationSeconds: 600 }];
@@ -181,7 +181,7 @@ describe('CsiVolumes', () => {
     expect(told).toEqual(['expand to 2048', 'c has 2Ki']);
   });
 
-  it('makes volumes for one pod only where the driver says that it does', async () => {
+  it('allows inline volumes only where the driver supports them', async () => {
     await expect(volumes().ephemeral(pod('p1'), 'i', 0)).rejects.toThrow('(only supports ["Persistent"])');
     description = { metadata: { name: 'd' }, spec: { volumeLifecycleModes: ['Ephemeral'] } };
     const { path } = await volumes().ephemeral(pod('p1'), 'i', 0);

@@ -1,16 +1,17 @@
-// Volumes of CSI drivers: made ready on the node (staged), given to pods (published), and taken back in reverse. What was
-// done is noted in files beside the mounts, in upstream's places, so that a restarted kubelet can undo it.
+// Stages CSI volumes on the node, publishes them to pods, and undoes both. Each step is recorded in a `vol_data.json`
+// at upstream's path, so that a restarted kubelet can undo it.
+// Upstream: pkg/volume/csi/csi_mounter.go.
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { compareQuantities, type Pod, quantityValue, type SecretReference } from '@wherry/api';
 import type { References } from '../../apiclient/object-cache.ts';
-import { KeyedTurns } from '../../concurrency/keyed-mutex.ts';
+import { KeyedMutex } from '../../concurrency/keyed-mutex.ts';
 import type { RunCommand } from '../../host/commands.ts';
 import { mountAt } from '../../host/plan/mount-table.ts';
 import type { HostVolume } from '../mount/host-volume.ts';
 import { mountsBelow, mountTable } from '../mount/mounts.ts';
-import { giveToGroup } from '../mount/ownership.ts';
+import { applyFsGroup } from '../mount/ownership.ts';
 import { podPaths, podsRoot } from '../mount/paths.ts';
 import type { ClaimedVolume } from '../objects/claimed-volume.ts';
 import type { ServiceAccountTokens } from '../objects/service-account-tokens.ts';
@@ -42,7 +43,7 @@ interface VolumeData {
   readonly driverName: string;
   readonly volumeHandle: string;
   readonly volumeLifecycleMode: 'Persistent' | 'Ephemeral';
-  /** An attacher brought it here, and may take it away once nobody has it mounted. */
+  /** The volume was attached by a VolumeAttachment, and may be detached once no pod mounts it. */
   readonly attached: boolean;
 }
 
@@ -53,7 +54,7 @@ interface Secrets {
   readonly publish?: SecretReference | undefined;
 }
 
-/** What a driver was asked for a pod, to be asked again. */
+/** The arguments of a NodePublishVolume call, kept for republishing. */
 interface Publication {
   readonly name: string;
   readonly source: CsiSource;
@@ -62,14 +63,14 @@ interface Publication {
 
 const dataFile = 'vol_data.json';
 const draftFile = 'vol_data.json.new';
-/** No staging key: those have a slash. */
+/** The mutex key for `refreshUse`. Staging keys contain a slash, so it collides with none. */
 const IN_USE = 'in use';
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 export class CsiVolumes {
   readonly #options: CsiVolumesOptions;
-  /** A volume is staged for its first pod and unstaged after its last: never both at once. */
-  readonly #turns = new KeyedTurns();
+  /** Serializes staging for a volume's first pod with unstaging after its last. */
+  readonly #mutex = new KeyedMutex();
   /** Attachable volumes on this node, by upstream's unique names. */
   #inUse: ReadonlySet<string> = new Set();
   /** By the pod's uid and the path of the volume. */
@@ -83,9 +84,11 @@ export class CsiVolumes {
     return [...this.#inUse].sort();
   }
 
-  /** Reads from the notes which volumes are here. A look that began earlier must not have the last word. */
+  /**
+   * Recomputes `inUse` from the vol_data.json files. Serialized, so that an older scan cannot overwrite a newer one.
+   */
   refreshUse(): Promise<void> {
-    return this.#turns.run(IN_USE, () => this.#readUse());
+    return this.#mutex.run(IN_USE, () => this.#readUse());
   }
 
   async #readUse(): Promise<void> {
@@ -96,7 +99,7 @@ export class CsiVolumes {
     this.#inUse = found;
   }
 
-  /** undefined: the volume is of another kind. */
+  /** Undefined if the PersistentVolume is not a CSI volume. */
   async persistent(
     pod: Pod,
     { volume, readOnly }: ClaimedVolume,
@@ -109,20 +112,20 @@ export class CsiVolumes {
     return this.#publishFirst(pod, { name: volume.metadata?.name ?? '', source, secrets }, notOlderThanMs);
   }
 
-  /** Lets the driver make use of a volume that is larger than its claim knows, and tells the claim. */
+  /** Calls NodeExpandVolume if the volume is larger than its claim's status, and updates the claim. */
   async grow({ claim, volume, readOnly }: ClaimedVolume, path: string): Promise<void> {
     const source = persistentSource(volume, readOnly);
     const size = volume.spec?.capacity?.['storage'];
     const known = claim.status?.capacity?.['storage'];
     if (source === undefined || size === undefined || known === undefined) return;
     if (compareQuantities(size, known) <= 0) return;
-    const { driver, spell } = this.#driver(source.driver);
+    const { driver, driverPath } = this.#driver(source.driver);
     const data = { driverName: source.driver, volumeHandle: source.handle };
-    await this.#turns.run(stagingKey(data), async () =>
+    await this.#mutex.run(stagingKey(data), async () =>
       driver.expand({
         volumeId: source.handle,
-        volumePath: spell(path),
-        stagingTargetPath: (await driver.can('stage')) ? spell(this.#stagingPath(data)) : '',
+        volumePath: driverPath(path),
+        stagingTargetPath: (await driver.can('stage')) ? driverPath(this.#stagingPath(data)) : '',
         volumeCapability: capabilityOf(source),
         capacityRange: { requiredBytes: quantityValue(size) },
       }),
@@ -151,12 +154,12 @@ export class CsiVolumes {
     return this.#publishFirst(pod, { name, source, secrets: { publish } }, notOlderThanMs);
   }
 
-  /** Publishes a pod's volume anew where its driver wants that (`requiresRepublish`): the tokens it got have a short life. */
+  /** Publishes a volume again if its driver sets `requiresRepublish`, for example to renew its tokens. */
   async refresh(pod: Pod, path: string, notOlderThanMs: number): Promise<void> {
     const publication = this.#publications.get(pod.metadata?.uid ?? '')?.get(path);
     if (publication === undefined) return;
-    const description = await this.#options.objects.driver(publication.source.driver, notOlderThanMs);
-    if (description?.spec.requiresRepublish === true) await this.#publish(pod, publication, notOlderThanMs, true);
+    const csiDriver = await this.#options.objects.driver(publication.source.driver, notOlderThanMs);
+    if (csiDriver?.spec.requiresRepublish === true) await this.#publish(pod, publication, notOlderThanMs, true);
   }
 
   async #publishFirst(pod: Pod, publication: Publication, notOlderThanMs: number): Promise<HostVolume> {
@@ -175,8 +178,8 @@ export class CsiVolumes {
   ): Promise<HostVolume> {
     const { rootDirectory, objects } = this.#options;
     const registered = this.#driver(source.driver);
-    const description = await objects.driver(source.driver, notOlderThanMs);
-    const publishContext = source.isEphemeral ? {} : await this.#attachment(source, description, notOlderThanMs);
+    const csiDriver = await objects.driver(source.driver, notOlderThanMs);
+    const publishContext = source.isEphemeral ? {} : await this.#attachment(source, csiDriver, notOlderThanMs);
     const folder = podPaths(rootDirectory, pod.metadata?.uid ?? '').volume('csi', name);
     const target = join(folder, 'mount');
     const common = {
@@ -190,32 +193,32 @@ export class CsiVolumes {
       driverName: source.driver,
       volumeHandle: source.handle,
       volumeLifecycleMode: mode,
-      attached: !source.isEphemeral && description?.spec.attachRequired !== false,
+      attached: !source.isEphemeral && csiDriver?.spec.attachRequired !== false,
     };
-    await this.#turns.run(stagingKey(data), async () => {
-      await note(folder, data);
+    await this.#mutex.run(stagingKey(data), async () => {
+      await writeVolumeData(folder, data);
       await this.refreshUse();
       const stage = isStaged ? undefined : () => this.#secret(secrets.stage, 0);
       const staging = source.isEphemeral ? undefined : await this.#stage(registered, data, common, stage);
-      const tokens = await this.#tokens(pod, description?.spec.tokenRequests ?? []);
-      // Drivers log the context, and never secrets (KEP-5538).
-      const areSecret = description?.spec.serviceAccountTokenInSecrets === true;
+      const tokens = await this.#tokens(pod, csiDriver?.spec.tokenRequests ?? []);
+      // Drivers may log the volume context, but never secrets (KEP-5538).
+      const areSecret = csiDriver?.spec.serviceAccountTokenInSecrets === true;
       await registered.driver.publish({
         ...common,
-        stagingTargetPath: staging === undefined ? '' : registered.spell(staging),
-        targetPath: registered.spell(target),
+        stagingTargetPath: staging === undefined ? '' : registered.driverPath(staging),
+        targetPath: registered.driverPath(target),
         readonly: source.readOnly,
         secrets: { ...(await this.#secret(secrets.publish, notOlderThanMs)), ...(areSecret && tokens) },
         volumeContext: {
           ...source.attributes,
-          ...podAttributes(pod, description, source.isEphemeral),
+          ...podAttributes(pod, csiDriver, source.isEphemeral),
           ...(!areSecret && tokens),
         },
       });
     });
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
-    if (group !== undefined && changesGroup(source, description)) {
-      await giveToGroup(this.#options.run, target, { group, policy, readOnly: source.readOnly });
+    if (group !== undefined && changesGroup(source, csiDriver)) {
+      await applyFsGroup(this.#options.run, target, { group, policy, readOnly: source.readOnly });
     }
     const grows = !source.isEphemeral && (await registered.driver.can('expand'));
     // Upstream's rule: the mount's options tell whether its file system keeps SELinux labels.
@@ -226,18 +229,18 @@ export class CsiVolumes {
   #driver(name: string): RegisteredDriver {
     const registered = this.#options.registry.find(name);
     if (registered !== undefined) return registered;
-    // It may be starting, as this pod is.
+    // The driver may still be starting.
     throw new VolumePending(
       `kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: driver name ${name} not found in the list of registered CSI drivers`,
     );
   }
 
   /**
-   * @param secret what the driver needs for it; undefined when the volume is staged already
-   * @returns where it is staged; undefined if the driver does without
+   * @param secret reads the staging secret; undefined when the volume is staged already
+   * @returns the staging path; undefined if the driver does not stage
    */
   async #stage(
-    { driver, spell }: RegisteredDriver,
+    { driver, driverPath }: RegisteredDriver,
     data: VolumeData,
     common: Omit<Parameters<RegisteredDriver['driver']['stage']>[0], 'stagingTargetPath' | 'secrets'>,
     secret: (() => Promise<TextMap>) | undefined,
@@ -246,9 +249,9 @@ export class CsiVolumes {
     const path = this.#stagingPath(data);
     if (secret === undefined) return path;
     await mkdir(path, { recursive: true, mode: 0o750 });
-    await note(dirname(path), data);
-    // Drivers answer a repeated call with success; it also mends what a reboot has unmounted.
-    await driver.stage({ ...common, stagingTargetPath: spell(path), secrets: await secret() });
+    await writeVolumeData(dirname(path), data);
+    // The call is idempotent, and it restores a mount that a reboot removed.
+    await driver.stage({ ...common, stagingTargetPath: driverPath(path), secrets: await secret() });
     return path;
   }
 
@@ -257,13 +260,15 @@ export class CsiVolumes {
     return join(rootDirectory, 'plugins/kubernetes.io/csi', driverName, hash(volumeHandle), 'globalmount');
   }
 
-  /** What the attacher says of the volume on this node. Drivers need none only if their CSIDriver says so. */
+  /**
+   * The publish context from the VolumeAttachment. It is required unless the CSIDriver sets `attachRequired: false`.
+   */
   async #attachment(
     { driver, handle }: CsiSource,
-    description: Awaited<ReturnType<StorageObjects['driver']>>,
+    csiDriver: Awaited<ReturnType<StorageObjects['driver']>>,
     notOlderThanMs: number,
   ): Promise<TextMap> {
-    if (description?.spec.attachRequired === false) return {};
+    if (csiDriver?.spec.attachRequired === false) return {};
     const { objects, nodeName } = this.#options;
     const name = `csi-${hash(`${handle}${driver}${nodeName}`)}`;
     const attachment = await objects.attachment(name, notOlderThanMs);
@@ -289,38 +294,41 @@ export class CsiVolumes {
     if (requests.length === 0) return {};
     const tokens = await Promise.all(
       requests.map(async ({ audience, expirationSeconds = 3_600 }) => {
-        const wish = { audience: audience === '' ? undefined : audience, expirationSeconds };
-        return [audience, await this.#options.tokens.held(pod, wish)] as const;
+        const spec = { audience: audience === '' ? undefined : audience, expirationSeconds };
+        return [audience, await this.#options.tokens.tokenStatus(pod, spec)] as const;
       }),
     );
     return { 'csi.storage.k8s.io/serviceAccount.tokens': JSON.stringify(Object.fromEntries(tokens)) };
   }
 
-  /** Takes all CSI volumes back from a pod, and from the node those that no other pod has. @throws while a driver is away */
+  /**
+   * Unpublishes all CSI volumes of a pod, and unstages those that no other pod uses. @throws while a driver is
+   * unavailable
+   */
   async tearDown(podUid: string): Promise<void> {
     this.#publications.delete(podUid);
     const folder = podPaths(this.#options.rootDirectory, podUid).volume('csi', '');
     for (const name of await namesIn(folder)) {
       const own = join(folder, name);
-      const data = await noted(own);
-      // Nothing was asked of a driver before the note was there.
+      const data = await readVolumeData(own);
+      // The file is written before the first call to the driver, so without it there is nothing to undo.
       if (data === undefined) continue;
-      await this.#turns.run(stagingKey(data), async () => {
-        const { driver, spell } = this.#driver(data.driverName);
+      await this.#mutex.run(stagingKey(data), async () => {
+        const { driver, driverPath } = this.#driver(data.driverName);
         const target = join(own, 'mount');
-        await driver.unpublish(data.volumeHandle, spell(target));
-        await forget(own, target);
+        await driver.unpublish(data.volumeHandle, driverPath(target));
+        await removeVolumeData(own, target);
         const staging = this.#stagingPath(data);
-        if (data.volumeLifecycleMode === 'Ephemeral' || (await noted(dirname(staging))) === undefined) return;
+        if (data.volumeLifecycleMode === 'Ephemeral' || (await readVolumeData(dirname(staging))) === undefined) return;
         if (await this.#isPublished(data)) return;
-        await driver.unstage(data.volumeHandle, spell(staging));
-        await forget(dirname(staging), staging);
+        await driver.unstage(data.volumeHandle, driverPath(staging));
+        await removeVolumeData(dirname(staging), staging);
       });
       await this.refreshUse();
     }
   }
 
-  /** To any pod of this node. */
+  /** Whether any pod of this node has the volume. */
   async #isPublished({ driverName, volumeHandle }: VolumeData): Promise<boolean> {
     return (await this.#published()).some(
       (data) => data.driverName === driverName && data.volumeHandle === volumeHandle,
@@ -333,7 +341,7 @@ export class CsiVolumes {
     for (const uid of await namesIn(podsRoot(rootDirectory))) {
       const folder = podPaths(rootDirectory, uid).volume('csi', '');
       for (const name of await namesIn(folder)) {
-        const data = await noted(join(folder, name));
+        const data = await readVolumeData(join(folder, name));
         if (data !== undefined) found.push(data);
       }
     }
@@ -343,20 +351,20 @@ export class CsiVolumes {
 
 const stagingKey = ({ driverName, volumeHandle }: VolumeKey): string => `${driverName}/${volumeHandle}`;
 
-/** Others read it at any moment, and a kubelet may be killed: it is there as a whole or not at all. */
-async function note(folder: string, data: VolumeData): Promise<void> {
+/** Atomic, because the file is read concurrently and the kubelet may be killed. */
+async function writeVolumeData(folder: string, data: VolumeData): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o750 });
   await writeFile(join(folder, draftFile), JSON.stringify(data));
   await rename(join(folder, draftFile), join(folder, dataFile));
 }
 
-async function noted(folder: string): Promise<VolumeData | undefined> {
+async function readVolumeData(folder: string): Promise<VolumeData | undefined> {
   const text = await readFile(join(folder, dataFile), 'utf8').catch(unlessMissing);
   return text === undefined ? undefined : (JSON.parse(text) as VolumeData);
 }
 
-/** Removes folder and note; never anything inside a volume. */
-async function forget(folder: string, target: string): Promise<void> {
+/** Removes the directory and its vol_data.json, but never anything inside a volume. */
+async function removeVolumeData(folder: string, target: string): Promise<void> {
   if ((await mountsBelow(target)).length > 0) throw new VolumeError(`${target} is still mounted`);
   for (const name of [draftFile, dataFile]) await rm(join(folder, name), { force: true });
   await rmdir(target).catch(unlessMissing);

@@ -1,4 +1,5 @@
-// A CSI driver on this node, as far as a kubelet speaks to it.
+// The client for a CSI driver's Node service.
+// Upstream: pkg/volume/csi/csi_client.go.
 import type { Clock } from '@wherry/daemon';
 import { type Method, PluginClient } from '../../plugins/plugin-client.ts';
 import {
@@ -28,7 +29,7 @@ const methods = {
 
 /** Upstream's csiTimeout. */
 const volumeMsMax = 120_000;
-const questionMsMax = 15_000;
+const queryMsMax = 15_000;
 /** Some of NodeServiceCapability: STAGE_UNSTAGE_VOLUME, EXPAND_VOLUME. */
 const capabilities = { stage: 1, expand: 3 };
 
@@ -41,17 +42,17 @@ export class CsiDriver implements Disposable {
   }
 
   info(): Promise<NodeInfo> {
-    return this.#client.call(methods.info, {}, questionMsMax);
+    return this.#client.call(methods.info, {}, queryMsMax);
   }
 
-  /** `stage`: volumes are made ready on the node once, before pods get them. */
-  async can(what: keyof typeof capabilities): Promise<boolean> {
+  /** Whether the driver has a node capability. The list is read once. */
+  async can(capability: keyof typeof capabilities): Promise<boolean> {
     if (this.#capabilities === undefined) {
       type Answer = { readonly capabilities: readonly { readonly rpc?: { readonly type: number } }[] };
-      const answer = await this.#client.call<Answer>(methods.capabilities, {}, questionMsMax);
+      const answer = await this.#client.call<Answer>(methods.capabilities, {}, queryMsMax);
       this.#capabilities = new Set(answer.capabilities.flatMap(({ rpc }) => rpc?.type ?? []));
     }
-    return this.#capabilities.has(capabilities[what]);
+    return this.#capabilities.has(capabilities[capability]);
   }
 
   async stage(request: StageRequest): Promise<void> {
@@ -81,8 +82,11 @@ export class CsiDriver implements Disposable {
 
 const registration = 'pluginregistration.Registration';
 
-/** Asks a socket in the registration folder who is behind it, and tells it what became of that. */
-export async function greetPlugin(
+/**
+ * The plugin registration handshake: calls GetInfo, runs `accept`, and reports the result with
+ * NotifyRegistrationStatus.
+ */
+export async function registerPlugin(
   socketPath: string,
   clock: Clock,
   accept: (info: PluginInfo) => Promise<void>,
@@ -94,13 +98,13 @@ export async function greetPlugin(
     request: 'RegistrationStatus',
     response: 'Nothing',
   };
-  const info = await client.call<PluginInfo>(getInfo, {}, questionMsMax);
+  const info = await client.call<PluginInfo>(getInfo, {}, queryMsMax);
   try {
     await accept(info);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    await client.call(notify, { pluginRegistered: false, error: reason }, questionMsMax);
+    await client.call(notify, { pluginRegistered: false, error: reason }, queryMsMax);
     throw error;
   }
-  await client.call(notify, { pluginRegistered: true, error: '' }, questionMsMax);
+  await client.call(notify, { pluginRegistered: true, error: '' }, queryMsMax);
 }

@@ -1,5 +1,4 @@
-// The messages of the Container Storage Interface (v1) and of the kubelet's plugin registration that a node needs: names,
-// numbers and types of their fields.
+// The messages of the Container Storage Interface (v1) and of plugin registration that a kubelet needs.
 import { MessageSet, type Messages } from '../../plugins/message-set.ts';
 
 const csi: Messages = {

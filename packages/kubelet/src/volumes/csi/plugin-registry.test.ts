@@ -75,7 +75,7 @@ afterEach(async () => {
   await rm(rootDirectory, { recursive: true, force: true });
 });
 
-it('finds a driver, tells it so, and notices when it goes', async () => {
+it('registers a driver, notifies it, and notices its removal', async () => {
   await until('a node without drivers says so', () => published.length === 1);
   const info = { type: 'CSIPlugin', name: 'd', supportedVersions: ['1.0.0'] };
   const endpoint = join(rootDirectory, 'csi.sock');
@@ -112,7 +112,7 @@ it('finds a driver, tells it so, and notices when it goes', async () => {
   await until('the driver is registered', () => told.length === 1 && registry.find('d') !== undefined, 30_000);
   expect(told).toEqual([{ pluginRegistered: true, error: '' }]);
   expect(registry.find('d')?.info).toMatchObject({ nodeId: 'id', accessibleTopology: { segments: { rack: '1' } } });
-  // A new socket often gets the number of the one that has just gone.
+  // A new socket often reuses the inode number of the removed one.
   first.forceShutdown();
   await rm(socket, { force: true });
   const second = await register();

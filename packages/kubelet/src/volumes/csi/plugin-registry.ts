@@ -1,4 +1,5 @@
-// Finds CSI drivers: each puts a socket into the registration folder, and takes it away when it ends.
+// Discovers CSI drivers by their sockets in the registration directory.
+// Upstream: pkg/kubelet/pluginmanager/pluginwatcher/plugin_watcher.go.
 
 import { watch } from 'node:fs';
 import { mkdir, readdir, stat } from 'node:fs/promises';
@@ -14,32 +15,32 @@ export interface RegisteredDriver {
   readonly name: string;
   readonly driver: CsiDriver;
   readonly info: NodeInfo;
-  /** A path of this node as the driver sees it. */
-  readonly spell: (path: string) => string;
+  /** Converts a node path to the path that the driver sees. */
+  readonly driverPath: (path: string) => string;
 }
 
 export interface PluginRegistryOptions {
   readonly rootDirectory: string;
-  /** Tells the API which drivers there are. @throws while it cannot */
+  /** Writes the list of drivers to the API. @throws when that fails */
   readonly publish: (drivers: readonly RegisteredDriver[]) => Promise<void>;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
 }
 
-/** Hints come from the kernel; whatever they miss is found by then. */
-const lookMs = 10_000;
+/** Interval of the periodic scan, which finds what inotify missed. */
+const scanMs = 10_000;
 const settleMs = 100;
-/** First; then twice as long each time, up to `lookMs`: a driver that was killed leaves its socket for good. */
+/** The first retry delay. It doubles up to `scanMs`, because a killed driver leaves its socket behind forever. */
 const retryMs = 1_000;
 
 export class PluginRegistry {
   readonly #options: PluginRegistryOptions;
   readonly #folder: string;
-  /** By socket in the registration folder, with the one that was greeted: a driver that restarts makes a new one. */
+  /** By socket path. `file` identifies the socket that registered, since a restarted driver creates a new one. */
   readonly #sockets = new Map<string, { readonly file: string; readonly registered: RegisteredDriver | undefined }>();
   #hint = new AbortController();
-  /** Also a node without drivers says so, once. */
+  /** A node without drivers also publishes its CSINode, once. */
   #isPublished = false;
 
   constructor(options: PluginRegistryOptions) {
@@ -55,7 +56,9 @@ export class PluginRegistry {
     const { scope, logger } = this.#options;
     await mkdir(this.#folder, { recursive: true, mode: 0o750 });
     const watcher = watch(this.#folder, () => this.#hint.abort());
-    watcher.on('error', (error) => logger.warn({ err: error }, 'no news of plugins: they are found a little later'));
+    watcher.on('error', (error) =>
+      logger.warn({ err: error }, 'cannot watch the plugin directory, relying on periodic scans'),
+    );
     scope.onClose(() => watcher.close());
     scope.run('plugins', (signal) => this.#follow(signal));
   }
@@ -69,21 +72,21 @@ export class PluginRegistry {
     let failures = 0;
     while (!signal.aborted) {
       this.#hint = new AbortController();
-      const allIsWell = await this.#look().catch((error: unknown) => {
-        // At first the node itself has yet to register.
-        logger[isNotFound(error) ? 'debug' : 'warn']({ err: error }, 'cannot tell which plugins there are');
+      const allRegistered = await this.#scan().catch((error: unknown) => {
+        // At startup the Node object may not exist yet.
+        logger[isNotFound(error) ? 'debug' : 'warn']({ err: error }, 'cannot sync the list of plugins');
         return false;
       });
-      const waitMs = allIsWell ? lookMs : exponentialBackoffMs(retryMs, lookMs, failures);
-      failures = allIsWell ? 0 : failures + 1;
+      const waitMs = allRegistered ? scanMs : exponentialBackoffMs(retryMs, scanMs, failures);
+      failures = allRegistered ? 0 : failures + 1;
       await pause(clock, waitMs, AbortSignal.any([signal, this.#hint.signal]));
-      // Several changes come together, and a socket is there a moment before anybody listens.
+      // Changes come in bursts, and a socket exists shortly before its server listens.
       await pause(clock, settleMs, signal);
     }
   }
 
-  /** @returns whether everybody who is there is registered */
-  async #look(): Promise<boolean> {
+  /** @returns whether all sockets are registered */
+  async #scan(): Promise<boolean> {
     const { logger, publish } = this.#options;
     const found = await this.#find();
     for (const [path, { file, registered }] of this.#sockets) {
@@ -91,42 +94,42 @@ export class PluginRegistry {
       registered?.driver[Symbol.dispose]();
       this.#sockets.delete(path);
       this.#isPublished = false;
-      logger.info({ socket: path, driver: registered?.name }, 'a plugin has gone');
+      logger.info({ socket: path, driver: registered?.name }, 'a plugin was removed');
     }
-    let allIsWell = true;
+    let allRegistered = true;
     for (const [path, file] of found) {
       if (this.#sockets.has(path)) continue;
       try {
-        this.#sockets.set(path, { file, registered: await this.#greet(path) });
+        this.#sockets.set(path, { file, registered: await this.#register(path) });
         this.#isPublished = true;
       } catch (error) {
-        allIsWell = false;
+        allRegistered = false;
         logger.warn({ err: error, socket: path }, 'cannot register a plugin, will try again');
       }
     }
     if (!this.#isPublished) await publish(this.#drivers());
     this.#isPublished = true;
-    return allIsWell;
+    return allRegistered;
   }
 
-  /** Sockets by path, each with what tells it from its successor: the number of a file that has gone is given again. */
+  /** The identity of each socket, by path. It includes the birth time, because inode numbers are reused. */
   async #find(): Promise<ReadonlyMap<string, string>> {
     const found = new Map<string, string>();
     for (const entry of await readdir(this.#folder, { recursive: true, withFileTypes: true })) {
       if (!entry.isSocket()) continue;
       const path = join(entry.parentPath, entry.name);
-      const facts = await stat(path).catch(() => undefined);
-      if (facts !== undefined) found.set(path, `${facts.ino} ${facts.birthtimeMs}`);
+      const stats = await stat(path).catch(() => undefined);
+      if (stats !== undefined) found.set(path, `${stats.ino} ${stats.birthtimeMs}`);
     }
     return found;
   }
 
-  async #greet(path: string): Promise<RegisteredDriver | undefined> {
+  async #register(path: string): Promise<RegisteredDriver | undefined> {
     const { clock, logger, publish, rootDirectory } = this.#options;
-    // Most nodes have no plugin, and the libraries for them are large.
-    const { CsiDriver, greetPlugin } = await import('./driver.ts');
+    // Loaded on demand: most nodes have no plugin, and the gRPC libraries are large.
+    const { CsiDriver, registerPlugin } = await import('./driver.ts');
     let registered: RegisteredDriver | undefined;
-    await greetPlugin(path, clock, async ({ type, name, endpoint, supportedVersions }) => {
+    await registerPlugin(path, clock, async ({ type, name, endpoint, supportedVersions }) => {
       if (type !== 'CSIPlugin') throw new Error(`no handler registered for plugin type: ${type} at socket ${path}`);
       if (!supportedVersions.some((version) => /^v?1\./.test(version))) {
         throw new Error(`driver ${name} supports ${supportedVersions.join(', ')}, and not version 1 of CSI`);
@@ -136,7 +139,7 @@ export class PluginRegistry {
       try {
         const info = await driver.info();
         if (info.nodeId === '') throw new Error(`driver ${name} has no id for this node`);
-        registered = { name, driver, info, spell: (one) => pathForPlugin(one, rootDirectory, own) };
+        registered = { name, driver, info, driverPath: (nodePath) => pathForPlugin(nodePath, rootDirectory, own) };
         await publish([...this.#drivers().filter((other) => other.name !== name), registered]);
         logger.info({ driver: name, nodeId: info.nodeId }, 'a CSI driver has registered');
       } catch (error) {

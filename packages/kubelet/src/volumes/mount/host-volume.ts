@@ -1,12 +1,12 @@
-/** A volume as it lies on this node. */
+/** A volume that is set up on this node. */
 export interface HostVolume {
   readonly path: string;
   readonly kind: 'files' | 'device';
-  /** Whatever the container asks for. */
+  /** Forces a read-only mount, whatever the container requests. */
   readonly readOnly: boolean;
-  /** Its driver wants to be called when the volume behind it has grown. */
+  /** Its CSI driver supports NodeExpandVolume. */
   readonly grows?: boolean;
-  /** It is mounted as it has to be: told anything of its own, the engine would forget the rest. */
+  /** The host mount already has the right options. The engine would drop them if it were given options of its own. */
   readonly keepsOptions?: boolean;
   /** Its files get the SELinux label of the container that mounts it. Never those of hostPath, NFS or an image. */
   readonly relabel?: boolean;

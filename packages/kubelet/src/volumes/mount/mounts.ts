@@ -1,4 +1,4 @@
-// Mounts of the kubelet's own. What is mounted is read from the kernel each time: nothing to forget or to lose.
+// Mounts and unmounts. The mount table is read from the kernel each time, so there is no state to lose.
 import { readFile } from 'node:fs/promises';
 import { CommandError, type RunCommand } from '../../host/commands.ts';
 import { type MountEntry, mountAt, parseMountTable } from '../../host/plan/mount-table.ts';
@@ -7,7 +7,7 @@ export async function mountTable(): Promise<readonly MountEntry[]> {
   return parseMountTable(await readFile('/proc/self/mountinfo', 'utf8'));
 }
 
-/** Mount points at or below a path, deepest first; one that is mounted over counts as often. */
+/** Mount points at or below a path, deepest first. A point with stacked mounts appears once for each. */
 export async function mountsBelow(path: string): Promise<readonly string[]> {
   return (await mountTable())
     .map(({ point }) => point)
@@ -15,17 +15,17 @@ export async function mountsBelow(path: string): Promise<readonly string[]> {
     .sort((left, right) => right.length - left.length);
 }
 
-/** Mounts a tmpfs unless one is there. Swap or not is the kernel's affair. */
+/** Mounts a tmpfs unless something is mounted at the path. The kernel may swap it. */
 export async function mountTmpfs(run: RunCommand, path: string, sizeBytes: number | undefined): Promise<void> {
   if ((await mountsBelow(path)).includes(path)) return;
   const options = sizeBytes === undefined ? [] : ['-o', `size=${sizeBytes}`];
   await run('mount', ['-t', 'tmpfs', ...options, 'tmpfs', path]);
 }
 
-/** What pods mount below the path is seen by others there: on hosts that share no mounts the path becomes one that does. */
+/** Makes the path a shared mount if it is not on one, so that mounts below it propagate between pods and the node. */
 export async function shareMounts(run: RunCommand, path: string): Promise<void> {
   if (mountAt(await mountTable(), path)?.shared === true) return;
-  // With all that is mounted below: secrets of running pods lie on a tmpfs there.
+  // Recursive, because the secrets of running pods are on a tmpfs below the path.
   await run('mount', ['--rbind', path, path]);
   await run('mount', ['--make-rshared', path]);
 }
@@ -34,12 +34,12 @@ export async function unmountBelow(run: RunCommand, path: string): Promise<void>
   for (const point of await mountsBelow(path)) await unmount(run, point);
 }
 
-/** Also what is waiting for a server or program that does not answer: it is told not to. */
+/** Retries with --force if the unmount hangs on an unresponsive server. */
 export async function unmount(run: RunCommand, point: string): Promise<void> {
   try {
     await run('umount', [point]);
   } catch (error) {
-    if (!(error instanceof CommandError && error.isLate)) throw error;
+    if (!(error instanceof CommandError && error.timedOut)) throw error;
     await run('umount', ['--force', point]);
   }
 }

@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runCommand } from '../../host/commands.ts';
-import { giveToGroup } from './ownership.ts';
+import { applyFsGroup } from './ownership.ts';
 
 const wish = { group: 1234, policy: undefined, readOnly: false };
 
-/** Only root gives files away. */
-describe.runIf(process.getuid?.() === 0)('giveToGroup', () => {
+/** Only root may change ownership. */
+describe.runIf(process.getuid?.() === 0)('applyFsGroup', () => {
   let root: string;
   let volume: string;
   let outside: string;
@@ -25,9 +25,9 @@ describe.runIf(process.getuid?.() === 0)('giveToGroup', () => {
   });
   afterEach(() => rm(root, { recursive: true }));
 
-  it('gives all files, and nothing that links lead to', async () => {
+  it('changes all files, but no symlink targets', async () => {
     await symlink(outside, join(volume, 'link'));
-    await giveToGroup(runCommand, volume, wish);
+    await applyFsGroup(runCommand, volume, wish);
     const shown = async (path: string) => {
       const { gid, mode } = await stat(path);
       return [gid, mode & 0o2770];
@@ -44,7 +44,7 @@ describe.runIf(process.getuid?.() === 0)('giveToGroup', () => {
     const container = spawn(process.execPath, ['-e', swap]);
     await once(container, 'spawn');
     try {
-      for (let round = 0; round < 100; round++) await giveToGroup(runCommand, volume, wish).catch(() => undefined);
+      for (let round = 0; round < 100; round++) await applyFsGroup(runCommand, volume, wish).catch(() => undefined);
     } finally {
       container.kill('SIGKILL');
       await once(container, 'exit');

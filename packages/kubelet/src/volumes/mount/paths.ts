@@ -1,4 +1,4 @@
-// Where a pod's files lie, in upstream's layout.
+// The paths of a pod's files, in upstream's layout.
 import { join } from 'node:path';
 
 export interface PodPaths {
@@ -8,7 +8,7 @@ export interface PodPaths {
   readonly volumes: string;
   volume(plugin: string, name: string): string;
   terminationLog(container: string, attempt: number): string;
-  /** Where the part of a volume is mounted for a container's mount with this index. */
+  /** The bind mount of a subPath, for the container's volume mount with this index. */
   subPath(volume: string, container: string, index: number): string;
 }
 
@@ -30,7 +30,7 @@ export function podPaths(rootDirectory: string, podUid: string): PodPaths {
   };
 }
 
-/** Volumes that hold secrets lie in memory, below one tmpfs of the kubelet's. */
+/** Volumes that may hold secrets are below this directory, which is one tmpfs for the whole kubelet. */
 export function secretRoot(rootDirectory: string): string {
   return join(rootDirectory, 'memory');
 }

@@ -8,7 +8,7 @@ import { runCommand } from '../../host/commands.ts';
 import { unmountBelow } from './mounts.ts';
 import { mountSubPath } from './sub-path.ts';
 
-/** Mounting takes rights that not everybody who runs the tests has. */
+/** Mounting needs privileges that a test run may lack. */
 const mayMount = (() => {
   try {
     execFileSync('unshare', ['--mount', 'true'], { stdio: 'ignore' });

@@ -1,5 +1,6 @@
-// Parts of volumes (subPath). Containers that write to a volume may put links in it, at any moment: a path that was looked
-// at must not be opened by its name again, or a pod could reach the node's files.
+// subPath mounts. Containers can create symlinks in a volume at any time, so a checked path must never be opened by
+// name again: a pod could reach the node's files that way.
+// Upstream: pkg/volume/util/subpath/subpath_linux.go.
 import { constants } from 'node:fs';
 import { chmod, type FileHandle, mkdir, open, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
@@ -7,18 +8,18 @@ import type { RunCommand } from '../../host/commands.ts';
 import { ContainerConfigError } from '../../podspec/environment.ts';
 import { unmountBelow } from './mounts.ts';
 
-/** Linux's O_PATH, which Node does not name: opens without a right to read, and without side effects. */
+/** Linux's O_PATH, which Node does not export. It opens a file without read permission or side effects. */
 export const openPath = 0o10000000;
 
 /**
- * Mounts a part of the volume at `target`, where nobody but the kubelet can change it, and returns that. Missing
- * directories are made with the mode of the volume's top.
- * @throws ContainerConfigError when the part lies outside the volume
+ * Bind-mounts a path within the volume at `target`, which only the kubelet can change, and returns `target`. Missing
+ * directories are created with the mode of the volume's root.
+ * @throws ContainerConfigError when the path leads out of the volume
  */
 export async function mountSubPath(run: RunCommand, volume: string, sub: string, target: string): Promise<string> {
-  const top = await realpath(volume);
-  const wanted = await resolveInside(top, sub);
-  const part = await openInside(top, namesOf(wanted, top), sub);
+  const root = await realpath(volume);
+  const wanted = await resolveInside(root, sub);
+  const part = await openInside(root, namesOf(wanted, root), sub);
   try {
     const isFolder = (await part.stat()).isDirectory();
     await clear(run, target);
@@ -27,7 +28,7 @@ export async function mountSubPath(run: RunCommand, volume: string, sub: string,
       await mkdir(dirname(target), { recursive: true });
       await writeFile(target, '');
     }
-    // By the open file, not by its name; mount(8) would look that up again if it were let.
+    // Mounts the open descriptor. Without --no-canonicalize, mount(8) would resolve it to a name again.
     await run('mount', ['--no-canonicalize', '--bind', `/proc/${process.pid}/fd/${part.fd}`, target]);
     return target;
   } finally {
@@ -35,7 +36,7 @@ export async function mountSubPath(run: RunCommand, volume: string, sub: string,
   }
 }
 
-/** What a container that ran before had there may be gone from the volume since. */
+/** Removes the previous container's mount, whose source may have been deleted from the volume. */
 async function clear(run: RunCommand, target: string): Promise<void> {
   await unmountBelow(run, target);
   await rm(target, { recursive: true, force: true });
@@ -44,44 +45,44 @@ async function clear(run: RunCommand, target: string): Promise<void> {
 const leavesVolume = (sub: string): ContainerConfigError =>
   new ContainerConfigError(`failed to prepare subPath for volumeMount: subPath "${sub}" is outside its volume`);
 
-/** The path without links, as things are now; what is missing is made. */
-async function resolveInside(top: string, sub: string): Promise<string> {
-  const isInside = (path: string): boolean => path === top || path.startsWith(top === sep ? sep : top + sep);
-  const wanted = join(top, sub);
+/** Resolves the path's current symlinks, and creates missing directories. */
+async function resolveInside(root: string, sub: string): Promise<string> {
+  const isInside = (path: string): boolean => path === root || path.startsWith(root === sep ? sep : root + sep);
+  const wanted = join(root, sub);
   if (!isInside(wanted)) throw leavesVolume(sub);
   const missing: string[] = [];
   for (let path = wanted; ; path = dirname(path)) {
     const found = await realpath(path).catch(unlessMissing);
-    if (found === undefined && path !== top) {
+    if (found === undefined && path !== root) {
       missing.unshift(path.slice(dirname(path).length + 1));
       continue;
     }
     if (found === undefined || !isInside(found)) throw leavesVolume(sub);
     if (missing.length === 0) return found;
-    return makeFolders(top, found, missing, sub);
+    return makeFolders(root, found, missing, sub);
   }
 }
 
-async function makeFolders(top: string, from: string, names: readonly string[], sub: string): Promise<string> {
-  const { mode } = await stat(top);
-  let path = from;
+async function makeFolders(root: string, existing: string, names: readonly string[], sub: string): Promise<string> {
+  const { mode } = await stat(root);
+  let path = existing;
   for (const name of names) {
-    // Made through the open parent, so that nobody can put a link in its place.
-    const parent = await openInside(top, namesOf(path, top), sub);
+    // Created through the parent's descriptor, so that the parent cannot be swapped for a symlink.
+    const parent = await openInside(root, namesOf(path, root), sub);
     const isNew = await makeFolder(`/proc/self/fd/${parent.fd}/${name}`).finally(() => parent.close());
     path = join(path, name);
     if (!isNew) continue;
-    // By its name it may be a link by now, and the mode would be given to a file of the node's.
-    const made = await openInside(top, namesOf(path, top), sub);
+    // The name may be a symlink by now, and chmod by name would then change a file of the node.
+    const made = await openInside(root, namesOf(path, root), sub);
     await chmod(`/proc/self/fd/${made.fd}`, mode & 0o7777).finally(() => made.close());
   }
   return path;
 }
 
-export const namesOf = (path: string, top: string): readonly string[] =>
-  path.slice(top.length).split(sep).filter(Boolean);
+export const namesOf = (path: string, root: string): readonly string[] =>
+  path.slice(root.length).split(sep).filter(Boolean);
 
-/** @returns false if there is something: a folder of another pod's making, or a link, as opening it will tell */
+/** @returns false if the name exists: another pod's directory, or a symlink that opening it will detect */
 async function makeFolder(path: string): Promise<boolean> {
   try {
     await mkdir(path);
@@ -92,9 +93,12 @@ async function makeFolder(path: string): Promise<boolean> {
   }
 }
 
-/** Opens step by step from the top; any link on the way has come since the path was resolved. */
-export async function openInside(top: string, names: readonly string[], sub: string): Promise<FileHandle> {
-  let handle = await open(top, openPath | constants.O_NOFOLLOW | constants.O_DIRECTORY);
+/**
+ * Opens one segment at a time from the volume's root. A symlink on the way was created after the path was resolved, and
+ * is rejected.
+ */
+export async function openInside(root: string, names: readonly string[], sub: string): Promise<FileHandle> {
+  let handle = await open(root, openPath | constants.O_NOFOLLOW | constants.O_DIRECTORY);
   for (const name of names) {
     const parent = handle;
     try {

@@ -25,7 +25,7 @@ describe('readVolumeFile', () => {
     expect(await readVolumeFile(volume, 'a/none')).toBeUndefined();
   });
 
-  it('reads nothing of the node, and waits for nobody', async () => {
+  it('reads no file of the node, and never blocks', async () => {
     await symlink('../secret', join(volume, 'out'));
     execFileSync('mkfifo', [join(volume, 'pipe')]);
     await expect(readVolumeFile(volume, 'out')).rejects.toThrow('outside its volume');

@@ -7,20 +7,22 @@ import { namesOf, openInside, unlessMissing } from './sub-path.ts';
 const bytesMax = 1 << 20;
 
 /**
- * A file that a container left in a volume; undefined when there is none. Links are followed as long as they stay inside.
- * @throws ContainerConfigError for what lies outside, is no file, or is larger than a mebibyte
+ * Reads a file that a container wrote to a volume; undefined if it does not exist. Symlinks are followed within the
+ * volume.
+ * @throws ContainerConfigError if it is outside the volume, not a regular file, or larger than 1 MiB
  */
 export async function readVolumeFile(volume: string, path: string): Promise<string | undefined> {
-  const top = await realpath(volume);
-  const found = await realpath(join(top, path)).catch(unlessMissing);
+  const root = await realpath(volume);
+  const found = await realpath(join(root, path)).catch(unlessMissing);
   if (found === undefined) return undefined;
-  if (!found.startsWith(`${top}/`)) throw refusal(path, 'it is outside its volume');
-  const handle = await openInside(top, namesOf(found, top), path);
+  if (!found.startsWith(`${root}/`)) throw readError(path, 'it is outside its volume');
+  const handle = await openInside(root, namesOf(found, root), path);
   try {
     const { size, isFile } = await handle.stat().then((stat) => ({ size: stat.size, isFile: stat.isFile() }));
-    if (!isFile) throw refusal(path, 'it is not a regular file');
-    if (size > bytesMax) throw refusal(path, `it is larger than ${bytesMax} bytes`);
-    // The handle only names the file; opening a pipe to read it could take forever, and by now it cannot be one.
+    if (!isFile) throw readError(path, 'it is not a regular file');
+    if (size > bytesMax) throw readError(path, `it is larger than ${bytesMax} bytes`);
+    // An O_PATH handle cannot be read, so the file is reopened. Opening a pipe could block forever, which the check
+    // above rules out.
     const content = await open(`/proc/self/fd/${handle.fd}`, constants.O_RDONLY);
     try {
       const { buffer, bytesRead } = await content.read(Buffer.alloc(size), 0, size, 0);
@@ -33,5 +35,5 @@ export async function readVolumeFile(volume: string, path: string): Promise<stri
   }
 }
 
-const refusal = (path: string, why: string): ContainerConfigError =>
-  new ContainerConfigError(`cannot read environment variables from file "${path}": ${why}`);
+const readError = (path: string, reason: string): ContainerConfigError =>
+  new ContainerConfigError(`cannot read environment variables from file "${path}": ${reason}`);

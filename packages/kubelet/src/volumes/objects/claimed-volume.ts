@@ -1,4 +1,4 @@
-// The persistent volume behind a pod's claim, if the pod may have it here and now.
+// Resolves a pod's claim to its PersistentVolume, and checks that the pod may use it on this node.
 import {
   claimNameOf,
   foreignClaimProblem,
@@ -18,7 +18,7 @@ export interface ClaimedVolume {
   readonly readOnly: boolean;
 }
 
-/** undefined: the volume needs no claim. @throws VolumeError with upstream's words while the pod has to wait */
+/** Undefined for a volume without a claim. @throws VolumeError with upstream's message while the pod has to wait */
 export async function claimedVolume(
   pod: Pod,
   volume: Volume,

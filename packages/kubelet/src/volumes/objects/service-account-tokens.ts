@@ -1,16 +1,18 @@
-// Tokens for projected volumes, one for each pod, account and audience; renewed when 80 % of their life is over.
+// Service account tokens for projected volumes, cached for each pod, account and audience, and renewed after 80 % of
+// their lifetime.
+// Upstream: pkg/kubelet/token/token_manager.go.
 import { type ApiObject, type Pod, type Resource, resources, type TokenRequest } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { withDeadline } from '../../concurrency/deadline.ts';
 
-export interface TokenWish {
+export interface TokenSpec {
   readonly audience: string | undefined;
   readonly expirationSeconds: number;
 }
 
-interface Held {
+interface CachedToken {
   readonly token: string;
   readonly renewAtMs: number;
   readonly expiresAtMs: number;
@@ -20,14 +22,14 @@ const lifeShare = 0.8;
 /** However long a token lives, it is renewed daily (upstream). */
 const ageMsMax = 24 * 3_600_000;
 const jitterMsMax = 10_000;
-/** An API server that takes longer is as good as away. */
-const answerMsMax = 5_000;
+/** After this time the API server counts as unreachable. */
+const requestMsMax = 5_000;
 
 export class ServiceAccountTokens {
   readonly #client: ApiClient;
   readonly #clock: Clock;
   readonly #random: Random;
-  readonly #held = new Map<string, Map<string, Held>>();
+  readonly #cached = new Map<string, Map<string, CachedToken>>();
 
   constructor(client: ApiClient, clock: Clock, random: Random) {
     this.#client = client;
@@ -35,47 +37,50 @@ export class ServiceAccountTokens {
     this.#random = random;
   }
 
-  /** The pod's token; a new one when it is due. An old one that still lives serves while the API server is away. */
-  async token(pod: Pod, wish: TokenWish): Promise<string> {
-    return (await this.#current(pod, wish)).token;
+  /** The pod's token, renewed if due. An unexpired one is reused while the API server is unreachable. */
+  async token(pod: Pod, spec: TokenSpec): Promise<string> {
+    return (await this.#current(pod, spec)).token;
   }
 
-  /** The same with its end, as the API tells it. */
-  async held(pod: Pod, wish: TokenWish): Promise<{ readonly token: string; readonly expirationTimestamp: string }> {
-    const { token, expiresAtMs } = await this.#current(pod, wish);
+  /** The token with its expiration time, as in a TokenRequest's status. */
+  async tokenStatus(
+    pod: Pod,
+    spec: TokenSpec,
+  ): Promise<{ readonly token: string; readonly expirationTimestamp: string }> {
+    const { token, expiresAtMs } = await this.#current(pod, spec);
     return { token, expirationTimestamp: rfc3339(expiresAtMs) };
   }
 
-  async #current(pod: Pod, wish: TokenWish): Promise<Held> {
+  async #current(pod: Pod, spec: TokenSpec): Promise<CachedToken> {
     const uid = pod.metadata?.uid ?? '';
-    const key = JSON.stringify([pod.spec?.serviceAccountName, wish.audience, wish.expirationSeconds]);
-    const ofPod = this.#held.get(uid) ?? new Map<string, Held>();
-    this.#held.set(uid, ofPod);
-    const held = ofPod.get(key);
+    const key = JSON.stringify([pod.spec?.serviceAccountName, spec.audience, spec.expirationSeconds]);
+    const ofPod = this.#cached.get(uid) ?? new Map<string, CachedToken>();
+    this.#cached.set(uid, ofPod);
+    const cached = ofPod.get(key);
     const nowMs = this.#clock.now();
-    if (held !== undefined && nowMs < held.renewAtMs) return held;
+    if (cached !== undefined && nowMs < cached.renewAtMs) return cached;
     try {
-      const fresh = await this.#request(pod, wish, nowMs);
+      const fresh = await this.#request(pod, spec, nowMs);
       ofPod.set(key, fresh);
       return fresh;
     } catch (error) {
-      if (held === undefined || nowMs >= held.expiresAtMs) throw error;
-      return held;
+      if (cached === undefined || nowMs >= cached.expiresAtMs) throw error;
+      return cached;
     }
   }
 
   forget(podUid: string): void {
-    this.#held.delete(podUid);
+    this.#cached.delete(podUid);
   }
 
-  async #request(pod: Pod, wish: TokenWish, nowMs: number): Promise<Held> {
+  async #request(pod: Pod, spec: TokenSpec, nowMs: number): Promise<CachedToken> {
     const account = pod.spec?.serviceAccountName ?? 'default';
     const request: TokenRequest = {
       apiVersion: 'authentication.k8s.io/v1',
       kind: 'TokenRequest',
       spec: {
-        audiences: wish.audience === undefined ? [] : [wish.audience],
-        expirationSeconds: wish.expirationSeconds,
+        audiences: spec.audience === undefined ? [] : [spec.audience],
+        expirationSeconds: spec.expirationSeconds,
         boundObjectRef: {
           apiVersion: 'v1',
           kind: 'Pod',
@@ -86,14 +91,14 @@ export class ServiceAccountTokens {
     };
     const accounts = resources.serviceaccounts as Resource<ApiObject>;
     const namespace = pod.metadata?.namespace ?? 'default';
-    const answer = (await withDeadline(this.#clock, answerMsMax, undefined, (signal) =>
+    const answer = (await withDeadline(this.#clock, requestMsMax, undefined, (signal) =>
       this.#client.create(accounts, request, { namespace, name: account, subresource: 'token', signal }),
     )) as TokenRequest;
     const token = answer.status?.token;
     if (token === undefined)
       throw new Error(`the API server answered a token request for "${account}" without a token`);
     const expiresAtMs = Date.parse(answer.status?.expirationTimestamp ?? '');
-    const lifeMs = Number.isNaN(expiresAtMs) ? wish.expirationSeconds * 1000 : expiresAtMs - nowMs;
+    const lifeMs = Number.isNaN(expiresAtMs) ? spec.expirationSeconds * 1000 : expiresAtMs - nowMs;
     const renewInMs = Math.min(lifeMs * lifeShare, ageMsMax) - this.#random.next() * Math.min(jitterMsMax, lifeMs / 10);
     return { token, renewAtMs: nowMs + renewInMs, expiresAtMs: nowMs + lifeMs };
   }

@@ -1,4 +1,4 @@
-// What the API says of the storage behind a pod's volumes. The API server lets a node read only what its own pods use.
+// Reads the API objects behind a pod's volumes. The Node authorizer allows a node only those that its pods use.
 import {
   type CSIDriver,
   type Node,
@@ -15,12 +15,11 @@ import { ObjectCache } from '../../apiclient/object-cache.ts';
 export interface StorageObjects {
   claim(namespace: string, name: string, notOlderThanMs: number): Promise<PersistentVolumeClaim | undefined>;
   volume(name: string, notOlderThanMs: number): Promise<PersistentVolume | undefined>;
-  /** What a CSI driver says of itself. */
   driver(name: string, notOlderThanMs: number): Promise<CSIDriver | undefined>;
   attachment(name: string, notOlderThanMs: number): Promise<VolumeAttachment | undefined>;
-  /** Tells the claim that its volume has this size now, for whoever uses it too. */
+  /** Records the new capacity in the claim's status. */
   resized(claim: PersistentVolumeClaim, size: string): Promise<void>;
-  /** The node that this is. */
+  /** This node's object. */
   node(notOlderThanMs: number): Promise<Node | undefined>;
 }
 

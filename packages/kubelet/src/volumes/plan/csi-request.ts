@@ -1,4 +1,5 @@
-// What a CSI driver is told of a volume, and where that comes from.
+// The parameters of CSI node calls, derived from the PersistentVolume, the pod and the CSIDriver.
+// Upstream: pkg/volume/csi/csi_mounter.go.
 import type { CSIDriver, PersistentVolume, Pod } from '@wherry/api';
 
 export interface CsiSource {
@@ -10,7 +11,7 @@ export interface CsiSource {
   readonly accessModes: readonly string[];
   readonly mountOptions: readonly string[];
   readonly isBlock: boolean;
-  /** Made for the pod, by the driver alone. */
+  /** An inline volume, which the driver creates for this pod. */
   readonly isEphemeral: boolean;
 }
 
@@ -44,7 +45,7 @@ export function persistentSource({ spec }: PersistentVolume, readOnly: boolean):
   };
 }
 
-/** Attributes that a driver gets when it asks for the pod (podInfoOnMount). */
+/** The pod attributes that a driver gets if it sets podInfoOnMount. */
 export function podAttributes(pod: Pod, driver: CSIDriver | undefined, isEphemeral: boolean): Record<string, string> {
   if (driver?.spec.podInfoOnMount !== true) return {};
   const { name = '', namespace = '', uid = '' } = pod.metadata ?? {};
@@ -57,7 +58,7 @@ export function podAttributes(pod: Pod, driver: CSIDriver | undefined, isEphemer
   };
 }
 
-/** Upstream's refusal of a volume in a pod's own spec; undefined if the driver makes such. */
+/** Upstream's error for an inline volume; undefined if the driver supports them. */
 export function ephemeralProblem(name: string, driver: CSIDriver | undefined): string | undefined {
   if (driver === undefined) return `volume mode "Ephemeral" not supported by driver ${name} (no CSIDriver object)`;
   const supported = driver.spec.volumeLifecycleModes ?? ['Persistent'];
@@ -65,7 +66,7 @@ export function ephemeralProblem(name: string, driver: CSIDriver | undefined): s
   return `volume mode "Ephemeral" not supported by driver ${name} (only supports ${JSON.stringify(supported)})`;
 }
 
-/** Whether the kubelet gives the volume's files to the pod's group, or leaves them to the driver. */
+/** Whether the kubelet applies fsGroup to the volume, according to the driver's fsGroupPolicy. */
 export function changesGroup(source: CsiSource, driver: CSIDriver | undefined): boolean {
   if (source.readOnly || source.isBlock) return false;
   const policy = driver?.spec.fsGroupPolicy ?? 'ReadWriteOnceWithFSType';

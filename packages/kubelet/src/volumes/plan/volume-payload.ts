@@ -13,7 +13,7 @@ export interface PayloadFile {
 
 export type Payload = ReadonlyMap<string, PayloadFile>;
 
-/** A volume cannot be filled; its pod waits and gets a FailedMount event. */
+/** A volume cannot be set up. Its pod waits and gets a FailedMount event. */
 export class VolumeError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
@@ -21,7 +21,7 @@ export class VolumeError extends Error {
   }
 }
 
-/** It is being seen to: a claim that is about to be bound, a volume on its way to the node. */
+/** An expected wait, such as for a claim that is being bound or a volume that is being attached. */
 export class VolumePending extends VolumeError {}
 
 export const defaultFileMode = 0o644;
@@ -31,7 +31,7 @@ function decode(base64: string): Uint8Array {
 }
 
 export interface KeyedSource {
-  /** Words for messages: `config` or `secret`. */
+  /** For error messages: `config` or `secret`. */
   readonly what: string;
   readonly items: readonly KeyToPath[] | undefined;
   readonly optional: boolean;
@@ -58,8 +58,8 @@ function keyedPayload(data: ReadonlyMap<string, string | Uint8Array>, source: Ke
 }
 
 /**
- * The path without `.` and empty steps: its first step is the link that containers see.
- * @throws VolumeError if it leads out of the volume, which the API refuses too
+ * Removes `.` and empty segments. The first segment becomes the symlink that containers see.
+ * @throws VolumeError if the path leaves the volume, which the API server also rejects
  */
 export function cleanPath(path: string): string {
   if (path.startsWith('/') || path.split('/').includes('..'))

@@ -1,4 +1,4 @@
-// Which of a pod's volumes its containers use, and as what.
+// Which of a pod's volumes its containers use, as mounts or as block devices.
 import type { Pod } from '@wherry/api';
 
 export interface VolumeUse {
@@ -18,8 +18,8 @@ export function volumeUse({ spec }: Pod): VolumeUse {
   };
 }
 
-/** Upstream's words for a persistent volume that is used as what it is not; undefined if it is used right. */
-export function misuse(volume: string, volumeMode: string | undefined, use: VolumeUse): string | undefined {
+/** Upstream's error when a volume's use does not match its volumeMode; undefined if it matches. */
+export function volumeModeMismatch(volume: string, volumeMode: string | undefined, use: VolumeUse): string | undefined {
   const isBlock = volumeMode === 'Block';
   if (!(isBlock ? use.asFiles : use.asDevice).has(volume)) return undefined;
   const mode = isBlock ? 'Block' : 'Filesystem';

@@ -4,7 +4,7 @@ import { mountAt, parseMountTable } from '../../host/plan/mount-table.ts';
 import { memoryBytes } from '../empty-dir.ts';
 import { subPathOf } from '../volume-mounts.ts';
 import { capabilityOf, changesGroup, persistentSource } from './csi-request.ts';
-import { misuse, volumeUse } from './volume-use.ts';
+import { volumeModeMismatch, volumeUse } from './volume-use.ts';
 
 const container = (more: Partial<Container>): Container => ({ name: 'c', ...more });
 const pod = (...containers: readonly Container[]): Pod => ({ spec: { containers } });
@@ -38,7 +38,7 @@ describe('a volume in memory', () => {
   });
 });
 
-describe('the part of a volume', () => {
+describe('a subPath', () => {
   const lookUp = (name: string) => ({ POD: 'p', UP: '..', ROOT: '/tmp' })[name];
   const part = (subPathExpr: string) => subPathOf({ name: 'v', mountPath: '/v', subPathExpr }, lookUp);
   it('may be named by variables', () => expect(part('logs/$(POD)')).toBe('logs/p'));
@@ -65,11 +65,11 @@ describe('what containers use', () => {
     ['b', 'Block', undefined],
     ['b', 'Filesystem', 'volume b has volumeMode Filesystem, but is specified in volumeDevices'],
   ])('%s as %s: %s', (name, mode, expected) => {
-    expect(misuse(name, mode, use)).toBe(expected);
+    expect(volumeModeMismatch(name, mode, use)).toBe(expected);
   });
 });
 
-describe('what a CSI driver is told', () => {
+describe('CSI requests', () => {
   const volume = (spec: PersistentVolume['spec'], fsType?: string): PersistentVolume => ({
     spec: { csi: { driver: 'd', volumeHandle: 'h', ...(fsType !== undefined && { fsType }) }, ...spec },
   });
