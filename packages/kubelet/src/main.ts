@@ -85,6 +85,7 @@ async function dockerRuntime(flags: Flags, config: KubeletConfig, host: Host): P
     podLimits: { cpuShares: cpuShares(cpuMillis), cpuQuotaMicros: 0, memoryBytes },
     clock: host.clock,
     logger: host.logger,
+    faults: host.faults,
   };
   for (;;) {
     try {

@@ -72,7 +72,7 @@ export function startEviction(
     observe: () => observe(rootDirectory, runtime),
     pods: () => workers.active(),
     usage,
-    evict: (uid, verdict, graceMs) => workers.evict(uid, verdict, graceMs),
+    evict: (uid, termination, graceMs) => workers.evict(uid, termination, graceMs),
     reclaimDisk: async () => {
       // Containers first, because a container keeps its image in use.
       const hadEnded = await workers.removeTerminated();

@@ -1,6 +1,8 @@
 // A simulated container's resource usage: the quantities in `hollow.wherry.io/usage-cpu` and `usage-memory`, optionally
 // with the suffix `.<container>`. The default is half of its requests.
+
 import { milliValue, type Pod, quantityToNumber } from '@wherry/api';
+import type { ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
 import { hollowAnnotation, isUsage } from './behaviour.ts';
 
 export interface HollowUsage {
@@ -22,5 +24,24 @@ export function hollowUsage(pod: Pod, container: string): HollowUsage {
   return {
     cpuMillis: read('usage-cpu', 'cpu', (quantity) => Number(milliValue(quantity))),
     memoryBytes: read('usage-memory', 'memory', quantityToNumber),
+  };
+}
+
+/** CPU time of one millicore in a millisecond. */
+const nanosPerMilliCpuMs = 1_000;
+
+/** Charges the time since the last reading at the current rate, so the CPU counter never decreases. */
+export function usageSince(
+  before: Pick<ResourceUsage, 'atMs' | 'cpuNanos'>,
+  atMs: number,
+  { cpuMillis, memoryBytes }: HollowUsage,
+): ResourceUsage {
+  const cpuNanos = before.cpuNanos + Math.round((atMs - before.atMs) * cpuMillis * nanosPerMilliCpuMs);
+  const bytes = { usageBytes: memoryBytes, workingSetBytes: memoryBytes, rssBytes: memoryBytes };
+  return {
+    atMs,
+    cpuNanos,
+    memory: { ...bytes, pageFaults: 0, majorPageFaults: 0, limitBytes: undefined },
+    processes: 1,
   };
 }

@@ -25,7 +25,7 @@ import {
 } from '../../runtime/runtime.ts';
 import { type HollowBehaviour, type HollowDefaults, hollowBehaviour } from '../plan/behaviour.ts';
 import { recoveredPod } from '../plan/recovery.ts';
-import { hollowUsage } from '../plan/usage.ts';
+import { hollowUsage, usageSince } from '../plan/usage.ts';
 import { HollowImages } from './hollow-images.ts';
 import { hollowLog } from './hollow-log.ts';
 
@@ -46,8 +46,6 @@ interface HollowPod {
 
 const builtInDefaults: HollowDefaults = { pullMs: 0, startMs: 20, stopMs: 10 };
 const killedExitCode = 137;
-/** CPU time of a thousandth of a CPU in a millisecond. */
-const nanosPerMilliCpuMs = 1_000;
 
 export class HollowRuntime implements Runtime {
   readonly name = 'hollow' as const;
@@ -371,23 +369,15 @@ export class HollowRuntime implements Runtime {
 
   readonly ownsMachine = false;
 
-  /** The time since the last call is charged at the current rate, so the counter never decreases. */
   usage(id: string): ResourceUsage | undefined {
     const found = this.#lookUp(id);
     if (found?.container.phase !== 'running') return undefined;
     const { pod, container } = found;
     const atMs = this.#options.clock.now();
-    const { cpuMillis, memoryBytes } = hollowUsage(this.#specOf(pod.identity) ?? {}, container.name);
     const before = this.#used.get(id) ?? { atMs: container.startedAtMs ?? atMs, cpuNanos: 0 };
-    const cpuNanos = before.cpuNanos + Math.round((atMs - before.atMs) * cpuMillis * nanosPerMilliCpuMs);
-    this.#used.set(id, { atMs, cpuNanos });
-    const bytes = { usageBytes: memoryBytes, workingSetBytes: memoryBytes, rssBytes: memoryBytes };
-    return {
-      atMs,
-      cpuNanos,
-      memory: { ...bytes, pageFaults: 0, majorPageFaults: 0, limitBytes: undefined },
-      processes: 1,
-    };
+    const usage = usageSince(before, atMs, hollowUsage(this.#specOf(pod.identity) ?? {}, container.name));
+    this.#used.set(id, { atMs, cpuNanos: usage.cpuNanos });
+    return usage;
   }
 
   podUsage(): undefined {

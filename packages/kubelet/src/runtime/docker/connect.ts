@@ -3,7 +3,7 @@
 import { globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { Agent } from 'node:http';
-import { type Clock, faultBook, faultyConnection, type Logger } from '@wherry/daemon';
+import type { Clock, FaultInjector, Logger } from '@wherry/daemon';
 import { sandboxImageReference } from '@wherry/images';
 import Docker from 'dockerode';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
@@ -21,22 +21,21 @@ export interface ConnectOptions {
   readonly podLimits: CgroupLimits;
   readonly clock: Clock;
   readonly logger: Logger;
+  /** Lets the failure lab break connections to the engine's socket. */
+  readonly faults?: FaultInjector | undefined;
 }
 
-function engineAt(endpoint: string): Docker {
+function engineAt({ endpoint, faults }: ConnectOptions): Docker {
   const url = new URL(endpoint);
-  if (url.protocol === 'unix:') return new Docker({ socketPath: url.pathname, ...breakable(url.pathname) });
+  if (url.protocol === 'unix:') {
+    const path = url.pathname;
+    const agent = faults && Object.assign(new Agent(), { createConnection: () => faults.connect({ path }) });
+    return new Docker({ socketPath: path, ...(agent && { agent }) });
+  }
   if (url.protocol !== 'tcp:' && url.protocol !== 'http:') {
     throw new Error(`Cannot use container runtime endpoint "${endpoint}": only unix:// and tcp:// are supported`);
   }
   return new Docker({ protocol: 'http', host: url.hostname, port: Number(url.port || 2375) });
-}
-
-/** Connections to the engine that the failure lab can reach, where it may. */
-function breakable(path: string): { readonly agent?: Agent } {
-  if (faultBook() === undefined) return {};
-  const agent = new Agent();
-  return { agent: Object.assign(agent, { createConnection: () => faultyConnection({ path }).socket }) };
 }
 
 /** Bit of CAP_SYS_RESOURCE in a capability mask (linux/capability.h). */
@@ -60,7 +59,7 @@ async function findAnchor(docker: Docker, options: ConnectOptions): Promise<stri
 
 /** @throws when the engine does not answer */
 export async function connectDocker(options: ConnectOptions): Promise<DockerRuntime> {
-  const docker = engineAt(options.endpoint);
+  const docker = engineAt(options);
   const negativeOomScores = await mayLowerOomScores();
   if (!negativeOomScores) {
     options.logger.warn(

@@ -1,21 +1,18 @@
-// The Runtime implementation for a Docker engine. Inspections are cached by container ID and state, so reading a pod
-// costs one list call instead of one call for each container.
+// The Runtime implementation for a Docker engine.
+
 import type { Readable } from 'node:stream';
 import type { SELinuxOptions } from '@wherry/api';
-import { type Clock, type Logger, pause } from '@wherry/daemon';
-import { architectureOf, createRequest, ensureImages, sandboxImage } from '@wherry/images';
+import type { Clock, Logger } from '@wherry/daemon';
+import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
-import type { ContainerCreateOptions, ContainerInfo, ContainerInspectInfo } from 'dockerode';
-import { CgroupReader } from '../../cgroups/cgroup-files.ts';
+import type { ContainerCreateOptions } from 'dockerode';
 import { ContainerCgroups } from '../../cgroups/container-cgroups.ts';
-import { OomKills } from '../../cgroups/oom-kills.ts';
 import { type CgroupLimits, type CgroupSettings, roundedQuota } from '../../cgroups/plan/container-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
 import type { PodCgroups } from '../../cgroups/pod-cgroups.ts';
-import { Semaphore } from '../../concurrency/semaphore.ts';
 import type { RunCommand } from '../../host/commands.ts';
 import { processUser } from '../../podspec/process-user.ts';
-import type { RuntimeContainer, RuntimePod, RuntimeSandbox } from '../plan/runtime-state.ts';
+import type { RuntimePod } from '../plan/runtime-state.ts';
 import {
   type ContainerDisk,
   type ContainerSpec,
@@ -35,15 +32,14 @@ import {
 import { setUpPodCgroups } from './cgroup-setup.ts';
 import { diskOf } from './container-disk.ts';
 import { containerOptions, limitOptions, type NodeSettings, sandboxOptions } from './create-options.ts';
-import { asRuntimeError, statusOf } from './errors.ts';
-import { followEvents } from './event-stream.ts';
-import { ExitCauses } from './exit-causes.ts';
+import { EngineCalls } from './engine-calls.ts';
+import { asRuntimeError, statusOf, throwRefused } from './errors.ts';
 import { HeldImages } from './held-images.ts';
 import { ImageAccountsCache } from './image-accounts.ts';
 import { findImage, listImages, pull, removeImage } from './image-store.ts';
-import { readContainer, readSandbox } from './inspect.ts';
-import { isOwned, isSandbox, type Labels, ownedFilter, podOf } from './labels.ts';
+import { isOwned, type Labels, podOf } from './labels.ts';
 import { readLogs } from './logs.ts';
+import { PodReader } from './pod-reader.ts';
 import { execToEnd, openAttach, openExec } from './sessions.ts';
 
 export interface DockerRuntimeOptions extends NodeSettings {
@@ -55,34 +51,12 @@ export interface DockerRuntimeOptions extends NodeSettings {
   readonly podLimits: CgroupLimits;
 }
 
-/**
- * Concurrent calls in each of the two queues. The engine completes about ten a second, and more only make it thrash.
- */
-const heavyCallsMax = 6;
-const inspectionsMax = 8;
-
-/** Poll interval while a container is being stopped. */
-const stopCheckMs = 2_000;
-/** If the engine has not killed a container this long after its grace period, the kubelet does. */
-const killAfterMs = 5_000;
-
-interface Inspection {
-  readonly listedState: string;
-  readonly info: ContainerInspectInfo;
-}
-
 export class DockerRuntime implements Runtime {
   readonly name = 'docker' as const;
   readonly #options: DockerRuntimeOptions;
   readonly #docker: Docker;
-  readonly #starts = new Semaphore(heavyCallsMax);
-  /** Kills and removals have their own queue: a new pod does not wait for a hundred deleted ones. */
-  readonly #removals = new Semaphore(heavyCallsMax);
-  readonly #inspections = new Semaphore(inspectionsMax);
-  readonly #known = new Map<string, Inspection>();
-  readonly #cgroupReader = new CgroupReader();
-  readonly #oomKills = new OomKills();
-  readonly #causes: ExitCauses;
+  readonly #engine: EngineCalls;
+  readonly #reader: PodReader;
   readonly #heldImages: HeldImages;
   readonly #accounts: ImageAccountsCache;
   readonly #groups = new ContainerCgroups();
@@ -90,7 +64,8 @@ export class DockerRuntime implements Runtime {
   constructor(options: DockerRuntimeOptions) {
     this.#options = options;
     this.#docker = options.docker;
-    this.#causes = new ExitCauses(options.clock, this.#oomKills);
+    this.#engine = new EngineCalls(options.docker, options.clock);
+    this.#reader = new PodReader(options, this.#engine, this.#groups);
     this.#heldImages = new HeldImages(options.docker, options.owner);
     this.#accounts = new ImageAccountsCache(this.#heldImages);
   }
@@ -111,7 +86,7 @@ export class DockerRuntime implements Runtime {
     const { podLimits, run, logger } = this.#options;
     const groups = await setUpPodCgroups(this.#docker, this.#options, podLimits, run, logger);
     try {
-      const running = (await this.#listed()).filter(({ State: state }) => state === 'running');
+      const running = (await this.#reader.listContainers()).filter(({ State: state }) => state === 'running');
       const uids = new Set(running.map(({ Labels: labels }) => podOf(labels).uid));
       await groups?.removeOrphans((uid) => uids.has(uid));
     } catch (error) {
@@ -124,101 +99,16 @@ export class DockerRuntime implements Runtime {
     return `docker://${(await this.#docker.version()).Version}`;
   }
 
-  async list(): Promise<readonly RuntimePod[]> {
-    const before = this.#groups.containers;
-    const listed = await this.#listed();
-    const ids = new Set(listed.map(({ Id: id }) => id));
-    for (const id of this.#known.keys()) if (!ids.has(id)) this.#forget(id);
-    // Containers that another client removed.
-    for (const id of before) if (!ids.has(id)) await this.#removed(id);
-    const byPod = new Map<string, ContainerInfo[]>();
-    for (const info of listed) {
-      const { uid } = podOf(info.Labels);
-      byPod.set(uid, [...(byPod.get(uid) ?? []), info]);
-    }
-    return Promise.all([...byPod.values()].map((infos) => this.#podFrom(podOf(infos[0]?.Labels ?? {}), infos)));
+  list(): Promise<readonly RuntimePod[]> {
+    return this.#reader.list();
   }
 
-  async pod(identity: PodIdentity): Promise<RuntimePod> {
-    return this.#podFrom(identity, await this.#listed(identity.uid));
-  }
-
-  async #listed(podUid?: string): Promise<readonly ContainerInfo[]> {
-    const label = [...ownedFilter(this.#options.owner, podUid)];
-    return this.#docker.listContainers({ all: true, filters: { label } });
-  }
-
-  async #podFrom(identity: PodIdentity, infos: readonly ContainerInfo[]): Promise<RuntimePod> {
-    // Until the cgroup driver is known, a rounded quota would look like a pending resize.
-    if (infos.length > 0) await this.#groups.opened;
-    const inspected = (await Promise.all(infos.map((info) => this.#inspect(info)))).filter(
-      (info) => info !== undefined,
-    );
-    const sandboxes: RuntimeSandbox[] = [];
-    const containers: RuntimeContainer[] = [];
-    for (const info of inspected) {
-      this.#groups.note(info.Id, info.HostConfig.CgroupParent);
-      if (isSandbox(info.Config.Labels)) sandboxes.push(this.#sandboxFrom(info));
-      else {
-        if (info.State.Running) await this.#enforceOomGroup(info.Id);
-        containers.push({ ...readContainer(info), quotaStepMicros: this.#groups.quotaStepMicros });
-      }
-    }
-    return {
-      ...identity,
-      sandboxes: sandboxes.sort((left, right) => right.createdAtMs - left.createdAtMs),
-      containers: containers.sort(
-        (left, right) => right.attempt - left.attempt || right.createdAtMs - left.createdAtMs,
-      ),
-    };
-  }
-
-  #trackOomKills(id: string): void {
-    const folders = this.#groups.oomFolders(id);
-    if (folders !== undefined) this.#oomKills.track(id, folders);
-  }
-
-  /** Under cgroup v2 an OOM kill must end the whole container, even if it happened before memory.oom.group was set. */
-  async #enforceOomGroup(id: string): Promise<void> {
-    this.#trackOomKills(id);
-    if (!this.#oomKills.enforce(id)) return;
-    this.#causes.note(id, 'oom');
-    await this.#kill(id);
-  }
-
-  #sandboxFrom(info: ContainerInspectInfo): RuntimeSandbox {
-    const sandbox = readSandbox(info);
-    const cgroup = sandbox.ready ? this.#groups.state(sandbox.id) : undefined;
-    return cgroup === undefined ? sandbox : { ...sandbox, cgroup };
-  }
-
-  async #inspect(listed: ContainerInfo): Promise<ContainerInspectInfo | undefined> {
-    const known = this.#known.get(listed.Id);
-    // A created container may fail to start without leaving that state.
-    if (known?.listedState === listed.State && listed.State !== 'created') return known.info;
-    const found = await this.#inspections.run(() => this.#inspectId(listed.Id));
-    const info = found && (await this.#causes.settled(found));
-    if (info !== undefined) this.#known.set(listed.Id, { listedState: info.State.Status, info });
-    return info;
-  }
-
-  async #inspectId(id: string): Promise<ContainerInspectInfo | undefined> {
-    try {
-      return await this.#docker.getContainer(id).inspect();
-    } catch (error) {
-      if (statusOf(error) === 404) return undefined;
-      throw error;
-    }
+  pod(identity: PodIdentity): Promise<RuntimePod> {
+    return this.#reader.pod(identity);
   }
 
   watch(onHint: (hint: RuntimeHint) => void, signal: AbortSignal): Promise<void> {
-    // The engine sends an exit event before its list shows the exit, whereas an inspection waits for it. Dropping the
-    // cached inspection makes the next read inspect the container whatever the list says.
-    const forget = (hint: RuntimeHint) => {
-      if (hint.kind === 'container') this.#forget(hint.id);
-      onHint(hint);
-    };
-    return followEvents(this.#docker, this.#options.owner, forget, { ...this.#options, causes: this.#causes }, signal);
+    return this.#reader.watch(onHint, signal);
   }
 
   async createSandbox(spec: SandboxSpec, signal?: AbortSignal): Promise<string> {
@@ -232,9 +122,9 @@ export class DockerRuntime implements Runtime {
   }
 
   async startSandbox(id: string, signal?: AbortSignal): Promise<number> {
-    await this.#start(id, signal);
+    await this.#engine.start(id, signal);
     const info = await this.#docker.getContainer(id).inspect();
-    this.#known.set(id, { listedState: info.State.Status, info });
+    this.#reader.remember(info);
     return info.State.Pid;
   }
 
@@ -257,124 +147,58 @@ export class DockerRuntime implements Runtime {
    */
   async #withSandboxLevel({ security: { seLinux }, sandboxId }: ContainerSpec): Promise<SELinuxOptions | undefined> {
     if (seLinux === undefined || seLinux.level) return seLinux;
-    const label = (await this.#inspectId(sandboxId))?.ProcessLabel ?? '';
+    const label = (await this.#engine.inspect(sandboxId))?.ProcessLabel ?? '';
     return { ...seLinux, level: label.split(':').slice(3).join(':') };
   }
 
   /** A name conflict means that the response to an earlier attempt was lost. The leftover is removed if it is ours. */
   async #create(options: ContainerCreateOptions, pod: PodIdentity, signal: AbortSignal | undefined): Promise<string> {
-    const create = () => this.#starts.run(() => this.#docker.createContainer(createRequest(options)), signal);
     try {
-      return (await create()).id;
+      return await this.#engine.create(options, signal);
     } catch (error) {
       signal?.throwIfAborted();
       const conflicting =
         statusOf(error) === 409 ? /by container "?([0-9a-f]{64})/.exec(String(error))?.[1] : undefined;
       if (conflicting === undefined) throw asRuntimeError(error, 'refused');
-      const labels: Labels = (await this.#inspectId(conflicting))?.Config.Labels ?? {};
+      const labels: Labels = (await this.#engine.inspect(conflicting))?.Config.Labels ?? {};
       if (!isOwned(this.#options.owner, labels) || podOf(labels).uid !== pod.uid)
         throw asRuntimeError(error, 'refused');
       await this.remove(conflicting);
-      return (await create()).id;
+      return await this.#engine.create(options, signal);
     }
   }
 
   async startContainer(id: string, signal?: AbortSignal): Promise<void> {
-    this.#trackOomKills(id);
-    await this.#start(id, signal);
-    await this.#enforceOomGroup(id);
-  }
-
-  async #start(id: string, signal: AbortSignal | undefined): Promise<void> {
-    try {
-      await this.#starts.run(() => this.#docker.getContainer(id).start(), signal);
-    } catch (error) {
-      signal?.throwIfAborted();
-      // 304: it runs already.
-      if (statusOf(error) !== 304) throw asRuntimeError(error, 'start');
-    }
+    this.#reader.trackOomKills(id);
+    await this.#engine.start(id, signal);
+    await this.#reader.enforceOomGroup(id);
   }
 
   async updateContainer(id: string, cgroup: CgroupSettings): Promise<void> {
     const limits = limitOptions(roundedQuota(cgroup, this.#groups.quotaStepMicros));
     try {
-      await this.#starts.run(() => this.#docker.getContainer(id).update(limits));
-    } catch (error) {
-      throw asRuntimeError(error, 'refused');
+      await this.#engine.update(id, limits);
     } finally {
-      this.#known.delete(id);
+      this.#reader.invalidate(id);
     }
   }
 
-  async resizePod(sandboxId: string, limits: CgroupLimits): Promise<void> {
-    try {
-      await this.#groups.resize(sandboxId, limits);
-    } catch (error) {
-      throw asRuntimeError(error, 'refused');
-    }
+  resizePod(sandboxId: string, limits: CgroupLimits): Promise<void> {
+    return this.#groups.resize(sandboxId, limits).catch(throwRefused);
   }
 
-  async stopContainer(id: string, graceMs: number): Promise<void> {
-    const over = new AbortController();
-    const stopping = this.#docker.getContainer(id).stop({ t: Math.ceil(graceMs / 1000), abortSignal: over.signal });
-    try {
-      await Promise.race([stopping, this.#ended(id, graceMs, over.signal)]);
-    } catch (error) {
-      const status = statusOf(error);
-      if (status !== 304 && status !== 404) throw asRuntimeError(error, 'refused');
-    } finally {
-      over.abort();
-      // The container has exited, so the result of the stop call no longer matters.
-      stopping.catch(() => undefined);
-    }
-  }
-
-  /** Resolves when the container has exited. The engine may never answer a second stop call for the same container. */
-  async #ended(id: string, graceMs: number, signal: AbortSignal): Promise<void> {
-    const { clock } = this.#options;
-    const overdueAtMs = clock.monotonicMs() + graceMs + killAfterMs;
-    while (await pause(clock, stopCheckMs, signal)) {
-      const info = await this.#inspectId(id);
-      if (info?.State.Running !== true) return;
-      if (clock.monotonicMs() > overdueAtMs) await this.stopSandbox(id);
-    }
+  stopContainer(id: string, graceMs: number): Promise<void> {
+    return this.#engine.stop(id, graceMs, () => this.stopSandbox(id));
   }
 
   async stopSandbox(id: string): Promise<void> {
-    await this.#kill(id);
+    await this.#engine.kill(id);
     await this.#groups.ended(id);
   }
 
-  async #kill(id: string): Promise<void> {
-    try {
-      await this.#removals.run(() => this.#docker.getContainer(id).kill());
-    } catch (error) {
-      const status = statusOf(error);
-      // 409: it does not run.
-      if (status !== 409 && status !== 404) throw asRuntimeError(error, 'refused');
-    }
-  }
-
   async remove(id: string): Promise<void> {
-    try {
-      await this.#removals.run(() => this.#docker.getContainer(id).remove({ force: true, v: true }));
-    } catch (error) {
-      const status = statusOf(error);
-      // 409: another removal is in progress.
-      if (status !== 404 && status !== 409) throw asRuntimeError(error, 'refused');
-    }
-    await this.#removed(id);
-  }
-
-  async #removed(id: string): Promise<void> {
-    await this.#groups.removed(id);
-    this.#causes.forget(id);
-    this.#forget(id);
-  }
-
-  #forget(id: string): void {
-    this.#known.delete(id);
-    this.#cgroupReader.forget(id);
+    await this.#engine.remove(id);
+    await this.#reader.removed(id);
   }
 
   image(reference: string): Promise<ImageInfo | undefined> {
@@ -417,25 +241,17 @@ export class DockerRuntime implements Runtime {
     }
   }
 
-  async openExec(containerId: string, options: ExecOptions): Promise<Session> {
-    try {
-      return await openExec(this.#docker, containerId, options);
-    } catch (error) {
-      throw asRuntimeError(error, 'refused');
-    }
+  openExec(containerId: string, options: ExecOptions): Promise<Session> {
+    return openExec(this.#docker, containerId, options).catch(throwRefused);
   }
 
-  async attach(containerId: string, options: { readonly tty: boolean; readonly stdin: boolean }): Promise<Session> {
-    try {
-      return await openAttach(this.#docker, containerId, options);
-    } catch (error) {
-      throw asRuntimeError(error, 'refused');
-    }
+  attach(containerId: string, options: { readonly tty: boolean; readonly stdin: boolean }): Promise<Session> {
+    return openAttach(this.#docker, containerId, options).catch(throwRefused);
   }
 
   async logs(containerId: string, options: LogOptions, signal: AbortSignal): Promise<Readable> {
     try {
-      const info = this.#known.get(containerId)?.info ?? (await this.#docker.getContainer(containerId).inspect());
+      const info = this.#reader.cached(containerId) ?? (await this.#docker.getContainer(containerId).inspect());
       return await readLogs(this.#options, info, options, signal);
     } catch (error) {
       throw asRuntimeError(error, 'refused');
@@ -443,8 +259,7 @@ export class DockerRuntime implements Runtime {
   }
 
   usage(id: string): ResourceUsage | undefined {
-    const pid = this.#known.get(id)?.info.State.Pid ?? 0;
-    return pid === 0 ? undefined : this.#cgroupReader.usage(id, pid, this.#options.clock.now());
+    return this.#reader.usage(id);
   }
 
   podUsage(sandboxId: string): ResourceUsage | undefined {
@@ -456,7 +271,7 @@ export class DockerRuntime implements Runtime {
   }
 
   disk(containerId: string): ContainerDisk {
-    const info = this.#known.get(containerId)?.info;
+    const info = this.#reader.cached(containerId);
     return info === undefined ? {} : diskOf(this.#docker, info, this.#options.dataRoot);
   }
 }

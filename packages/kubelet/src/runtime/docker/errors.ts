@@ -21,3 +21,7 @@ export function asRuntimeError(error: unknown, failure: RuntimeFailure): Runtime
   const kind = statusOf(error) === 404 ? 'not-found' : failure;
   return new RuntimeError(kind, engineMessage(error), { cause: error });
 }
+
+export function throwRefused(error: unknown): never {
+  throw asRuntimeError(error, 'refused');
+}

@@ -144,7 +144,8 @@ export class SpdyConnection {
       case 'ping':
         this.#transport.write(ping(frame.id));
         return;
-      default:
+      case 'goAway':
+      case 'ignored':
         return;
     }
   }

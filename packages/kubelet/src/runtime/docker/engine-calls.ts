@@ -1,0 +1,106 @@
+// The engine's calls on single containers: queued, and with the statuses that mean "already done" treated as success.
+
+import { type Clock, pause } from '@wherry/daemon';
+import { createRequest } from '@wherry/images';
+import type Docker from 'dockerode';
+import type { ContainerCreateOptions, ContainerInspectInfo } from 'dockerode';
+import { Semaphore } from '../../concurrency/semaphore.ts';
+import { asRuntimeError, statusOf, throwRefused } from './errors.ts';
+
+/**
+ * Concurrent calls in each of the two queues. The engine completes about ten a second, and more only make it thrash.
+ */
+const heavyCallsMax = 6;
+
+/** Poll interval while a container is being stopped. */
+const stopCheckMs = 2_000;
+/** If the engine has not killed a container this long after its grace period, the kubelet does. */
+const killAfterMs = 5_000;
+
+export class EngineCalls {
+  readonly #docker: Docker;
+  readonly #clock: Clock;
+  readonly #starts = new Semaphore(heavyCallsMax);
+  /** Kills and removals have their own queue: a new pod does not wait for a hundred deleted ones. */
+  readonly #removals = new Semaphore(heavyCallsMax);
+
+  constructor(docker: Docker, clock: Clock) {
+    this.#docker = docker;
+    this.#clock = clock;
+  }
+
+  async inspect(id: string): Promise<ContainerInspectInfo | undefined> {
+    try {
+      return await this.#docker.getContainer(id).inspect();
+    } catch (error) {
+      if (statusOf(error) === 404) return undefined;
+      throw error;
+    }
+  }
+
+  /** @returns the container's ID @throws dockerode's error, so that the caller can resolve a name conflict */
+  async create(options: ContainerCreateOptions, signal: AbortSignal | undefined): Promise<string> {
+    return (await this.#starts.run(() => this.#docker.createContainer(createRequest(options)), signal)).id;
+  }
+
+  async start(id: string, signal: AbortSignal | undefined): Promise<void> {
+    try {
+      await this.#starts.run(() => this.#docker.getContainer(id).start(), signal);
+    } catch (error) {
+      signal?.throwIfAborted();
+      // 304: it runs already.
+      if (statusOf(error) !== 304) throw asRuntimeError(error, 'start');
+    }
+  }
+
+  async update(id: string, limits: object): Promise<void> {
+    await this.#starts.run(() => this.#docker.getContainer(id).update(limits)).catch(throwRefused);
+  }
+
+  /** @param onOverdue kills the container if the engine has not done so after the grace period */
+  async stop(id: string, graceMs: number, onOverdue: () => Promise<void>): Promise<void> {
+    const over = new AbortController();
+    const stopping = this.#docker.getContainer(id).stop({ t: Math.ceil(graceMs / 1000), abortSignal: over.signal });
+    try {
+      await Promise.race([stopping, this.#exited(id, graceMs, onOverdue, over.signal)]);
+    } catch (error) {
+      const status = statusOf(error);
+      if (status !== 304 && status !== 404) throw asRuntimeError(error, 'refused');
+    } finally {
+      over.abort();
+      // The container has exited, so the result of the stop call no longer matters.
+      stopping.catch(() => undefined);
+    }
+  }
+
+  /** Resolves when the container has exited. The engine may never answer a second stop call for the same container. */
+  async #exited(id: string, graceMs: number, onOverdue: () => Promise<void>, signal: AbortSignal): Promise<void> {
+    const clock = this.#clock;
+    const overdueAtMs = clock.monotonicMs() + graceMs + killAfterMs;
+    while (await pause(clock, stopCheckMs, signal)) {
+      const info = await this.inspect(id);
+      if (info?.State.Running !== true) return;
+      if (clock.monotonicMs() > overdueAtMs) await onOverdue();
+    }
+  }
+
+  async kill(id: string): Promise<void> {
+    try {
+      await this.#removals.run(() => this.#docker.getContainer(id).kill());
+    } catch (error) {
+      const status = statusOf(error);
+      // 409: it does not run.
+      if (status !== 409 && status !== 404) throw asRuntimeError(error, 'refused');
+    }
+  }
+
+  async remove(id: string): Promise<void> {
+    try {
+      await this.#removals.run(() => this.#docker.getContainer(id).remove({ force: true, v: true }));
+    } catch (error) {
+      const status = statusOf(error);
+      // 409: another removal is in progress.
+      if (status !== 404 && status !== 409) throw asRuntimeError(error, 'refused');
+    }
+  }
+}
