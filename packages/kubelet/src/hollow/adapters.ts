@@ -22,7 +22,7 @@ import type { HollowRuntime } from './runtime/hollow-runtime.ts';
 export function hollowAdapters(
   runtime: HollowRuntime,
   clock: Clock,
-): Pick<KubeletAdapters, 'runtime' | 'wiring' | 'prober' | 'stubs'> {
+): Pick<KubeletAdapters, 'runtime' | 'networkPlugin' | 'prober' | 'stubs'> {
   return {
     runtime,
     networkPlugin: hollowNetworkPlugin,

@@ -2,9 +2,16 @@
 import { systemRandom, VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
-import { containerOf, type PodWish, podOf, putPod, startTestKubelet, statusOf } from '../testing/test-kubelet.ts';
+import {
+  containerOf,
+  podOf,
+  putPod,
+  startTestKubelet,
+  statusOf,
+  type TestPodOptions,
+} from '../testing/test-kubelet.ts';
 
-async function run(wish: Omit<PodWish, 'name'>) {
+async function run(options: Omit<TestPodOptions, 'name'>) {
   const clock = new VirtualClock();
   const runtime = new HollowRuntime({ clock, random: systemRandom });
   const kubelet = await startTestKubelet({ runtime, adapters: { clock } });
@@ -30,7 +37,7 @@ async function run(wish: Omit<PodWish, 'name'>) {
   };
   const timeline = () => calls.map(([what, atMs]) => `${Math.round((atMs - (calls[0]?.[1] ?? 0)) / 1000)}s ${what}`);
   const reasons = () => api.list('events').map(({ reason }) => reason);
-  putPod(api, { name: 'a', ...wish });
+  putPod(api, { name: 'a', ...options });
   return { api, clock, runtime, advanceUntil, timeline, reasons };
 }
 

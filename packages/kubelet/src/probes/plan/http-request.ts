@@ -126,8 +126,8 @@ export function requestText({ host, port, target, headers }: HttpRequest): strin
  * @returns undefined when the location is on another host
  * @throws Error when the location cannot be used
  */
-export function redirected(first: HttpRequest, from: HttpRequest, location: string): HttpRequest | undefined {
-  const base = requestUrl(from);
+export function redirected(first: HttpRequest, previous: HttpRequest, location: string): HttpRequest | undefined {
+  const base = requestUrl(previous);
   const url = URL.parse(location, base);
   if (url === null) throw new Error(`failed to parse Location header ${quote(location)}`);
   if (url.hostname !== URL.parse(base)?.hostname) return undefined;

@@ -31,5 +31,5 @@ it.each([
   };
   const limits = { cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 0 };
   expect(await setUpPodCgroups(docker, settings, limits, async () => '', logger)).toBeUndefined();
-  expect(lines).toEqual([[{ why: expected }, expect.stringContaining('limits hold for each container')]]);
+  expect(lines).toEqual([[{ why: expected }, expect.stringContaining('pod limits apply to each container')]]);
 });
