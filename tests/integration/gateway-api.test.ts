@@ -4,9 +4,10 @@ import { createServer, type IncomingMessage, request, type Server } from 'node:h
 import { request as secureRequest } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { resolve } from 'node:path';
 import type { Condition } from '@wherry/api';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { networkBindings, networkRoles } from '../../packages/cli/src/addons/network-addons.ts';
+import { readAddon } from '../../packages/cli/src/addons/manifests.ts';
 import { ControlPlane } from '../harness/control-plane.ts';
 import { eventually } from '../harness/eventually.ts';
 import { freePorts } from '../harness/store-processes.ts';
@@ -22,7 +23,9 @@ const backends: Server[] = [];
 
 beforeAll(async () => {
   plane = await ControlPlane.start([]);
-  await apply(...networkRoles, ...networkBindings);
+  await apply(
+    ...readAddon(resolve(import.meta.dirname, '../..'), 'ingress').filter(({ kind }) => kind !== 'IngressClass'),
+  );
   const [first = 0, second = 0, health] = await freePorts(3);
   [http, https] = [first, second];
   plane.run('ingress', 'ingress', [

@@ -1,5 +1,5 @@
 // New pods get what is recommended, and old ones make way for them, under the rights that `wherry up` gives.
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Pod, PodList } from '@wherry/api';
 import { createClient } from '@wherry/client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -13,7 +13,10 @@ let plane: ControlPlane;
 beforeAll(async () => {
   plane = await ControlPlane.start(['--disable-admission-plugins=ServiceAccount']);
   const client = createClient({ server: plane.server, ...plane.credentials() });
-  await ensureVerticalPodAutoscaler(client, AbortSignal.timeout(30_000));
+  await ensureVerticalPodAutoscaler(
+    { root: resolve(import.meta.dirname, '../..'), signal: AbortSignal.timeout(30_000) },
+    client,
+  );
   await client.close();
   const [port] = await freePorts(1);
   const file = (name: string) => join(plane.home, 'pki', name);

@@ -1,80 +1,27 @@
-import { type ApiObject, isNotFound, type Resource, resources, type Service } from '@wherry/api';
+import { type ConfigMap, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { dnsIp } from '../state/config.ts';
-import type { ClusterInfo } from './cluster-info.ts';
-import { clusterInfoMap, infoBinding, infoRole, joiningBindings, joiningRoles } from './joining-addons.ts';
-import {
-  metricsBindings,
-  metricsNamespaceRoles,
-  metricsRoleBindings,
-  metricsRoles,
-  metricsService,
-} from './metrics-api.ts';
-import { ingressClass, networkBindings, networkRoles } from './network-addons.ts';
-import { provisionerBinding, provisionerRole, standardClass } from './storage-addons.ts';
+import { CLUSTER_INFO, type ClusterInfo, CONTENT_KEY, renderClusterInfo } from './cluster-info.ts';
+import { type AddonContext, ensureAddon, getOrCreate } from './manifests.ts';
+
+/** The add-ons of every cluster. The other files in deploy/addons depend on flags of `up`. */
+const standardAddons = ['dns', 'network', 'ingress', 'local-path', 'metrics-server', 'node-bootstrap'];
 
 /**
- * The Service that pods ask for names. It has no selector: the DNS daemon is no pod, and enters its own address into
- * the Service's endpoints.
+ * Creates the objects that every cluster has beyond those of the API server. Existing objects are not changed, except
+ * for the cluster-info ConfigMap, which follows the server's address and CA.
  */
-const kubeDns: Service = {
-  apiVersion: 'v1',
-  kind: 'Service',
-  metadata: {
-    name: 'kube-dns',
-    namespace: 'kube-system',
-    labels: { 'k8s-app': 'kube-dns', 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' },
-  },
-  spec: {
-    clusterIP: dnsIp,
-    ipFamilyPolicy: 'PreferDualStack',
-    ports: [
-      { name: 'dns', port: 53, protocol: 'UDP', targetPort: 53 },
-      { name: 'dns-tcp', port: 53, protocol: 'TCP', targetPort: 53 },
-    ],
-  },
-};
-
-/**
- * Creates what every cluster has beyond what its API server makes by itself. Existing objects are left as they are, but
- * for what hosts that join are told: that follows the server's address and authority.
- */
-export async function ensureAddons(client: ApiClient, info: ClusterInfo, signal: AbortSignal): Promise<void> {
-  const roles = [...networkRoles, provisionerRole, ...joiningRoles, ...metricsRoles];
-  const bindings = [...networkBindings, provisionerBinding, ...joiningBindings, ...metricsBindings];
+export async function ensureAddons(context: AddonContext, client: ApiClient, info: ClusterInfo): Promise<void> {
   await Promise.all([
-    ...[kubeDns, metricsService].map((service) => ensure(client, resources.services, service, signal)),
-    ...roles.map((role) => ensure(client, resources.clusterroles, role, signal)),
-    ...bindings.map((binding) => ensure(client, resources.clusterrolebindings, binding, signal)),
-    ...[infoRole, ...metricsNamespaceRoles].map((role) => ensure(client, resources.roles, role, signal)),
-    ...[infoBinding, ...metricsRoleBindings].map((one) => ensure(client, resources.rolebindings, one, signal)),
-    ensure(client, resources.storageclasses, standardClass, signal),
-    ensure(client, resources.ingressclasses, ingressClass, signal),
-    publishInfo(client, info, signal),
+    ...standardAddons.map((name) => ensureAddon(context, client, name)),
+    publishClusterInfo(client, info, context.signal),
   ]);
 }
 
-async function publishInfo(client: ApiClient, info: ClusterInfo, signal: AbortSignal): Promise<void> {
-  const wanted = clusterInfoMap(info);
-  const { name = '', namespace = '' } = wanted.metadata ?? {};
-  const found = await ensure(client, resources.configmaps, wanted, signal);
-  const same = Object.entries(wanted.data ?? {}).every(([key, value]) => found.data?.[key] === value);
-  if (!same) await client.patch(resources.configmaps, name, { data: wanted.data }, { namespace, signal });
-}
-
-/** An object that is there already is left as it is. Looks first: creating a Service whose address is taken, by itself, is refused for the address. */
-export async function ensure<T extends ApiObject>(
-  client: ApiClient,
-  resource: Resource<T>,
-  object: T,
-  signal: AbortSignal,
-): Promise<T> {
-  const { namespace, name = '' } = object.metadata ?? {};
-  const scope = namespace === undefined ? { signal } : { namespace, signal };
-  try {
-    return await client.get(resource, name, scope);
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-    return client.create(resource, object, scope);
-  }
+async function publishClusterInfo(client: ApiClient, info: ClusterInfo, signal: AbortSignal): Promise<void> {
+  const { name, namespace } = CLUSTER_INFO;
+  const data = { [CONTENT_KEY]: renderClusterInfo(info) };
+  const wanted: ConfigMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { namespace, name }, data };
+  const found = await getOrCreate(client, resources.configmaps, wanted, signal);
+  if (found.data?.[CONTENT_KEY] === data[CONTENT_KEY]) return;
+  await client.patch(resources.configmaps, name, { data }, { namespace, signal });
 }

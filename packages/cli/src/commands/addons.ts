@@ -30,7 +30,7 @@ export const addonsCommands: CommandDefinition = (parent, context) => {
         whenReady(context, session, timeoutMs, async (signal) => {
           const { client, connection } = session;
           const info = { server: flags.advertiseServer ?? connection.server, authority: connection.ca ?? '' };
-          await ensureAddons(client, info, signal);
+          await ensureAddons({ root: context.root, signal }, client, info);
           if (flags.metrics) await ensureMetricsApi(client, info, signal);
         }),
       );

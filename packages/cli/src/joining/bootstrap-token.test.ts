@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import {
   type BootstrapToken,
   checkToken,
-  NODE_GROUP,
   newToken,
   parseToken,
   tokenFromSecret,
@@ -13,6 +12,7 @@ import {
 } from './bootstrap-token.ts';
 import { tokenTable } from './token-table.ts';
 
+const NODE_GROUP = 'system:bootstrappers:kubeadm:default-node-token';
 const token: BootstrapToken = {
   id: 'abcdef',
   secret: '0123456789abcdef',

@@ -6,8 +6,6 @@ import { CommandError } from '@wherry/kubectl';
 
 export const TOKEN_NAMESPACE = 'kube-system';
 export const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';
-/** The group that kubeadm's RBAC bindings allow to request node certificates. */
-export const NODE_GROUP = 'system:bootstrappers:kubeadm:default-node-token';
 
 const PREFIX = 'bootstrap-token-';
 const ALPHABET = '0123456789abcdefghijklmnopqrstuvwxyz';

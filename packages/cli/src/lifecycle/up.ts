@@ -9,6 +9,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import { writeAtomically } from '@wherry/pki';
 import { ensureAddons } from '../addons/addons.ts';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
+import { ensureHollowRbac } from '../addons/hollow-nodes.ts';
 import { ensureMetricsApi } from '../addons/metrics-api.ts';
 import { ensureVerticalPodAutoscaler, removeAutoscalerWebhook } from '../addons/vertical-pod-autoscaler.ts';
 import { describeCheck } from '../checks/check.ts';
@@ -36,7 +37,7 @@ import type { ClusterLayout } from '../state/layout.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { allSettledOrThrow } from './all-settled.ts';
 import { configure } from './configure.ts';
-import { ensureHollowRights, removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
+import { removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';
 import { removeFolder } from './remove-folder.ts';
 import { ensureServerAddresses, removeAddresses } from './server-addresses.ts';
 import { startDaemons, stopObsoleteDaemons } from './start-daemons.ts';
@@ -240,15 +241,15 @@ class Startup {
 
   async #addons(client: ApiClient, config: ClusterConfig): Promise<void> {
     const info = await this.#clusterInfo(config);
-    await ensureAddons(client, info, this.#context.signal);
+    await ensureAddons(this.#context, client, info);
     const metrics = daemonSpecs(config, this.#layout, readHostInfo(this.#context)).find(
       ({ kind }) => kind === 'metrics-server',
     );
     const local = metrics?.probe.host === LOOPBACK ? { loopbackPort: metrics.probe.port } : {};
     await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, this.#context.signal);
-    if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(client, this.#context.signal);
+    if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(this.#context, client);
     else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, this.#context.signal);
-    await ensureHollowRights(client, config, this.#context.signal);
+    await ensureHollowRbac(this.#context, client, config);
   }
 
   /** The contents of the cluster-info ConfigMap. On a machine without a network the address is loopback. */

@@ -5,7 +5,7 @@ import { daemonProgram } from '../daemons/start.ts';
 
 /**
  * Runs an operation in the store's own program, which alone knows the store's protocols and file formats.
- * @param request one of the operator requests that packages/store defines
+ * @param request see packages/store/src/operator/operations.ts
  * @throws Failure with the program's error message
  */
 export async function operate<T extends object>(context: Context, request: object): Promise<T> {

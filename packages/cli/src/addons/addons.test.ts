@@ -1,0 +1,65 @@
+import { resolve } from 'node:path';
+import { notFound } from '@wherry/api';
+import { expect, it } from 'vitest';
+import { dnsIp } from '../state/config.ts';
+import { ensureAddons } from './addons.ts';
+import { ensureHollowRbac } from './hollow-nodes.ts';
+import { ensureVerticalPodAutoscaler } from './vertical-pod-autoscaler.ts';
+
+const context = { root: resolve(import.meta.dirname, '../../../..'), signal: new AbortController().signal };
+const info = { server: 'https://192.0.2.1:6443', authority: 'PEM' };
+
+/** Stores objects by `resource/name`, and logs every write. */
+function fakeApi() {
+  const objects = new Map();
+  const writes = [];
+  const client = {
+    async get(resource, name) {
+      if (!objects.has(`${resource.resource}/${name}`)) throw notFound(resource, name);
+      return objects.get(`${resource.resource}/${name}`);
+    },
+    async create(resource, object) {
+      writes.push(`create ${resource.resource}/${object.metadata.name}`);
+      objects.set(`${resource.resource}/${object.metadata.name}`, object);
+      return object;
+    },
+    async patch(resource, name, patch) {
+      Object.assign(await client.get(resource, name), patch);
+      writes.push(`patch ${resource.resource}/${name}`);
+    },
+  };
+  return { client, objects, writes };
+}
+
+it('creates the DNS Service at the address that kubelets give to pods', async () => {
+  const { client, objects } = fakeApi();
+  await ensureAddons(context, client, info);
+  expect(objects.get('services/kube-dns').spec.clusterIP).toBe(dnsIp);
+});
+
+it('leaves existing objects alone, except for cluster-info', async () => {
+  const { client, writes } = fakeApi();
+  await ensureAddons(context, client, info);
+  writes.length = 0;
+  await ensureAddons(context, client, info);
+  await ensureAddons(context, client, { ...info, authority: 'rotated' });
+  expect(writes).toEqual(['patch configmaps/cluster-info']);
+});
+
+it("reads the autoscaler's mode Off as a string, not as a YAML 1.1 boolean", async () => {
+  const { client, objects } = fakeApi();
+  await ensureVerticalPodAutoscaler(context, client);
+  const { spec } = objects.get('customresourcedefinitions/verticalpodautoscalers.autoscaling.k8s.io');
+  const { updatePolicy } = spec.versions[0].schema.openAPIV3Schema.properties.spec.properties;
+  expect(updatePolicy.properties.updateMode.enum).toContain('Off');
+});
+
+it('lets the hollow-nodes daemon impersonate only its current nodes', async () => {
+  const { client, objects } = fakeApi();
+  await ensureHollowRbac(context, client, { hollowNodes: 3 });
+  await ensureHollowRbac(context, client, { hollowNodes: 1 });
+  const { rules } = objects.get('clusterroles/wherry:hollow-nodes');
+  const impersonated = rules.filter(({ verbs }) => verbs.includes('impersonate')).map((rule) => rule.resourceNames);
+  expect(impersonated).toEqual([['system:nodes'], ['system:node:hollow-node-1']]);
+  expect(objects.get('clusterrolebindings/wherry:hollow-nodes').roleRef.name).toBe('wherry:hollow-nodes');
+});

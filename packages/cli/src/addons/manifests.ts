@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type ApiObject, isNotFound, type Resource, resources } from '@wherry/api';
+import { type ApiClient, readDocuments } from '@wherry/client';
+import type { Context } from '../context/context.ts';
+
+export type AddonContext = Pick<Context, 'root' | 'signal'>;
+
+/** The objects in deploy/addons/<name>.yaml. */
+export function readAddon(root: string, name: string): readonly ApiObject[] {
+  return readDocuments(readFileSync(join(root, 'deploy/addons', `${name}.yaml`))) as readonly ApiObject[];
+}
+
+/** Creates the objects of an add-on that do not exist yet. Existing objects are not changed. */
+export async function ensureAddon({ root, signal }: AddonContext, client: ApiClient, name: string): Promise<void> {
+  await Promise.all(readAddon(root, name).map((object) => getOrCreate(client, findResource(object), object, signal)));
+}
+
+/** Gets first, because creating a Service that exists fails on its allocated cluster IP, not with AlreadyExists. */
+export async function getOrCreate<T extends ApiObject>(
+  client: ApiClient,
+  resource: Resource<T>,
+  object: T,
+  signal: AbortSignal,
+): Promise<T> {
+  const { namespace, name = '' } = object.metadata ?? {};
+  const scope = namespace === undefined ? { signal } : { namespace, signal };
+  try {
+    return await client.get(resource, name, scope);
+  } catch (error) {
+    if (!isNotFound(error)) throw error;
+    return client.create(resource, object, scope);
+  }
+}
+
+/** @returns whether the object existed */
+export async function deleteIfExists<T extends ApiObject>(
+  client: ApiClient,
+  resource: Resource<T>,
+  name: string,
+  signal: AbortSignal,
+): Promise<boolean> {
+  try {
+    await client.delete(resource, name, { signal });
+    return true;
+  } catch (error) {
+    if (!isNotFound(error)) throw error;
+    return false;
+  }
+}
+
+function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {
+  const all: readonly Resource<ApiObject>[] = Object.values(resources);
+  const found = all.find(
+    (each) => each.kind === kind && `${each.group}/${each.version}`.replace(/^\//, '') === apiVersion,
+  );
+  if (found === undefined) throw new Error(`An add-on has the unknown kind ${kind} of ${apiVersion}`);
+  return found;
+}
