@@ -1,5 +1,5 @@
-import { decodeProtobuf } from '../../packages/apiserver/src/http/protobuf/decode.ts';
-import { encodeObject } from '../../packages/apiserver/src/http/protobuf/encode.ts';
+import { decodeProtobuf } from '../../packages/apiserver/src/codecs/protobuf/decode.ts';
+import { encodeObject } from '../../packages/apiserver/src/codecs/protobuf/encode.ts';
 import { samplePod } from './sample-pod.ts';
 
 const REPEATS = 7;

@@ -2,8 +2,8 @@ import { runDaemon } from '@wherry/daemon';
 import { flags } from './boot/flags.ts';
 import { startApiserver } from './boot/start.ts';
 import { storeClient } from './boot/store-client.ts';
+import { StoreStorage } from './storage/client-storage.ts';
 import { MeteredStorage } from './storage/metered-storage.ts';
-import { StoreStorage } from './storage/store-storage.ts';
 
 const platforms: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' };
 

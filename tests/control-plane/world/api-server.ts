@@ -1,11 +1,11 @@
 import { Health, pause, type Random } from '@wherry/daemon';
 import type { StoreClient } from '@wherry/store/client';
-import { defaultConfiguration } from '../../../packages/apiserver/src/admission/configuration.ts';
+import { defaultConfiguration } from '../../../packages/apiserver/src/admission/plugins/configuration.ts';
 import { type Apiserver, assemble } from '../../../packages/apiserver/src/boot/assemble.ts';
 import { runBackground } from '../../../packages/apiserver/src/boot/background.ts';
 import { bootstrap } from '../../../packages/apiserver/src/boot/bootstrap.ts';
-import type { Handle } from '../../../packages/apiserver/src/http/exchange.ts';
-import { StoreStorage } from '../../../packages/apiserver/src/storage/store-storage.ts';
+import type { Handle } from '../../../packages/apiserver/src/request/exchange.ts';
+import { StoreStorage } from '../../../packages/apiserver/src/storage/client-storage.ts';
 import { privateKey, publicKey } from '../../../packages/apiserver/src/testing/test-server.ts';
 import type { SimulatedHost } from './process.ts';
 import { type StoreWeather, slowStore } from './slow-store.ts';

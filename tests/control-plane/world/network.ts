@@ -1,6 +1,6 @@
 import type { ApiRequest, ApiResponse, Transport } from '@wherry/client';
 import type { Random } from '@wherry/daemon';
-import type { Handle } from '../../../packages/apiserver/src/http/exchange.ts';
+import type { Handle } from '../../../packages/apiserver/src/request/exchange.ts';
 import type { Life } from '../../simulation/store/world/life.ts';
 import type { Timeline } from '../../simulation/store/world/timeline.ts';
 import type { Trace } from '../../simulation/store/world/trace.ts';

@@ -2,7 +2,7 @@ import type { ApiRequest } from '@wherry/client';
 import type {
   ApiRequest as ServerRequest,
   ApiResponse as ServerResponse,
-} from '../../../packages/apiserver/src/http/exchange.ts';
+} from '../../../packages/apiserver/src/request/exchange.ts';
 
 /** Whom a client certificate names. */
 export interface Identity {

@@ -1,5 +1,5 @@
 import type { Random } from '@wherry/daemon';
-import type { StreamOutput } from '../../../packages/apiserver/src/http/exchange.ts';
+import type { StreamOutput } from '../../../packages/apiserver/src/request/exchange.ts';
 import type { Life } from '../../simulation/store/world/life.ts';
 import type { NetworkWeather } from './network.ts';
 

@@ -1,7 +1,9 @@
 import type { ApiObject, DeleteOptions } from '@wherry/api';
-import type { UserInfo } from '../auth/identity.ts';
-import type { ResourceRequest } from '../registry/context.ts';
-import type { StoredKind } from '../registry/served-kind.ts';
+import type { AuditTrail } from '../audit/auditor.ts';
+import type { UserInfo } from '../auth/user.ts';
+import type { Delays } from '../request/latency-tracker.ts';
+import type { RequestInfo } from '../request/request-info.ts';
+import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 import type { AdmissionMetrics, AdmissionStep, Stopwatch } from './admission-metrics.ts';
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';
@@ -21,7 +23,7 @@ export interface RequestAttributes {
   /** Texts for Warning headers; plugins add to it. */
   readonly warnings: string[];
   /** The request as the client put it; absent for what the server writes by itself. */
-  readonly from?: ResourceRequest;
+  readonly from?: RequestOrigin;
   /** What a deletion's client sent; others have their options in the query. */
   readonly deleteOptions?: DeleteOptions;
 }
@@ -198,4 +200,27 @@ export function isResource(
     attributes.stored.resource === resource &&
     attributes.subresource === subresource
   );
+}
+
+/** What admission needs to know of the client's request. */
+export interface RequestOrigin {
+  readonly info: RequestInfo;
+  readonly query: URLSearchParams;
+  readonly kind: ServedKind;
+  readonly signal: AbortSignal;
+  /** The request's deadline, on the monotonic clock. */
+  readonly endsAtMs: number;
+  readonly delays: Delays;
+  /** Undefined when auditing is off. */
+  readonly trail: AuditTrail | undefined;
+  /** Absent when the request addresses the whole object. */
+  readonly excerpt?: Excerpt;
+}
+
+/** A subresource that shows a part of the object as a kind of its own, as `scale` does. */
+export interface Excerpt {
+  readonly subresource: string;
+  of(object: ApiObject): ApiObject;
+  /** The object with what somebody has changed in the excerpt. */
+  putBack(excerpt: ApiObject, object: ApiObject): ApiObject;
 }

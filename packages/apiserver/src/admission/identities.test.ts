@@ -3,17 +3,17 @@ import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 import type { ApiObject } from '@wherry/api';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Authorizer } from '../auth/attributes.ts';
+import type { Authorizer } from '../auth/authorizer.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { requestedSubject } from './certificate-request.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './chain.ts';
+import { requestedSubject } from './plugins/certificate-request.ts';
 import {
   certificateApproval,
   certificateSigning,
   certificateSubjectRestriction,
   clusterTrustBundleAttest,
-} from './certificates.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from './chain.ts';
-import { nodeRestriction } from './node-restriction.ts';
+} from './plugins/certificates.ts';
+import { nodeRestriction } from './plugins/node-restriction.ts';
 
 type Given = Partial<Omit<AdmissionAttributes, 'stored'>> & { readonly of: string };
 

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { Scope, silentLogger, systemClock } from '@wherry/daemon';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { keepApiServices } from '../controllers/apiservice-controller.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
-import { keepApiServices } from './upkeep.ts';
 
 let folder: string;
 let api: TestServer;

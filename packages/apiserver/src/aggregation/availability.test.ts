@@ -1,6 +1,7 @@
 import type { APIService, EndpointSlice, Service } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { missingParts, serverAddresses } from './availability.ts';
+import { serverAddresses } from '../proxying/service-endpoints.ts';
+import { missingParts } from './availability.ts';
 
 const apiService: APIService = {
   spec: { groupPriorityMinimum: 1, versionPriority: 1, service: { namespace: 'n', name: 's' } },

@@ -1,12 +1,12 @@
 // Requests to servers of other APIs, in the name of our callers.
+
 import type { IncomingMessage } from 'node:http';
 import type { Agent } from 'node:https';
 import type { Clock, Random } from '@wherry/daemon';
-import type { UserInfo } from '../auth/identity.ts';
-import type { Dialer } from '../proxying/dialer.ts';
+import type { UserInfo } from '../auth/user.ts';
+import type { Destination, Dialer } from '../proxying/dialer.ts';
 import { DialingAgent } from '../proxying/dialing-agent.ts';
 import { sendRequest } from '../proxying/send-request.ts';
-import type { ServerAddress } from './availability.ts';
 import type { ExtensionServer } from './extension-servers.ts';
 
 /** PEM texts: by this certificate the other servers know that we may speak for others. */
@@ -55,7 +55,7 @@ export class ExtensionClient {
     this.#random = random;
   }
 
-  pick(addresses: readonly ServerAddress[]): ServerAddress | undefined {
+  pick(addresses: readonly Destination[]): Destination | undefined {
     return addresses.length === 0 ? undefined : addresses[this.#random.integer(addresses.length)];
   }
 
@@ -69,7 +69,7 @@ export class ExtensionClient {
   }
 
   /** @throws StatusError ServiceUnavailable when nobody answers */
-  request(server: ExtensionServer, address: ServerAddress, request: ExtensionRequest): Promise<IncomingMessage> {
+  request(server: ExtensionServer, address: Destination, request: ExtensionRequest): Promise<IncomingMessage> {
     const { body, ...about } = request;
     return sendRequest({ ...about, ...address, agent: this.#agent(server) }, body, this.#clock);
   }

@@ -1,11 +1,12 @@
 // Answers requests whose API another server has: they go there and back as they are.
+
 import type { Clock, Logger } from '@wherry/daemon';
-import type { UserInfo } from '../auth/identity.ts';
-import type { ApiRequest, ApiResponse } from '../http/exchange.ts';
-import { textResponse } from '../http/respond.ts';
+import type { UserInfo } from '../auth/user.ts';
+import { textResponse } from '../codecs/respond.ts';
 import { forwardedHeaders, passed } from '../proxying/forwarding.ts';
+import { serverAddresses } from '../proxying/service-endpoints.ts';
 import { upgradeTo } from '../proxying/upgrade.ts';
-import { serverAddresses } from './availability.ts';
+import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';
 import type { ExtensionServer, ExtensionServers } from './extension-servers.ts';
 

@@ -1,8 +1,9 @@
 // Which APIs other servers answer, by the APIServices that name a Service.
+
 import { type APIService, resources } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { defaultServicePort, type ServiceFacts } from './availability.ts';
-import { serviceFacts } from './service-facts.ts';
+import type { ServiceFacts } from '../proxying/service-endpoints.ts';
+import { defaultServicePort, serviceFacts } from '../proxying/service-endpoints.ts';
 
 /** Below it are the documents of groups and versions, under the paths of these. */
 const OPEN_API = '/openapi/v3';

@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readdirSync, renameSync, statSync, unlinkSync, writeSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Clock, Logger } from '@wherry/daemon';
-import type { AuditSink } from './trail.ts';
+import type { AuditSink } from './auditor.ts';
 
 const DAY_MS = 86_400_000;
 const STANDARD_OUTPUT = 1;

@@ -5,8 +5,8 @@ import { silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
 import { AuditLog } from './audit-log.ts';
+import { Auditor } from './auditor.ts';
 import { type AuditRule, decide, parseAuditPolicy } from './policy.ts';
-import { Auditor } from './trail.ts';
 
 const user = { name: 'ann', uid: '', groups: ['staff'], extra: {} };
 const request = {

@@ -1,6 +1,6 @@
 import { readYaml, type Source } from '@wherry/client';
-import type { UserInfo } from '../auth/identity.ts';
-import type { RequestInfo } from '../http/request-info.ts';
+import type { UserInfo } from '../auth/user.ts';
+import type { RequestInfo } from '../request/request-info.ts';
 
 /** How much is written of a request: nothing, who asked for what, also what was sent, also what was answered. */
 export const auditLevels = ['None', 'Metadata', 'Request', 'RequestResponse'] as const;

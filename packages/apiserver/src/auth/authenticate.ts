@@ -1,8 +1,8 @@
 import { unauthorized } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import type { ApiRequest, Peer } from '../http/exchange.ts';
+import type { ApiRequest, Peer } from '../request/exchange.ts';
 import type { BearerTokens } from './bearer-tokens.ts';
-import { anonymous, CREDENTIAL_ID, groups, type UserInfo } from './identity.ts';
+import { anonymous, CREDENTIAL_ID, groups, type UserInfo } from './user.ts';
 
 /** Only what tells nothing about the cluster may be asked without credentials; everything else answers 401. */
 const anonymousPaths = /^\/(healthz|livez|readyz|version)(\/|$)/;

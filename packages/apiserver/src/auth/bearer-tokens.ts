@@ -1,8 +1,8 @@
 import type { BootstrapTokens } from './bootstrap-tokens.ts';
-import type { UserInfo } from './identity.ts';
 import type { SecretTokens } from './secret-tokens.ts';
 import type { ServiceAccountTokens, TokenVerdict } from './service-account-tokens.ts';
 import { userOfToken } from './token-file.ts';
+import type { UserInfo } from './user.ts';
 
 export interface TokenSources {
   /** Of --token-auth-file. */

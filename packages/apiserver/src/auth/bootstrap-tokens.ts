@@ -2,7 +2,7 @@ import { timingSafeEqual } from 'node:crypto';
 import { resources, type Secret } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { groups, type UserInfo } from './identity.ts';
+import { groups, type UserInfo } from './user.ts';
 
 const NAMESPACE = 'kube-system';
 const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';

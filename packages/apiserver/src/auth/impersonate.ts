@@ -1,7 +1,7 @@
 import { forbidden, internalError } from '@wherry/api';
-import type { ApiRequest } from '../http/exchange.ts';
-import { type AuthorizationAttributes, type Authorizer, forbiddenText, resourceQuestion } from './attributes.ts';
-import { anonymous, groups, parseServiceAccountUser, serviceAccountGroups, type UserInfo } from './identity.ts';
+import type { ApiRequest } from '../request/exchange.ts';
+import { type AuthorizationAttributes, type Authorizer, forbiddenText, resourceQuestion } from './authorizer.ts';
+import { anonymous, groups, parseServiceAccountUser, serviceAccountGroups, type UserInfo } from './user.ts';
 
 const EXTRA_PREFIX = 'impersonate-extra-';
 const GROUP = 'authentication.k8s.io';

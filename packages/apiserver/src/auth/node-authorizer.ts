@@ -1,9 +1,7 @@
 import { exactFieldValue, type GroupResource, type Pod, resources } from '@wherry/api';
 import { bootstrapPolicy } from '@wherry/kinds';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import type { AuthorizationAttributes, Authorizer, Decision, EffectiveRules } from './attributes.ts';
-import { nodeOf, type UserInfo } from './identity.ts';
-import { ruleAllows } from './rbac-rules.ts';
+import type { AuthorizationAttributes, Authorizer, Decision, EffectiveRules } from './authorizer.ts';
 import {
   claimsVolume,
   configMapsOf,
@@ -11,7 +9,9 @@ import {
   secretsOf,
   volumeClaimsOf,
   volumeUsesSecret,
-} from './references.ts';
+} from './pod-references.ts';
+import { ruleAllows } from './rbac-rules.ts';
+import { nodeOf, type UserInfo } from './user.ts';
 
 const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
 const LEASE_NAMESPACE = 'kube-node-lease';

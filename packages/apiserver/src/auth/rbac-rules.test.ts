@@ -1,6 +1,6 @@
 import type { PolicyRule } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import type { AuthorizationAttributes } from './attributes.ts';
+import type { AuthorizationAttributes } from './authorizer.ts';
 import { ruleAllows, uncovered } from './rbac-rules.ts';
 
 const pods: PolicyRule = { verbs: ['get', 'list'], apiGroups: [''], resources: ['pods', '*/scale'] };

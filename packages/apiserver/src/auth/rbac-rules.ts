@@ -1,5 +1,5 @@
 import type { PolicyRule } from '@wherry/api';
-import type { AuthorizationAttributes } from './attributes.ts';
+import type { AuthorizationAttributes } from './authorizer.ts';
 
 /** Whether a rule grants a request (upstream's rbac.RuleAllows). */
 export function ruleAllows(rule: PolicyRule, attributes: AuthorizationAttributes): boolean {

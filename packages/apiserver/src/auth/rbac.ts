@@ -13,9 +13,9 @@ import {
   aggregated,
   type Decision,
   type EffectiveRules,
-} from './attributes.ts';
-import { serviceAccountUser, type UserInfo } from './identity.ts';
+} from './authorizer.ts';
 import { ruleAllows } from './rbac-rules.ts';
+import { serviceAccountUser, type UserInfo } from './user.ts';
 
 interface Grant {
   readonly roleRef: RoleRef;

@@ -1,7 +1,7 @@
 import { notFound, resources } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { groups, serviceAccountGroups, serviceAccountUser } from './identity.ts';
 import { audienceProblem, isVerdict, type ServiceAccountTokens, type TokenVerdict } from './service-account-tokens.ts';
+import { groups, serviceAccountGroups, serviceAccountUser } from './user.ts';
 
 const ISSUER = 'kubernetes/serviceaccount';
 const CLAIM = 'kubernetes.io/serviceaccount/';

@@ -4,8 +4,8 @@ import type { Clock, Random } from '@wherry/daemon';
 import { signToken, tokenAlgorithm, tokenKeyId } from '@wherry/pki';
 import { decodeJwt, decodeProtectedHeader, exportJWK, type JWK, type JWTPayload, jwtVerify } from 'jose';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { CREDENTIAL_ID, groups, serviceAccountGroups, serviceAccountUser, type UserInfo } from './identity.ts';
 import { quotedList } from './rbac-rules.ts';
+import { CREDENTIAL_ID, groups, serviceAccountGroups, serviceAccountUser, type UserInfo } from './user.ts';
 
 /** Verified signatures remembered; the objects a token is bound to are looked up each time. */
 const VERIFIED_MAX = 4_096;

@@ -1,5 +1,5 @@
-import type { AuthorizationAttributes, Authorizer, Decision } from './attributes.ts';
-import { groups } from './identity.ts';
+import type { AuthorizationAttributes, Authorizer, Decision } from './authorizer.ts';
+import { groups } from './user.ts';
 
 /** system:masters may do everything, whatever happens to the RBAC objects. */
 export const superuserAuthorizer: Authorizer = {

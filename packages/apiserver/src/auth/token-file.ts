@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { parse } from 'csv-parse/sync';
-import { groups, type UserInfo } from './identity.ts';
+import { groups, type UserInfo } from './user.ts';
 
 /**
  * Upstream's --token-auth-file: lines of token, user name, uid and, in quotes, groups. Read once, at start.

@@ -1,52 +1,52 @@
 import type { Clock, Health, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { AdmissionMetrics } from '../admission/admission-metrics.ts';
 import { AdmissionChain } from '../admission/chain.ts';
-import { type AdmissionOptions, admissionPlugins } from '../admission/plugins.ts';
-import type { TolerationSeconds } from '../admission/pod-defaults.ts';
-import { ComposedDiscovery } from '../aggregation/composed-discovery.ts';
+import { type AdmissionOptions, admissionPlugins } from '../admission/plugins/enabled-plugins.ts';
+import type { TolerationSeconds } from '../admission/plugins/tolerations.ts';
 import { ExtensionClient, type ProxyCredentials } from '../aggregation/extension-client.ts';
 import { ExtensionProxy } from '../aggregation/extension-proxy.ts';
 import { ExtensionServers } from '../aggregation/extension-servers.ts';
-import type { Aggregation } from '../aggregation/upkeep.ts';
-import type { Auditor } from '../audit/trail.ts';
-import { AccessMetrics } from '../auth/access-metrics.ts';
-import { type Authorizer, AuthorizerChain } from '../auth/attributes.ts';
+import { ComposedDiscovery } from '../aggregation/merged-discovery.ts';
+import type { Auditor } from '../audit/auditor.ts';
+import { AccessMetrics } from '../auth/auth-metrics.ts';
 import { Authenticator, clusterInfoPath } from '../auth/authenticate.ts';
+import { type Authorizer, AuthorizerChain } from '../auth/authorizer.ts';
 import { BearerTokens } from '../auth/bearer-tokens.ts';
 import { BootstrapTokens } from '../auth/bootstrap-tokens.ts';
-import type { UserInfo } from '../auth/identity.ts';
 import { NodeAuthorizer } from '../auth/node-authorizer.ts';
 import { RbacAuthorizer } from '../auth/rbac.ts';
-import { Reviews } from '../auth/reviews.ts';
 import { SecretTokens } from '../auth/secret-tokens.ts';
 import { ServiceAccountTokens, type TokenOptions } from '../auth/service-account-tokens.ts';
 import { superuserAuthorizer } from '../auth/superuser.ts';
+import type { UserInfo } from '../auth/user.ts';
 import { ObjectReader } from '../cache/object-reader.ts';
 import { WatchCache } from '../cache/watch-cache.ts';
-import { Routes } from '../discovery/routes.ts';
+import type { Aggregation, ControllerContext } from '../controllers/context.ts';
 import { versionInfo } from '../discovery/version.ts';
 import { FlowControl } from '../flowcontrol/flow-control.ts';
-import type { Handle } from '../http/exchange.ts';
-import { createHandler } from '../http/handler.ts';
-import { type InflightLimits, MaxInFlight } from '../http/inflight.ts';
-import { RequestMetrics } from '../http/request-metrics.ts';
+import { type InflightLimits, MaxInFlight } from '../flowcontrol/max-in-flight.ts';
+import { Dispatcher } from '../handler/dispatch.ts';
+import { createHandler } from '../handler/handler.ts';
+import { Routes } from '../handler/non-resource-routes.ts';
+import { RequestMetrics } from '../handler/request-metrics.ts';
 import { Dialer } from '../proxying/dialer.ts';
 import type { KubeletClient } from '../proxying/kubelet-client.ts';
-import { NodeConnections } from '../proxying/node-connections.ts';
 import { PodTunnels } from '../proxying/pod-tunnel.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { NodePorts, parsePortRange } from '../registry/allocation/node-ports.ts';
 import { ServiceAllocation } from '../registry/allocation/service-allocation.ts';
 import { Bookmarks } from '../registry/bookmarks.ts';
-import type { ComponentProbes } from '../registry/component-status.ts';
 import type { Registry } from '../registry/context.ts';
 import { CustomKinds } from '../registry/custom/custom-kinds.ts';
-import { Dispatcher } from '../registry/dispatch.ts';
-import { ObjectStore } from '../registry/object-store.ts';
-import { KindTable, type StoredKind } from '../registry/served-kind.ts';
+import { NodeConnections } from '../registry/subresources/connect.ts';
+import type { ComponentProbes } from '../registry/virtual/component-status.ts';
+import { Reviews } from '../registry/virtual/reviews.ts';
 import { WatchMetrics } from '../registry/watch-metrics.ts';
-import type { Storage } from '../storage/port.ts';
-import { WebhookClient } from '../webhooks/webhook-client.ts';
+import type { Handle } from '../request/exchange.ts';
+import { ObjectStore } from '../resources/object-store.ts';
+import { KindTable, type StoredKind } from '../resources/served-kind.ts';
+import type { Storage } from '../storage/storage.ts';
+import { WebhookClient } from '../webhook-client/webhook-client.ts';
 import { describeServer } from './server-metrics.ts';
 
 export interface ApiserverOptions {
@@ -85,17 +85,13 @@ export interface ApiserverOptions {
 }
 
 /** An API server without transport and without background work: what `start` runs and tests call. */
-export interface Apiserver {
+export interface Apiserver extends ControllerContext {
   readonly handle: Handle;
-  readonly registry: Registry;
-  readonly kinds: KindTable;
-  readonly customKinds: CustomKinds;
   readonly watchCache: WatchCache;
   readonly bookmarks: Bookmarks;
   readonly tokens: ServiceAccountTokens;
   /** Undefined with --enable-priority-and-fairness=false. */
   readonly flowControl: FlowControl | undefined;
-  readonly aggregation: Aggregation;
 }
 
 /** Puts the parts together. */

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Host } from '@wherry/daemon';
 import { AuditLog } from '../audit/audit-log.ts';
+import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy.ts';
-import { Auditor, type AuditSink } from '../audit/trail.ts';
 import type { ApiserverFlags } from './flags.ts';
 
 /** @returns undefined where nobody wants to know; as upstream, that takes a policy and a place to write to */

@@ -1,11 +1,11 @@
 import type { Host } from '@wherry/daemon';
-import { keepApiServices } from '../aggregation/upkeep.ts';
-import { keepFlowControlObjects } from '../flowcontrol/upkeep.ts';
-import { keepDefinitions } from '../registry/custom/upkeep.ts';
-import type { Storage } from '../storage/port.ts';
+import { keepApiServices } from '../controllers/apiservice-controller.ts';
+import { keepDefinitions } from '../controllers/crd-controller.ts';
+import { OwnEndpoints } from '../controllers/endpoint-reconciler.ts';
+import { keepFlowControlObjects } from '../controllers/flowcontrol-controller.ts';
+import { compactRegularly, repairRegularly } from '../controllers/maintenance.ts';
+import type { Storage } from '../storage/storage.ts';
 import type { Apiserver } from './assemble.ts';
-import { OwnEndpoints } from './endpoints.ts';
-import { compactRegularly, repairRegularly } from './upkeep.ts';
 
 export interface BackgroundOptions {
   readonly storage: Storage;

@@ -1,7 +1,7 @@
 import { systemClock } from '@wherry/daemon';
 import { createMemoryStore } from '@wherry/store/client';
 import { expect, test } from 'vitest';
-import { StoreStorage } from '../storage/store-storage.ts';
+import { StoreStorage } from '../storage/client-storage.ts';
 import { startTestServer } from '../testing/test-server.ts';
 import { bootstrap } from './bootstrap.ts';
 

@@ -9,7 +9,8 @@ import {
 } from '@wherry/api';
 import { type Json, jsonEqual } from '@wherry/formats';
 import { bootstrapPolicy, systemPriorityClasses } from '@wherry/kinds';
-import { flowControlSteps } from '../flowcontrol/upkeep.ts';
+import { flowControlSteps } from '../controllers/flowcontrol-controller.ts';
+import { changeExisting, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
 import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Apiserver } from './assemble.ts';
 import {
@@ -19,7 +20,6 @@ import {
   serviceCidr,
   systemNamespaces,
 } from './bootstrap-objects.ts';
-import { changeExisting, createIfMissing, createOrChange } from './own-writes.ts';
 import { reconciledBinding, reconciledRole } from './rbac-reconciliation.ts';
 
 export interface BootstrapOptions {

@@ -1,6 +1,6 @@
 import { Agent } from 'undici';
-import type { ComponentProbe, ComponentProbes } from '../registry/component-status.ts';
-import type { Storage } from '../storage/port.ts';
+import type { ComponentProbe, ComponentProbes } from '../registry/virtual/component-status.ts';
+import type { Storage } from '../storage/storage.ts';
 
 const ANSWER_MS_MAX = 5_000;
 /** Components are only asked whether they are well, as upstream does: nothing secret is sent, and any certificate will do. */

@@ -2,7 +2,7 @@ import { type APIService, resources } from '@wherry/api';
 import type { Metrics } from '@wherry/daemon';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { VersionInfo } from '../discovery/version.ts';
-import type { KindTable } from '../registry/served-kind.ts';
+import type { KindTable } from '../resources/served-kind.ts';
 
 export interface DescribedServer {
   readonly kinds: KindTable;

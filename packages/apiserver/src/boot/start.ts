@@ -7,15 +7,15 @@ import {
   type AdmissionConfiguration,
   defaultConfiguration,
   readAdmissionConfiguration,
-} from '../admission/configuration.ts';
+} from '../admission/plugins/configuration.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
-import type { Auditor } from '../audit/trail.ts';
-import type { UserInfo } from '../auth/identity.ts';
+import type { Auditor } from '../audit/auditor.ts';
 import { readTokenFile } from '../auth/token-file.ts';
-import { HttpServer } from '../http/server.ts';
+import type { UserInfo } from '../auth/user.ts';
 import { KubeletClient } from '../proxying/kubelet-client.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
-import type { Storage } from '../storage/port.ts';
+import type { Storage } from '../storage/storage.ts';
+import { HttpServer } from '../transport/server.ts';
 import { type Apiserver, assemble, loadFromStore } from './assemble.ts';
 import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
@@ -23,8 +23,8 @@ import { bootstrap } from './bootstrap.ts';
 import type { FrontProxy } from './bootstrap-objects.ts';
 import { componentProbes } from './component-probes.ts';
 import type { ApiserverFlags } from './flags.ts';
-import { Opening } from './opening.ts';
-import { StartHooks } from './start-hooks.ts';
+import { StartHooks } from './post-start-hooks.ts';
+import { Opening } from './startup-gate.ts';
 import { StoreHealth } from './store-health.ts';
 
 /** Between attempts with a store that is not there yet, or that others are filling. */

@@ -1,5 +1,5 @@
 import type { Clock } from '@wherry/daemon';
-import type { Storage } from '../storage/port.ts';
+import type { Storage } from '../storage/storage.ts';
 
 /** A balancer asks four times a second, and each question to the store is a round of all its members. */
 const GOOD_NEWS_MS_MAX = 1_000;

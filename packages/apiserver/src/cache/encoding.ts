@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import { goEscaped, parseJson } from '@wherry/formats';
-import { entriesText } from '../managedfields/entries-text.ts';
+import { entriesText } from '../managedfields/entries-json.ts';
 
 /**
  * Stored bytes are JSON without resourceVersion, in one fixed order: kind, apiVersion, metadata, the rest. So the

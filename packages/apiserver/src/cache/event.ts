@@ -1,6 +1,6 @@
 import { withOtherRevision } from './encoding.ts';
 import { Entry } from './entry.ts';
-import type { WatchForm } from './watch-form.ts';
+import type { WatchForm } from './watch-encoder.ts';
 
 export type EventType = 'ADDED' | 'MODIFIED' | 'DELETED';
 

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';
 import { HISTORY_FRESH_MS, HISTORY_KEPT, HISTORY_KEPT_MS, HISTORY_MAX, HISTORY_MIN, History } from './history.ts';
-import type { WatchForm } from './watch-form.ts';
+import type { WatchForm } from './watch-encoder.ts';
 
 function change(revision: number): ChangeEvent {
   const bytes = Buffer.from(

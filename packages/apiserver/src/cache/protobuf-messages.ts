@@ -1,4 +1,4 @@
-import { encodableMessage, encodeMessage } from '../http/protobuf/encode.ts';
+import { encodableMessage, encodeMessage } from '../codecs/protobuf/encode.ts';
 import type { Entry } from './entry.ts';
 
 /** What all kept messages may take together: those of 40,000 Pods. */

@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import type { StorageEvent, StoredValue } from '../storage/port.ts';
+import type { StorageEvent, StoredValue } from '../storage/storage.ts';
 import { type Encoding, encodeForStorage, withRevision } from './encoding.ts';
 import { type Attributes, Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';

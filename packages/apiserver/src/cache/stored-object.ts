@@ -1,7 +1,7 @@
 import type { ApiObject } from '@wherry/api';
 import { goEscaped, parseJson } from '@wherry/formats';
-import { decodeProtobuf } from '../http/protobuf/decode.ts';
-import { MAGIC } from '../http/protobuf/encode.ts';
+import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
+import { MAGIC } from '../codecs/protobuf/encode.ts';
 
 export interface StoredObject {
   readonly json: Buffer;

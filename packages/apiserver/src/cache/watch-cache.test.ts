@@ -1,6 +1,12 @@
 import { Scope, silentLogger, systemClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { type Storage, type StorageBatch, StorageError, type StorageWatch, type StoredList } from '../storage/port.ts';
+import {
+  type Storage,
+  type StorageBatch,
+  StorageError,
+  type StorageWatch,
+  type StoredList,
+} from '../storage/storage.ts';
 import { encodingOf } from './encoding.ts';
 import { PAST_REVISIONS, WatchCache } from './watch-cache.ts';
 

@@ -7,7 +7,7 @@ import {
   type StorageEvent,
   type StorageWatch,
   type StoredValue,
-} from '../storage/port.ts';
+} from '../storage/storage.ts';
 import type { Entry } from './entry.ts';
 import { ProtobufMessages } from './protobuf-messages.ts';
 import { type CachedResource, ResourceCache } from './resource-cache.ts';

@@ -1,7 +1,7 @@
 import type { Entry } from './entry.ts';
 import type { ChangeEvent, EventType } from './event.ts';
 import type { Follower, ResourceCache } from './resource-cache.ts';
-import type { WatchForm } from './watch-form.ts';
+import type { WatchForm } from './watch-encoder.ts';
 
 /** Bytes handed to a connection in one write. */
 const WRITE_BYTES_MAX = 256 * 1024;

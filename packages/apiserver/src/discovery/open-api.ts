@@ -8,10 +8,9 @@ import {
   openApiV3Document,
   openApiV3Index,
 } from '@wherry/api';
-import type { ComposedDiscovery } from '../aggregation/composed-discovery.ts';
-import type { ApiRequest, ApiResponse, Headers } from '../http/exchange.ts';
-import { negotiate } from '../http/negotiate.ts';
-import type { KindTable } from '../registry/served-kind.ts';
+import { negotiate } from '../codecs/negotiate.ts';
+import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
+import type { KindTable } from '../resources/served-kind.ts';
 import type { Document } from './discovery.ts';
 import { OpenApiV2 } from './open-api-v2.ts';
 
@@ -24,16 +23,16 @@ type Paths = ReturnType<typeof openApiV3Index>['paths'];
 /** Documents are made when somebody first asks for them, and kept until what they tell of has changed. */
 export class OpenApi {
   readonly #kinds: KindTable;
-  readonly #others: ComposedDiscovery;
+  readonly #remotePaths: () => Paths;
   readonly #builtIn = new Map<string, Document>();
   readonly #version2 = new OpenApiV2();
   #custom = new Map<string, Document>();
   #customPaths: Paths | undefined;
   #builtInPaths: Paths | undefined;
 
-  constructor(kinds: KindTable, others: ComposedDiscovery) {
+  constructor(kinds: KindTable, remotePaths: () => Paths) {
     this.#kinds = kinds;
-    this.#others = others;
+    this.#remotePaths = remotePaths;
     kinds.onChange(() => {
       this.#custom = new Map();
       this.#customPaths = undefined;
@@ -56,7 +55,7 @@ export class OpenApi {
     if (path === '') {
       this.#builtInPaths ??= openApiV3Index().paths;
       this.#customPaths ??= this.#indexOfCustom();
-      const paths = { ...this.#builtInPaths, ...this.#customPaths, ...this.#others.openApiPaths() };
+      const paths = { ...this.#builtInPaths, ...this.#customPaths, ...this.#remotePaths() };
       return answerWith(request, documentOf(Buffer.from(JSON.stringify({ paths }))), {});
     }
     negotiate(request.header('accept'), false, ['object'], { encodings: ['json'] });

@@ -1,12 +1,12 @@
 import { resources } from '@wherry/api';
 import { createMetrics, Scope, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
-import { groups, type UserInfo } from '../auth/identity.ts';
-import type { Passage } from '../http/inflight.ts';
-import { parseRequestInfo } from '../http/request-info.ts';
+import { groups, type UserInfo } from '../auth/user.ts';
+import { keepFlowControlObjects } from '../controllers/flowcontrol-controller.ts';
+import { parseRequestInfo } from '../request/request-info.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 import { FlowControl } from './flow-control.ts';
-import { keepFlowControlObjects } from './upkeep.ts';
+import type { Passage } from './max-in-flight.ts';
 
 const flowcontrol = '/apis/flowcontrol.apiserver.k8s.io/v1';
 const noxu: UserInfo = { name: 'noxu', uid: '', groups: [groups.authenticated], extra: {} };

@@ -1,16 +1,16 @@
 import { type FlowSchema, type PriorityLevelConfiguration, resources } from '@wherry/api';
 import { type Clock, type Metrics, pause } from '@wherry/daemon';
 import { mandatoryLevels, mandatorySchemas } from '@wherry/kinds';
-import type { UserInfo } from '../auth/identity.ts';
+import type { UserInfo } from '../auth/user.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { type Passage, type RequestLimits, unlimited } from '../http/inflight.ts';
-import type { RequestInfo } from '../http/request-info.ts';
+import type { RequestInfo } from '../request/request-info.ts';
 import { flowDump } from './dumps.ts';
 import { distinguisherOf, schemaFor } from './fairness/flow-schemas.ts';
 import { arrange, type Level, type Levels, lend, noLevels } from './fairness/levels.ts';
 import { listSeats } from './fairness/list-seats.ts';
 import type { QueueSet, Ticket } from './fairness/queue-set.ts';
 import { FlowMetrics, type RejectionReason } from './flow-metrics.ts';
+import { type Passage, type RequestLimits, unlimited } from './max-in-flight.ts';
 
 /** A request waits at most so long for its turn (upstream: a quarter of --request-timeout). */
 const WAIT_MS_MAX = 15_000;

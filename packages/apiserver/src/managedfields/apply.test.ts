@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { trackedOf, World } from '../testing/managed-object.ts';
 import { ApplyConflicts } from './conflicts.ts';
 import { writeFilter } from './reset-fields.ts';
-import { trackedOf, World } from './testing.ts';
 import { trackCreate } from './track-update.ts';
 import type { Bag } from './values.ts';
 

@@ -11,7 +11,7 @@ import {
   setOf,
   union,
 } from './field-set.ts';
-import { textOfSet } from './owned-fields.ts';
+import { textOfSet } from './fields-v1.ts';
 import { compareElements, elementText, pathText } from './path-element.ts';
 
 const set = (text: string): FieldSet => readFieldSet(JSON.parse(text));

@@ -1,7 +1,7 @@
 import { ownValue } from '@wherry/formats';
+import type { Step } from './element-cache.ts';
 import { compareElements, keyElement, valueElement } from './path-element.ts';
 import type { ListKey, ListShape, SetShape } from './shape.ts';
-import type { Step } from './steps.ts';
 import { isBag } from './values.ts';
 
 /** The step that leads to an element, or why there is none (upstream's text). */

@@ -2,7 +2,7 @@
 import type { ManagedFieldsEntry } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { type FieldSet, readFieldSet, union } from './field-set.ts';
-import { OwnedFields, quotedElement } from './owned-fields.ts';
+import { OwnedFields, quotedElement } from './fields-v1.ts';
 import { compareText } from './path-element.ts';
 
 export type Operation = 'Apply' | 'Update';

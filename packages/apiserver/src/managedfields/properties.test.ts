@@ -1,9 +1,9 @@
 import { jsonEqual } from '@wherry/formats';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { trackedOf, World } from '../testing/managed-object.ts';
 import { compareObjects } from './compare.ts';
 import { ApplyConflicts } from './conflicts.ts';
-import { createdText } from './created-text.ts';
 import { fieldSetOf } from './extract.ts';
 import {
   difference,
@@ -16,10 +16,10 @@ import {
   setOf,
   union,
 } from './field-set.ts';
+import { textOfSet } from './fields-v1.ts';
 import { mergeObjects } from './merge.ts';
-import { textOfSet } from './owned-fields.ts';
+import { createdText } from './new-object-fields.ts';
 import { removeFields } from './remove.ts';
-import { trackedOf, World } from './testing.ts';
 import { problemsOf } from './validate.ts';
 import type { Bag } from './values.ts';
 

@@ -1,7 +1,7 @@
 // Schemas as field tracking walks them: which values have parts of their own, and which are one.
 import type { Field, ObjectNode, SchemaNode } from '@wherry/api';
+import { type Step, StepCache, stepOf } from './element-cache.ts';
 import { compareText, fieldElement } from './path-element.ts';
-import { type Step, StepCache, stepOf } from './steps.ts';
 import type { Bag } from './values.ts';
 
 export type Shape = ScalarShape | AtomicShape | StructShape | MapShape | SetShape | ListShape | ArrayShape | AnyShape;

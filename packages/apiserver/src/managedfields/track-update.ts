@@ -1,8 +1,8 @@
 // Field tracking of everything but apply.
 import type { ManagedFieldsEntry } from '@wherry/api';
 import { isSame } from './compare.ts';
-import { createdText } from './created-text.ts';
 import { difference, isEmpty, union } from './field-set.ts';
+import { OwnedFields } from './fields-v1.ts';
 import {
   capUpdaters,
   entriesOf,
@@ -14,7 +14,7 @@ import {
   sameEntries,
   sameManager,
 } from './managers.ts';
-import { OwnedFields } from './owned-fields.ts';
+import { createdText } from './new-object-fields.ts';
 import { afterChange, ObjectChange } from './ownership.ts';
 import { forgetsManagers, type WriteFilter } from './reset-fields.ts';
 import type { TrackedKind } from './tracked-kind.ts';

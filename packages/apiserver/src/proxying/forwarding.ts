@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { setOwn } from '@wherry/formats';
-import type { ApiRequest, ChunksResponse, Headers } from '../http/exchange.ts';
+import type { ApiRequest, ChunksResponse, Headers } from '../request/exchange.ts';
 
 const hopHeaders = new Set([
   'connection',

@@ -2,9 +2,9 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
-import type { ApiRequest } from '../http/exchange.ts';
+import type { ProxyTarget } from '../registry/subresources/proxy-target.ts';
+import type { ApiRequest } from '../request/exchange.ts';
 import type { Dialer } from './dialer.ts';
-import type { ProxyTarget } from './proxy-target.ts';
 import { pump, unreachable } from './send-request.ts';
 
 const ANSWER_MS_MAX = 30_000;

@@ -7,7 +7,7 @@ import { formatHostPort } from '@wherry/formats';
 import { WebSocket } from 'ws';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { KubeletClient } from './kubelet-client.ts';
-import { portForwardPath } from './pod-streams.ts';
+import { portForwardPath } from './kubelet-paths.ts';
 
 const PROTOCOL = 'v4.channel.k8s.io';
 const DATA = 0;

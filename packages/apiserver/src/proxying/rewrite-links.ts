@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { pipeline, type Readable, type Transform } from 'node:stream';
 import { createGunzip, createInflate } from 'node:zlib';
 import { ownValue } from '@wherry/formats';
-import type { ChunksResponse } from '../http/exchange.ts';
+import type { ChunksResponse } from '../request/exchange.ts';
 import { type Proxied, proxiedUrl } from './proxied-url.ts';
 
 /** Attributes that hold addresses, by tag. */

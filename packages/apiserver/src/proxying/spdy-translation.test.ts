@@ -6,7 +6,7 @@ import { systemClock } from '@wherry/daemon';
 import { dataHead, FrameReader, HeaderReader, reset, synReply } from '@wherry/daemon/spdy';
 import { afterEach, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
-import { Http1Request } from '../http/http1.ts';
+import { Http1Request } from '../transport/http1.ts';
 import { Dialer } from './dialer.ts';
 import { spdyTranslation } from './spdy-translation.ts';
 import { upgradeTo } from './upgrade.ts';

@@ -3,7 +3,7 @@
 import type { IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
 import { createWebSocketStream, WebSocketServer } from 'ws';
-import type { ApiRequest } from '../http/exchange.ts';
+import type { ApiRequest } from '../request/exchange.ts';
 import { translateCommand } from './spdy-command.ts';
 
 const MESSAGE_BYTES_MAX = 8 << 20;

@@ -2,7 +2,7 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
-import type { ApiRequest, UpgradeResponse } from '../http/exchange.ts';
+import type { ApiRequest, UpgradeResponse } from '../request/exchange.ts';
 import type { Destination, Dialer } from './dialer.ts';
 import { forwardedHeaders, isOfConnection } from './forwarding.ts';
 import type { SpdyTranslation } from './spdy-translation.ts';

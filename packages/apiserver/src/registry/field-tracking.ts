@@ -7,9 +7,9 @@ import { shapeOfKind } from '../managedfields/shape.ts';
 import { type Entries, trackCreate, trackUpdate, type Writer } from '../managedfields/track-update.ts';
 import type { TrackedKind } from '../managedfields/tracked-kind.ts';
 import type { Bag } from '../managedfields/values.ts';
+import type { ServedKind } from '../resources/served-kind.ts';
 import type { Registry, ResourceRequest } from './context.ts';
 import { withoutRepeatedOwners } from './owner-references.ts';
-import type { ServedKind } from './served-kind.ts';
 
 /** Whom the fields of a write are ascribed to. */
 export interface FieldManager {

@@ -1,8 +1,8 @@
 // Names that Object.prototype has are keys like any other.
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { keepDefinitions } from '../controllers/crd-controller.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
-import { keepDefinitions } from './custom/upkeep.ts';
 
 const ending = new AbortController();
 let api: TestServer;

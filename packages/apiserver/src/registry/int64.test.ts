@@ -3,11 +3,11 @@ import type { JSONSchemaProps } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { parseJson } from '@wherry/formats';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { decodeProtobuf } from '../http/protobuf/decode.ts';
-import { encodeObject } from '../http/protobuf/encode.ts';
+import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
+import { encodeObject } from '../codecs/protobuf/encode.ts';
+import { keepDefinitions } from '../controllers/crd-controller.ts';
 import { type RequestOptions, startTestServer, type TestServer } from '../testing/test-server.ts';
 import { patching, startWebhookServer } from '../testing/webhook-server.ts';
-import { keepDefinitions } from './custom/upkeep.ts';
 
 const MAX = 9223372036854775807n;
 const MIN = -9223372036854775808n;

@@ -11,7 +11,7 @@ import {
   required,
 } from '@wherry/api';
 import { isQualifiedFinalizer } from '@wherry/kinds';
-import type { StoredKind } from './served-kind.ts';
+import type { StoredKind } from '../resources/served-kind.ts';
 
 /** All annotations of an object together. */
 const ANNOTATIONS_BYTES_MAX = 256 * 1024;

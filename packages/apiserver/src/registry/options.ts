@@ -12,8 +12,8 @@ import {
   required,
 } from '@wherry/api';
 import { isInt64, jsonInteger } from '@wherry/formats';
-import { isTrue } from '../http/request-info.ts';
 import { managerNameErrors } from '../managedfields/manager-name.ts';
+import { isTrue } from '../request/request-info.ts';
 
 export interface ListOptions {
   readonly labels: LabelFilter | undefined;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { decodeProtobuf } from '../http/protobuf/decode.ts';
-import { encodeObject } from '../http/protobuf/encode.ts';
+import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
+import { encodeObject } from '../codecs/protobuf/encode.ts';
 import { ProtobufClient } from '../testing/protobuf-client.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 

@@ -9,7 +9,7 @@ import {
 import { ownValue } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import type { Selection } from '../cache/watcher.ts';
-import type { ServedKind, StoredKind } from './served-kind.ts';
+import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 
 /** What a list, watch or deletecollection is about. */
 export interface EntrySelection extends Selection {

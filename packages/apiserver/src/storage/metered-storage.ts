@@ -1,4 +1,5 @@
 import type { Clock, Metrics } from '@wherry/daemon';
+import { resourceAt } from './resource-paths.ts';
 import type {
   CompactionTurn,
   ListOptions,
@@ -10,8 +11,7 @@ import type {
   StoredValue,
   WriteOptions,
   WriteOutcome,
-} from './port.ts';
-import { resourceAt } from './resource-paths.ts';
+} from './storage.ts';
 
 const DURATION_BUCKETS = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,

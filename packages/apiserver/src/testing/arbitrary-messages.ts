@@ -5,7 +5,7 @@ import {
   type MessageField,
   messageAt,
   type ScalarCode,
-} from '../http/protobuf/messages.ts';
+} from '../codecs/protobuf/messages.ts';
 
 /** Schemas contain schemas; deeper than this only what must be there is made. */
 const DEPTH_MAX = 5;

@@ -1,6 +1,6 @@
 import { groupVersion, resourceTable, type ServedResource } from '@wherry/api';
 import fc from 'fast-check';
-import { messageOf } from '../http/protobuf/messages.ts';
+import { messageOf } from '../codecs/protobuf/messages.ts';
 import { sampleOf } from './sample-messages.ts';
 import type { RequestOptions } from './test-server.ts';
 

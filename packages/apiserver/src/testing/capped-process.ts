@@ -1,6 +1,6 @@
 // The process that `capped-server.ts` starts: a test server that takes requests as messages.
 import { silentLogger, systemClock } from '@wherry/daemon';
-import { keepDefinitions } from '../registry/custom/upkeep.ts';
+import { keepDefinitions } from '../controllers/crd-controller.ts';
 import type { CappedAnswer, CappedRequest } from './capped-server.ts';
 import { startTestServer } from './test-server.ts';
 

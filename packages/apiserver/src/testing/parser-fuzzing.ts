@@ -17,8 +17,8 @@ import { DYN, kubernetesEnvironment, patternOf, patternProblem } from '@wherry/c
 import { type Json, type JsonObject, jsonSyntaxProblem } from '@wherry/formats';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { decodeProtobuf } from '../http/protobuf/decode.ts';
-import { ProtobufError } from '../http/protobuf/errors.ts';
+import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
+import { ProtobufError } from '../codecs/protobuf/errors.ts';
 import { applyJsonPatch } from '../patch/json-patch.ts';
 import { PatchError } from '../patch/patch-error.ts';
 import { applyStrategicMerge, type MergeFacts } from '../patch/strategic-merge.ts';

@@ -1,7 +1,7 @@
-import { mediaTypes } from '../http/negotiate.ts';
-import { decodeProtobuf } from '../http/protobuf/decode.ts';
-import { encodeObject } from '../http/protobuf/encode.ts';
-import { Reader } from '../http/protobuf/reader.ts';
+import { mediaTypes } from '../codecs/negotiate.ts';
+import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
+import { encodeObject } from '../codecs/protobuf/encode.ts';
+import { Reader } from '../codecs/protobuf/reader.ts';
 import type { Peek, TestResponse, TestServer } from './test-server.ts';
 
 interface ProtobufAnswer {

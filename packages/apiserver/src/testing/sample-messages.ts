@@ -4,7 +4,7 @@ import {
   type MessageField,
   messageAt,
   type ScalarCode,
-} from '../http/protobuf/messages.ts';
+} from '../codecs/protobuf/messages.ts';
 
 /** Fields of `later-fields.json`: upstream's test data was taken before they were there. */
 const laterFields = new Set(['serviceAccountTokenInSecrets']);

@@ -2,17 +2,17 @@ import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
 import { createMetrics, Health, Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { createMemoryStore } from '@wherry/store/client';
-import { defaultConfiguration } from '../admission/configuration.ts';
-import type { AdmissionOptions } from '../admission/plugins.ts';
+import { defaultConfiguration } from '../admission/plugins/configuration.ts';
+import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
-import type { Auditor } from '../audit/trail.ts';
+import type { Auditor } from '../audit/auditor.ts';
 import type { TokenOptions } from '../auth/service-account-tokens.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import { type Apiserver, assemble, loadFromStore } from '../boot/assemble.ts';
 import { bootstrap } from '../boot/bootstrap.ts';
-import type { ApiRequest, ApiResponse, PeerCertificate, StreamOutput } from '../http/exchange.ts';
 import type { KubeletClient } from '../proxying/kubelet-client.ts';
-import { StoreStorage } from '../storage/store-storage.ts';
+import type { ApiRequest, ApiResponse, PeerCertificate, StreamOutput } from '../request/exchange.ts';
+import { StoreStorage } from '../storage/client-storage.ts';
 
 const issuer = 'https://kubernetes.default.svc.cluster.local';
 /** What test servers sign service account tokens with. */

@@ -8,12 +8,12 @@ import {
   namespaceValue,
   type Variables,
 } from '@wherry/cel';
-import { type Authorizer, pathQuestion, resourceQuestion } from '../../auth/attributes.ts';
-import { serviceAccountGroups, serviceAccountUser, type UserInfo } from '../../auth/identity.ts';
-import type { ServedKind } from '../../registry/served-kind.ts';
-import type { Asked, Telling } from './asked.ts';
-import { optionsOf, requestFacts } from './request-facts.ts';
-import type { Shown } from './shown.ts';
+import { type Authorizer, pathQuestion, resourceQuestion } from '../../auth/authorizer.ts';
+import { serviceAccountGroups, serviceAccountUser, type UserInfo } from '../../auth/user.ts';
+import type { ServedKind } from '../../resources/served-kind.ts';
+import type { Asked, Telling } from './admission-request.ts';
+import { optionsOf, requestFacts } from './request-fields.ts';
+import type { Shown } from './versioned-object.ts';
 
 /** What expressions see of a request, in one state of its object. Each version's variables are made once. */
 export class RequestVariables {

@@ -8,8 +8,8 @@ import {
   resources,
 } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { Asked } from './asked.ts';
-import type { Shown } from './shown.ts';
+import type { Asked } from './admission-request.ts';
+import type { Shown } from './versioned-object.ts';
 
 /** Undefined: everything. */
 export function selectorFilter(selector: LabelSelector | undefined): LabelFilter | undefined {

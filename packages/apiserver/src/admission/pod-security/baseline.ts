@@ -10,7 +10,7 @@ import {
   quoted,
   settersText,
   sortedOnce,
-} from './finding.ts';
+} from './violation.ts';
 
 const profileTypes = new Set(['RuntimeDefault', 'Localhost']);
 const appArmorPrefix = 'container.apparmor.security.beta.kubernetes.io/';

@@ -1,8 +1,8 @@
 import type { ObjectMeta, PodSpec } from '@wherry/api';
 import * as baseline from './baseline.ts';
-import type { PodCheck, PodFinding } from './finding.ts';
 import type { LevelVersion } from './policy.ts';
 import * as restricted from './restricted.ts';
+import type { PodCheck, PodFinding } from './violation.ts';
 
 interface VersionedCheck {
   readonly level: 'baseline' | 'restricted';

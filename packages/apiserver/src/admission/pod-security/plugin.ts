@@ -17,9 +17,9 @@ import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
 import { detailText, podFindings } from './checks.ts';
 import { existingPodWarnings } from './existing-pods.ts';
-import type { PodFinding } from './finding.ts';
 import { isSignificantUpdate } from './pod-update.ts';
 import { isSame, isStricter, type LevelVersion, type Policy, policyOf, policyText } from './policy.ts';
+import type { PodFinding } from './violation.ts';
 
 /** What the plugin's configuration can set. */
 export interface PodSecurityOptions {

@@ -10,7 +10,7 @@ import {
   quoted,
   settersText,
   sortedOnce,
-} from './finding.ts';
+} from './violation.ts';
 
 function unlessWindows(check: PodCheck): PodCheck {
   return (spec, metadata) => (isWindows(spec) ? undefined : check(spec, metadata));

@@ -1,9 +1,9 @@
 import { type ApiObject, compileLabelSelector, labelsMatch, type ParamKind, type ParamRef } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { prepared } from '../../registry/recoding.ts';
-import { servedObject } from '../../registry/render.ts';
-import type { KindTable, ServedKind } from '../../registry/served-kind.ts';
+import { prepared } from '../../resources/custom-conversion.ts';
+import type { KindTable, ServedKind } from '../../resources/served-kind.ts';
+import { servedObject } from '../../resources/served-object.ts';
 
 /** Something about a policy or its binding that keeps it from being asked: its failurePolicy decides what follows. */
 export class ConfigurationError extends Error {

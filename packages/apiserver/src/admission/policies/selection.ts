@@ -1,10 +1,10 @@
 import { type ApiObject, type MatchResources, type Namespace, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { RequestAttributes } from '../chain.ts';
-import { type Asked, askedOf, type Telling } from '../matching/asked.ts';
+import { type Asked, askedOf, type Telling } from '../matching/admission-request.ts';
+import { tellingFor } from '../matching/match-policy.ts';
 import { namespaceMatches, objectMatches } from '../matching/selectors.ts';
-import type { Shown } from '../matching/shown.ts';
-import { tellingFor } from '../matching/telling.ts';
+import type { Shown } from '../matching/versioned-object.ts';
 import type { Binding, BoundPolicy, PolicyCatalog } from './catalog.ts';
 import type { CompiledPolicy, PolicyObject } from './compiled-policy.ts';
 import { ConfigurationError, type Parameters } from './parameters.ts';

@@ -1,8 +1,8 @@
 import { resources } from '@wherry/api';
 import { expect, it } from 'vitest';
 import type { AdmissionAttributes } from '../chain.ts';
-import type { QuotaLedger } from './ledger.ts';
 import { resourceQuota } from './plugin.ts';
+import type { QuotaLedger } from './reservations.ts';
 
 it.each([
   ['', undefined, 30, true],

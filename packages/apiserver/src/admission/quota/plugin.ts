@@ -1,6 +1,6 @@
 import { forbidden, type Pod, quotaEvaluatorOf } from '@wherry/api';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
-import type { QuotaLedger } from './ledger.ts';
+import type { QuotaLedger } from './reservations.ts';
 
 /** Nobody counts what comes and goes by itself. */
 const ignored = new Set(['/events', 'events.k8s.io/events']);

@@ -8,11 +8,11 @@ import type {
 } from '@wherry/api';
 import type { Condition } from '@wherry/cel';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { ServedKind } from '../../registry/served-kind.ts';
-import type { Asked, Telling } from '../matching/asked.ts';
+import type { ServedKind } from '../../resources/served-kind.ts';
+import type { Asked, Telling } from '../matching/admission-request.ts';
 import { compileConditions } from '../matching/compiled-conditions.ts';
+import { tellingFor } from '../matching/match-policy.ts';
 import { selectorFilter } from '../matching/selectors.ts';
-import { tellingFor } from '../matching/telling.ts';
 
 /** Validating ones have the same fields, but for one. */
 export type Webhook = MutatingWebhook;

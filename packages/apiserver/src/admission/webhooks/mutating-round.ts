@@ -1,14 +1,14 @@
 import { type ApiObject, internalError, jsonKind } from '@wherry/api';
 import { isList, type Json, jsonSyntaxProblem, parseJson } from '@wherry/formats';
 import type { Look } from '../chain.ts';
-import type { Asked } from '../matching/asked.ts';
+import type { Asked } from '../matching/admission-request.ts';
 import type { Reinvocation } from '../matching/reinvocation.ts';
-import { Shown, shownOld } from '../matching/shown.ts';
+import { Shown, shownOld } from '../matching/versioned-object.ts';
+import { patched } from './apply-patch.ts';
 import type { Concerned } from './configurations.ts';
-import { patched } from './patched.ts';
 import type { ObjectTexts } from './review.ts';
 import type { WebhookSelection } from './selection.ts';
-import type { Verdict } from './verdict.ts';
+import type { Verdict } from './verify-response.ts';
 import { CallFailure, type WebhookCaller } from './webhook-caller.ts';
 
 export interface MutatingRoundOptions {

@@ -1,7 +1,7 @@
 import { type ApiObject, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { Look, RequestAttributes, UniversalPlugin } from '../chain.ts';
-import { askedOf } from '../matching/asked.ts';
+import { askedOf } from '../matching/admission-request.ts';
 import { FirstLooks } from '../matching/reinvocation.ts';
 import { WebhookConfigurations } from './configurations.ts';
 import { MutatingRound } from './mutating-round.ts';

@@ -1,6 +1,6 @@
 // The question to a webhook, as text: objects are written once, however many webhooks see them.
-import type { Asked, Telling } from '../matching/asked.ts';
-import { optionsOf, requestFacts } from '../matching/request-facts.ts';
+import type { Asked, Telling } from '../matching/admission-request.ts';
+import { optionsOf, requestFacts } from '../matching/request-fields.ts';
 
 export type ReviewVersion = 'v1' | 'v1beta1';
 

@@ -1,11 +1,11 @@
 import { type ApiObject, forbidden } from '@wherry/api';
-import type { Authorizer } from '../../auth/attributes.ts';
+import type { Authorizer } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { Asked } from '../matching/asked.ts';
+import type { Asked } from '../matching/admission-request.ts';
 import type { MatchConditions } from '../matching/conditions.ts';
 import { RequestVariables } from '../matching/expression-variables.ts';
 import { namespaceMatches, objectMatches } from '../matching/selectors.ts';
-import type { Shown } from '../matching/shown.ts';
+import type { Shown } from '../matching/versioned-object.ts';
 import type { Concerned } from './configurations.ts';
 import type { WebhookType } from './webhook-metrics.ts';
 

@@ -1,8 +1,8 @@
 import { resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { UniversalPlugin } from '../chain.ts';
-import { type Asked, askedOf } from '../matching/asked.ts';
-import { Shown, shownOld } from '../matching/shown.ts';
+import { type Asked, askedOf } from '../matching/admission-request.ts';
+import { Shown, shownOld } from '../matching/versioned-object.ts';
 import { type Concerned, WebhookConfigurations } from './configurations.ts';
 import type { WebhookSelection } from './selection.ts';
 import type { WebhookCaller } from './webhook-caller.ts';

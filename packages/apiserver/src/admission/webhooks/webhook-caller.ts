@@ -1,13 +1,13 @@
 // One webhook is asked, and what follows if it agrees, refuses or fails.
 import { badRequest, internalError, timeout } from '@wherry/api';
 import type { Clock, Logger, Random } from '@wherry/daemon';
-import type { CredentialBook } from '../../webhooks/credentials.ts';
-import { UnusableConfigError, WebhookCallError, type WebhookClient } from '../../webhooks/webhook-client.ts';
-import type { Asked } from '../matching/asked.ts';
-import { decodeAnswer } from './answer.ts';
+import type { CredentialBook } from '../../webhook-client/credentials.ts';
+import { UnusableConfigError, WebhookCallError, type WebhookClient } from '../../webhook-client/webhook-client.ts';
+import type { Asked } from '../matching/admission-request.ts';
 import type { Concerned, Webhook } from './configurations.ts';
+import { decodeAnswer } from './decode-response.ts';
 import { type ObjectTexts, reviewText, reviewVersion } from './review.ts';
-import { Denial, denial, readVerdict, type Verdict } from './verdict.ts';
+import { Denial, denial, readVerdict, type Verdict } from './verify-response.ts';
 import type { WebhookMetrics, WebhookType } from './webhook-metrics.ts';
 
 export interface Call {

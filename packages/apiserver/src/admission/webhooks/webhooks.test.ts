@@ -1,8 +1,8 @@
 import type { MutatingWebhook } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { Auditor } from '../../audit/trail.ts';
-import { keepDefinitions } from '../../registry/custom/upkeep.ts';
+import { Auditor } from '../../audit/auditor.ts';
+import { keepDefinitions } from '../../controllers/crd-controller.ts';
 import { startTestServer, type TestResponse, type TestServer } from '../../testing/test-server.ts';
 import {
   type Answer,

@@ -1,7 +1,7 @@
 import { mandatorySchemas, suggestedSchemas } from '@wherry/kinds';
 import { describe, expect, it } from 'vitest';
-import type { UserInfo } from '../../auth/identity.ts';
-import { parseRequestInfo } from '../../http/request-info.ts';
+import type { UserInfo } from '../../auth/user.ts';
+import { parseRequestInfo } from '../../request/request-info.ts';
 import { distinguisherOf, inOrder, schemaFor } from './flow-schemas.ts';
 
 const schemas = inOrder([...mandatorySchemas, ...suggestedSchemas]);

@@ -1,6 +1,6 @@
 import type { FlowSchema } from '@wherry/api';
-import { parseServiceAccountUser, type UserInfo } from '../../auth/identity.ts';
-import type { RequestInfo } from '../../http/request-info.ts';
+import { parseServiceAccountUser, type UserInfo } from '../../auth/user.ts';
+import type { RequestInfo } from '../../request/request-info.ts';
 
 type Rule = NonNullable<NonNullable<FlowSchema['spec']>['rules']>[number];
 type Subject = Rule['subjects'][number];

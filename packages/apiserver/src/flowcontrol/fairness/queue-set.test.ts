@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseRequestInfo } from '../../http/request-info.ts';
+import { parseRequestInfo } from '../../request/request-info.ts';
 import { QueueSet, type Ticket } from './queue-set.ts';
 
 const info = parseRequestInfo('GET', '/version', new URLSearchParams());

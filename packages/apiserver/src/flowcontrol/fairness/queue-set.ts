@@ -1,4 +1,4 @@
-import type { RequestInfo } from '../../http/request-info.ts';
+import type { RequestInfo } from '../../request/request-info.ts';
 import { dealHand } from './shuffle-sharding.ts';
 
 /** What a request is taken to last before it has; corrected once it is over. */

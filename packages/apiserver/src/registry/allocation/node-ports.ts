@@ -1,8 +1,8 @@
 import { serviceUnavailable } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
 import { readStored } from '../../cache/stored-object.ts';
-import type { Storage } from '../../storage/port.ts';
-import { translated } from '../object-store.ts';
+import { translated } from '../../resources/object-store.ts';
+import type { Storage } from '../../storage/storage.ts';
 
 const KEY = '/registry/ranges/servicenodeports';
 const ATTEMPTS_MAX = 50;

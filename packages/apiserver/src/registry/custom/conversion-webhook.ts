@@ -9,10 +9,10 @@ import {
 } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
 import { isJsonNumber, isObject, type Json, type JsonObject } from '@wherry/formats';
-import { reviewOf } from '../../webhooks/review-type.ts';
-import type { WebhookClient } from '../../webhooks/webhook-client.ts';
+import { plainFailure } from '../../resources/generic-error.ts';
+import { reviewOf } from '../../webhook-client/review-type.ts';
+import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
 import { annotationErrors, labelErrors } from '../metadata.ts';
-import { plainFailure } from '../plain-failure.ts';
 
 const GROUP = 'apiextensions.k8s.io';
 const TIMEOUT_MS = 30_000;

@@ -7,9 +7,9 @@ import type {
 } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { keepDefinitions } from '../../controllers/crd-controller.ts';
 import { startTestServer, type TestServer } from '../../testing/test-server.ts';
 import { type SeenReview, startWebhookServer, type WebhookServer } from '../../testing/webhook-server.ts';
-import { keepDefinitions } from './upkeep.ts';
 
 const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const ending = new AbortController();

@@ -6,8 +6,8 @@ import { isCrdConditionTrue, isCrdServed } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ResourceCache } from '../../cache/resource-cache.ts';
 import type { WatchCache } from '../../cache/watch-cache.ts';
-import { StorageError } from '../../storage/port.ts';
-import type { KindTable, ServedKind } from '../served-kind.ts';
+import type { KindTable, ServedKind } from '../../resources/served-kind.ts';
+import { StorageError } from '../../storage/storage.ts';
 import { type ConversionOptions, conversionOf } from './conversion-webhook.ts';
 import { type ServedDefinition, servedDefinition } from './served-definition.ts';
 

@@ -2,8 +2,8 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion, JSONSchemaProps } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { keepDefinitions } from '../../controllers/crd-controller.ts';
 import { startTestServer, type TestServer } from '../../testing/test-server.ts';
-import { keepDefinitions } from './upkeep.ts';
 
 const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const ending = new AbortController();

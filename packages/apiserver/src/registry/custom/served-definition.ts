@@ -21,10 +21,10 @@ import {
 import { encodingOf } from '../../cache/encoding.ts';
 import type { CachedResource, ResourceCache } from '../../cache/resource-cache.ts';
 import { REGISTRY_PREFIX } from '../../cache/watch-cache.ts';
-import { attributesWith, type ServedKind, type StoredKind } from '../served-kind.ts';
+import { attributesWith, type ServedKind, type StoredKind } from '../../resources/served-kind.ts';
 import type { Convert } from './conversion-webhook.ts';
-import { recodingOf } from './recoding.ts';
-import { type CodedVersion, webhookRecoding } from './webhook-recoding.ts';
+import { recodingOf } from './none-converter.ts';
+import { type CodedVersion, webhookRecoding } from './webhook-converter.ts';
 
 export interface ServedDefinition {
   /** What its objects are in the store, and how they are read from there. */

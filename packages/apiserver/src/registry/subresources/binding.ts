@@ -13,16 +13,16 @@ import {
   setCondition,
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
-import { topologyLabels } from '../../admission/pod-topology-labels.ts';
-import type { ApiResponse } from '../../http/exchange.ts';
-import { success, valueResponse } from '../../http/respond.ts';
+import { topologyLabels } from '../../admission/plugins/pod-topology-labels.ts';
+import { success, valueResponse } from '../../codecs/respond.ts';
+import type { ApiResponse } from '../../request/exchange.ts';
+import { readObject } from '../../resources/decode.ts';
+import type { Updated } from '../../resources/object-store.ts';
+import type { StoredKind } from '../../resources/served-kind.ts';
 import type { Registry, ResourceRequest } from '../context.ts';
-import { readObject } from '../decode.ts';
-import { inNamespace } from '../identity.ts';
-import type { Updated } from '../object-store.ts';
+import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
-import { writtenBy } from '../render.ts';
-import type { StoredKind } from '../served-kind.ts';
+import { writtenBy } from '../responses/object-response.ts';
 
 /** POST of `pods/<name>/binding` and of the older `bindings`: a scheduler assigns a pod to a node. */
 export async function bind(from: ResourceRequest, pods: StoredKind): Promise<ApiResponse> {

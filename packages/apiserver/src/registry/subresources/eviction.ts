@@ -17,15 +17,15 @@ import {
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
-import type { ApiResponse } from '../../http/exchange.ts';
-import { success, valueResponse } from '../../http/respond.ts';
+import { success, valueResponse } from '../../codecs/respond.ts';
+import type { ApiResponse } from '../../request/exchange.ts';
+import { readObject } from '../../resources/decode.ts';
+import type { Updated } from '../../resources/object-store.ts';
+import type { StoredKind } from '../../resources/served-kind.ts';
 import type { StoredRequest } from '../context.ts';
-import { readObject } from '../decode.ts';
-import { type Deletion, removeObject } from '../delete.ts';
-import { inNamespace } from '../identity.ts';
-import type { Updated } from '../object-store.ts';
+import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
-import type { StoredKind } from '../served-kind.ts';
+import { type Deletion, removeObject } from '../verbs/delete.ts';
 
 /** Evictions a budget may have let through that its controller has not seen yet. */
 const DISRUPTED_PODS_MAX = 2_000;

@@ -9,7 +9,7 @@ import {
 } from '@wherry/api';
 import type { Json } from '@wherry/formats';
 import { readField, type ScaleFields, withField } from '@wherry/kinds';
-import type { ServedKind } from '../served-kind.ts';
+import type { ServedKind } from '../../resources/served-kind.ts';
 
 export interface ScaleView {
   /** Names that lead to the wanted number. */

@@ -12,10 +12,10 @@ import {
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { BoundReference, ServiceAccountTokens, TokenOptions } from '../../auth/service-account-tokens.ts';
-import type { ApiResponse } from '../../http/exchange.ts';
-import { valueResponse } from '../../http/respond.ts';
+import { valueResponse } from '../../codecs/respond.ts';
+import type { ApiResponse } from '../../request/exchange.ts';
+import { readObject } from '../../resources/decode.ts';
 import type { StoredRequest } from '../context.ts';
-import { readObject } from '../decode.ts';
 import { parseWriteOptions } from '../options.ts';
 
 const GROUP = 'authentication.k8s.io';

@@ -1,7 +1,7 @@
 import type { MutatingAdmissionPolicySpec, Mutation } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { keepDefinitions } from '../../../registry/custom/upkeep.ts';
+import { keepDefinitions } from '../../../controllers/crd-controller.ts';
 import { startTestServer, type TestResponse, type TestServer } from '../../../testing/test-server.ts';
 
 const ending = new AbortController();

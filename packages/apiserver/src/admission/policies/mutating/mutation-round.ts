@@ -1,15 +1,15 @@
 import { type ApiObject, forbidden, StatusError } from '@wherry/api';
 import type { Variables } from '@wherry/cel';
 import { calledName, type Look } from '../../chain.ts';
-import type { Asked } from '../../matching/asked.ts';
+import type { Asked } from '../../matching/admission-request.ts';
 import { namespaceVariable, parameterVariable, RequestVariables } from '../../matching/expression-variables.ts';
 import type { Reinvocation } from '../../matching/reinvocation.ts';
-import { Shown, shownOld } from '../../matching/shown.ts';
-import type { PolicyParts } from '../parts.ts';
+import { Shown, shownOld } from '../../matching/versioned-object.ts';
+import type { PolicyParts } from '../dependencies.ts';
 import type { Hearing, Invocation, Mistake, PolicySelection } from '../selection.ts';
+import { MutationFailure, mutated } from './apply-mutation.ts';
 import type { CompiledMutation, MutatingPolicy } from './compiled.ts';
 import type { MutationMetrics } from './metrics.ts';
-import { MutationFailure, mutated } from './mutated.ts';
 
 export interface MutationRoundOptions {
   readonly parts: PolicyParts;

@@ -2,7 +2,7 @@ import { type ApiObject, resources } from '@wherry/api';
 import type { UniversalPlugin } from '../../chain.ts';
 import { FirstLooks } from '../../matching/reinvocation.ts';
 import { PolicyCatalog } from '../catalog.ts';
-import type { PolicyParts } from '../parts.ts';
+import type { PolicyParts } from '../dependencies.ts';
 import { PolicySelection } from '../selection.ts';
 import { compileMutating } from './compiled.ts';
 import type { MutationMetrics } from './metrics.ts';

@@ -2,14 +2,14 @@ import { resources } from '@wherry/api';
 import type { Variables } from '@wherry/cel';
 import type { UniversalPlugin } from '../../chain.ts';
 import { namespaceVariable, parameterVariable, RequestVariables } from '../../matching/expression-variables.ts';
-import { Shown, shownOld } from '../../matching/shown.ts';
+import { Shown, shownOld } from '../../matching/versioned-object.ts';
 import { PolicyCatalog } from '../catalog.ts';
-import type { PolicyParts } from '../parts.ts';
+import type { PolicyParts } from '../dependencies.ts';
 import { type Hearing, type Invocation, PolicySelection } from '../selection.ts';
 import { compileValidating, type ValidatingPolicy } from './compiled.ts';
-import { Findings } from './findings.ts';
-import { judge } from './judgement.ts';
+import { Findings } from './decisions.ts';
 import type { PolicyMetrics } from './metrics.ts';
+import { judge } from './validator.ts';
 
 /** Validating admission policies: rules of the cluster's administrators, written as expressions. */
 export function validatingAdmissionPolicy(parts: PolicyParts, metrics: PolicyMetrics): UniversalPlugin {

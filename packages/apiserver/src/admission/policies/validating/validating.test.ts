@@ -1,7 +1,7 @@
 import type { ValidatingAdmissionPolicyBindingSpec, ValidatingAdmissionPolicySpec } from '@wherry/api';
 import { systemClock } from '@wherry/daemon';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { Auditor } from '../../../audit/trail.ts';
+import { Auditor } from '../../../audit/auditor.ts';
 import { startTestServer, type TestResponse, type TestServer } from '../../../testing/test-server.ts';
 
 let api: TestServer;

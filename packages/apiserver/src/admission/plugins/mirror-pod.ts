@@ -1,0 +1,74 @@
+import { type Node, notFound, type Pod, type Volume } from '@wherry/api';
+import { configMapsOf, secretsOf } from '../../auth/pod-references.ts';
+
+const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
+
+/**
+ * Why a kubelet may not create the pod: it shows static pods, which are its own and refer to nothing in the API.
+ * @throws StatusError NotFound when there is no such node (yet)
+ */
+export function checkMirrorPod(pod: Pod, node: string, present: Node | undefined): string | undefined {
+  const quoted = JSON.stringify(node);
+  if (pod.metadata?.annotations?.[MIRROR_ANNOTATION] === undefined) {
+    return `pod does not have ${JSON.stringify(MIRROR_ANNOTATION)} annotation, node ${quoted} can only create mirror pods`;
+  }
+  if (pod.spec?.nodeName !== node) {
+    return `node ${quoted} can only create pods with spec.nodeName set to itself`;
+  }
+  const reference = apiReference(pod);
+  return (
+    ownerProblem(pod, node, present) ??
+    (reference === undefined ? undefined : `node ${quoted} can not create pods that reference ${reference}`)
+  );
+}
+
+function ownerProblem(pod: Pod, node: string, present: Node | undefined): string | undefined {
+  const quoted = JSON.stringify(node);
+  const [owner, ...others] = pod.metadata?.ownerReferences ?? [];
+  if (others.length > 0) {
+    return `node ${quoted} can only create pods with a single owner reference set to itself`;
+  }
+  if (owner === undefined || owner.apiVersion !== 'v1' || owner.kind !== 'Node' || owner.name !== node) {
+    return `node ${quoted} can only create pods with an owner reference set to itself`;
+  }
+  if (owner.controller !== true) {
+    return `node ${quoted} can only create pods with a controller owner reference set to itself`;
+  }
+  if (owner.blockOwnerDeletion === true) {
+    return `node ${quoted} must not set blockOwnerDeletion on an owner reference`;
+  }
+  const uid = present?.metadata?.uid;
+  if (uid === undefined) {
+    throw notFound({ group: '', resource: 'node' }, node);
+  }
+  return owner.uid === uid ? undefined : `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`;
+}
+
+/** What of the API the pod needs, as upstream names it: a node must not gain the right to read it by making a pod. */
+function apiReference(pod: Pod): string | undefined {
+  const { serviceAccountName = '', resourceClaims = [], volumes = [] } = pod.spec ?? {};
+  if (serviceAccountName !== '') {
+    return 'serviceaccounts';
+  }
+  if (secretsOf(pod).size > 0) {
+    return 'secrets';
+  }
+  if (configMapsOf(pod).size > 0) {
+    return 'configmaps';
+  }
+  return resourceClaims.length > 0 ? 'resourceclaims' : volumes.map(ofVolume).find((found) => found !== undefined);
+}
+
+function ofVolume({ csi, ephemeral, glusterfs, persistentVolumeClaim, projected }: Volume): string | undefined {
+  const sources = projected?.sources ?? [];
+  const found: readonly (readonly [boolean, string])[] = [
+    [csi !== undefined, 'csidrivers (via CSI volumes)'],
+    [glusterfs !== undefined, 'endpoints (via glusterFS volumes)'],
+    [persistentVolumeClaim !== undefined, 'persistentvolumeclaims'],
+    [ephemeral !== undefined, 'persistentvolumeclaims (via ephemeral volumes)'],
+    [sources.some((source) => source.serviceAccountToken !== undefined), 'serviceaccounts (via projected volumes)'],
+    [sources.some((source) => source.clusterTrustBundle !== undefined), 'clustertrustbundles'],
+    [sources.some((source) => source.podCertificate !== undefined), 'podcertificates'],
+  ];
+  return found.find(([isUsed]) => isUsed)?.[1];
+}

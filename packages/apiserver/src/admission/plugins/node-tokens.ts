@@ -1,0 +1,81 @@
+import { notFound, type Pod, resources, type TokenRequest, type Volume } from '@wherry/api';
+import { type Authorizer, resourceQuestion } from '../../auth/authorizer.ts';
+import type { ObjectReader } from '../../cache/object-reader.ts';
+import type { AdmissionAttributes } from '../chain.ts';
+
+/**
+ * Why a kubelet may not have the service account token: it is for a pod that runs here and wants one for this audience.
+ * @throws StatusError NotFound when there is no such pod
+ */
+export function tokenProblem(
+  attributes: AdmissionAttributes,
+  node: string,
+  reader: ObjectReader,
+  authorizer: Authorizer,
+): string | undefined {
+  if (attributes.subresource !== 'token' || attributes.operation !== 'CREATE') {
+    return undefined;
+  }
+  const { spec } = attributes.object as TokenRequest;
+  const { apiVersion, kind, name = '', uid = '' } = spec.boundObjectRef ?? {};
+  if (apiVersion !== 'v1' || kind !== 'Pod' || name === '') {
+    return 'node requested token not bound to a pod';
+  }
+  if (uid === '') {
+    return 'node requested token with a pod binding without a uid';
+  }
+  const pod = reader.read(resources.pods, attributes.namespace, name);
+  if (pod === undefined) {
+    throw notFound({ group: '', resource: 'pod' }, name);
+  }
+  if (uid !== pod.metadata?.uid) {
+    return `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`;
+  }
+  if (pod.spec?.nodeName !== node) {
+    return 'node requested token bound to a pod scheduled on a different node';
+  }
+  return audienceProblem(attributes, spec.audiences ?? [], pod, reader, authorizer);
+}
+
+function audienceProblem(
+  { user, namespace, name }: AdmissionAttributes,
+  audiences: readonly string[],
+  pod: Pod,
+  reader: ObjectReader,
+  authorizer: Authorizer,
+): string | undefined {
+  if (audiences.length > 1) {
+    return 'node may only request 0 or 1 audiences';
+  }
+  const [audience = ''] = audiences;
+  if ((pod.spec?.volumes ?? []).some((volume) => wantsToken(volume, pod, audience, reader))) {
+    return undefined;
+  }
+  // What needs tokens without a volume (image credential providers) is allowed by RBAC.
+  const question = { resource: audience, namespace, name };
+  return authorizer.authorize(resourceQuestion(user, 'request-serviceaccounts-token-audience', question)).kind ===
+    'allow'
+    ? undefined
+    : `${user.name} is not authorized to request tokens for audience ${JSON.stringify(audience)}`;
+}
+
+function wantsToken(volume: Volume, pod: Pod, audience: string, reader: ObjectReader): boolean {
+  const isProjected = (volume.projected?.sources ?? []).some(
+    ({ serviceAccountToken }) => serviceAccountToken !== undefined && (serviceAccountToken.audience ?? '') === audience,
+  );
+  return isProjected || driverWantsToken(volume.csi?.driver ?? claimedDriver(volume, pod, reader), audience, reader);
+}
+
+function driverWantsToken(driver: string | undefined, audience: string, reader: ObjectReader): boolean {
+  const requests = driver === undefined ? [] : reader.read(resources.csidrivers, '', driver)?.spec.tokenRequests;
+  return (requests ?? []).some((request) => request.audience === audience);
+}
+
+function claimedDriver(volume: Volume, pod: Pod, reader: ObjectReader): string | undefined {
+  const { name = '', namespace = '' } = pod.metadata ?? {};
+  const claimName = volume.ephemeral === undefined ? volume.persistentVolumeClaim?.claimName : `${name}-${volume.name}`;
+  const claim =
+    claimName === undefined ? undefined : reader.read(resources.persistentvolumeclaims, namespace, claimName);
+  const volumeName = claim?.spec?.volumeName ?? '';
+  return reader.read(resources.persistentvolumes, '', volumeName)?.spec?.csi?.driver;
+}

@@ -1,0 +1,14 @@
+import type { Clock } from '@wherry/daemon';
+import type { Authorizer } from '../../auth/authorizer.ts';
+import type { ObjectReader } from '../../cache/object-reader.ts';
+import type { MatchConditions } from '../matching/conditions.ts';
+import type { Parameters } from './parameters.ts';
+
+/** What both kinds of policies work with. */
+export interface PolicyParts {
+  readonly reader: ObjectReader;
+  readonly authorizer: Authorizer;
+  readonly conditions: MatchConditions;
+  readonly parameters: Parameters;
+  readonly clock: Clock;
+}

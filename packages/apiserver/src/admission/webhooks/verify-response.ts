@@ -1,0 +1,73 @@
+// What a webhook answers, held against what it was asked.
+import { type Status, StatusError } from '@wherry/api';
+import type { Answer } from './decode-response.ts';
+import type { ReviewVersion } from './review.ts';
+
+export interface Verdict {
+  readonly allowed: boolean;
+  /** '' for none. */
+  readonly patch: string;
+  readonly patchType: string;
+  readonly warnings: readonly string[];
+  readonly auditAnnotations: Readonly<Record<string, string>>;
+  readonly status: Partial<Status> | undefined;
+}
+
+type Response = NonNullable<Answer['response']>;
+
+/** @throws Error in upstream's words */
+export function readVerdict(answer: Answer, version: ReviewVersion, uid: string, mayPatch: boolean): Verdict {
+  const { apiVersion = '', kind = '', response } = answer;
+  if (response === undefined) throw new Error('webhook response was absent');
+  if (version === 'v1') {
+    if ((response.uid ?? '') !== uid) {
+      throw new Error(`expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(response.uid ?? '')}`);
+    }
+    if (apiVersion === '' || kind === '') {
+      const got = `${apiVersion || '/'}, Kind=${kind}`;
+      throw new Error(`expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview, got ${got}`);
+    }
+    checkPatch(response, mayPatch);
+  }
+  return {
+    allowed: response.allowed === true,
+    patch: mayPatch ? Buffer.from(response.patch ?? '', 'base64').toString('utf8') : '',
+    patchType: version === 'v1' ? (response.patchType ?? '') : 'JSONPatch',
+    warnings: response.warnings ?? [],
+    auditAnnotations: response.auditAnnotations ?? {},
+    status: response.status,
+  };
+}
+
+function checkPatch({ patch = '', patchType }: Response, mayPatch: boolean): void {
+  if (!mayPatch) {
+    if (patch !== '') throw new Error('validating webhook may not return response.patch');
+    if (patchType !== undefined) throw new Error('validating webhook may not return response.patchType');
+    return;
+  }
+  if (patch !== '' && patchType === undefined) {
+    throw new Error('webhook returned response.patch but not response.patchType');
+  }
+  if (patch === '' && patchType !== undefined) {
+    throw new Error('webhook returned response.patchType but not response.patch');
+  }
+  if (patchType === '') throw new Error('webhook returned invalid response.patchType of ""');
+}
+
+/** A webhook's own refusal. */
+export class Denial extends StatusError {}
+
+/** What the client is told; a refusal never looks like a success. */
+export function denial(webhook: string, status: Partial<Status> = {}): Denial {
+  const { code = 0, message = '', reason = '' } = status;
+  const why = message || reason;
+  return new Denial({
+    ...status,
+    kind: 'Status',
+    apiVersion: 'v1',
+    metadata: status.metadata ?? {},
+    status: 'Failure',
+    message: `admission webhook ${JSON.stringify(webhook)} denied the request${why === '' ? ' without explanation' : `: ${why}`}`,
+    code: Math.max(code, 400),
+  });
+}

@@ -1,0 +1,56 @@
+import { parseJson } from '@wherry/formats';
+import { bodyType } from '../codecs/body.ts';
+import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
+import type { ApiRequest, Peer } from '../request/exchange.ts';
+
+/** A request whose body can be looked at once more, after it was read. */
+export class RememberedRequest implements ApiRequest {
+  readonly #request: ApiRequest;
+  #body: Buffer | undefined;
+
+  constructor(request: ApiRequest) {
+    this.#request = request;
+  }
+
+  get method(): string {
+    return this.#request.method;
+  }
+  get path(): string {
+    return this.#request.path;
+  }
+  get query(): string {
+    return this.#request.query;
+  }
+  get peer(): Peer {
+    return this.#request.peer;
+  }
+  header(name: string): string | undefined {
+    return this.#request.header(name);
+  }
+  headers(name: string): readonly string[] {
+    return this.#request.headers(name);
+  }
+  headerNames(): Iterable<string> {
+    return this.#request.headerNames();
+  }
+  async readBody(bytesMax: number): Promise<Buffer> {
+    this.#body = await this.#request.readBody(bytesMax);
+    return this.#body;
+  }
+  /** What is passed on is not remembered: it may have no end. */
+  bodyStream(): AsyncIterable<Uint8Array> {
+    return this.#request.bodyStream();
+  }
+
+  /** As a value; patches and what cannot be read as their text. */
+  object(): unknown {
+    if (this.#body === undefined || this.#body.length === 0) return undefined;
+    try {
+      return bodyType(this.header('content-type')) === 'protobuf'
+        ? decodeProtobuf(this.#body)
+        : parseJson(this.#body.toString('utf8'));
+    } catch {
+      return this.#body.toString('utf8');
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import { type Metrics, QuickHistogram } from '@wherry/daemon';
+import type { Peer } from '../request/exchange.ts';
+import type { Decision } from './authorizer.ts';
+
+const HOUR = 3600;
+const DAY = 24 * HOUR;
+const EXPIRATION_BUCKETS = [
+  0,
+  HOUR / 2,
+  HOUR,
+  2 * HOUR,
+  6 * HOUR,
+  12 * HOUR,
+  DAY,
+  2 * DAY,
+  4 * DAY,
+  7 * DAY,
+  30 * DAY,
+  90 * DAY,
+  180 * DAY,
+  360 * DAY,
+] as const;
+
+/** Who was let in, by upstream's names. */
+export class AccessMetrics {
+  readonly #expiration;
+  readonly #known;
+  readonly #refused;
+  readonly #decisions;
+
+  constructor(metrics: Metrics) {
+    this.#expiration = new QuickHistogram(
+      metrics.registry,
+      'apiserver_client_certificate_expiration_seconds',
+      'Distribution of the remaining lifetime on the certificate used to authenticate a request.',
+      EXPIRATION_BUCKETS,
+    ).labels({});
+    const attempts = metrics.counter('authentication_attempts', 'Counter of authenticated attempts.', ['result']);
+    this.#known = attempts.labels('success');
+    this.#refused = attempts.labels('failure');
+    const decisions = metrics.counter(
+      'authorization_attempts_total',
+      "Counter of authorization attempts broken down by result. It can be either 'allowed', 'denied', 'no-opinion' or 'error'.",
+      ['result'],
+    );
+    this.#decisions = {
+      allow: decisions.labels('allowed'),
+      deny: decisions.labels('denied'),
+      noOpinion: decisions.labels('no-opinion'),
+    };
+  }
+
+  authenticated({ certificate }: Peer, nowMs: number): void {
+    this.#known.inc();
+    if (certificate.kind === 'trusted') this.#expiration.observe((certificate.expiresAtMs - nowMs) / 1000);
+  }
+
+  refused(): void {
+    this.#refused.inc();
+  }
+
+  decided({ kind }: Decision): void {
+    this.#decisions[kind].inc();
+  }
+}

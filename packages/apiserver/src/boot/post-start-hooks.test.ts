@@ -1,0 +1,23 @@
+import { Health, VirtualClock } from '@wherry/daemon';
+import { expect, it } from 'vitest';
+import { StartHooks } from './post-start-hooks.ts';
+
+it('is ready when all is done, and alive before that, but not for ever', async () => {
+  const clock = new VirtualClock();
+  const health = new Health();
+  const hooks = new StartHooks(health, clock, 60_000);
+  const status = async (path: string) => (await health.answer(path, false))?.status;
+  hooks.finish('loaded');
+  expect([await status('/livez'), await status('/readyz')]).toEqual([200, 500]);
+  await clock.advance(60_000);
+  expect([await status('/livez'), await status('/readyz')]).toEqual([500, 500]);
+  hooks.finish('bootstrapped');
+  expect([await status('/livez'), await status('/readyz'), await status('/healthz')]).toEqual([200, 200, 200]);
+  // Names that upstream's own test of its health looks for.
+  for (const probe of ['livez', 'readyz', 'healthz']) {
+    const { body = '' } = (await health.answer(`/${probe}`, true)) ?? {};
+    expect(body).toContain('[+]poststarthook/crd-informer-synced ok\n');
+    expect(body).toContain('[+]poststarthook/scheduling/bootstrap-system-priority-classes ok\n');
+    expect(body).toContain('[+]autoregister-completion ok\n');
+  }
+});

@@ -1,0 +1,23 @@
+import type { EndpointSlice } from '@wherry/api';
+import { systemClock } from '@wherry/daemon';
+import { expect, test } from 'vitest';
+import { startTestServer } from '../testing/test-server.ts';
+import { OwnEndpoints } from './endpoint-reconciler.ts';
+
+const target = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes';
+
+test('the slice of the API servers has the family of their addresses, also when that becomes another', async () => {
+  await using api = await startTestServer();
+  const own = (address: string) => new OwnEndpoints(api.server, systemClock, address, 6443);
+  const told = async () => {
+    const { addressType, endpoints } = (await api.request('GET', target)).json as unknown as EndpointSlice;
+    return [addressType, ...endpoints.flatMap(({ addresses }) => addresses)];
+  };
+  const [first, second] = [own('192.0.2.1'), own('2001:db8::1')];
+  await first.publish();
+  expect(await told()).toEqual(['IPv4', '192.0.2.1']);
+  await second.publish();
+  expect(await told()).toEqual(['IPv4', '192.0.2.1']);
+  await first.withdraw();
+  expect(await told()).toEqual(['IPv6', '2001:db8::1']);
+});

@@ -1,0 +1,36 @@
+import type { Clock } from '@wherry/daemon';
+
+/** Changes that come together are looked at once. */
+const SETTLE_MS = 20;
+
+/** Waits for a change or for a time, whichever comes first. */
+export class Wakes {
+  readonly #clock: Clock;
+  #due = false;
+  #waiting: (() => void) | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  wake(): void {
+    this.#due = true;
+    this.#waiting?.();
+  }
+
+  async next(ms: number, signal: AbortSignal): Promise<void> {
+    if (!this.#due && !signal.aborted) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const woken = () => resolve();
+      this.#waiting = woken;
+      const timer = this.#clock.setTimer(ms, woken);
+      signal.addEventListener('abort', woken, { once: true });
+      await promise;
+      signal.removeEventListener('abort', woken);
+      timer.cancel();
+    }
+    await this.#clock.sleep(SETTLE_MS);
+    this.#due = false;
+    this.#waiting = undefined;
+  }
+}

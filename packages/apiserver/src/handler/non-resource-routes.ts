@@ -1,0 +1,266 @@
+import type { Health, Metrics } from '@wherry/daemon';
+import type { ComposedDiscovery } from '../aggregation/merged-discovery.ts';
+import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
+import { isPretty, mediaTypes, negotiate, plainJson, ranges } from '../codecs/negotiate.ts';
+import { encodeObject } from '../codecs/protobuf/encode.ts';
+import { jsonBytesResponse, textResponse, valueResponse } from '../codecs/respond.ts';
+import { buildDiscovery, type Discovery, type Document } from '../discovery/discovery.ts';
+import { OpenApi } from '../discovery/open-api.ts';
+import type { VersionInfo } from '../discovery/version.ts';
+import type { FlowControl } from '../flowcontrol/flow-control.ts';
+import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
+import { isTrue } from '../request/request-info.ts';
+import { notAllowed, pageNotFound } from '../request/router-errors.ts';
+import type { KindTable } from '../resources/served-kind.ts';
+
+export interface RouteOptions {
+  readonly kinds: KindTable;
+  readonly health: Health;
+  readonly metrics: Metrics;
+  readonly tokens: ServiceAccountTokens;
+  readonly version: VersionInfo;
+  /** `host:port` that clients are told. */
+  readonly serverAddress: string;
+  /** Where the keys of service account tokens are. */
+  readonly jwksUri: string;
+  /** Undefined: requests are only counted. */
+  readonly flowControl: FlowControl | undefined;
+  /** What other servers serve. */
+  readonly others: ComposedDiscovery;
+}
+
+/** Everything that is not a resource: discovery, OpenAPI, version, health, metrics, OIDC discovery. */
+export class Routes {
+  readonly #options: RouteOptions;
+  /** Undefined after the kinds have changed. */
+  #own: Discovery | undefined;
+  readonly #openApi: OpenApi;
+
+  constructor(options: RouteOptions) {
+    this.#options = options;
+    this.#openApi = new OpenApi(options.kinds, () => options.others.openApiPaths());
+    options.kinds.onChange(() => {
+      this.#own = undefined;
+    });
+  }
+
+  get #discovery(): Discovery {
+    const { kinds, serverAddress, others } = this.#options;
+    this.#own ??= buildDiscovery(kinds.resources(), {
+      serverAddress,
+      storedAs: ({ group, version, resource }) => kinds.find(group, version, resource)?.stored?.apiVersion,
+      isCustomGroup: (group) => kinds.isCustomGroup(group),
+    });
+    return others.with(this.#own);
+  }
+
+  /** Undefined: no such path. @throws StatusError for documents that are asked for otherwise than by GET */
+  async answer(request: ApiRequest, query: URLSearchParams): Promise<ApiResponse | undefined> {
+    const found = await this.#found(request, query);
+    const isDocument = /^\/(?:apis?|version|openid|\.well-known)(?:\/|$)/.test(request.path);
+    if (found !== undefined && isDocument && request.method !== 'GET') {
+      throw notAllowed();
+    }
+    return found;
+  }
+
+  async #found(request: ApiRequest, query: URLSearchParams): Promise<ApiResponse | undefined> {
+    const path = request.path.length > 1 && request.path.endsWith('/') ? request.path.slice(0, -1) : request.path;
+    const [, first = '', second, third, ...rest] = path.split('/');
+    switch (first) {
+      case '':
+        return valueResponse(200, { paths: this.#paths() }, plainJson);
+      case 'version':
+        return second === undefined
+          ? valueResponse(200, this.#options.version, negotiate(undefined, true, ['object']))
+          : undefined;
+      case 'healthz':
+      case 'livez':
+      case 'readyz':
+        return this.#health(path, query);
+      case 'metrics':
+        return second === undefined
+          ? this.#metrics()
+          : second === 'slis' && third === undefined
+            ? this.#slis()
+            : undefined;
+      case 'debug':
+        return second === 'api_priority_and_fairness' && rest.length === 0
+          ? this.#flowDump(third ?? '', query)
+          : undefined;
+      case 'api':
+        return rest.length > 0 || third !== undefined
+          ? undefined
+          : this.#core(request, second, isPretty(request, query));
+      case 'apis':
+        return rest.length > 0 ? undefined : this.#groups(request, isPretty(request, query), second, third);
+      case 'openapi':
+        return this.#openApi.answer(request, second, [third, ...rest].filter(isGiven).join('/'), query);
+      case '.well-known':
+        return second === 'openid-configuration' ? this.#openIdConfiguration() : undefined;
+      case 'openid':
+        return second === 'v1' && third === 'jwks' ? this.#publicKeys() : undefined;
+      default:
+        return undefined;
+    }
+  }
+
+  #core(request: ApiRequest, version: string | undefined, pretty: boolean): ApiResponse | undefined {
+    if (version !== undefined) {
+      return this.#resources(request, pretty, version);
+    }
+    const aggregated = aggregatedType(request);
+    return aggregated !== undefined
+      ? this.#aggregated(request, this.#discovery.aggregatedCore, aggregated)
+      : this.#document(request, pretty, this.#discovery.core);
+  }
+
+  #groups(request: ApiRequest, pretty: boolean, group?: string, version?: string): ApiResponse | undefined {
+    if (group === undefined) {
+      const aggregated = aggregatedType(request);
+      return aggregated !== undefined
+        ? this.#aggregated(request, this.#discovery.aggregatedGroups, aggregated)
+        : this.#document(request, pretty, this.#discovery.groups);
+    }
+    if (version === undefined) {
+      return this.#document(request, pretty, this.#discovery.group.get(group));
+    }
+    return this.#discovery.group.has(group) ? this.#resources(request, pretty, `${group}/${version}`) : undefined;
+  }
+
+  /** @throws StatusError NotFound for a version that a known group does not have */
+  #resources(request: ApiRequest, pretty: boolean, version: string): ApiResponse | undefined {
+    const found = this.#discovery.resources.get(version);
+    if (found === undefined) {
+      throw pageNotFound();
+    }
+    return this.#document(request, pretty, found);
+  }
+
+  #document(request: ApiRequest, pretty: boolean, found: Document | undefined): ApiResponse | undefined {
+    return found === undefined
+      ? undefined
+      : jsonBytesResponse(200, found.bytes, negotiate(request.header('accept'), pretty, ['object']));
+  }
+
+  #aggregated(request: ApiRequest, found: Document, encoding: 'json' | 'protobuf'): ApiResponse {
+    const headers: Headers = {
+      'content-type': `${mediaTypes[encoding]};g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList`,
+      etag: found.etag,
+      vary: 'Accept',
+      'cache-control': 'public',
+    };
+    if (request.header('if-none-match') === found.etag) {
+      return { kind: 'bytes', status: 304, headers, body: Buffer.alloc(0) };
+    }
+    const body = encoding === 'json' ? found.bytes : encodeObject(JSON.parse(found.bytes.toString()) as object);
+    return { kind: 'bytes', status: 200, headers, body };
+  }
+
+  async #health(path: string, query: URLSearchParams): Promise<ApiResponse | undefined> {
+    const answer = await this.#options.health.answer(path, query.has('verbose'));
+    return answer === undefined ? undefined : textResponse(answer.status, answer.body);
+  }
+
+  #flowDump(name: string, query: URLSearchParams): ApiResponse | undefined {
+    const withDetails = isTrue(query.get('includeRequestDetails'));
+    const text = this.#options.flowControl?.dump(name, withDetails);
+    return text === undefined ? undefined : textResponse(200, text);
+  }
+
+  #slis(): ApiResponse {
+    const { health, metrics } = this.#options;
+    const headers = { 'content-type': metrics.registry.contentType };
+    return { kind: 'bytes', status: 200, headers, body: Buffer.from(health.slis()) };
+  }
+
+  async #metrics(): Promise<ApiResponse> {
+    const { registry } = this.#options.metrics;
+    return {
+      kind: 'bytes',
+      status: 200,
+      headers: { 'content-type': registry.contentType },
+      body: Buffer.from(await registry.metrics()),
+    };
+  }
+
+  async #openIdConfiguration(): Promise<ApiResponse | undefined> {
+    const { jwksUri, tokens } = this.#options;
+    const { issuer } = tokens;
+    if (!isOpenIdIssuer(issuer)) {
+      return undefined;
+    }
+    const algorithms = (await tokens.publicKeys()).map(({ alg = '' }) => alg);
+    return valueResponse(
+      200,
+      {
+        issuer,
+        jwks_uri: jwksUri,
+        response_types_supported: ['id_token'],
+        subject_types_supported: ['public'],
+        id_token_signing_alg_values_supported: [...new Set(algorithms)].sort(),
+      },
+      plainJson,
+      { 'cache-control': 'public, max-age=3600' },
+    );
+  }
+
+  async #publicKeys(): Promise<ApiResponse | undefined> {
+    if (!isOpenIdIssuer(this.#options.tokens.issuer)) {
+      return undefined;
+    }
+    const keys = await this.#options.tokens.publicKeys();
+    return valueResponse(200, { keys }, plainJson, {
+      'content-type': 'application/jwk-set+json',
+      'cache-control': 'public, max-age=3600',
+    });
+  }
+
+  #paths(): readonly string[] {
+    const { resources, group } = this.#discovery;
+    const groups = [...group.keys()].map((name) => `/apis/${name}`);
+    const versions = [...resources.keys()].map((name) => (name === 'v1' ? '/api/v1' : `/apis/${name}`));
+    const others = ['/.well-known/openid-configuration', '/api', '/apis', '/healthz', '/livez', '/metrics'];
+    return [
+      ...others,
+      '/openapi/v2',
+      '/openapi/v3',
+      '/openid/v1/jwks',
+      '/readyz',
+      '/version',
+      ...groups,
+      ...versions,
+    ].sort();
+  }
+}
+
+/** Others may sign tokens, but nobody can look them up. */
+function isOpenIdIssuer(issuer: string): boolean {
+  const url = URL.canParse(issuer) ? new URL(issuer) : undefined;
+  return url?.protocol === 'https:' && url.search === '' && url.hash === '';
+}
+
+/** Undefined: the client wants, or also takes first, the classic documents. */
+function aggregatedType(request: ApiRequest): 'json' | 'protobuf' | undefined {
+  const accept = request.header('accept');
+  if (accept === undefined) {
+    return undefined;
+  }
+  for (const { type, parameters } of ranges(accept)) {
+    const encoding = type === mediaTypes.protobuf ? 'protobuf' : 'json';
+    if (encoding === 'protobuf' || type === mediaTypes.json || type === '*/*') {
+      const asked = parameters['as'] === 'APIGroupDiscoveryList' && parameters['g'] === 'apidiscovery.k8s.io';
+      if (asked && parameters['v'] === 'v2') {
+        return encoding;
+      }
+      if (parameters['as'] === undefined) {
+        return undefined;
+      }
+    }
+  }
+  return undefined;
+}
+
+function isGiven(part: string | undefined): part is string {
+  return part !== undefined;
+}

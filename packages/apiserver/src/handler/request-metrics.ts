@@ -1,0 +1,196 @@
+import { type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
+import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
+import type { RequestInfo } from '../request/request-info.ts';
+import { isLongRunning } from '../request/request-info.ts';
+import { removedRelease } from '../resources/deprecation.ts';
+import { type CountedResponse, counted } from './counted-response.ts';
+import { labelsOf, type RequestLabels } from './request-labels.ts';
+
+const DURATION_BUCKETS = [
+  0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
+] as const;
+/** Of answers that count by how fast they are. */
+const SLI_BUCKETS = DURATION_BUCKETS.slice(2);
+const SIZE_BUCKETS = [1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9] as const;
+/** Only what is read is measured by its size. */
+const sizedVerbs = new Set(['GET', 'LIST', 'WATCH']);
+/** Unknown paths and resources must not make labels without end. */
+const LABEL_SETS_MAX = 10_000;
+const labelNames = ['verb', 'group', 'version', 'resource', 'subresource', 'scope', 'component'];
+
+export interface ObservedRequest {
+  /** Of what this server serves, never what somebody made up. */
+  readonly info: RequestInfo;
+  readonly request: ApiRequest;
+  /** What clients of an API are told that upstream gives up. */
+  readonly deprecation: string | undefined;
+  elapsedMs(): number;
+  /** The part of that which others took. */
+  delayedMs(): number;
+}
+
+/** What is counted under one set of labels, looked up once, since every request counts. */
+interface Series {
+  readonly labels: RequestLabels;
+  readonly sli: Observer;
+  readonly size: Observer | undefined;
+  /** By `dry_run`. */
+  readonly writes: Map<string, WriteSeries>;
+}
+
+interface WriteSeries {
+  readonly duration: Observer;
+  /** By status. */
+  readonly total: Map<number, { inc(): void }>;
+}
+
+/** Upstream's request metrics. */
+export class RequestMetrics {
+  readonly #total;
+  readonly #duration;
+  readonly #sli;
+  readonly #sizes;
+  readonly #longRunning;
+  readonly #terminations;
+  readonly #deprecated;
+  readonly #inflight = { readOnly: 0, mutating: 0 };
+  readonly #series = new Map<string, Series>();
+
+  constructor(metrics: Metrics) {
+    const { registry } = metrics;
+    this.#total = metrics.counter(
+      'apiserver_request_total',
+      'Counter of apiserver requests broken out for each verb, dry run value, group, version, resource, scope, component, and HTTP response code.',
+      [...labelNames, 'dry_run', 'code'],
+    );
+    this.#duration = new QuickHistogram(
+      registry,
+      'apiserver_request_duration_seconds',
+      'Response latency distribution in seconds for each verb, dry run value, group, version, resource, subresource, scope and component.',
+      DURATION_BUCKETS,
+    );
+    this.#sli = new QuickHistogram(
+      registry,
+      'apiserver_request_sli_duration_seconds',
+      'Response latency distribution (not counting webhook duration and priority & fairness queue wait times) in seconds for each verb, group, version, resource, subresource, scope and component.',
+      SLI_BUCKETS,
+    );
+    this.#sizes = new QuickHistogram(
+      registry,
+      'apiserver_response_sizes',
+      'Response size distribution in bytes for each group, version, verb, resource, subresource, scope and component.',
+      SIZE_BUCKETS,
+    );
+    this.#longRunning = metrics.gauge(
+      'apiserver_longrunning_requests',
+      'Gauge of all active long-running apiserver requests broken out by verb, group, version, resource, scope and component. Not all requests are tracked this way.',
+      labelNames,
+    );
+    this.#terminations = metrics.counter(
+      'apiserver_request_terminations_total',
+      'Number of requests which apiserver terminated in self-defense.',
+      [...labelNames, 'code'],
+    );
+    this.#deprecated = metrics.gauge(
+      'apiserver_requested_deprecated_apis',
+      'Gauge of deprecated APIs that have been requested, broken out by API group, version, resource, subresource, and removed_release.',
+      ['group', 'version', 'resource', 'subresource', 'removed_release'],
+    );
+    const current = metrics.gauge(
+      'apiserver_current_inflight_requests',
+      'Maximal number of currently used inflight request limit of this apiserver per request kind in last second.',
+      ['request_kind'],
+    );
+    const readOnly = current.labels('readOnly');
+    const mutating = current.labels('mutating');
+    Object.assign(current, {
+      collect: () => {
+        readOnly.set(this.#inflight.readOnly);
+        mutating.set(this.#inflight.mutating);
+      },
+    });
+  }
+
+  /** A request is being served; call what is returned when it no longer is. */
+  begin(mutating: boolean): () => void {
+    const kind = mutating ? 'mutating' : 'readOnly';
+    this.#inflight[kind] += 1;
+    return () => {
+      this.#inflight[kind] -= 1;
+    };
+  }
+
+  /**
+   * Counts a request once its answer is sent.
+   *
+   * @param signal aborts when its connection, or its stream of one, is closed
+   * @returns what to answer with instead
+   */
+  observe(asked: ObservedRequest, response: ApiResponse, signal: AbortSignal): ApiResponse {
+    const series = this.#seriesOf(asked);
+    if (series === undefined) return response;
+    const sent = counted(response);
+    if (response.kind === 'bytes' || signal.aborted) {
+      this.#count(series, asked, sent);
+      return response;
+    }
+    const running = this.#running(series, asked.info);
+    running?.inc();
+    const ended = (): void => {
+      running?.dec();
+      this.#count(series, asked, sent);
+    };
+    signal.addEventListener('abort', ended, { once: true });
+    return sent.response;
+  }
+
+  #running({ labels }: Series, { verb, subresource, name }: RequestInfo) {
+    if (!isLongRunning(verb, subresource)) return undefined;
+    // Here a watch on one name is one of that object.
+    return this.#longRunning.labels(name === '' ? labels : { ...labels, scope: 'resource' });
+  }
+
+  /** The server has broken a request off, to keep itself well. */
+  terminated(info: RequestInfo, request: ApiRequest, code: number): void {
+    this.#terminations.inc({ ...labelsOf(info, request), code });
+  }
+
+  #count(series: Series, asked: ObservedRequest, { response, sizeBytes }: CountedResponse): void {
+    const dryRun = asked.info.isResourceRequest && asked.request.query.includes('dryRun=All') ? 'All' : '';
+    let writes = series.writes.get(dryRun);
+    if (writes === undefined) {
+      writes = { duration: this.#duration.labels({ ...series.labels, dry_run: dryRun }), total: new Map() };
+      series.writes.set(dryRun, writes);
+    }
+    let total = writes.total.get(response.status);
+    if (total === undefined) {
+      total = this.#total.labels({ ...series.labels, dry_run: dryRun, code: String(response.status) });
+      writes.total.set(response.status, total);
+    }
+    const elapsedMs = asked.elapsedMs();
+    total.inc();
+    writes.duration.observe(elapsedMs / 1000);
+    series.sli.observe((elapsedMs - asked.delayedMs()) / 1000);
+    series.size?.observe(sizeBytes());
+  }
+
+  #seriesOf({ info, request, deprecation }: ObservedRequest): Series | undefined {
+    const labels = labelsOf(info, request);
+    const { verb, group, version, resource, subresource, scope } = labels;
+    const key = `${verb} ${group} ${version} ${resource} ${subresource} ${scope}`;
+    const known = this.#series.get(key);
+    if (known !== undefined || this.#series.size >= LABEL_SETS_MAX) return known;
+    if (deprecation !== undefined) {
+      const removed_release = removedRelease(deprecation);
+      this.#deprecated.set({ group, version, resource, subresource, removed_release }, 1);
+    }
+    const made: Series = {
+      labels,
+      sli: this.#sli.labels(labels),
+      size: sizedVerbs.has(verb) ? this.#sizes.labels(labels) : undefined,
+      writes: new Map(),
+    };
+    this.#series.set(key, made);
+    return made;
+  }
+}

@@ -1,0 +1,80 @@
+// Reads the body of a server-side apply.
+import { type ApiObject, badRequest, groupVersion, jsonKind, parseGroupVersion, StatusError } from '@wherry/api';
+import { readYaml, yamlProblem } from '@wherry/client';
+import { isObject, type Json } from '@wherry/formats';
+import { BODY_BYTES_MAX, checkNesting } from '../../codecs/body.ts';
+import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
+import { problemsOf } from '../../managedfields/validate.ts';
+import type { Bag } from '../../managedfields/values.ts';
+import { type Expected, warningsOf } from '../../resources/decode.ts';
+import type { ResourceRequest } from '../context.ts';
+import type { WriteOptions } from '../options.ts';
+
+/**
+ * What a client wants to be so: any part of an object.
+ * @throws StatusError BadRequest. Upstream answers 500 to a configuration that does not fit the schema (until 1.36);
+ * it is the client's fault, so this server says so.
+ */
+export async function readConfig(
+  from: ResourceRequest,
+  expected: Expected,
+  tracked: TrackedKind,
+  options: WriteOptions,
+): Promise<Bag> {
+  const bytes = await from.request.readBody(BODY_BYTES_MAX);
+  const { value: read, duplicates } = readPatchText(bytes);
+  const value = read ?? {};
+  if (!isObject(value)) {
+    const why = `json: cannot unmarshal ${jsonKind(value)} into Go value of type map[string]interface {}`;
+    throw badRequest(`error decoding YAML: error unmarshaling JSON: while decoding JSON: ${why}`);
+  }
+  checkType(value, expected);
+  const config = value as ApiObject & Bag;
+  if (isObject(value['metadata']) && (value['metadata']['managedFields'] ?? null) !== null) {
+    throw badRequest('metadata.managedFields must be nil');
+  }
+  const problems = problemsOf(tracked.shape, value);
+  if (problems !== undefined) {
+    const { name = '', namespace = '' } = isObject(value['metadata']) ? (config.metadata ?? {}) : {};
+    throw badRequest(`failed to create typed patch object (${namespace}/${name}; ${typeText(expected)}): ${problems}`);
+  }
+  if (duplicates !== undefined && options.fieldValidation !== 'Ignore') {
+    if (options.fieldValidation === 'Strict') {
+      throw badRequest(`error strict decoding YAML: ${duplicates}`);
+    }
+    from.warnings.push(...warningsOf(duplicates));
+  }
+  return value;
+}
+
+/** @throws StatusError BadRequest */
+function readPatchText(bytes: Buffer): { readonly value: Json; readonly duplicates: string | undefined } {
+  try {
+    const { repeatedKeys, value: read } = readYaml(bytes);
+    const value = read as Json;
+    checkNesting(value);
+    return {
+      value,
+      duplicates: repeatedKeys === undefined ? undefined : `error converting YAML to JSON: ${repeatedKeys}`,
+    };
+  } catch (cause) {
+    throw cause instanceof StatusError
+      ? cause
+      : badRequest(`error decoding YAML: error converting YAML to JSON: ${yamlProblem(cause)}`, { cause });
+  }
+}
+
+/** @throws StatusError BadRequest */
+function checkType(value: { readonly [key: string]: Json }, expected: Expected): void {
+  const kind = typeof value['kind'] === 'string' ? value['kind'] : '';
+  const apiVersion = typeof value['apiVersion'] === 'string' ? value['apiVersion'] : '';
+  if (kind === expected.kind && apiVersion === groupVersion(expected)) {
+    return;
+  }
+  const { group, version } = parseGroupVersion(apiVersion) ?? { group: '', version: '' };
+  throw badRequest(`invalid object type: ${typeText({ group, version, kind })}`);
+}
+
+function typeText({ group, version, kind }: Pick<Expected, 'group' | 'version' | 'kind'>): string {
+  return `${group}/${version}, Kind=${kind}`;
+}

@@ -1,0 +1,186 @@
+import {
+  type ApiObject,
+  badRequest,
+  type FieldError,
+  facts,
+  invalid,
+  type LocalSubjectAccessReview,
+  type SelfSubjectAccessReview,
+  type SelfSubjectReview,
+  type SelfSubjectRulesReview,
+  type SubjectAccessReview,
+  type SubjectAccessReviewSpec,
+  type SubjectRulesReviewStatus,
+  type TokenReview,
+} from '@wherry/api';
+import { rfc3339 } from '@wherry/formats';
+import type { AuthorizerChain } from '../../auth/authorizer.ts';
+import type { BearerTokens } from '../../auth/bearer-tokens.ts';
+import { groups, type UserInfo } from '../../auth/user.ts';
+import { valueResponse } from '../../codecs/respond.ts';
+import type { ApiResponse } from '../../request/exchange.ts';
+import { readObject } from '../../resources/decode.ts';
+import type { ResourceRequest } from '../context.ts';
+import { inNamespace } from '../name-checks.ts';
+import { parseWriteOptions } from '../options.ts';
+import { localReviewErrors, questionOf, selfReviewErrors, subjectReviewErrors } from './access-review.ts';
+
+/** What every token is that nobody vouches for; a reason may follow. */
+const INVALID = 'invalid bearer token';
+
+/** Answers the kinds that are questions about rights and identities. */
+export class Reviews {
+  readonly #authorizer: AuthorizerChain;
+  readonly #tokens: BearerTokens;
+
+  constructor(authorizer: AuthorizerChain, tokens: BearerTokens) {
+    this.#authorizer = authorizer;
+    this.#tokens = tokens;
+  }
+
+  async create(from: ResourceRequest): Promise<ApiResponse> {
+    const { group, version, kind, resource } = from.kind.resource;
+    const node = facts.ofKind(group, version, kind);
+    if (node === undefined) {
+      throw new Error(`No facts about ${kind}`);
+    }
+    const options = parseWriteOptions(from.query, 'CreateOptions');
+    const { registry, info, user, warnings } = from;
+    const body = await readObject(from.request, { group, version, kind, node }, options.fieldValidation);
+    const object = info.namespace === '' ? withoutNamespace(body.object) : body.object;
+    const about = { operation: 'CREATE', subresource: '', namespace: info.namespace, old: undefined } as const;
+    const attributes = { ...about, name: '', object, user, dryRun: options.dryRun, warnings, from };
+    const admitted = await registry.admission.admitUnstored(attributes, object);
+    const answer = await this.#answer(resource, withoutHistory(admitted), from);
+    return valueResponse(201, answer, from.how);
+  }
+
+  #answer(resource: string, object: ApiObject, from: ResourceRequest): ApiObject | Promise<ApiObject> {
+    switch (resource) {
+      case 'selfsubjectreviews':
+        return {
+          ...(object as SelfSubjectReview),
+          metadata: created(from),
+          status: { userInfo: userInfo(from.user) },
+        } as ApiObject;
+      case 'selfsubjectaccessreviews': {
+        const review = object as SelfSubjectAccessReview;
+        return this.#decide(review, from.user, selfReviewErrors(review));
+      }
+      case 'subjectaccessreviews': {
+        const review = object as SubjectAccessReview;
+        return this.#decide(review, subjectOf(review.spec), subjectReviewErrors(review));
+      }
+      case 'localsubjectaccessreviews': {
+        const review = object as LocalSubjectAccessReview;
+        const { namespace } = from.info;
+        const local = inNamespace(review, namespace) as LocalSubjectAccessReview;
+        return this.#decide(local, subjectOf(review.spec), localReviewErrors(local, namespace));
+      }
+      case 'selfsubjectrulesreviews':
+        return this.#rules(object as SelfSubjectRulesReview, from.user);
+      case 'tokenreviews':
+        return this.#token(object as TokenReview);
+      default:
+        throw new Error(`${resource} is no review`);
+    }
+  }
+
+  #decide(
+    review: SelfSubjectAccessReview | SubjectAccessReview | LocalSubjectAccessReview,
+    user: UserInfo,
+    errors: readonly FieldError[],
+  ): ApiObject {
+    if (errors.length > 0) {
+      // Upstream names no kind here.
+      throw invalid({ group: 'authorization.k8s.io', kind: '' }, '', errors);
+    }
+    const { attributes, evaluationError } = questionOf(user, review.spec);
+    const decision = this.#authorizer.authorize(attributes);
+    const status = {
+      allowed: decision.kind === 'allow',
+      ...(decision.kind === 'deny' ? { denied: true } : {}),
+      ...(decision.reason === '' ? {} : { reason: decision.reason }),
+      ...(evaluationError === '' ? {} : { evaluationError }),
+    };
+    const answer: SelfSubjectAccessReview = { metadata: {}, ...review, status };
+    return answer;
+  }
+
+  #rules({ spec, metadata: _metadata, ...typeMeta }: SelfSubjectRulesReview, user: UserInfo): ApiObject {
+    const namespace = spec.namespace ?? '';
+    if (namespace === '') {
+      throw badRequest('no namespace on request');
+    }
+    const { rules, incomplete, error } = this.#authorizer.rulesFor(user, namespace);
+    const status: SubjectRulesReviewStatus = {
+      resourceRules: rules.flatMap(({ verbs, apiGroups = [], resources = [], resourceNames = [] }) =>
+        resources.length === 0
+          ? []
+          : [{ verbs, apiGroups, resources, ...(resourceNames.length === 0 ? {} : { resourceNames }) }],
+      ),
+      nonResourceRules: rules.flatMap(({ verbs, nonResourceURLs = [] }) =>
+        nonResourceURLs.length === 0 ? [] : [{ verbs, nonResourceURLs }],
+      ),
+      incomplete,
+      ...(error === '' ? {} : { evaluationError: error }),
+    };
+    const answer: SelfSubjectRulesReview = { ...typeMeta, metadata: {}, spec: {}, status };
+    return answer;
+  }
+
+  async #token(review: TokenReview): Promise<ApiObject> {
+    const token = review.spec.token ?? '';
+    if (token === '') {
+      throw badRequest('token is required for TokenReview in authentication');
+    }
+    const audiences = review.spec.audiences ?? [];
+    const verdict = await this.#tokens.authenticate(token, audiences.length === 0 ? this.#tokens.audiences : audiences);
+    const status =
+      verdict.kind === 'user'
+        ? { authenticated: true, user: userInfo(verdict.user), audiences: verdict.audiences }
+        : { user: {}, error: verdict.kind === 'invalid' ? `[${INVALID}, ${verdict.reason}]` : INVALID };
+    return { metadata: {}, ...review, status } as ApiObject;
+  }
+}
+
+function withoutNamespace(object: ApiObject): ApiObject {
+  const { namespace, ...metadata } = object.metadata ?? {};
+  return namespace === undefined ? object : { ...object, metadata };
+}
+
+/** What servers say of objects that exist; clients may send it along, and it means nothing. */
+function withoutHistory(object: ApiObject): ApiObject {
+  const {
+    creationTimestamp: _creation,
+    deletionGracePeriodSeconds: _grace,
+    deletionTimestamp: _deletion,
+    managedFields: _managed,
+    selfLink: _self,
+    uid: _uid,
+    ...metadata
+  } = object.metadata ?? {};
+  return { ...object, metadata };
+}
+
+function created(from: ResourceRequest): { creationTimestamp: string } {
+  return { creationTimestamp: rfc3339(from.registry.clock.now()) };
+}
+
+function userInfo(user: UserInfo): {
+  username: string;
+  uid?: string;
+  groups: readonly string[];
+  extra?: UserInfo['extra'];
+} {
+  return {
+    username: user.name,
+    ...(user.uid === '' ? {} : { uid: user.uid }),
+    groups: user.groups.length === 0 ? [groups.authenticated] : user.groups,
+    ...(Object.keys(user.extra).length === 0 ? {} : { extra: user.extra }),
+  };
+}
+
+function subjectOf({ user = '', uid = '', groups: names = [], extra = {} }: SubjectAccessReviewSpec): UserInfo {
+  return { name: user, uid, groups: names, extra };
+}

@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest';
+import { KeyPlace } from './key-prefix.ts';
+
+it.each([
+  ['/registry', '/registry/pods/default/a'],
+  ['registry/', '/registry/pods/default/a'],
+  ['/clusters/one', '/clusters/one/pods/default/a'],
+  ['/', '/pods/default/a'],
+])('with --etcd-prefix=%s a pod lies at %s', (prefix, inStore) => {
+  const keys = new KeyPlace('/registry', prefix);
+  expect(keys.inStore('/registry/pods/default/a')).toBe(inStore);
+  expect(keys.outside(Buffer.from(inStore))).toBe('/registry/pods/default/a');
+});

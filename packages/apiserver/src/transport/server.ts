@@ -1,0 +1,174 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import {
+  createSecureServer,
+  type Http2SecureServer,
+  type ServerHttp2Session,
+  type ServerHttp2Stream,
+} from 'node:http2';
+import type { AddressInfo } from 'node:net';
+import type { Duplex } from 'node:stream';
+import type { Clock, Logger } from '@wherry/daemon';
+import fastify from 'fastify';
+import type { Handle } from '../request/exchange.ts';
+import { serveHttp1 } from './http1.ts';
+import { serveHttp2 } from './http2.ts';
+import { listenEverywhere, sharedPort, socketOptions } from './listeners.ts';
+import { LongAnswers } from './streams.ts';
+import { serveUpgrade } from './upgrade.ts';
+
+export interface ServerOptions {
+  readonly handle: Handle;
+  /** An address, or several with commas between. */
+  readonly host: string;
+  readonly port: number;
+  /** PEM texts. */
+  readonly certificate: string;
+  readonly key: string;
+  readonly clientAuthorities: readonly string[];
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** A client and this server did not come to an understanding. */
+  readonly onHandshakeError: () => void;
+}
+
+/** Streams one HTTP/2 connection may have open (Go's default). */
+const STREAMS_PER_CONNECTION_MAX = 250;
+const SESSION_MEGABYTES_MAX = 64;
+/** The first line of an exec holds the whole command, of which one argument may have 128 KiB on Linux. */
+const HTTP1_HEADER_BYTES_MAX = 512 * 1024;
+const CONNECTIONS_MAX = 20_000;
+/** Upstream's: clients that keep connections count on them for as long. */
+const IDLE_MS_MAX = 90_000;
+
+/** HTTP/2 and HTTP/1.1 on one TLS port. */
+export class HttpServer {
+  readonly #app: { close(): PromiseLike<unknown> };
+  readonly #server: Http2SecureServer;
+  readonly #drain: AbortController;
+
+  private constructor(app: { close(): PromiseLike<unknown> }, server: Http2SecureServer, drain: AbortController) {
+    this.#app = app;
+    this.#server = server;
+    this.#drain = drain;
+  }
+
+  static async listen(options: ServerOptions): Promise<HttpServer> {
+    const { handle, logger } = options;
+    const drain = new AbortController();
+    const long = new LongAnswers(options.clock, drain.signal);
+    let server: Http2SecureServer | undefined;
+    const app = fastify({
+      // Only what is not HTTP/2 comes through fastify; its own parsing, limits and errors would repeat ours.
+      serverFactory: (listener: (request: IncomingMessage, response: ServerResponse) => void) => {
+        // The HTTP/2 server takes these as properties only, though they are options of Node's HTTP/1.
+        const http1 = {
+          shouldUpgradeCallback: isUpgrade,
+          maxHeaderSize: HTTP1_HEADER_BYTES_MAX,
+          keepAliveTimeout: IDLE_MS_MAX,
+        };
+        server = Object.assign(secureServer(options), http1);
+        server.on('request', listener as never);
+        server.on('tlsClientError', (error) => {
+          options.onHandshakeError();
+          logger.debug({ err: error }, 'TLS handshake failed');
+        });
+        useNativeStreams(server, options, long, drain.signal);
+        server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+          serveUpgrade(handle, request, socket, head, drain.signal, logger);
+        });
+        return server as never;
+      },
+      exposeHeadRoutes: false,
+      bodyLimit: Number.MAX_SAFE_INTEGER,
+    });
+    // Before it looks at anything: what it would refuse has an answer of ours. Nothing comes after.
+    app.addHook('onRequest', (request, reply) => {
+      reply.hijack();
+      serveHttp1(handle, request.raw, reply.raw, long, logger);
+    });
+    const [host = '', ...others] = options.host.split(',');
+    const where = await sharedPort(host, options.port);
+    const elsewhere = await Promise.all(others.map((other) => sharedPort(other, where.port)));
+    await app.listen(where);
+    if (server === undefined) {
+      throw new Error('fastify made no server');
+    }
+    const closeOthers = await listenEverywhere(server, [where, ...elsewhere], CONNECTIONS_MAX);
+    const close = () => Promise.all([app.close(), closeOthers()]);
+    return new HttpServer({ close }, server, drain);
+  }
+
+  get address(): AddressInfo {
+    return this.#server.address() as AddressInfo;
+  }
+
+  /** Takes no more connections, ends watches, lets the rest finish. */
+  async close(): Promise<void> {
+    this.#drain.abort(new Error('the server is shutting down'));
+    await this.#app.close();
+  }
+}
+
+/** Some clients offer HTTP/2 with every request of HTTP/1.1; who does not take that up answers as always. */
+function isUpgrade({ headers }: IncomingMessage): boolean {
+  return headers.upgrade?.toLowerCase() !== 'h2c';
+}
+
+function secureServer(options: ServerOptions): Http2SecureServer {
+  return createSecureServer({
+    allowHTTP1: true,
+    cert: options.certificate,
+    key: options.key,
+    ca: [...options.clientAuthorities],
+    requestCert: true,
+    // A bad certificate is refused with 401 by the authenticator, as upstream, not by the handshake.
+    rejectUnauthorized: false,
+    minVersion: 'TLSv1.2',
+    ...socketOptions,
+    settings: { maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX, initialWindowSize: 1024 * 1024 },
+    // A client's watches share a connection: beyond Node's own limit of 10 the next of them would be refused.
+    maxSessionMemory: SESSION_MEGABYTES_MAX,
+    maxHeaderListPairs: 512,
+  });
+}
+
+/** Streams of HTTP/2 skip Node's HTTP/1 lookalike, which would cost 1.4 times as much. */
+function useNativeStreams(
+  server: Http2SecureServer,
+  { handle, clock, logger }: ServerOptions,
+  long: LongAnswers,
+  drain: AbortSignal,
+): void {
+  server.removeAllListeners('stream');
+  server.on('stream', (stream: ServerHttp2Stream, headers) => serveHttp2(handle, stream, headers, long, logger));
+  server.on('session', (session) => {
+    session.setLocalWindowSize?.(8 * 1024 * 1024);
+    closeWhenIdle(session, clock);
+    const end = (): void => session.close();
+    drain.addEventListener('abort', end, { once: true });
+    // Else the drain would hold every session that ever was.
+    session.on('close', () => drain.removeEventListener('abort', end));
+  });
+  server.on('sessionError', (error) => logger.debug({ err: error }, 'HTTP/2 session failed'));
+}
+
+/** Node's own timeout would also end a connection whose watches have nothing to tell. */
+function closeWhenIdle(session: ServerHttp2Session, clock: Clock): void {
+  let open = 0;
+  let wasUsed = false;
+  const ended = (): void => {
+    open--;
+    wasUsed = true;
+  };
+  session.on('stream', (stream) => {
+    open++;
+    stream.on('close', ended);
+  });
+  const look = (): void => {
+    if (open > 0 || wasUsed) timer = clock.setTimer(IDLE_MS_MAX, look);
+    else session.close();
+    wasUsed = false;
+  };
+  let timer = clock.setTimer(IDLE_MS_MAX, look);
+  session.on('close', () => timer.cancel());
+}

@@ -1,0 +1,47 @@
+import type { IncomingMessage } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { type WebSocket, WebSocketServer } from 'ws';
+import type { ChunksResponse } from '../request/exchange.ts';
+
+/** Nothing that a client may say about a log is longer; nothing is read either. */
+const CLIENT_BYTES_MAX = 1024;
+const BASE64 = 'base64.binary.k8s.io';
+
+const server = new WebSocketServer({
+  noServer: true,
+  perMessageDeflate: false,
+  maxPayload: CLIENT_BYTES_MAX,
+  handleProtocols: (offered) => ['binary.k8s.io', BASE64].find((name) => offered.has(name)) ?? false,
+});
+
+/** What comes from elsewhere as it comes, a container's log, over a WebSocket: in messages of bytes, or of base64 text. */
+export function chunksOverWebSocket(
+  message: IncomingMessage,
+  connection: Duplex,
+  head: Buffer,
+  { chunks }: ChunksResponse,
+  onProblem: (error: unknown) => void,
+): void {
+  server.handleUpgrade(message, connection, head, (socket) => {
+    socket.on('error', () => socket.terminate());
+    sendAll(socket, chunks).then(
+      () => socket.close(1000),
+      (error: unknown) => {
+        socket.terminate();
+        onProblem(error);
+      },
+    );
+  });
+}
+
+async function sendAll(socket: WebSocket, chunks: ChunksResponse['chunks']): Promise<void> {
+  for await (const chunk of chunks) {
+    if (socket.readyState !== socket.OPEN) return;
+    const isText = socket.protocol === BASE64;
+    const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
+    // One at a time: a slow client holds its log back, not this server's memory.
+    await new Promise<void>((resolve) =>
+      socket.send(isText ? bytes.toString('base64') : bytes, { binary: !isText }, () => resolve()),
+    );
+  }
+}

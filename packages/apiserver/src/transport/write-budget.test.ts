@@ -1,0 +1,38 @@
+import { once } from 'node:events';
+import { PassThrough } from 'node:stream';
+import { VirtualClock } from '@wherry/daemon';
+import { expect, it } from 'vitest';
+import { Backlog } from './write-budget.ts';
+
+const chunk = Buffer.alloc(256 * 1024);
+
+/** An answer that nobody reads, and how many chunks it takes before it says to wait. */
+function stalled(backlog: Backlog) {
+  const output = new PassThrough();
+  const write = backlog.writerOf(output);
+  let ahead = 0;
+  while (write(chunk)) ahead++;
+  return { output, ahead };
+}
+
+it('lets answers run ahead by a MiB each and eight together', () => {
+  const backlog = new Backlog(new VirtualClock());
+  expect(Array.from({ length: 10 }, () => stalled(backlog).ahead)).toEqual([4, 4, 4, 4, 4, 4, 4, 4, 0, 0]);
+});
+
+it.each(['drain', 'close'])('has room again after the %s of one', async (event) => {
+  const backlog = new Backlog(new VirtualClock());
+  const { output } = stalled(backlog);
+  while (stalled(backlog).ahead > 0);
+  await once(event === 'drain' ? output.resume() : output.destroy(), event);
+  expect(stalled(backlog).ahead).toBe(4);
+});
+
+it('breaks nothing off that was read in time', async () => {
+  const clock = new VirtualClock();
+  const { output } = stalled(new Backlog(clock));
+  await clock.advance(59_000);
+  await once(output.resume(), 'drain');
+  await clock.advance(600_000);
+  expect(output.destroyed).toBe(false);
+});
