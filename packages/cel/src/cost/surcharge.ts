@@ -1,5 +1,6 @@
 // Extra cost, charged before a call whose work or result can far exceed what upstream's cost model assumes. An ordinary
 // call has no surcharge, so its cost equals upstream's.
+import { Matches } from '../functions/find-all.ts';
 import { patternOf, SEARCH_STEPS_MAX } from '../functions/patterns.ts';
 import { ListValue, MapValue, Optional, sizeOf, type Value } from '../values/value.ts';
 import { CHARACTER } from './actual.ts';
@@ -15,6 +16,7 @@ const INSTRUCTIONS_FREE = 1_000;
 const SEARCH_STEPS_FREE = 1_000_000;
 
 const costForCount = (count: number): number => (count > VALUES_FREE ? Math.floor(count / VALUES_PER_UNIT) : 0);
+const costForSteps = (steps: number): number => Math.floor((steps * UNITS_MAX) / SEARCH_STEPS_MAX);
 
 /**
  * For a deep traversal. Lists can share elements, so forty nested `[x, x]` take little memory but 2^40 steps to walk.
@@ -46,10 +48,12 @@ const searching: Surcharge = ([text, source], [, isLiteral]) => {
   const steps = size * (1 + text.length);
   const isOrdinary = size <= INSTRUCTIONS_FREE && steps <= SEARCH_STEPS_FREE;
   const compiling = isLiteral === true && size <= INSTRUCTIONS_FREE ? 0 : Math.min(size, UNITS_MAX / 10);
-  return (
-    compiling + (isOrdinary ? 0 : Math.floor((Math.min(steps, 2 * SEARCH_STEPS_MAX) * UNITS_MAX) / SEARCH_STEPS_MAX))
-  );
+  return compiling + (isOrdinary ? 0 : costForSteps(Math.min(steps, 2 * SEARCH_STEPS_MAX)));
 };
+
+/** The one surcharge that is only known after the call: for the text that `findAll` has read more than once. */
+export const resultSurcharge = (result: Value): number =>
+  result instanceof Matches ? Math.min(costForSteps(result.extraSteps), Number.MAX_SAFE_INTEGER) : 0;
 
 const replacing: Surcharge = ([text, old, by, limit]) => {
   if (typeof text !== 'string' || typeof old !== 'string' || typeof by !== 'string') return 0;

@@ -1,6 +1,6 @@
 // Upstream: cel-go, interpreter/interpretable.go.
 import { callCostFor } from '../cost/actual.ts';
-import { surchargeFor } from '../cost/surcharge.ts';
+import { resultSurcharge, surchargeFor } from '../cost/surcharge.ts';
 import type { Overload } from '../functions/declaration.ts';
 import type { Call } from '../syntax/expression.ts';
 import { isDynamic, parametersOf, type Type } from '../types/type.ts';
@@ -110,6 +110,7 @@ function invoke(name: string, steps: readonly Step[], isLiteral: readonly boolea
     if (surcharge !== undefined) frame.charge(surcharge(args, isLiteral));
     const result = call(...args);
     frame.charge(callCost === undefined ? 1 : callCost(args, result));
+    if (surcharge !== undefined) frame.charge(resultSurcharge(result));
     return result;
   };
 }

@@ -3,6 +3,7 @@ import { PATTERN_SIZE_MAX } from '@wherry/api';
 import { type RE2JS, RE2JSException } from 're2js';
 import { ArrayList, characters, Failure, type ListValue, type Value } from '../values/value.ts';
 import { declare, type Overload } from './declaration.ts';
+import { findAll } from './find-all.ts';
 import { patternOf, patternProblem } from './patterns.ts';
 
 function compilePattern(source: string, text: string): RE2JS | Failure {
@@ -138,16 +139,11 @@ export const stringFunctions: readonly Overload[] = declare({
     const matcher = compiled.matcher(text);
     return matcher.find() ? (matcher.group() ?? '') : '';
   },
-  '(string).findAll(string): list(string)': (text: string, source: string) => findAll(text, source, -1n),
-  '(string).findAll(string, int): list(string)': (text: string, source: string, limit: bigint) =>
-    findAll(text, source, limit),
+  '(string).findAll(string): list(string)': (text: string, source: string) => findMatches(text, source, -1n),
+  '(string).findAll(string, int): list(string)': findMatches,
 });
 
-function findAll(text: string, source: string, limit: bigint): Value {
+function findMatches(text: string, source: string, limit: bigint): Value {
   const compiled = compilePattern(source, text);
-  if (compiled instanceof Failure) return compiled;
-  const found: string[] = [];
-  const matcher = compiled.matcher(text);
-  while ((limit < 0n || BigInt(found.length) < limit) && matcher.find()) found.push(matcher.group() ?? '');
-  return new ArrayList(found);
+  return compiled instanceof Failure ? compiled : findAll(compiled, text, limit);
 }
