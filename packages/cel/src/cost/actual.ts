@@ -18,9 +18,18 @@ const stringCost = (length: number): number => Math.ceil(length * CHARACTER);
 
 const readsFirst: CallCost = ([first]) => stringCost(size(first));
 const readsFirstTwice: CallCost = ([first]) => stringCost(2 * size(first));
-const readsShorter: CallCost = ([one, other]) => stringCost(Math.min(size(one), size(other)));
+const readsShorter: CallCost = ([one, other]) => stringCost(smallerSize(one, other));
 const regexMatch: CallCost = ([one, source]) => stringCost(1 + size(one)) * Math.ceil(size(source) * PATTERN_CHARACTER);
 const traversal: CallCost = ([first]) => (first === undefined ? 0 : traverse(first));
+
+/** Counts the code points of a long string only as far as the comparison needs, because the rest is not charged. */
+function smallerSize(one: Value | undefined, other: Value | undefined): number {
+  const [longer, shorter] = lengthBound(one) > lengthBound(other) ? [one, other] : [other, one];
+  const sizeMax = size(shorter);
+  return typeof longer === 'string' && longer.length >= 2 * sizeMax ? sizeMax : Math.min(sizeMax, size(longer));
+}
+
+const lengthBound = (value: Value | undefined): number => (typeof value === 'string' ? value.length : 0);
 
 function traverse(value: Value): number {
   if (typeof value === 'string' || value instanceof Uint8Array) return Math.floor(value.length * CHARACTER);
@@ -83,7 +92,7 @@ const CALL_COSTS: ReadonlyMap<string, CallCost> = new Map<string, CallCost>([
   ['containsCIDR', (args, result) => cidrContains(args, result) + stringCost(size(args[0])) + 1],
   ['string', ([first]) => (first instanceof Uint8Array ? stringCost(first.length) : 1)],
   ['bytes', ([first]) => (typeof first === 'string' ? stringCost(size(first)) : 1)],
-  ['contains', ([one, part]) => stringCost(size(one)) * stringCost(size(part))],
+  ['contains', ([one, part]) => (part === '' ? 0 : stringCost(size(one)) * stringCost(size(part)))],
   ['@in', ([, range]) => (range instanceof ListValue ? range.size : 1)],
   [
     '_+_',

@@ -65,10 +65,21 @@ const replacing: Surcharge = ([text, old, by, limit]) => {
 const joining: Surcharge = ([list = null, separator = '']) =>
   walkSurcharge([list]) + costForCount(sizeOf(list) * sizeOf(separator) * CHARACTER);
 
+/** For functions that read a whole string, although upstream charges one unit. */
+const readingString: Surcharge = (args) =>
+  costForCount((args.find((value) => typeof value === 'string')?.length ?? 0) * CHARACTER);
+
+/** `%.1000000f` writes as many digits as it asks for. */
+const formatting: Surcharge = (args) => {
+  const precisions = [...String(args[0]).matchAll(/%%|%\.(\d+)f/g)].map(([, digits = 0]) => Number(digits));
+  const digits = precisions.reduce((sum, precision) => sum + precision, 0);
+  return Math.min(walkSurcharge(args) + costForCount(digits * CHARACTER), Number.MAX_SAFE_INTEGER);
+};
+
 const SURCHARGES: ReadonlyMap<string, Surcharge> = new Map<string, Surcharge>([
   ...['_==_', '_!=_'].map((name) => [name, comparing] as const),
   ...['matches', 'find', 'findAll'].map((name) => [name, searching] as const),
-  ...['distinct', 'flatten', 'format', 'sets.contains', 'sets.intersects', 'sets.equivalent'].map(
+  ...['distinct', 'flatten', 'sets.contains', 'sets.intersects', 'sets.equivalent'].map(
     (name) => [name, walkSurcharge] as const,
   ),
   ...['indexOf', 'lastIndexOf'].map(
@@ -80,6 +91,19 @@ const SURCHARGES: ReadonlyMap<string, Surcharge> = new Map<string, Surcharge>([
     ([one, other]) =>
       one instanceof ListValue && other instanceof ListValue ? costForCount(one.size + other.size) : 0,
   ],
+  ...[
+    'charAt',
+    'size',
+    'isURL',
+    'validate',
+    'jsonpatch.escapeKey',
+    'int',
+    'uint',
+    'double',
+    'duration',
+    'timestamp',
+  ].map((name) => [name, readingString] as const),
+  ['format', formatting],
   ['replace', replacing],
   ['join', joining],
 ]);

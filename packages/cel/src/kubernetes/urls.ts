@@ -68,9 +68,8 @@ const escapedPath = (path: string): string =>
   /^[\w.~!$&'()*+,;=:@/[\]%-]*$/.test(path) ? path : encodeURI(decodeURIComponent(path));
 
 function parseQuery({ parts }: UrlValue): Value {
-  const values = new Map<string, string[]>();
-  for (const [key, value] of new URLSearchParams(parts.query)) values.set(key, [...(values.get(key) ?? []), value]);
-  return new EntryMap([...values].map(([key, all]) => [key, new ArrayList(all)] as const));
+  const byKey = Map.groupBy(new URLSearchParams(parts.query), ([key]) => key);
+  return new EntryMap([...byKey].map(([key, pairs]) => [key, new ArrayList(pairs.map(([, value]) => value))] as const));
 }
 
 export const urlFunctions: readonly Overload[] = declare({
