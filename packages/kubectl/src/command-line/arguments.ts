@@ -1,7 +1,7 @@
 import type { Command, Option } from 'commander';
 
-/** Flags that kubectl's users write before the verb: `wherry -n web get pods`. All of them take a value. */
-const leading = new Set([
+/** Flags that kubectl accepts before the command name, as in `wherry -n web get pods`. Each takes a value. */
+const globalFlags = new Set([
   '-n',
   '--namespace',
   '--kubeconfig',
@@ -14,74 +14,74 @@ const leading = new Set([
 ]);
 
 /**
- * The words of a command line in the form that the parser of flags reads, from all forms that kubectl takes:
- * flags before the verb or between its words, `--watch=true`, `-o=yaml`. What follows `--` is left as it is.
+ * Rewrites the forms that kubectl accepts into those that commander parses: flags before or between command names,
+ * `--watch=true` and `-o=yaml`. Arguments after `--` are not changed.
  */
-export function normalizeArguments(words: readonly string[], program: Command): readonly string[] {
-  const { command, names, flags, rest } = commandOf(words, program);
+export function normalizeArguments(args: readonly string[], program: Command): readonly string[] {
+  const { command, names, flags, rest } = findCommand(args, program);
   const moved = [...names, ...flags, ...rest];
   const end = moved.indexOf('--');
-  const readable = (end === -1 ? moved : moved.slice(0, end)).flatMap((word) => readableWord(word, command));
-  return end === -1 ? readable : [...readable, ...moved.slice(end)];
+  const normalized = (end === -1 ? moved : moved.slice(0, end)).flatMap((arg) => normalizeArgument(arg, command));
+  return end === -1 ? normalized : [...normalized, ...moved.slice(end)];
 }
 
-interface Parts {
-  /** The innermost command that the words name. */
+interface CommandPath {
+  /** The innermost subcommand that the arguments name. */
   readonly command: Command;
   readonly names: readonly string[];
-  /** Flags that stood before or between its names. */
+  /** Flags that came before or between the command names. */
   readonly flags: readonly string[];
   readonly rest: readonly string[];
 }
 
-function commandOf(words: readonly string[], program: Command): Parts {
+function findCommand(args: readonly string[], program: Command): CommandPath {
   let command = program;
   const names: string[] = [];
   const flags: string[] = [];
   let at = 0;
-  while (at < words.length && command.commands.length > 0) {
-    const word = words[at] ?? '';
-    const length = flagLength(word, command);
-    if (length > 0) flags.push(...words.slice(at, at + length));
+  while (at < args.length && command.commands.length > 0) {
+    const arg = args[at] ?? '';
+    const length = flagLength(arg, command);
+    if (length > 0) flags.push(...args.slice(at, at + length));
     else {
-      const next = command.commands.find((one) => one.name() === word || one.aliases().includes(word));
+      const next = command.commands.find((child) => child.name() === arg || child.aliases().includes(arg));
       if (next === undefined) break;
       command = next;
-      names.push(word);
+      names.push(arg);
     }
     at += Math.max(length, 1);
   }
-  return { command, names, flags, rest: words.slice(at) };
+  return { command, names, flags, rest: args.slice(at) };
 }
 
-/** How many words a flag takes with its value; 0 for what is no flag that is known here. */
-function flagLength(word: string, command: Command): number {
-  if (!/^-./.test(word) || word === '--') return 0;
-  const name = word.startsWith('--') ? (word.split('=')[0] ?? '') : word.slice(0, 2);
-  const option = optionOf(command, name);
-  if (option === undefined && !leading.has(name)) return 0;
+/** The number of arguments that a flag takes up, its value included; 0 if it is not a known flag. */
+function flagLength(arg: string, command: Command): number {
+  if (!/^-./.test(arg) || arg === '--') return 0;
+  const name = arg.startsWith('--') ? (arg.split('=')[0] ?? '') : arg.slice(0, 2);
+  const option = findOption(command, name);
+  if (option === undefined && !globalFlags.has(name)) return 0;
   const takesValue = option === undefined || option.required;
-  return takesValue && word === name ? 2 : 1;
+  return takesValue && arg === name ? 2 : 1;
 }
 
-function readableWord(word: string, command: Command): readonly string[] {
-  const short = /^-([A-Za-z])=(.*)$/s.exec(word);
+function normalizeArgument(arg: string, command: Command): readonly string[] {
+  const short = /^-([A-Za-z])=(.*)$/s.exec(arg);
   if (short !== null)
-    return optionOf(command, `-${short[1]}`) === undefined ? [word] : [`-${short[1]}`, short[2] ?? ''];
-  const truth = /^(--[a-z-]+)=(true|false)$/.exec(word);
-  if (truth === null) return [word];
-  const [, flag = '', value] = truth;
-  const option = optionOf(command, flag);
+    return findOption(command, `-${short[1]}`) === undefined ? [arg] : [`-${short[1]}`, short[2] ?? ''];
+  const booleanFlag = /^(--[a-z-]+)=(true|false)$/.exec(arg);
+  if (booleanFlag === null) return [arg];
+  const [, flag = '', value] = booleanFlag;
+  const option = findOption(command, flag);
   if (option === undefined) {
-    // `--headers=false` has only its negative form here, and `--no-headers=true` is that form.
-    return value === 'false' && optionOf(command, flag.replace('--', '--no-')) !== undefined
+    // `--headers=false` becomes `--no-headers`, the only form that is defined.
+    return value === 'false' && findOption(command, flag.replace('--', '--no-')) !== undefined
       ? [flag.replace('--', '--no-')]
-      : [word];
+      : [arg];
   }
-  if (option.required || option.optional) return [word];
+  if (option.required || option.optional) return [arg];
   return value === 'true' ? [flag] : [];
 }
 
-function optionOf(command: Command, flag: string): Option | undefined {
+function findOption(command: Command, flag: string): Option | undefined {
   return command.options.find(({ short, long }) => short === flag || long === flag);
 }

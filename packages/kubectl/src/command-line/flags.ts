@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
-import { dryRunOf } from './dry-run.ts';
+import { parseDryRun } from './dry-run.ts';
 import { parseOutput } from './output-format.ts';
 
-/** Where a verb finds its cluster: flags of all verbs that speak to an API server. */
+/** The flags of every command that connects to an API server: kubectl's `ConfigFlags`. */
 export interface ConnectionFlags {
   readonly kubeconfig?: string;
   readonly context?: string;
@@ -13,52 +13,56 @@ export interface ConnectionFlags {
   readonly asGroup?: readonly string[];
 }
 
-const TARGET_GROUP = 'Cluster:';
+const CONNECTION_GROUP = 'Cluster:';
 
 export function withConnectionFlags(command: Command): Command {
   return command
-    .configureHelp({ groupItems: targetLast })
-    .optionsGroup(TARGET_GROUP)
+    .configureHelp({ groupItems: connectionFlagsLast })
+    .optionsGroup(CONNECTION_GROUP)
     .option('-n, --namespace <name>', 'namespace of the request')
     .option(
       '--kubeconfig <file>',
-      'kubeconfig to use (default: $KUBECONFIG, else the cluster $WHERRY_CLUSTER or "default" of this machine)',
+      'kubeconfig to use (default: $KUBECONFIG, else that of the local cluster $WHERRY_CLUSTER or "default")',
     )
-    .option('--context <name>', 'context of the kubeconfig')
-    .option('-s, --server <url>', 'API server to speak to')
-    .option('--token <token>', 'bearer token to show')
-    .option('--as <user>', 'act as this user')
-    .option('--as-group <group>', 'act as a member of this group; may be repeated', collect)
+    .option('--context <name>', 'kubeconfig context to use')
+    .option('-s, --server <url>', 'address of the API server')
+    .option('--token <token>', 'bearer token for authentication')
+    .option('--as <user>', 'user to impersonate')
+    .option('--as-group <group>', 'group to impersonate; may be repeated', collect)
     .optionsGroup('Options:');
 }
 
-/** A verb's own flags are read before those that all verbs have. */
-function targetLast<T extends Command | Option>(_: T[], visible: T[], groupOf: (item: T) => string): Map<string, T[]> {
+/** Lists a command's own flags before the connection flags in its help. */
+function connectionFlagsLast<T extends Command | Option>(
+  _: T[],
+  visible: T[],
+  groupOf: (item: T) => string,
+): Map<string, T[]> {
   const groups = Map.groupBy(visible, groupOf);
-  const last = groups.get(TARGET_GROUP);
+  const last = groups.get(CONNECTION_GROUP);
   if (last === undefined) return groups;
-  groups.delete(TARGET_GROUP);
-  return groups.set(TARGET_GROUP, last);
+  groups.delete(CONNECTION_GROUP);
+  return groups.set(CONNECTION_GROUP, last);
 }
 
-/** Nothing is to be written before it is known that the result can be printed. */
+/** Validates --output while parsing, so that nothing is written when the result could not be printed. */
 export function checkedOutput(text: string): string {
   parseOutput(text);
   return text;
 }
 
 function checkedDryRun(text: string): string {
-  return dryRunOf(text);
+  return parseDryRun(text);
 }
 
-/** A flag that may be given several times, each time with one value or several after commas. */
-export function collect(value: string, before: readonly string[] | undefined): readonly string[] {
-  return [...(before ?? []), ...value.split(',')];
+/** Collects a repeatable flag whose values may also be separated by commas, like pflag's StringSlice. */
+export function collect(value: string, previous: readonly string[] | undefined): readonly string[] {
+  return [...(previous ?? []), ...value.split(',')];
 }
 
-/** Like `collect`, for values that may contain commas. */
-export function collectArray(value: string, before: readonly string[] | undefined): readonly string[] {
-  return [...(before ?? []), value];
+/** Collects a repeatable flag whose values may contain commas, like pflag's StringArray. */
+export function collectArray(value: string, previous: readonly string[] | undefined): readonly string[] {
+  return [...(previous ?? []), value];
 }
 
 export interface FileFlags {
@@ -68,8 +72,8 @@ export interface FileFlags {
 
 export function withFiles(command: Command): Command {
   return command
-    .option('-f, --filename <path>', 'file, folder, URL or - for standard input; may be repeated', collect)
-    .option('-R, --recursive', 'also folders within folders');
+    .option('-f, --filename <path>', 'file, directory, URL or - for standard input; may be repeated', collect)
+    .option('-R, --recursive', 'read directories recursively');
 }
 
 export interface SelectorFlags {
@@ -79,8 +83,8 @@ export interface SelectorFlags {
 
 export function withSelector(command: Command): Command {
   return command
-    .option('-l, --selector <labels>', 'all objects with these labels, for example app=web,tier!=db')
-    .option('--all', 'all objects of the type in the namespace');
+    .option('-l, --selector <labels>', 'label selector, for example app=web,tier!=db')
+    .option('--all', 'select all objects of the type in the namespace');
 }
 
 export interface WriteFlags {
@@ -93,8 +97,8 @@ export function withWrite(command: Command): Command {
     .option('--dry-run <strategy>', 'none, server (send without storing) or client (only print)', checkedDryRun, 'none')
     .option(
       '-o, --output <format>',
-      'print the object as json, yaml, name, jsonpath=… instead of what was done',
+      'print the object as json, yaml, name, jsonpath=… instead of a message',
       checkedOutput,
     )
-    .addOption(new Option('--field-manager <name>', 'who is said to have made the change').hideHelp());
+    .addOption(new Option('--field-manager <name>', 'name of the field manager').hideHelp());
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { CommandError } from '../errors/command-error.ts';
 
-/** Output formats that print objects; tables are the server's work. */
+/** A parsed --output. Tables are rendered by the server, all other formats by the client. */
 export type OutputFormat =
   | { readonly kind: 'table'; readonly wide: boolean }
   | { readonly kind: 'json' | 'yaml' | 'name' }
@@ -11,9 +11,10 @@ export type OutputFormat =
       readonly columns: readonly { readonly heading: string; readonly path: string }[];
     };
 
-const KNOWN = 'custom-columns,custom-columns-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,wide,yaml';
+const ALLOWED_FORMATS =
+  'custom-columns,custom-columns-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,wide,yaml';
 
-/** @throws CommandError for an unknown format, naming those there are */
+/** @throws CommandError for an unknown format, listing the allowed ones */
 export function parseOutput(text: string | undefined): OutputFormat {
   if (text === undefined || text === '') return { kind: 'table', wide: false };
   if (text === 'wide') return { kind: 'table', wide: true };
@@ -28,17 +29,17 @@ export function parseOutput(text: string | undefined): OutputFormat {
     case 'jsonpath-file':
       return { kind: 'jsonpath', template: readFileSync(argument, 'utf8') };
     case 'custom-columns':
-      return { kind: format, columns: columnsOf(argument) };
+      return { kind: format, columns: parseColumns(argument) };
     case 'custom-columns-file':
-      return { kind: 'custom-columns', columns: columnsInFile(readFileSync(argument, 'utf8')) };
+      return { kind: 'custom-columns', columns: parseColumnsFile(readFileSync(argument, 'utf8')) };
     default:
       throw new CommandError(
-        `unable to match a printer suitable for the output format "${format}", allowed formats are: ${KNOWN}`,
+        `unable to match a printer suitable for the output format "${format}", allowed formats are: ${ALLOWED_FORMATS}`,
       );
   }
 }
 
-function columnsOf(text: string) {
+function parseColumns(text: string) {
   if (text === '') throw new CommandError('custom-columns format specified but no custom columns given');
   return text.split(',').map((column) => {
     const colon = column.indexOf(':');
@@ -48,8 +49,8 @@ function columnsOf(text: string) {
   });
 }
 
-/** A line of headings, and one of paths below them. */
-function columnsInFile(text: string) {
+/** The file has a line of headers followed by a line of paths. */
+function parseColumnsFile(text: string) {
   const [headings = [], paths = []] = text.split('\n').map((line) => line.trim().split(/\s+/));
   if (headings.length !== paths.length) {
     throw new CommandError(

@@ -2,8 +2,8 @@ import { CommandError } from '../errors/command-error.ts';
 
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
-/** kubectl's --validate: `true` and `false` are old words for strict and ignore. */
-export function fieldValidationOf(text: string | boolean): FieldValidation {
+/** Parses --validate. `true` and `false` are the legacy values for strict and ignore. */
+export function parseFieldValidation(text: string | boolean): FieldValidation {
   switch (String(text)) {
     case 'strict':
     case 'true':

@@ -1,19 +1,19 @@
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding } from '@wherry/api';
 import { byBytes } from '@wherry/formats';
-import { type Describer, describeWords } from './describer.ts';
+import { type Describer, describeLabels } from './describer.ts';
 
 export const describeRole: Describer<Role | ClusterRole> = (role, outline) => {
   outline.field('Name', role.metadata?.name);
-  describeWords(outline, role);
+  describeLabels(outline, role);
   outline.block('PolicyRule', (inner) => {
     const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
     inner.row(...heading).row(...heading.map((word) => '-'.repeat(word.length)));
     for (const row of ruleRows(role.rules ?? [])) inner.row(...row);
   });
 };
-/** A row for each resource, with kubectl's columns: resources, other URLs, names, verbs. */
+/** One row per resource, in kubectl's columns: resources, non-resource URLs, resource names, verbs. */
 export function ruleRows(rules: readonly PolicyRule[]): readonly (readonly string[])[] {
-  return brokenDown(rules).map(({ group, type, urls, names, verbs }) => [
+  return compactRules(rules).map(({ group, type, urls, names, verbs }) => [
     qualified(group, type),
     `[${urls.join(' ')}]`,
     `[${names.join(' ')}]`,
@@ -29,16 +29,20 @@ interface SimpleRule {
   readonly verbs: readonly string[];
 }
 
-/** A line for each resource, verbs of equal ones joined. */
-function brokenDown(rules: readonly PolicyRule[]): readonly SimpleRule[] {
+/** Splits rules into one per resource and name, and merges the verbs of equal ones. */
+function compactRules(rules: readonly PolicyRule[]): readonly SimpleRule[] {
   const simple = new Map<string, SimpleRule>();
   for (const rule of rules) {
     const groups = rule.apiGroups ?? [];
     const types = groups.flatMap((group) => (rule.resources ?? []).map((type) => ({ group, type })));
     const names = rule.resourceNames ?? [];
     const parts: readonly Omit<SimpleRule, 'verbs'>[] = [
-      ...types.flatMap((what) =>
-        (names.length === 0 ? [[]] : names.map((name) => [name])).map((own) => ({ ...what, urls: [], names: own })),
+      ...types.flatMap((groupResource) =>
+        (names.length === 0 ? [[]] : names.map((name) => [name])).map((resourceNames) => ({
+          ...groupResource,
+          urls: [],
+          names: resourceNames,
+        })),
       ),
       ...(rule.nonResourceURLs ?? []).map((url) => ({ group: '', type: '', urls: [url], names: [] })),
     ];
@@ -48,11 +52,11 @@ function brokenDown(rules: readonly PolicyRule[]): readonly SimpleRule[] {
       simple.set(key, { ...part, verbs: [...before, ...rule.verbs.filter((verb) => !before.includes(verb))] });
     }
   }
-  return [...simple.values()].sort((a, b) => byBytes(order(a), order(b)));
+  return [...simple.values()].sort((a, b) => byBytes(sortKey(a), sortKey(b)));
 }
 
-/** kubectl's order: that of the rules' text in Go, where verbs come first. */
-function order({ group, type, urls, names, verbs }: SimpleRule): string {
+/** kubectl sorts rules by their Go string form, which starts with the verbs. */
+function sortKey({ group, type, urls, names, verbs }: SimpleRule): string {
   return `Verbs:[${verbs.join(' ')}],APIGroups:[${group}],Resources:[${type}],ResourceNames:[${names.join(' ')}],NonResourceURLs:[${urls.join(' ')}],`;
 }
 
@@ -66,7 +70,7 @@ function qualified(group: string, type: string): string {
 export const describeBinding: Describer<RoleBinding | ClusterRoleBinding> = (binding, outline) => {
   const { roleRef, subjects = [] } = binding;
   outline.field('Name', binding.metadata?.name);
-  describeWords(outline, binding);
+  describeLabels(outline, binding);
   outline.block('Role', (inner) => void inner.field('Kind', roleRef.kind).field('Name', roleRef.name));
   outline.block('Subjects', (inner) => {
     inner.row('Kind', 'Name', 'Namespace').row('----', '----', '---------');

@@ -6,10 +6,10 @@ export function amountText(amount: string | undefined): string {
   return amount ?? '0';
 }
 
-/** `250m (12%)`: an amount, and its part of what there is. */
+/** An amount and its percentage of the allocatable amount: `250m (12%)`. */
 export function shareText(amount: string | undefined, allocatable: string | undefined): string {
-  const whole = allocatable === undefined ? 0n : parseQuantity(allocatable).nano;
-  const percent = whole === 0n ? 0n : (parseQuantity(amount ?? '0').nano * 100n) / whole;
+  const total = allocatable === undefined ? 0n : parseQuantity(allocatable).nano;
+  const percent = total === 0n ? 0n : (parseQuantity(amount ?? '0').nano * 100n) / total;
   return `${amountText(amount)} (${percent}%)`;
 }
 
@@ -22,22 +22,22 @@ export function sumOf(lists: readonly Amounts[]): Amounts {
 }
 
 /**
- * What a pod asks for, in the units it was written in: its containers together, or an init container's when that is
- * more, and its overhead. Init containers that go on running count with the containers.
+ * A pod's effective requests or limits, in their original formats: the larger of the containers' sum and any init
+ * container's, plus overhead. Sidecars count as containers.
  */
-export function podAmounts({ spec }: Pod, which: 'requests' | 'limits'): Amounts {
-  const amountsOf = ({ resources }: Container): Amounts => resources?.[which] ?? {};
+export function podAmounts({ spec }: Pod, field: 'requests' | 'limits'): Amounts {
+  const amountsOf = ({ resources }: Container): Amounts => resources?.[field] ?? {};
   const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
-  const initial = spec?.initContainers ?? [];
+  const initContainers = spec?.initContainers ?? [];
   let sidecars: Amounts = {};
   let peak: Amounts = {};
-  for (const container of initial) {
+  for (const container of initContainers) {
     if (isSidecar(container)) sidecars = sumOf([sidecars, amountsOf(container)]);
     peak = largerOf(peak, isSidecar(container) ? sidecars : sumOf([sidecars, amountsOf(container)]));
   }
   const running = sumOf([sidecars, ...(spec?.containers ?? []).map(amountsOf)]);
   const total = largerOf(running, peak);
-  return Object.keys(total).length === 0 && which === 'limits' ? total : sumOf([total, spec?.overhead ?? {}]);
+  return Object.keys(total).length === 0 && field === 'limits' ? total : sumOf([total, spec?.overhead ?? {}]);
 }
 
 function largerOf(a: Amounts, b: Amounts): Amounts {

@@ -9,14 +9,14 @@ import {
   type ServiceAccount,
 } from '@wherry/api';
 import { selectorText } from '../printers/selector-text.ts';
-import { type Describer, describeName, describeWords } from './describer.ts';
+import { type Describer, describeLabels, describeName } from './describer.ts';
 import { limitHeading, limitRows } from './limits.ts';
 import { endpointsText } from './service-endpoints.ts';
 
 export const describeService: Describer<Service> = async (service, outline, { client }) => {
   const { spec, status } = service;
   describeName(outline, service);
-  describeWords(outline, service)
+  describeLabels(outline, service)
     .field('Selector', selectorText(spec?.selector ?? {}) || '<none>')
     .field('Type', spec?.type)
     .field('IP Family Policy', spec?.ipFamilyPolicy)
@@ -44,7 +44,7 @@ export const describeService: Describer<Service> = async (service, outline, { cl
 
 export const describeEndpointSlice: Describer<EndpointSlice> = (slice, outline) => {
   describeName(outline, slice);
-  describeWords(outline, slice).field('AddressType', slice.addressType);
+  describeLabels(outline, slice).field('AddressType', slice.addressType);
   const ports = (slice.ports ?? []).map(({ name, port, protocol }) => [
     name || '<unset>',
     port ?? '<unset>',
@@ -61,7 +61,7 @@ export const describeEndpointSlice: Describer<EndpointSlice> = (slice, outline) 
     for (const { addresses, conditions, hostname, targetRef, nodeName, zone } of endpoints) {
       inner.field('- Addresses', addresses.join(',') || '<none>');
       const lines = inner.inner();
-      lines.block('Conditions', (own) => void own.field('Ready', conditions?.ready ?? '<unset>'));
+      lines.block('Conditions', (block) => void block.field('Ready', conditions?.ready ?? '<unset>'));
       lines
         .field('Hostname', hostname ?? '<unset>')
         .field('TargetRef', targetRef === undefined ? undefined : `${targetRef.kind}/${targetRef.name}`)
@@ -74,7 +74,7 @@ export const describeEndpointSlice: Describer<EndpointSlice> = (slice, outline) 
 export const describeConfigMap: Describer<ConfigMap> = (configMap, outline) => {
   const { data, binaryData } = configMap;
   describeName(outline, configMap);
-  describeWords(outline, configMap);
+  describeLabels(outline, configMap);
   outline.row('').row('Data').row('====');
   for (const [key, value] of byKey(data)) outline.row(`${key}:`).row('----').row(value).row('').row('');
   outline.row('BinaryData').row('====');
@@ -84,10 +84,10 @@ export const describeConfigMap: Describer<ConfigMap> = (configMap, outline) => {
   outline.row('');
 };
 
-/** Sizes only: a description is shown to others, a secret is not. */
+/** Prints only sizes, because descriptions are often shared. */
 export const describeSecret: Describer<Secret> = (secret, outline) => {
   describeName(outline, secret);
-  describeWords(outline, secret);
+  describeLabels(outline, secret);
   outline
     .row('')
     .field('Type', secret.type ?? 'Opaque')
@@ -96,7 +96,7 @@ export const describeSecret: Describer<Secret> = (secret, outline) => {
     .row('====');
   for (const [key, value] of byKey(secret.data)) {
     const bytes = Buffer.from(value, 'base64');
-    // A token is what people come for, and is of use only to who may read it here anyway.
+    // Like kubectl, print a service account token in full: the caller can read the Secret anyway.
     const isToken = key === 'token' && secret.type === 'kubernetes.io/service-account-token';
     outline.field(key, isToken ? bytes.toString('utf8') : `${bytes.length} bytes`);
   }
@@ -108,7 +108,7 @@ function byKey(data: Readonly<Record<string, string>> | undefined): readonly (re
 
 export const describeServiceAccount: Describer<ServiceAccount> = (account, outline) => {
   describeName(outline, account);
-  describeWords(outline, account)
+  describeLabels(outline, account)
     .list(
       'Image pull secrets',
       (account.imagePullSecrets ?? []).map(({ name = '' }) => name),
@@ -123,7 +123,7 @@ export const describeServiceAccount: Describer<ServiceAccount> = (account, outli
 export const describeNamespace: Describer<Namespace> = async (namespace, outline, { client }) => {
   const { name = '' } = namespace.metadata ?? {};
   outline.field('Name', name);
-  describeWords(outline, namespace).field('Status', namespace.status?.phase);
+  describeLabels(outline, namespace).field('Status', namespace.status?.phase);
   const conditions = (namespace.status?.conditions ?? []).map(
     ({ type, status, lastTransitionTime, reason = '', message = '' }) => [
       type,

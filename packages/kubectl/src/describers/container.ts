@@ -10,16 +10,16 @@ import {
 import type { Outline } from './outline.ts';
 import { timeText } from './times.ts';
 
-/** What values of `fieldRef` come from: the pod, where there is one. */
-type Values = Pod | undefined;
+/** The pod that `fieldRef` values are resolved against; undefined for a pod template. */
+type OwningPod = Pod | undefined;
 
-/** @param isTemplate containers of a pod template are indented by one blank more */
+/** @param isTemplate kubectl indents the containers of a pod template differently */
 export function describeContainers(
   outline: Outline,
   label: string,
   containers: readonly Container[] | undefined,
   statuses: readonly ContainerStatus[] | undefined,
-  pod: Values,
+  pod: OwningPod,
   isTemplate: boolean,
 ): void {
   if (containers === undefined || containers.length === 0) return;
@@ -35,7 +35,7 @@ function describeContainer(
   outline: Outline,
   container: Container,
   status: ContainerStatus | undefined,
-  pod: Values,
+  pod: OwningPod,
 ): void {
   if (status !== undefined) outline.field('Container ID', status.containerID ?? '');
   outline.field('Image', container.image ?? '');
@@ -44,8 +44,8 @@ function describeContainer(
   const hostPorts = (container.ports ?? []).map(({ hostPort = 0, protocol = 'TCP' }) => `${hostPort}/${protocol}`);
   const s = ports.length > 1 ? 's' : '';
   outline.field(`Port${s}`, ports.join(', ') || '<none>').field(`Host Port${s}`, hostPorts.join(', ') || '<none>');
-  describeWordsOf(outline, 'Command', container.command);
-  describeWordsOf(outline, 'Args', container.args);
+  describeCommandLine(outline, 'Command', container.command);
+  describeCommandLine(outline, 'Args', container.args);
   if (status !== undefined) {
     describeState(outline, 'State', status.state);
     if (status.lastState?.terminated !== undefined) describeState(outline, 'Last State', status.lastState);
@@ -61,10 +61,10 @@ function describeContainer(
   describeMounts(outline, container);
 }
 
-function describeWordsOf(outline: Outline, label: string, words: readonly string[] | undefined): void {
-  if (words === undefined || words.length === 0) return;
+function describeCommandLine(outline: Outline, label: string, args: readonly string[] | undefined): void {
+  if (args === undefined || args.length === 0) return;
   outline.block(label, (inner) => {
-    for (const line of words.flatMap((word) => word.split('\n'))) inner.row(line);
+    for (const line of args.flatMap((arg) => arg.split('\n'))) inner.row(line);
   });
 }
 
@@ -115,14 +115,14 @@ function actionText({ httpGet, tcpSocket, exec, grpc }: Probe): string {
   return `grpc <pod>:${grpc?.port} ${grpc?.service ?? ''}`;
 }
 
-function describeEnvironment(outline: Outline, container: Container, pod: Values): void {
+function describeEnvironment(outline: Outline, container: Container, pod: OwningPod): void {
   if ((container.envFrom ?? []).length > 0) {
     outline.block('Environment Variables from', (inner) => {
       for (const { configMapRef, secretRef, prefix = '' } of container.envFrom ?? []) {
         const kind = configMapRef === undefined ? 'Secret' : 'ConfigMap';
         const source = configMapRef ?? secretRef;
-        const from = prefix === '' ? kind : `${kind} with prefix '${prefix}'`;
-        inner.row(source?.name ?? '', from, `Optional: ${source?.optional === true}`);
+        const origin = prefix === '' ? kind : `${kind} with prefix '${prefix}'`;
+        inner.row(source?.name ?? '', origin, `Optional: ${source?.optional === true}`);
       }
     });
   }
@@ -139,7 +139,7 @@ function describeVariable(
   outline: Outline,
   { name, value = '', valueFrom }: EnvVar,
   container: Container,
-  pod: Values,
+  pod: OwningPod,
 ): void {
   const label = `${name}:`;
   if (valueFrom === undefined) {
@@ -161,8 +161,8 @@ function describeVariable(
   }
 }
 
-/** Only what belongs to the object itself is filled in: kubectl leaves the rest empty as well. */
-function fieldValue(pod: Values, path: string): string {
+/** Only metadata fields are resolved; kubectl leaves the others empty too. */
+function fieldValue(pod: OwningPod, path: string): string {
   if (pod === undefined) return '';
   const subscript = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path);
   if (subscript !== null) return pod.metadata?.[subscript[1] as 'labels' | 'annotations']?.[subscript[2] ?? ''] ?? '';
@@ -179,7 +179,7 @@ function resourceValue({ resources }: Container, resource: string): string {
   const amounts = list === 'limits' ? resources?.limits : resources?.requests;
   const amount = amounts?.[name.join('.')];
   if (amount === undefined) return list === 'limits' ? 'node allocatable' : '0';
-  // In whole units, as the container is told it.
+  // Rounded up to whole units, as in the container's environment.
   return String(Math.ceil(quantityToNumber(amount)));
 }
 

@@ -7,19 +7,19 @@ export interface DescribeContext {
   readonly nowMs: number;
 }
 
-/** Writes a description, its events excepted: those are the same for all. */
+/** Writes an object's description, except for the Events section, which is the same for all kinds. */
 export type Describer<T extends ApiObject = ApiObject> = (
   object: T,
   outline: Outline,
   context: DescribeContext,
 ) => Promise<void> | void;
 
-/** How most descriptions begin. */
+/** The Name and Namespace lines. */
 export function describeName(outline: Outline, { metadata }: ApiObject): Outline {
   return outline.field('Name', metadata?.name).field('Namespace', metadata?.namespace);
 }
 
-export function describeWords(outline: Outline, { metadata }: ApiObject): Outline {
+export function describeLabels(outline: Outline, { metadata }: ApiObject): Outline {
   return outline.labels('Labels', metadata?.labels).annotations('Annotations', metadata?.annotations);
 }
 
@@ -29,7 +29,7 @@ interface Condition {
   readonly reason?: string;
 }
 
-/** Conditions of workloads. */
+/** The Conditions table of a workload. */
 export function describeConditions(outline: Outline, conditions: readonly Condition[] | undefined): void {
   if (conditions === undefined || conditions.length === 0) return;
   const rows = conditions.map(({ type, status, reason = '' }) => [`${type} `, status, reason]);

@@ -1,9 +1,9 @@
 import type { ApiObject } from '@wherry/api';
 import { isObject } from '@wherry/formats';
-import { type Describer, describeName, describeWords } from './describer.ts';
+import { type Describer, describeLabels, describeName } from './describer.ts';
 import type { Outline } from './outline.ts';
 
-/** Said already, or of no interest to a reader. */
+/** Fields that are printed separately or not at all. */
 const skipped = new Set([
   '.metadata.managedFields',
   '.metadata.name',
@@ -13,10 +13,10 @@ const skipped = new Set([
 ]);
 const acronyms = new Set(['API', 'URL', 'UID', 'OSB', 'GUID']);
 
-/** Kinds without a description of their own: all their fields, with labels made of the fields' names. */
+/** For kinds without their own describer: prints every field, under a label derived from its name. */
 export const describeGeneric: Describer = (object, outline) => {
   describeName(outline, object);
-  describeWords(outline, object);
+  describeLabels(outline, object);
   describeFields(outline, object as ApiObject & Readonly<Record<string, unknown>>, '');
 };
 

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/describe/describe.go.
 import { describeBinding, describeRole } from './access.ts';
 import {
   describeConfigMap,
@@ -23,7 +24,7 @@ import {
   describeStatefulSet,
 } from './workloads.ts';
 
-/** By plural and group; all others are described by their fields. */
+/** By `plural.group`. Other resources use the generic describer. */
 export const describers: Readonly<Record<string, Describer>> = {
   pods: describePod as Describer,
   nodes: describeNode as Describer,
@@ -54,7 +55,7 @@ export const describers: Readonly<Record<string, Describer>> = {
   'clusterrolebindings.rbac.authorization.k8s.io': describeBinding as Describer,
 };
 
-/** Kinds whose descriptions end without events, as kubectl's do. */
+/** Resources for which kubectl prints no Events section. */
 export const withoutEvents: ReadonlySet<string> = new Set([
   'secrets',
   'namespaces',

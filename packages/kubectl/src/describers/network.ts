@@ -1,11 +1,11 @@
 import { type Endpoints, type Ingress, type IngressBackend, isNotFound, resources, type Service } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { type Describer, describeName, describeWords } from './describer.ts';
+import { type Describer, describeLabels, describeName } from './describer.ts';
 import { endpointsText } from './service-endpoints.ts';
 
 export const describeEndpoints: Describer<Endpoints> = (endpoints, outline) => {
   describeName(outline, endpoints);
-  describeWords(outline, endpoints);
+  describeLabels(outline, endpoints);
   outline.block('Subsets', (inner) => {
     for (const { addresses = [], notReadyAddresses = [], ports = [] } of endpoints.subsets ?? []) {
       inner
@@ -55,7 +55,7 @@ export const describeIngress: Describer<Ingress> = async (ingress, outline, { cl
   outline.annotations('Annotations', metadata?.annotations);
 };
 
-/** `web:80 (10.244.0.2:8080)`: a backend, and what it leads to now. */
+/** A backend and its current endpoints: `web:80 (10.244.0.2:8080)`. */
 async function backendText(
   client: ApiClient,
   namespace: string,
@@ -72,7 +72,9 @@ async function backendText(
     if (isNotFound(error)) return `${text} (<error: services "${service.name}" not found>)`;
     throw error;
   }
-  const port = found.spec?.ports?.find((one) => (number === undefined ? one.name === name : one.port === number));
+  const port = found.spec?.ports?.find((candidate) =>
+    number === undefined ? candidate.name === name : candidate.port === number,
+  );
   if (port === undefined) return `${text} ()`;
   return `${text} (${await endpointsText(client, found, port)})`;
 }

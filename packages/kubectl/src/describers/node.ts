@@ -1,7 +1,7 @@
 import { isNotFound, type Lease, type Node, type Pod, resources } from '@wherry/api';
 import { humanDuration, ownValue } from '@wherry/formats';
 import { type Amounts, amountText, podAmounts, shareText, sumOf } from './amounts.ts';
-import { type Describer, describeWords } from './describer.ts';
+import { type Describer, describeLabels } from './describer.ts';
 import type { Outline } from './outline.ts';
 import { timeText } from './times.ts';
 
@@ -11,11 +11,11 @@ const BASIC = ['cpu', 'memory', 'ephemeral-storage'];
 export const describeNode: Describer<Node> = async (node, outline, { client, nowMs }) => {
   const { spec, status, metadata } = node;
   outline.field('Name', metadata?.name).field('Roles', rolesOf(node).join(',') || '<none>');
-  describeWords(outline, node).field('CreationTimestamp', timeText(metadata?.creationTimestamp));
+  describeLabels(outline, node).field('CreationTimestamp', timeText(metadata?.creationTimestamp));
   const taints = (spec?.taints ?? []).map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`);
   outline.list('Taints', taints).field('Unschedulable', spec?.unschedulable ?? false);
   const name = metadata?.name ?? '';
-  describeLease(outline, await leaseOf(() => client.get(resources.leases, name, { namespace: 'kube-node-lease' })));
+  describeLease(outline, await findLease(() => client.get(resources.leases, name, { namespace: 'kube-node-lease' })));
   const conditions = (status?.conditions ?? []).map(
     ({ type, status: value, lastHeartbeatTime, lastTransitionTime, reason = '', message = '' }) => [
       `${type} `,
@@ -51,8 +51,8 @@ export function rolesOf({ metadata }: Node): readonly string[] {
     .sort();
 }
 
-/** A node that has never been heard of has none. */
-async function leaseOf(get: () => Promise<Lease>): Promise<Lease | undefined> {
+/** Undefined for a node that has never sent a heartbeat. */
+async function findLease(get: () => Promise<Lease>): Promise<Lease | undefined> {
   try {
     return await get();
   } catch (error) {

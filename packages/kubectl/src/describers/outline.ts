@@ -1,12 +1,15 @@
 import { alignTabs } from '../printers/tabs.ts';
 
-/** Longest text of an annotation that stays on the line of its key. */
+/** A longer annotation is printed below its key. */
 const ANNOTATION_MAX = 140;
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-type Words = Readonly<Record<string, string>> | undefined;
+type StringMap = Readonly<Record<string, string>> | undefined;
 
-/** A description under construction: lines of tab-separated cells, aligned all together at the end as kubectl does. */
+/**
+ * Builds a description as lines of tab-separated cells, which are aligned together at the end. kubectl's
+ * `PrefixWriter`.
+ */
 export class Outline {
   readonly #lines: string[];
   readonly #indent: string;
@@ -16,33 +19,33 @@ export class Outline {
     this.#indent = indent;
   }
 
-  /** Cells as they are. */
+  /** Writes one line of cells. */
   row(...cells: readonly (string | number)[]): this {
     this.#lines.push(this.#indent + cells.join('\t'));
     return this;
   }
 
-  /** Leaves the line out when the value is undefined. */
+  /** Writes `label: value`, or nothing if the value is undefined. */
   field(label: string, value: string | number | boolean | undefined): this {
     if (value !== undefined) this.#lines.push(`${this.#indent}${label}:\t${value}`);
     return this;
   }
 
-  /** The first on the label's line, each further one below it. */
+  /** Writes the first value on the label's line and the others below it. */
   list(label: string, values: readonly string[], none = '<none>'): this {
     const [first = none, ...more] = values;
     this.#lines.push(`${this.#indent}${label}:\t${first}`, ...more.map((value) => `${this.#indent}\t${value}`));
     return this;
   }
 
-  labels(label: string, labels: Words): this {
+  labels(label: string, labels: StringMap): this {
     return this.list(
       label,
       sorted(labels).map(([key, value]) => `${key}=${value}`),
     );
   }
 
-  annotations(label: string, annotations: Words): this {
+  annotations(label: string, annotations: StringMap): this {
     const shown = sorted(annotations).filter(([key]) => key !== LAST_APPLIED);
     const values = shown.flatMap(([key, value]) => {
       const text = value.replace(/\n$/, '');
@@ -52,25 +55,25 @@ export class Outline {
     return this.list(label, values);
   }
 
-  /** A label of its own line, and what is indented below it. */
+  /** Writes the label on its own line, followed by an indented block. */
   block(label: string, fill: (inner: Outline) => void, indent = '  '): this {
     this.#lines.push(`${this.#indent}${label}:`);
     fill(this.inner(indent));
     return this;
   }
 
-  /** Writes on into this outline, indented. */
+  /** A writer that appends to the same lines with more indentation. */
   inner(indent = '  '): Outline {
     return new Outline(this.#lines, this.#indent + indent);
   }
 
-  /** A table below its label; `<none>` beside it when there are no rows. */
+  /** Writes a table below its label, or `<none>` if there are no rows. */
   table(label: string, heading: readonly string[], rows: readonly (readonly (string | number)[])[]): this {
     if (rows.length === 0) return this.field(label, '<none>');
     return this.block(label, (inner) => void inner.rows(heading, rows));
   }
 
-  /** A table without a label. */
+  /** Writes a table without a label. */
   rows(heading: readonly string[], rows: readonly (readonly (string | number)[])[]): this {
     this.row(...heading).row(...heading.map((word) => '-'.repeat(word.length)));
     for (const row of rows) this.row(...row);
@@ -82,8 +85,8 @@ export class Outline {
   }
 }
 
-function sorted(words: Words): readonly (readonly [string, string])[] {
-  return Object.entries(words ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+function sorted(map: StringMap): readonly (readonly [string, string])[] {
+  return Object.entries(map ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 function shorten(text: string, lengthMax: number): string {

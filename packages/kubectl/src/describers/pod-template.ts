@@ -3,7 +3,7 @@ import { describeContainers } from './container.ts';
 import type { Outline } from './outline.ts';
 import { describeVolumes } from './volumes.ts';
 
-/** The part of a workload that its pods are made from. */
+/** The Pod Template section of a workload. */
 export function describeTemplate(outline: Outline, template: PodTemplateSpec | undefined): void {
   outline.block('Pod Template', (inner) => {
     if (template === undefined) {

@@ -1,7 +1,7 @@
 import { controllerOf, type Pod } from '@wherry/api';
 import { humanDuration } from '@wherry/formats';
 import { describeContainers } from './container.ts';
-import { type Describer, describeName, describeWords } from './describer.ts';
+import { type Describer, describeLabels, describeName } from './describer.ts';
 import type { Outline } from './outline.ts';
 import { describeTolerations } from './pod-template.ts';
 import { timeText } from './times.ts';
@@ -17,7 +17,7 @@ export const describePod: Describer<Pod> = (pod, outline, { nowMs }) => {
     .field('Service Account', spec?.serviceAccountName)
     .field('Node', spec?.nodeName === undefined ? '<none>' : `${spec.nodeName}/${status?.hostIP ?? ''}`)
     .field('Start Time', timeText(status?.startTime));
-  describeWords(outline, pod);
+  describeLabels(outline, pod);
   describePhase(outline, pod, nowMs);
   outline
     .field('Reason', status?.reason)
@@ -61,8 +61,8 @@ export const describePod: Describer<Pod> = (pod, outline, { nowMs }) => {
 };
 
 function describePhase(outline: Outline, { metadata, status }: Pod, nowMs: number): void {
-  const isOver = status?.phase === 'Failed' || status?.phase === 'Succeeded';
-  if (metadata?.deletionTimestamp === undefined || isOver) {
+  const isTerminal = status?.phase === 'Failed' || status?.phase === 'Succeeded';
+  if (metadata?.deletionTimestamp === undefined || isTerminal) {
     outline.field('Status', status?.phase ?? '');
     return;
   }

@@ -1,6 +1,6 @@
 import type { HorizontalPodAutoscaler, PodDisruptionBudget, PriorityClass } from '@wherry/api';
 import { selectorText } from '../printers/selector-text.ts';
-import { type Describer, describeConditions, describeName, describeWords } from './describer.ts';
+import { type Describer, describeConditions, describeLabels, describeName } from './describer.ts';
 import { timeText } from './times.ts';
 
 export const describeDisruptionBudget: Describer<PodDisruptionBudget> = (budget, outline) => {
@@ -35,7 +35,7 @@ export const describeAutoscaler: Describer<HorizontalPodAutoscaler> = (autoscale
   const { metadata, spec, status } = autoscaler;
   const target = spec?.scaleTargetRef;
   describeName(outline, autoscaler);
-  describeWords(outline, autoscaler)
+  describeLabels(outline, autoscaler)
     .field('CreationTimestamp', timeText(metadata?.creationTimestamp))
     .field('Reference', `${target?.kind}/${target?.name}`)
     .field('Metrics', '( current / target )');
@@ -50,12 +50,12 @@ export const describeAutoscaler: Describer<HorizontalPodAutoscaler> = (autoscale
   describeConditions(outline, status?.conditions);
 };
 
-function metricRow(metric: Metric, now: MetricStatus | undefined): readonly string[] {
+function metricRow(metric: Metric, status: MetricStatus | undefined): readonly string[] {
   const { resource, pods, object, external } = metric;
   if (resource !== undefined) {
     const { target, name } = resource;
     if (target.averageUtilization !== undefined) {
-      const current = now?.resource?.current;
+      const current = status?.resource?.current;
       const text =
         current?.averageUtilization === undefined
           ? '<unknown>'
@@ -64,24 +64,24 @@ function metricRow(metric: Metric, now: MetricStatus | undefined): readonly stri
     }
     return [
       `resource ${name} on pods:`,
-      `${now?.resource?.current.averageValue ?? '<unknown>'} / ${target.averageValue}`,
+      `${status?.resource?.current.averageValue ?? '<unknown>'} / ${target.averageValue}`,
     ];
   }
   if (pods !== undefined) {
     return [
       `"${pods.metric.name}" on pods:`,
-      `${now?.pods?.current.averageValue ?? '<unknown>'} / ${pods.target.averageValue}`,
+      `${status?.pods?.current.averageValue ?? '<unknown>'} / ${pods.target.averageValue}`,
     ];
   }
   if (object !== undefined) {
     const { kind, name } = object.describedObject;
-    const current = now?.object?.current;
+    const current = status?.object?.current;
     return [
       `"${object.metric.name}" on ${kind}/${name}:`,
       `${current?.value ?? current?.averageValue ?? '<unknown>'} / ${object.target.value ?? object.target.averageValue}`,
     ];
   }
-  const current = now?.external?.current;
+  const current = status?.external?.current;
   return [
     `"${external?.metric.name}" (external):`,
     `${current?.value ?? current?.averageValue ?? '<unknown>'} / ${external?.target.value ?? external?.target.averageValue}`,

@@ -1,10 +1,10 @@
 import { resources, type Service, type ServicePort } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 
-/** Endpoints of a port that are listed one by one. */
+/** Further endpoints are only counted. */
 const ENDPOINTS_SHOWN_MAX = 3;
 
-/** The ready addresses behind a service's port: the first of them, and how many more. */
+/** The ready endpoints of a Service port: the first few, and the number of others. */
 export async function endpointsText(client: ApiClient, { metadata }: Service, port: ServicePort): Promise<string> {
   const { items } = await client.list(resources.endpointslices, {
     namespace: metadata?.namespace ?? '',

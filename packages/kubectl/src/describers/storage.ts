@@ -1,5 +1,5 @@
 import { type PersistentVolume, type PersistentVolumeClaim, resources } from '@wherry/api';
-import { type Describer, describeName, describeWords } from './describer.ts';
+import { type Describer, describeLabels, describeName } from './describer.ts';
 import { describeSource } from './volumes.ts';
 
 const shortModes: Readonly<Record<string, string>> = {
@@ -19,7 +19,7 @@ export const describeClaim: Describer<PersistentVolumeClaim> = async (claim, out
     .field('StorageClass', spec?.storageClassName ?? '')
     .field('Status', metadata?.deletionTimestamp === undefined ? (status?.phase ?? '') : 'Terminating')
     .field('Volume', spec?.volumeName ?? '');
-  describeWords(outline, claim)
+  describeLabels(outline, claim)
     .field('Finalizers', `[${(metadata?.finalizers ?? []).join(' ')}]`)
     .field('Capacity', spec?.volumeName === undefined ? '' : (status?.capacity?.['storage'] ?? ''))
     .field('Access Modes', spec?.volumeName === undefined ? '' : modesText(status?.accessModes))
@@ -37,7 +37,7 @@ export const describeClaim: Describer<PersistentVolumeClaim> = async (claim, out
 export const describeVolume: Describer<PersistentVolume> = (volume, outline) => {
   const { metadata, spec, status } = volume;
   outline.field('Name', metadata?.name);
-  describeWords(outline, volume)
+  describeLabels(outline, volume)
     .field('Finalizers', `[${(metadata?.finalizers ?? []).join(' ')}]`)
     .field('StorageClass', spec?.storageClassName ?? '')
     .field('Status', metadata?.deletionTimestamp === undefined ? (status?.phase ?? '') : 'Terminating')

@@ -1,7 +1,7 @@
 const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** A time of the API as descriptions show it: `Sat, 21 Nov 2026 01:23:13 +0000`. */
+/** Formats a timestamp as Go's RFC1123Z, in UTC: `Sat, 21 Nov 2026 01:23:13 +0000`. */
 export function timeText(time: string | undefined): string | undefined {
   if (time === undefined) return undefined;
   const date = new Date(time);

@@ -13,7 +13,7 @@ export function describeVolumes(outline: Outline, volumes: readonly Volume[] | u
   }
 }
 
-/** Where a volume comes from. Persistent volumes name their sources with the same fields. */
+/** A volume's source. PersistentVolumes use the same field names. */
 export function describeSource(outline: Outline, volume: Volume): void {
   const { hostPath, emptyDir, secret, configMap, persistentVolumeClaim, projected, downwardAPI, nfs, csi } = volume;
   if (hostPath !== undefined) {

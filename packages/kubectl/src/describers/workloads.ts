@@ -12,7 +12,7 @@ import {
 import type { ApiClient } from '@wherry/client';
 import { humanDuration } from '@wherry/formats';
 import { selectorText } from '../printers/selector-text.ts';
-import { type Describer, describeConditions, describeName, describeWords } from './describer.ts';
+import { type Describer, describeConditions, describeLabels, describeName } from './describer.ts';
 import { describeTemplate } from './pod-template.ts';
 import { timeText } from './times.ts';
 
@@ -22,8 +22,8 @@ export const describeDeployment: Describer<Deployment> = async (deployment, outl
   const { spec, status, metadata } = deployment;
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0, unavailableReplicas = 0 } = status ?? {};
   describeName(outline, deployment).field('CreationTimestamp', timeText(metadata?.creationTimestamp));
-  describeWords(outline, deployment)
-    .field('Selector', textOf(spec?.selector))
+  describeLabels(outline, deployment)
+    .field('Selector', selectorOrNone(spec?.selector))
     .field(
       'Replicas',
       `${spec?.replicas ?? 1} desired | ${updatedReplicas} updated | ${replicas} total | ${availableReplicas} available | ${unavailableReplicas} unavailable`,
@@ -60,8 +60,8 @@ function countsText({ metadata, spec, status }: ReplicaSet): string {
 export const describeReplicaSet: Describer<ReplicaSet> = async (replicaSet, outline, { client }) => {
   const { spec, status, metadata } = replicaSet;
   const owner = controllerOf(metadata);
-  describeName(outline, replicaSet).field('Selector', textOf(spec?.selector));
-  describeWords(outline, replicaSet)
+  describeName(outline, replicaSet).field('Selector', selectorOrNone(spec?.selector));
+  describeLabels(outline, replicaSet)
     .field('Controlled By', owner === undefined ? undefined : `${owner.kind}/${owner.name}`)
     .field('Replicas', `${status?.replicas ?? 0} current / ${spec?.replicas ?? 1} desired`)
     .field('Pods Status', await podsStatus(client, metadata, spec?.selector));
@@ -73,9 +73,9 @@ export const describeDaemonSet: Describer<DaemonSet> = async (daemonSet, outline
   const { spec, status, metadata } = daemonSet;
   outline
     .field('Name', metadata?.name)
-    .field('Selector', textOf(spec?.selector))
+    .field('Selector', selectorOrNone(spec?.selector))
     .field('Node-Selector', selectorText(spec?.template?.spec?.nodeSelector ?? {}) || '<none>');
-  describeWords(outline, daemonSet)
+  describeLabels(outline, daemonSet)
     .row(`Desired Number of Nodes Scheduled: ${status?.desiredNumberScheduled ?? 0}`)
     .row(`Current Number of Nodes Scheduled: ${status?.currentNumberScheduled ?? 0}`)
     .row(`Number of Nodes Scheduled with Up-to-date Pods: ${status?.updatedNumberScheduled ?? 0}`)
@@ -89,8 +89,8 @@ export const describeStatefulSet: Describer<StatefulSet> = async (statefulSet, o
   const { spec, status, metadata } = statefulSet;
   describeName(outline, statefulSet)
     .field('CreationTimestamp', timeText(metadata?.creationTimestamp))
-    .field('Selector', textOf(spec?.selector));
-  describeWords(outline, statefulSet)
+    .field('Selector', selectorOrNone(spec?.selector));
+  describeLabels(outline, statefulSet)
     .field('Replicas', `${spec?.replicas ?? 1} desired | ${status?.replicas ?? 0} total`)
     .field('Update Strategy', spec?.updateStrategy?.type);
   const { partition, maxUnavailable } = spec?.updateStrategy?.rollingUpdate ?? {};
@@ -117,8 +117,8 @@ export const describeStatefulSet: Describer<StatefulSet> = async (statefulSet, o
 export const describeJob: Describer<Job> = (job, outline) => {
   const { spec, status, metadata } = job;
   const owner = controllerOf(metadata);
-  describeName(outline, job).field('Selector', textOf(spec?.selector));
-  describeWords(outline, job)
+  describeName(outline, job).field('Selector', selectorOrNone(spec?.selector));
+  describeLabels(outline, job)
     .field('Controlled By', owner === undefined ? undefined : `${owner.kind}/${owner.name}`)
     .field('Parallelism', spec?.parallelism)
     .field('Completions', spec?.completions ?? '<unset>')
@@ -144,7 +144,7 @@ export const describeCronJob: Describer<CronJob> = (cronJob, outline) => {
   const { spec, status } = cronJob;
   const job = spec?.jobTemplate.spec;
   describeName(outline, cronJob);
-  describeWords(outline, cronJob)
+  describeLabels(outline, cronJob)
     .field('Schedule', spec?.schedule)
     .field('Time Zone', spec?.timeZone)
     .field('Concurrency Policy', spec?.concurrencyPolicy)
@@ -155,7 +155,7 @@ export const describeCronJob: Describer<CronJob> = (cronJob, outline) => {
       'Starting Deadline Seconds',
       spec?.startingDeadlineSeconds === undefined ? '<unset>' : `${spec.startingDeadlineSeconds}s`,
     )
-    .field('Selector', job?.selector === undefined ? '<unset>' : textOf(job.selector))
+    .field('Selector', job?.selector === undefined ? '<unset>' : selectorOrNone(job.selector))
     .field('Parallelism', job?.parallelism ?? '<unset>')
     .field('Completions', job?.completions ?? '<unset>');
   if (job?.activeDeadlineSeconds !== undefined)
@@ -166,7 +166,7 @@ export const describeCronJob: Describer<CronJob> = (cronJob, outline) => {
     .field('Active Jobs', (status?.active ?? []).map(({ name }) => name).join(', ') || '<none>');
 };
 
-/** How many of a workload's pods are in which phase. */
+/** Counts a workload's pods by phase. */
 async function podsStatus(
   client: ApiClient,
   metadata: ReplicaSet['metadata'],
@@ -176,11 +176,11 @@ async function podsStatus(
     namespace: metadata?.namespace ?? '',
     labelSelector: selectorText(selector),
   });
-  const own = items.filter((pod) => controllerOf(pod.metadata)?.uid === metadata?.uid);
-  const count = (phase: string): number => own.filter(({ status }) => status?.phase === phase).length;
+  const owned = items.filter((pod) => controllerOf(pod.metadata)?.uid === metadata?.uid);
+  const count = (phase: string): number => owned.filter(({ status }) => status?.phase === phase).length;
   return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`;
 }
 
-function textOf(selector: LabelSelector | undefined): string {
+function selectorOrNone(selector: LabelSelector | undefined): string {
   return selectorText(selector) || '<none>';
 }

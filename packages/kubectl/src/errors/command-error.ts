@@ -1,8 +1,10 @@
 import { Failure } from './failure.ts';
 
-/** What a kubectl-style verb cannot do, shown as kubectl shows it: the text after `error: `, and exit code 1. */
+/**
+ * An error that is printed as kubectl prints its own: after `error: `, or as it is with `plain`. The exit code is 1.
+ */
 export class CommandError extends Failure {
-  /** The line(s) for the terminal. */
+  /** The complete text to print. */
   readonly text: string;
 
   constructor(message: string, options?: ErrorOptions & { readonly plain?: boolean }) {

@@ -1,20 +1,22 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/util/helpers.go, checkErr.
 import type { Status } from '@wherry/api';
 import { CommandError } from './command-error.ts';
 import { describeError } from './failure.ts';
 
-type Refusal = Error & { readonly status?: Status };
+type ServerError = Error & { readonly status?: Status };
 
-export function isServerError(error: unknown): error is Refusal {
+/** Recognizes a StatusError by name, so that the command line does not load `@wherry/api` at startup. */
+export function isServerError(error: unknown): error is ServerError {
   return error instanceof Error && error.name === 'StatusError';
 }
 
 /**
- * A refusal of the API server in kubectl's words.
- * @param doing what was tried, for example `when creating "web.yaml"`
+ * Formats an error from the API server as kubectl does.
+ * @param action what was attempted, for example `when creating "web.yaml"`
  */
-export function refusalText(error: Refusal, doing?: string): string {
+export function serverErrorText(error: ServerError, action?: string): string {
   const { reason = '', details, message = error.message } = error.status ?? {};
-  const said = doing === undefined ? message : `error ${doing}: ${message}`;
+  const text = action === undefined ? message : `error ${action}: ${message}`;
   if (reason === 'Invalid' && details !== undefined) {
     const subject = details.name === undefined ? 'The request' : `The ${details.kind ?? 'object'} "${details.name}"`;
     const causes = (details.causes ?? []).map((cause) =>
@@ -27,13 +29,13 @@ export function refusalText(error: Refusal, doing?: string): string {
       ? `${subject} is invalid: ${causes[0]}`
       : `${subject} is invalid: \n${causes.map((cause) => `* ${cause}`).join('\n')}`;
   }
-  if (reason === 'Unauthorized') return `error: You must be logged in to the server (${said})`;
-  return `Error from server${reason === '' || reason === 'Unknown' ? '' : ` (${reason})`}: ${said}`;
+  if (reason === 'Unauthorized') return `error: You must be logged in to the server (${text})`;
+  return `Error from server${reason === '' || reason === 'Unknown' ? '' : ` (${reason})`}: ${text}`;
 }
 
-/** Whatever a verb met, as one or more lines. */
-export function errorText(error: unknown, doing?: string): string {
-  if (isServerError(error)) return refusalText(error, doing);
+/** Formats any error of a command, in one or more lines. */
+export function errorText(error: unknown, action?: string): string {
+  if (isServerError(error)) return serverErrorText(error, action);
   if (error instanceof CommandError) return error.text;
   return `error: ${describeError(error)}`;
 }

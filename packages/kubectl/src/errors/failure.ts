@@ -1,12 +1,12 @@
 /**
- * What went wrong in one sentence that a user can act on. Anything else that is thrown is a defect of ours and is
- * shown with its stack.
+ * An expected error, with a one-sentence message that the user can act on. Other errors are bugs and are printed with
+ * their stack.
  */
 export class Failure extends Error {
   override readonly name = 'Failure';
 }
 
-/** The command has said all there is to say, and ends with this code. */
+/** Ends the command with this exit code, without printing anything more. */
 export class Exit extends Error {
   readonly code: number;
 
@@ -16,7 +16,7 @@ export class Exit extends Error {
   }
 }
 
-/** The message of an error with those of its causes, outermost first. */
+/** Joins the messages of an error and its causes, outermost first. */
 export function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const messages: string[] = [];
@@ -31,7 +31,7 @@ export function hasCode(error: unknown, code: string): boolean {
   return error instanceof Error && 'code' in error && error.code === code;
 }
 
-/** What a connection fails with when nobody listens at its other end. */
+/** Error codes that mean the peer is down or cannot be reached. */
 const unreachable = [
   'ECONNREFUSED',
   'ECONNRESET',
@@ -48,7 +48,7 @@ const unreachable = [
 
 export const isUnreachable = (error: unknown): boolean => unreachable.some((code) => hasCode(error, code));
 
-/** The Unix socket that a failed connection was meant for; a Docker engine's, for nobody else is spoken to through one. */
+/** The Unix socket path of a failed connection. Only Docker engines are reached through Unix sockets. */
 export function unixSocketOf(error: unknown): string | undefined {
   if (!(error instanceof Error && 'address' in error && 'syscall' in error)) return undefined;
   const { address, syscall } = error;

@@ -12,7 +12,7 @@ function firstMs(event: Event): number {
   return Date.parse(event.firstTimestamp ?? event.eventTime ?? event.metadata?.creationTimestamp ?? '');
 }
 
-/** `3m`, or `3m (x5 over 1h)` for what happened several times. */
+/** An event's age: `3m`, or `3m (x5 over 1h)` if it was repeated. */
 export function seenText(event: Event, nowMs: number): string {
   const count = event.series?.count ?? event.count ?? 1;
   const last = humanDuration(nowMs - lastMs(event));

@@ -6,26 +6,26 @@ import { type Manifest, parseManifest, readManifests } from './manifests.ts';
 
 export { type Manifest, parseManifest, readManifests };
 
-export interface Placed {
+export interface MappedObject {
   readonly resource: DiscoveredResource;
   readonly namespace: string | undefined;
   readonly object: ApiObject;
 }
 
 /**
- * Where a manifest's object belongs.
- * @throws CommandError when --namespace and the manifest name different namespaces
+ * Finds the resource and namespace of a manifest's object.
+ * @throws CommandError if --namespace and the manifest specify different namespaces
  */
-export async function place(session: Session, object: ApiObject, source?: string): Promise<Placed> {
+export async function place(session: Session, object: ApiObject, source?: string): Promise<MappedObject> {
   const resource = await session.discovery.ofObject(object, source);
   if (!resource.namespaced) return { resource, namespace: undefined, object };
-  const own = object.metadata?.namespace;
-  if (session.namespaceGiven && own !== undefined && own !== session.namespace) {
+  const declared = object.metadata?.namespace;
+  if (session.namespaceGiven && declared !== undefined && declared !== session.namespace) {
     throw new CommandError(
-      `the namespace from the provided object "${own}" does not match the namespace "${session.namespace}". You must pass '--namespace=${own}' to perform this operation.`,
+      `the namespace from the provided object "${declared}" does not match the namespace "${session.namespace}". You must pass '--namespace=${declared}' to perform this operation.`,
     );
   }
-  const namespace = own ?? session.namespace;
+  const namespace = declared ?? session.namespace;
   return { resource, namespace, object: { ...object, metadata: { ...object.metadata, namespace } } };
 }
 
@@ -33,7 +33,7 @@ export function scopeOf(namespace: string | undefined): { readonly namespace?: s
   return namespace === undefined ? {} : { namespace };
 }
 
-/** For an object that is to be created: only one that exists has a version. */
+/** Removes the resourceVersion, which the server rejects in a create. */
 export function withoutVersion(object: ApiObject): ApiObject {
   const { resourceVersion: _, ...metadata } = object.metadata ?? {};
   return { ...object, metadata };

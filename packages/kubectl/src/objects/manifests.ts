@@ -1,3 +1,4 @@
+// Upstream: k8s.io/cli-runtime/pkg/resource/visitor.go.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { buffer as readAll } from 'node:stream/consumers';
@@ -8,25 +9,25 @@ import { describeError } from '../errors/failure.ts';
 
 const EXTENSIONS = new Set(['.yaml', '.yml', '.json']);
 
-/** An object and where it was read. */
+/** An object and the place that it was read from. */
 export interface Manifest {
   readonly object: ApiObject;
-  /** As messages name it: a path, a URL or `STDIN`. */
+  /** For messages: a path, a URL or `STDIN`. */
   readonly source: string;
 }
 
-/** Objects of files, folders, URLs and `-` (standard input), in their order; lists are taken apart. */
+/** Reads the objects of files, directories, URLs and `-` (standard input), in order. Lists are flattened. */
 export async function readManifests(paths: readonly string[], recursive = false): Promise<readonly Manifest[]> {
   const manifests: Manifest[] = [];
   for (const path of paths) {
-    for (const [source, content] of await contentsOf(path, recursive)) {
+    for (const [source, content] of await readSource(path, recursive)) {
       for (const object of parseManifest(content, source)) manifests.push({ object, source });
     }
   }
   return manifests;
 }
 
-async function contentsOf(path: string, recursive: boolean): Promise<readonly (readonly [string, Source])[]> {
+async function readSource(path: string, recursive: boolean): Promise<readonly (readonly [string, Source])[]> {
   if (path === '-') return [['STDIN', await readAll(process.stdin)]];
   if (/^https?:\/\//.test(path)) {
     const response = await fetch(path).catch((cause: unknown) => {
@@ -36,10 +37,10 @@ async function contentsOf(path: string, recursive: boolean): Promise<readonly (r
       throw new CommandError(`unable to read URL "${path}", server reported ${response.status} ${response.statusText}`);
     return [[path, await response.bytes()]];
   }
-  return filesOf(path, recursive);
+  return readFiles(path, recursive);
 }
 
-/** @param source where the text came from, for messages */
+/** @param source names the content in error messages */
 export function parseManifest(content: Source, source: string): readonly ApiObject[] {
   let documents: readonly unknown[];
   try {
@@ -60,11 +61,11 @@ function flatten(document: unknown, source: string): readonly ApiObject[] {
   );
   if (missing.length > 0) {
     const [first, second] = missing.map((key) => `${key} not set`);
-    const what = second === undefined ? first : `[${first}, ${second}]`;
-    throw new CommandError(`error validating "${source}": error validating data: ${what}`);
+    const problem = second === undefined ? first : `[${first}, ${second}]`;
+    throw new CommandError(`error validating "${source}": error validating data: ${problem}`);
   }
   const { apiVersion, kind = '', items } = object;
-  // For kubectl whatever has `items` is a list, and the items of a typed list may leave out their type.
+  // kubectl treats any object with `items` as a list. The items of a typed list may omit apiVersion and kind.
   if (items !== null && !Array.isArray(items)) {
     const problem = metadataProblem(object.metadata);
     if (problem !== undefined)
@@ -78,27 +79,29 @@ function flatten(document: unknown, source: string): readonly ApiObject[] {
   );
 }
 
-/** The first value of a wrong type among those that verbs read or add to, in Go's words. The server checks the rest. */
+/**
+ * Go's message for the first wrongly typed field among those that commands read or modify. The server checks the rest.
+ */
 function metadataProblem(metadata: ApiObject['metadata']): string | undefined {
-  const wrong = (value: unknown, kind: string, field: string, goType: string): string | undefined =>
+  const typeError = (value: unknown, kind: string, field: string, goType: string): string | undefined =>
     value === undefined || value === null || jsonKind(value) === kind
       ? undefined
       : `${jsonKind(value)} into Go struct field ${field} of type ${goType}`;
   return [
-    wrong(metadata, 'object', 'metadataOnlyObject.metadata', 'v1.ObjectMeta'),
+    typeError(metadata, 'object', 'metadataOnlyObject.metadata', 'v1.ObjectMeta'),
     ...(['name', 'namespace'] as const).map((key) =>
-      wrong(metadata?.[key], 'string', `ObjectMeta.metadata.${key}`, 'string'),
+      typeError(metadata?.[key], 'string', `ObjectMeta.metadata.${key}`, 'string'),
     ),
     ...(['labels', 'annotations'] as const).flatMap((key) => [
-      wrong(metadata?.[key], 'object', `ObjectMeta.metadata.${key}`, 'map[string]string'),
+      typeError(metadata?.[key], 'object', `ObjectMeta.metadata.${key}`, 'map[string]string'),
       ...Object.values(metadata?.[key] ?? {}).map((value) =>
-        wrong(value, 'string', `ObjectMeta.metadata.${key}`, 'string'),
+        typeError(value, 'string', `ObjectMeta.metadata.${key}`, 'string'),
       ),
     ]),
   ].find((problem) => problem !== undefined);
 }
 
-function filesOf(path: string, recursive: boolean): readonly (readonly [string, Source])[] {
+function readFiles(path: string, recursive: boolean): readonly (readonly [string, Source])[] {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) throw new CommandError(`the path "${path}" does not exist`);
   try {
@@ -114,7 +117,7 @@ function filesOf(path: string, recursive: boolean): readonly (readonly [string, 
   }
 }
 
-/** In the order of Go's `filepath.Walk`. A link to a file is read; a link to a folder is not entered. */
+/** In the order of Go's `filepath.Walk`. Symlinks to files are read; symlinks to directories are not followed. */
 function manifestsIn(folder: string, recursive: boolean): readonly string[] {
   return readdirSync(folder, { withFileTypes: true })
     .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))

@@ -1,20 +1,20 @@
 import type { ApiObject } from '@wherry/api';
 import type { Context } from '../command-line/context.ts';
-import { dryRunOf, dryRunSuffix } from '../command-line/dry-run.ts';
+import { dryRunSuffix, parseDryRun } from '../command-line/dry-run.ts';
 import type { WriteFlags } from '../command-line/flags.ts';
 import { displayName, parseOutput, printObjects } from '../printers/printer.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
 
-/** Says what was done to an object (`deployment.apps/web scaled`), or prints the object as --output asks. */
+/** Prints the operation (`deployment.apps/web scaled`), or the object if --output is set. */
 export async function report(
   context: Context,
   flags: WriteFlags,
   resource: DiscoveredResource,
   object: ApiObject,
-  done: string,
+  operation: string,
 ): Promise<void> {
   const format = parseOutput(flags.output);
   if (format.kind !== 'table') return context.terminal.write(printObjects(format, [{ resource, object }], true));
   const name = displayName(resource, object.metadata?.name ?? '');
-  context.terminal.out(`${name} ${done}${dryRunSuffix(dryRunOf(flags.dryRun))}`);
+  context.terminal.out(`${name} ${operation}${dryRunSuffix(parseDryRun(flags.dryRun))}`);
 }

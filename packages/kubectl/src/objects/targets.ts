@@ -6,25 +6,25 @@ import type { Session } from '../session/session.ts';
 import { place, readManifests, scopeOf } from './manifest-mapping.ts';
 import { parseSelection } from './selection.ts';
 
-/** One object that a verb is asked to work on. */
+/** One object that a command operates on. */
 export interface Target {
   readonly resource: DiscoveredResource;
-  /** Undefined for what belongs to no namespace. */
+  /** Undefined for a cluster-scoped resource. */
   readonly namespace: string | undefined;
   readonly name: string;
 }
 
 type TargetsFlags = FileFlags & SelectorFlags & { readonly allNamespaces?: boolean; readonly fieldSelector?: string };
 
-const NOTHING_GIVEN = `You must provide one or more resources by argument or filename.
+const NO_RESOURCE_MESSAGE = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'
    '<resource> <name>'
    '<resource>'`;
 
-/** What a verb's words and flags name: from manifests, by name, or by selector. Objects named are not looked up. */
-export async function targetsOf(
+/** Resolves manifests, names or selectors to targets. Objects given by name are not checked for existence. */
+export async function resolveTargets(
   session: Session,
   args: readonly string[],
   flags: TargetsFlags,
@@ -32,22 +32,22 @@ export async function targetsOf(
   if (flags.filename !== undefined) {
     const targets: Target[] = [];
     for (const { object } of await readManifests(flags.filename, flags.recursive)) {
-      const placed = await place(session, object);
-      targets.push({ ...placed, name: object.metadata?.name ?? '' });
+      const mapped = await place(session, object);
+      targets.push({ ...mapped, name: object.metadata?.name ?? '' });
     }
     return targets;
   }
-  if (args.length === 0) throw new CommandError(NOTHING_GIVEN);
+  if (args.length === 0) throw new CommandError(NO_RESOURCE_MESSAGE);
   const targets: Target[] = [];
   for (const { resource, name } of await parseSelection(args, session.discovery)) {
     const namespace = resource.namespaced ? session.namespace : undefined;
     if (name !== undefined) targets.push({ resource, namespace, name });
-    else targets.push(...(await listed(session, resource, namespace, flags)));
+    else targets.push(...(await listTargets(session, resource, namespace, flags)));
   }
   return targets;
 }
 
-async function listed(
+async function listTargets(
   session: Session,
   resource: DiscoveredResource,
   namespace: string | undefined,
@@ -69,7 +69,7 @@ async function listed(
   }));
 }
 
-/** The object as it is now, with apiVersion and kind. */
+/** Gets the current object, with apiVersion and kind. */
 export function fetchTarget<T extends ApiObject = ApiObject>(session: Session, target: Target): Promise<T> {
   return session.client.get(target.resource, target.name, scopeOf(target.namespace)) as Promise<T>;
 }

@@ -5,12 +5,11 @@ import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
 import { fetchTarget, type Target } from './targets.ts';
 
-/** Between looks at whether a deleted object is gone. */
 const POLL_MS = 200;
 
 /**
- * Waits until an object is gone, or another one has its name.
- * @param untilMs when to give up, on the monotonic clock; undefined never
+ * Waits until an object is deleted, or replaced by another with the same name.
+ * @param untilMs the deadline on the monotonic clock; undefined waits forever
  */
 export async function waitUntilGone(
   context: Context,

@@ -1,9 +1,10 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/util/podcmd/podcmd.go, FindOrDefaultContainerByName.
 import type { Pod } from '@wherry/api';
 import { CommandError } from '../errors/command-error.ts';
 
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
-/** Names of all a pod's containers, as kubectl lists them in messages. */
+/** Names of all of a pod's containers, in kubectl's order. */
 export function containerNames({ spec }: Pod): readonly string[] {
   return [...(spec?.containers ?? []), ...(spec?.initContainers ?? []), ...(spec?.ephemeralContainers ?? [])].map(
     ({ name }) => name,
@@ -11,25 +12,25 @@ export function containerNames({ spec }: Pod): readonly string[] {
 }
 
 /**
- * The container that a verb means when it names one, or none.
- * @param say told which one was taken when there was a choice
+ * The named container, or else the one in the default-container annotation, or else the first.
+ * @param notify receives kubectl's notice when the first of several is chosen
  */
-export function chosenContainer(pod: Pod, wanted: string | undefined, say: (text: string) => void): string {
+export function chooseContainer(pod: Pod, requested: string | undefined, notify: (text: string) => void): string {
   const all = containerNames(pod);
-  if (wanted !== undefined) {
-    if (!all.includes(wanted)) {
-      throw new CommandError(`container ${wanted} not found in pod ${pod.metadata?.name}`);
+  if (requested !== undefined) {
+    if (!all.includes(requested)) {
+      throw new CommandError(`container ${requested} not found in pod ${pod.metadata?.name}`);
     }
-    return wanted;
+    return requested;
   }
   const preferred = pod.metadata?.annotations?.[DEFAULT_CONTAINER];
   if (preferred !== undefined && all.includes(preferred)) return preferred;
   const [first = ''] = all;
-  if (all.length > 1) say(`Defaulted container "${first}" out of: ${described(pod).join(', ')}`);
+  if (all.length > 1) notify(`Defaulted container "${first}" out of: ${annotatedNames(pod).join(', ')}`);
   return first;
 }
 
-function described({ spec }: Pod): readonly string[] {
+function annotatedNames({ spec }: Pod): readonly string[] {
   return [
     ...(spec?.containers ?? []).map(({ name }) => name),
     ...(spec?.initContainers ?? []).map(({ name }) => `${name} (init)`),

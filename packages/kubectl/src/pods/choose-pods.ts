@@ -8,15 +8,15 @@ interface OwnerOfPods extends ApiObject {
   readonly spec?: { readonly selector?: LabelSelector | Readonly<Record<string, string>> };
 }
 
-/** The pods a user means by `web-1`, `pod/web-1`, `deploy/web`, `svc/web` or a selector; running ones first. */
-export async function podsOf(
+/** The pods of `web-1`, `pod/web-1`, `deploy/web`, `svc/web` or a selector. For a workload, running pods come first. */
+export async function resolvePods(
   session: Session,
   target: string | undefined,
   selector: string | undefined,
 ): Promise<readonly Pod[]> {
   const { client, discovery, namespace } = session;
   if (selector !== undefined) return (await client.list(resources.pods, { namespace, labelSelector: selector })).items;
-  if (target === undefined) throw new CommandError('Name a pod, type/name of what owns pods, or --selector');
+  if (target === undefined) throw new CommandError('Name a pod, a workload as type/name, or --selector');
   if (!target.includes('/')) return [await client.get(resources.pods, target, { namespace })];
   const [{ resource, name = '' } = {}] = await parseSelection([target], discovery);
   if (resource === undefined || resource.resource === 'pods')

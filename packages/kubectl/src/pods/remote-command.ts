@@ -1,8 +1,9 @@
+// Upstream: k8s.io/client-go/tools/remotecommand/websocket.go.
 import type { Status } from '@wherry/api';
 import { WebSocket } from 'ws';
 import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
-import { onRefused, openSocket } from './websocket.ts';
+import { onSocketError, openSocket } from './websocket.ts';
 
 export interface RemoteOptions {
   readonly stdin: boolean;
@@ -10,26 +11,26 @@ export interface RemoteOptions {
   readonly signal: AbortSignal;
 }
 
-/** Where a remote command's streams lead. */
+/** The local ends of a remote command's streams. */
 export interface RemoteStreams {
   readonly stdin: NodeJS.ReadableStream | undefined;
   readonly stdout: NodeJS.WritableStream;
   readonly stderr: NodeJS.WritableStream;
 }
 
-/** First byte of each message of Kubernetes' channel protocols. */
+/** Channel numbers, the first byte of each message in the channel.k8s.io protocols. */
 const STDIN = 0;
 const STDOUT = 1;
 const STDERR = 2;
 const ERROR = 3;
 const RESIZE = 4;
 const CLOSE = 255;
-/** Only this version can say that standard input has ended. */
+/** Only v5 can signal the end of standard input. */
 const V5 = 'v5.channel.k8s.io';
-/** Unsent standard input at which reading it pauses. */
+/** Reading standard input pauses while this many bytes are unsent. */
 const BUFFERED_BYTES_MAX = 1024 * 1024;
 
-/** Runs a command in a container with this process's own streams. @returns its exit code */
+/** Runs a command in a container, connected to this process's standard streams. @returns its exit code */
 export async function runRemote(session: Session, path: string, options: RemoteOptions): Promise<number> {
   const isRaw = options.tty && options.stdin && process.stdin.isTTY === true;
   try {
@@ -44,7 +45,7 @@ export async function runRemote(session: Session, path: string, options: RemoteO
       options.signal,
       (socket) => {
         if (isRaw) process.stdin.setRawMode(true);
-        if (options.tty) followSize(socket);
+        if (options.tty) forwardTerminalSize(socket);
       },
     );
   } finally {
@@ -65,15 +66,15 @@ export function runWithStreams(
   return new Promise<number>((resolve, reject) => {
     let code: number | undefined;
     signal.addEventListener('abort', () => socket.close());
-    onRefused(socket, reject);
+    onSocketError(socket, reject);
     socket.on('open', () => {
       onOpen(socket);
       if (streams.stdin !== undefined) pumpInput(socket, streams.stdin);
     });
     socket.on('message', (data: Buffer) => {
       const payload = data.subarray(1);
-      if (data[0] === STDOUT) pass(socket, payload, streams.stdout);
-      else if (data[0] === STDERR) pass(socket, payload, streams.stderr);
+      if (data[0] === STDOUT) writeOutput(socket, payload, streams.stdout);
+      else if (data[0] === STDERR) writeOutput(socket, payload, streams.stderr);
       else if (data[0] === ERROR) code = exitCode(JSON.parse(payload.toString('utf8')) as Status, reject);
     });
     socket.on('close', () =>
@@ -82,8 +83,8 @@ export function runWithStreams(
   }).finally(() => socket.terminate());
 }
 
-/** A reader that is slower than the network holds it up. */
-function pass(socket: WebSocket, bytes: Buffer, stream: NodeJS.WritableStream): void {
+/** Writes with backpressure: a slow reader pauses the socket. */
+function writeOutput(socket: WebSocket, bytes: Buffer, stream: NodeJS.WritableStream): void {
   if (stream.write(bytes)) return;
   socket.pause();
   stream.once('drain', () => socket.resume());
@@ -111,7 +112,7 @@ function pumpInput(socket: WebSocket, input: NodeJS.ReadableStream): void {
   });
 }
 
-function followSize(socket: WebSocket): void {
+function forwardTerminalSize(socket: WebSocket): void {
   const send = (): void => {
     const size = JSON.stringify({ Width: process.stdout.columns ?? 80, Height: process.stdout.rows ?? 24 });
     if (socket.readyState === WebSocket.OPEN) socket.send(Buffer.concat([Buffer.of(RESIZE), Buffer.from(size)]));

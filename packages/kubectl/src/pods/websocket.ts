@@ -2,7 +2,7 @@ import { WebSocket } from 'ws';
 import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
 
-/** Opens a WebSocket to the API server as the session's user. Refusals are for `refusalOf` to read. */
+/** Opens a WebSocket to the API server with the session's credentials. Handle errors with `onSocketError`. */
 export function openSocket({ connection, headers }: Session, path: string, protocols: readonly string[]): WebSocket {
   const { ca, cert, key, token, tlsServerName } = connection;
   return new WebSocket(connection.server.replace(/^http/, 'ws') + path, [...protocols], {
@@ -15,19 +15,19 @@ export function openSocket({ connection, headers }: Session, path: string, proto
   });
 }
 
-/** Calls back with the reason when the server does not open the socket. */
-export function onRefused(socket: WebSocket, refuse: (error: Error) => void): void {
+/** Reports a rejected upgrade or a connection error as a CommandError. */
+export function onSocketError(socket: WebSocket, callback: (error: Error) => void): void {
   socket.on('unexpected-response', (_, response) => {
     let text = '';
     response.setEncoding('utf8').on('data', (chunk: string) => {
       text += chunk;
     });
-    response.on('end', () => refuse(refusalOf(text, response.statusCode ?? 0)));
+    response.on('end', () => callback(upgradeError(text, response.statusCode ?? 0)));
   });
-  socket.on('error', (cause) => refuse(new CommandError(`error dialing the server: ${cause.message}`, { cause })));
+  socket.on('error', (cause) => callback(new CommandError(`error dialing the server: ${cause.message}`, { cause })));
 }
 
-function refusalOf(text: string, code: number): Error {
+function upgradeError(text: string, code: number): Error {
   try {
     const status = JSON.parse(text) as { readonly kind?: string; readonly message?: string; readonly reason?: string };
     if (status.kind === 'Status') {
@@ -35,8 +35,8 @@ function refusalOf(text: string, code: number): Error {
       return new CommandError(`Error from server${reason}: ${status.message ?? text}`, { plain: true });
     }
   } catch {
-    // Not a Status: the text itself is shown.
+    // Not a Status.
   }
-  // A kubelet says what is wrong in plain text.
+  // A kubelet reports errors in plain text.
   return new CommandError(`Error from server: ${text === '' ? `status ${code}` : text}`, { plain: true });
 }

@@ -1,20 +1,20 @@
 import { escapeControls } from '../terminal/escape.ts';
 
-/** As kubectl's tables: three blanks between columns, and none narrower than this with them. */
+/** The settings of kubectl's tab writer. The minimum width includes the padding. */
 const COLUMN_MIN = 6;
 const PADDING = 3;
 
-/** Rows under headings, aligned as kubectl aligns them: nothing is added to a row's last cell. */
+/** Aligns rows as kubectl does. The last cell of a row is not padded. */
 export function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
   return new ColumnAligner().align(rows);
 }
 
-/** Aligns rows that come one after the other, as in a watch: columns keep the width they once had. */
+/** Aligns rows that arrive in batches, as in a watch. Columns never shrink. */
 export class ColumnAligner {
   readonly #widths: number[] = [];
 
-  align(given: readonly (readonly string[])[]): readonly string[] {
-    const rows = given.map((row) => row.map(escapeControls));
+  align(batch: readonly (readonly string[])[]): readonly string[] {
+    const rows = batch.map((row) => row.map(escapeControls));
     for (const row of rows) {
       row.forEach((cell, index) => {
         if (index === row.length - 1) return;

@@ -1,9 +1,10 @@
-// JSONPath templates as kubectl's -o jsonpath and custom-columns read them: text with {expressions}, {range}…{end}.
+// The templates of -o jsonpath and custom-columns: text with {expressions} and {range}…{end}.
+// Upstream: k8s.io/client-go/util/jsonpath/parser.go.
 import { type JsonPath, JsonPathSyntaxError, parseJsonPath, unquoted, valuesAtPath } from '@wherry/api';
 import { goJson } from '@wherry/formats';
 import { CommandError } from '../errors/command-error.ts';
 
-/** A mistake in a template, with the text that could not be read. */
+/** An invalid template. The message quotes the text that could not be parsed. */
 export class JsonPathError extends CommandError {}
 
 type Part =
@@ -11,7 +12,7 @@ type Part =
   | { readonly kind: 'path'; readonly steps: JsonPath }
   | { readonly kind: 'range'; readonly steps: JsonPath; readonly body: readonly Part[] };
 
-/** Fills a template from an object. Missing fields give nothing. */
+/** Evaluates a template against an object. Missing fields print nothing. */
 export function fillTemplate(template: string, object: unknown): string {
   return fill(parse(template), object);
 }
@@ -40,7 +41,7 @@ function parsePath(text: string): JsonPath {
   }
 }
 
-/** As kubectl prints a value inside text. */
+/** Formats a value as kubectl does in a template. */
 export function valueText(value: unknown): string {
   if (value === null || value === undefined) return '';
   return typeof value === 'object' ? goJson(value) : String(value);
@@ -58,7 +59,7 @@ function fill(parts: readonly Part[], object: unknown): string {
     .join('');
 }
 
-/** Literal text and the contents of braces, in order. */
+/** Splits a template into literal text and the contents of braces. */
 function tokenize(template: string): { readonly inside: boolean; readonly text: string }[] {
   const tokens: { inside: boolean; text: string }[] = [];
   let rest = template;

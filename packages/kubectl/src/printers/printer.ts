@@ -15,7 +15,7 @@ export function displayName(resource: DiscoveredResource, name: string): string 
   return `${qualifiedName(resource)}/${escapeControls(name)}`;
 }
 
-/** `pod`, `deployment.apps`: how messages name a type. */
+/** `pod`, `deployment.apps`: a resource's name in messages. */
 export function qualifiedName(resource: DiscoveredResource): string {
   return `${resource.kind.toLowerCase()}${resource.group === '' ? '' : `.${resource.group}`}`;
 }
@@ -26,8 +26,8 @@ export interface PrintedObject {
 }
 
 /**
- * Text of objects in a format other than table.
- * @param single one object was asked for by name: it is printed itself, not in a List
+ * Formats objects in any output format except table.
+ * @param single one object was requested by name, so it is not wrapped in a List
  */
 export function printObjects(
   format: Exclude<OutputFormat, { readonly kind: 'table' }>,
@@ -48,16 +48,18 @@ export function printObjects(
       .map((line) => `${line}\n`)
       .join('');
   }
-  const whole = single ? shown[0] : { apiVersion: 'v1', items: shown, kind: 'List', metadata: { resourceVersion: '' } };
+  const document = single
+    ? shown[0]
+    : { apiVersion: 'v1', items: shown, kind: 'List', metadata: { resourceVersion: '' } };
   switch (format.kind) {
     case 'json':
-      return `${goJson(whole, 4)}\n`;
+      return `${goJson(document, 4)}\n`;
     case 'yaml':
-      return toYaml(whole);
+      return toYaml(document);
     case 'jsonpath':
-      return fillTemplate(format.template, whole);
+      return fillTemplate(format.template, document);
     case 'jsonpath-as-json':
-      return `${goJson(valuesAt(format.template, whole), 4)}\n`;
+      return `${goJson(valuesAt(format.template, document), 4)}\n`;
   }
 }
 

@@ -1,8 +1,9 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/get/sorter.go.
 import { type ApiObject, objectKey, parseQuantity } from '@wherry/api';
 import { byBytes, byNumericValue, isJsonNumber } from '@wherry/formats';
 import { valuesAt, valueText } from './json-path.ts';
 
-/** Sorts by what a JSONPath finds in each item's object; numbers and quantities by their size. */
+/** Sorts in place by a JSONPath into each item's object. Numbers and quantities are compared by value. */
 export function sortBy<T>(items: T[], path: string, objectOf: (item: T) => unknown): void {
   const value = (item: T) => valuesAt(path, objectOf(item))[0];
   items.sort((a, b) => {
@@ -17,10 +18,10 @@ const quantity = /^[+-]?\d+(\.\d+)?([numkMGTPE]|[KMGTPE]i)?$/;
 
 function compare(left: unknown, right: unknown): number {
   if (isJsonNumber(left) && isJsonNumber(right)) return byNumericValue(left, right);
-  const [one, other] = [valueText(left), valueText(right)];
-  if (quantity.test(one) && quantity.test(other)) {
-    const [a, b] = [parseQuantity(one).nano, parseQuantity(other).nano];
+  const [leftText, rightText] = [valueText(left), valueText(right)];
+  if (quantity.test(leftText) && quantity.test(rightText)) {
+    const [a, b] = [parseQuantity(leftText).nano, parseQuantity(rightText).nano];
     return a < b ? -1 : a > b ? 1 : 0;
   }
-  return byBytes(one, other);
+  return byBytes(leftText, rightText);
 }

@@ -1,17 +1,18 @@
+// Upstream: k8s.io/cli-runtime/pkg/printers/tableprinter.go.
 import type { ApiObject, Table } from '@wherry/api';
 import { byBytes, ownValue } from '@wherry/formats';
 
 export interface TableOptions {
-  /** Also columns of a priority above 0. */
+  /** Include columns with a priority above 0. */
   readonly wide: boolean;
-  /** Before each name, for example `pod/`, when several types are shown. */
+  /** Prefix of each name, such as `pod/` when several types are printed. */
   readonly namePrefix: string;
   readonly namespaces: boolean;
   readonly showLabels: boolean;
   readonly labelColumns: readonly string[];
 }
 
-/** Cells of a server's Table, the headings first. */
+/** The cells of a server-side Table. The first row is the header. */
 export function tableCells(table: Table, options: TableOptions): readonly (readonly string[])[] {
   const shown = table.columnDefinitions
     .map((column, index) => ({ ...column, index }))

@@ -1,22 +1,22 @@
 import { escapeControls } from '../terminal/escape.ts';
 
 export interface TabOptions {
-  /** Least width of a column, its padding included. */
+  /** Minimum column width, including padding. */
   readonly minWidth: number;
-  /** Blanks after the widest cell of a column. */
+  /** Spaces after the widest cell of a column. */
   readonly padding: number;
 }
 
 /**
- * Elastic tab stops, as Go's text/tabwriter aligns what kubectl prints: a cell ends with a tab, and a column is as wide
- * as the widest cell of those lines that follow each other and have the column. What follows a line's last tab is no cell.
+ * Elastic tab stops, like Go's text/tabwriter. A tab ends a cell, and a column is as wide as its widest cell within a
+ * run of consecutive lines that have that column. Text after a line's last tab is not a cell.
  */
 export function alignTabs(text: string, { minWidth, padding }: TabOptions): string {
   const lines = escapeControls(text)
     .split('\n')
     .map((line) => line.split('\t'));
   const widths = lines.map((cells) => new Array<number>(cells.length - 1).fill(0));
-  const columnsMax = lines.reduce((most, cells) => Math.max(most, cells.length - 1), 0);
+  const columnsMax = lines.reduce((max, cells) => Math.max(max, cells.length - 1), 0);
   for (let column = 0; column < columnsMax; column++) {
     for (let start = 0; start < lines.length; ) {
       if (!hasCell(lines[start], column)) {
@@ -50,6 +50,6 @@ function hasCell(cells: readonly string[] | undefined, column: number): boolean 
 
 /** In code points, as Go counts. */
 function textWidth(text: string): number {
-  // Almost everything is plain ASCII, where the length says it.
+  // The fast path for ASCII.
   return /^[\x20-\x7e]*$/.test(text) ? text.length : [...text].length;
 }

@@ -1,5 +1,5 @@
-/** Words that YAML 1.1 readers take for something else than text. */
-const words = new Set(
+/** Plain scalars that YAML 1.1 reads as null, a boolean or a special float. */
+const keywords = new Set(
   ['', '~', 'null', 'true', 'false', 'y', 'n', 'yes', 'no', 'on', 'off', '.nan', '.inf', '+.inf', '-.inf'].flatMap(
     (word) => [
       word,
@@ -15,7 +15,7 @@ const base60 = /^[-+]?[0-9][0-9_]*(:[0-5]?[0-9])+(\.[0-9_]*)?$/;
 const date = /^\d{4}-\d{1,2}-\d{1,2}$/;
 const time = /^\d{4}-\d{1,2}-\d{1,2}([Tt]|[ \t]+)\d{1,2}:\d{1,2}:\d{1,2}(\.\d*)?([ \t]*(Z|[-+]\d{1,2}(:?\d{2})?))?$/;
 
-/** Whether a reader that sees this unquoted takes it for text. */
-export function isCore(text: string): boolean {
-  return !words.has(text) && ![integer, float, base60, date, time].some((pattern) => pattern.test(text));
+/** Whether the text is read back as a string when it is written without quotes. */
+export function readsAsString(text: string): boolean {
+  return !keywords.has(text) && ![integer, float, base60, date, time].some((pattern) => pattern.test(text));
 }

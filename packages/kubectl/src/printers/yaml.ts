@@ -1,46 +1,47 @@
-// YAML as kubectl writes it (Go's yaml library): sorted keys, lists not indented, its choice of quotes, lines folded at 80.
+// Writes YAML byte for byte as kubectl does: sorted keys, unindented lists, go-yaml's quoting, and lines folded at
+// column 80.
 
 import { byYamlOrder } from './yaml-order.ts';
-import { isCore } from './yaml-scalars.ts';
+import { readsAsString } from './yaml-scalars.ts';
 
-/** Column after which a line is folded at the next blank. */
+/** A line is folded at the first space after this column. */
 const LINE_MAX = 80;
 
 export function toYaml(value: unknown): string {
-  return `${blockOf(value, 0, 0).replace(/^\n/, '')}\n`;
+  return `${formatBlock(value, 0, 0).replace(/^\n/, '')}\n`;
 }
 
-/** What follows `key:` or `-`; begins with a blank or a new line. */
-function blockOf(value: unknown, indent: number, column: number): string {
+/** Formats the value after `key:` or `-`. The result starts with a space or a newline. */
+function formatBlock(value: unknown, indent: number, column: number): string {
   if (Array.isArray(value)) {
     if (value.length === 0) return ' []';
-    return value.map((item) => `\n${blanks(indent)}-${itemOf(item, indent)}`).join('');
+    return value.map((item) => `\n${spaces(indent)}-${formatItem(item, indent)}`).join('');
   }
   if (typeof value === 'object' && value !== null) {
-    const entries = Object.entries(value).filter(([, one]) => one !== undefined);
+    const entries = Object.entries(value).filter(([, child]) => child !== undefined);
     if (entries.length === 0) return ' {}';
     return entries
       .sort(([a], [b]) => byYamlOrder(a, b))
-      .map(([key, one]) => `\n${blanks(indent)}${entryOf(key, one, indent)}`)
+      .map(([key, child]) => `\n${spaces(indent)}${formatEntry(key, child, indent)}`)
       .join('');
   }
   return ` ${scalar(value, indent, column + 1)}`;
 }
 
-function entryOf(key: string, value: unknown, indent: number): string {
+function formatEntry(key: string, value: unknown, indent: number): string {
   const name = scalar(key, indent, 0, true);
-  // Lists in maps stay at the map's own column; maps go two blanks deeper.
+  // A list in a map stays at the map's indentation; a nested map is indented by two spaces.
   const inner = Array.isArray(value) ? indent : indent + 2;
-  return `${name}:${blockOf(value, inner, indent + name.length + 1)}`;
+  return `${name}:${formatBlock(value, inner, indent + name.length + 1)}`;
 }
 
-/** A list's item: its first line follows the dash. */
-function itemOf(item: unknown, indent: number): string {
-  const block = blockOf(item, indent + 2, indent + 1);
+/** Formats a list item, whose first line follows the dash. */
+function formatItem(item: unknown, indent: number): string {
+  const block = formatBlock(item, indent + 2, indent + 1);
   return block.startsWith('\n') ? ` ${block.slice(indent + 3)}` : block;
 }
 
-function blanks(count: number): string {
+function spaces(count: number): string {
   return ' '.repeat(count);
 }
 
@@ -49,13 +50,13 @@ function scalar(value: unknown, indent: number, column: number, isKey = false): 
   if (typeof value !== 'string') return typeof value === 'number' ? numberText(value) : String(value);
   if (value.includes('\n') && !isKey && mayBeLiteral(value)) return literal(value, indent);
   if (value.includes('\n') || hasSpecial(value)) return doubleQuoted(value, indent, column, isKey);
-  if (!isCore(value)) return doubleQuoted(value, indent, column, isKey);
+  if (!readsAsString(value)) return doubleQuoted(value, indent, column, isKey);
   if (mayBePlain(value)) return isKey ? value : fold(value, indent, column);
   const quoted = `'${value.replaceAll("'", "''")}'`;
   return isKey ? quoted : fold(quoted, indent, column);
 }
 
-/** Go's shortest form of a number. */
+/** Formats a number as Go does: the shortest form, with at least two exponent digits. */
 function numberText(value: number): string {
   if (Number.isInteger(value) && Math.abs(value) < 1e21) return String(value);
   return String(value).replace(/e([+-])(\d)$/, 'e$10$2');
@@ -69,7 +70,10 @@ function mayBePlain(text: string): boolean {
   return !/:(\s|$)|\s#/.test(text);
 }
 
-/** Neither printable ASCII nor a letter of the basic plane: only double quotes can hold it. */
+/**
+ * Whether the text has a non-printable character, or one outside the Basic Multilingual Plane. Those need double
+ * quotes.
+ */
 function hasSpecial(text: string): boolean {
   return /[^\n\x20-\x7e\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/u.test(text);
 }
@@ -79,18 +83,18 @@ function mayBeLiteral(text: string): boolean {
 }
 
 function literal(text: string, indent: number): string {
-  // Without a first line that shows it, the depth is said.
+  // An indentation indicator is needed when the text starts with a space or a newline.
   const depth = /^[ \n]/.test(text) ? '2' : '';
   const chomp = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : '';
   const body = chomp === '-' ? text : text.slice(0, -1);
-  const pad = blanks(Math.max(indent, 2));
+  const pad = spaces(Math.max(indent, 2));
   return `|${depth}${chomp}${body
     .split('\n')
     .map((line) => `\n${line === '' ? '' : pad + line}`)
     .join('')}`;
 }
 
-/** Breaks at single blanks once a line has become too long. */
+/** Folds at single spaces once a line is too long. */
 function fold(text: string, indent: number, column: number): string {
   if (column + text.length <= LINE_MAX) return text;
   let line = '';
@@ -101,7 +105,7 @@ function fold(text: string, indent: number, column: number): string {
     if (index > 0) {
       const isSingle = word !== '' && words[index - 1] !== '';
       if (at > LINE_MAX && isSingle) {
-        out += `${line}\n${blanks(Math.max(indent, 2))}`;
+        out += `${line}\n${spaces(Math.max(indent, 2))}`;
         line = '';
         at = Math.max(indent, 2);
       } else {
@@ -115,7 +119,7 @@ function fold(text: string, indent: number, column: number): string {
   return out + line;
 }
 
-const named: Readonly<Record<string, string>> = {
+const namedEscapes: Readonly<Record<string, string>> = {
   '\0': '\\0',
   '\x07': '\\a',
   '\b': '\\b',
@@ -134,7 +138,7 @@ const named: Readonly<Record<string, string>> = {
 };
 
 function escaped(character: string): string {
-  const known = named[character];
+  const known = namedEscapes[character];
   if (known !== undefined) return known;
   if (!hasSpecial(character)) return character;
   const code = character.codePointAt(0) ?? 0;
@@ -153,15 +157,15 @@ function doubleQuoted(text: string, indent: number, column: number, isKey: boole
   characters.forEach((character, index) => {
     const isInner = index > 0 && index < characters.length - 1;
     if (character === ' ' && !isKey && at > LINE_MAX && isInner && characters[index - 1] !== ' ') {
-      out += `\n${blanks(Math.max(indent, 2))}`;
+      out += `\n${spaces(Math.max(indent, 2))}`;
       at = Math.max(indent, 2);
-      // A blank that begins a line would be lost.
+      // Escape a space at the start of a line, which would otherwise be dropped.
       if (characters[index + 1] === ' ') out += '\\';
       return;
     }
-    const one = escaped(character);
-    out += one;
-    at += one.length;
+    const escapedText = escaped(character);
+    out += escapedText;
+    at += escapedText.length;
   });
   return `${out}"`;
 }

@@ -2,7 +2,7 @@ import type { ApiObject, Resource } from '@wherry/api';
 import { type ApiClient, readBody } from '@wherry/client';
 import { CommandError } from '../errors/command-error.ts';
 
-/** A resource as the server describes it. */
+/** A resource from the server's aggregated discovery. */
 export interface DiscoveredResource extends Resource {
   readonly singular: string;
   readonly shortNames: readonly string[];
@@ -28,7 +28,10 @@ interface AggregatedDiscovery {
 
 const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
-/** What the server serves, asked once per run. Order is the server's: core first, preferred versions first. */
+/**
+ * The server's resources, fetched once per command. They keep the server's order: core group first, preferred versions
+ * first.
+ */
 export class Discovery {
   readonly #client: ApiClient;
   #resources: Promise<readonly DiscoveredResource[]> | undefined;
@@ -42,21 +45,24 @@ export class Discovery {
     return this.#resources;
   }
 
-  /** By plural, singular, short name or kind, each optionally as `name.group` or `name.version.group`. */
+  /**
+   * Finds a resource by plural, singular, short name or kind, optionally qualified as `name.group` or
+   * `name.version.group`.
+   */
   async find(name: string): Promise<DiscoveredResource> {
-    const wanted = name.toLowerCase();
-    const found = (await this.all()).find((resource) => names(resource).includes(wanted));
+    const lowerCase = name.toLowerCase();
+    const found = (await this.all()).find((resource) => names(resource).includes(lowerCase));
     if (found === undefined) throw new CommandError(`the server doesn't have a resource type "${name}"`);
     return found;
   }
 
-  /** The resources of a category such as `all`; empty when there is none of this name. */
+  /** The resources of a category such as `all`; empty for an unknown category. */
   async category(name: string): Promise<readonly DiscoveredResource[]> {
     const members = (await this.all()).filter(({ categories }) => categories.includes(name));
     return members.filter((member, index) => members.findIndex((other) => sameStorage(other, member)) === index);
   }
 
-  /** @param source where the object was read, for the message */
+  /** Finds the resource for an object's apiVersion and kind. @param source names the manifest in the error message */
   async ofObject(object: ApiObject, source?: string): Promise<DiscoveredResource> {
     const { apiVersion = '', kind = '', metadata } = object;
     const found = (await this.all()).find(
@@ -65,15 +71,15 @@ export class Discovery {
         `${resource.group === '' ? '' : `${resource.group}/`}${resource.version}` === apiVersion,
     );
     if (found === undefined) {
-      const from = source === undefined ? '' : ` from "${source}"`;
+      const origin = source === undefined ? '' : ` from "${source}"`;
       throw new CommandError(
-        `resource mapping not found for name: "${metadata?.name ?? ''}" namespace: "${metadata?.namespace ?? ''}"${from}: no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
+        `resource mapping not found for name: "${metadata?.name ?? ''}" namespace: "${metadata?.namespace ?? ''}"${origin}: no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
       );
     }
     return found;
   }
 
-  /** What the scale subresource answers with: a kind of its own, which no collection holds. */
+  /** A pseudo-resource for printing the Scale objects that the scale subresource returns. */
   async scale(): Promise<DiscoveredResource> {
     const autoscalers = await this.find('horizontalpodautoscalers');
     return { ...autoscalers, resource: 'scales', kind: 'Scale', version: 'v1' };
@@ -111,7 +117,7 @@ function names({ resource, singular, shortNames, kind, group, version }: Discove
   return plain.flatMap((name) => [name, `${name}.${group}`, `${name}.${version}.${group}`]);
 }
 
-/** Events are served by two groups, from one place. */
+/** Whether two entries expose the same objects, as the two Event groups and several versions of one resource do. */
 function sameStorage(a: DiscoveredResource, b: DiscoveredResource): boolean {
   return a.resource === b.resource && a.kind === b.kind;
 }

@@ -13,22 +13,22 @@ import type { ConnectionFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import { describeError, isUnreachable } from '../errors/failure.ts';
 import { Discovery } from './discovery.ts';
-import { warningsOf } from './warnings.ts';
+import { parseWarnings } from './warnings.ts';
 
-/** One verb's connection to a cluster. */
+/** A command's connection to a cluster. */
 export interface Session {
   readonly client: ApiClient;
   readonly discovery: Discovery;
   readonly connection: ServerConnection;
-  /** Sent with every request: whom to act as. */
+  /** Impersonation headers, sent with every request. */
   readonly headers: Readonly<Record<string, string>>;
-  /** From --namespace, else of the kubeconfig's context, else `default`. */
+  /** From --namespace, else from the kubeconfig's context, else `default`. */
   readonly namespace: string;
-  /** Whether --namespace was given: then a manifest may not name another. */
+  /** Whether --namespace was given. If so, a manifest must not specify another namespace. */
   readonly namespaceGiven: boolean;
 }
 
-/** Runs `work` with a connection, and closes it. */
+/** Opens a session, runs `work`, and closes the session. */
 export async function withSession<T>(
   context: Context,
   flags: ConnectionFlags,
@@ -39,12 +39,12 @@ export async function withSession<T>(
   const connection: ServerConnection = {
     ...configured.connection,
     ...(server === undefined ? {} : { server }),
-    // A token is shown instead of the certificate, not beside it: the server would take the certificate's name.
+    // --token replaces the client certificate, which the server would otherwise prefer.
     ...(token === undefined ? {} : { token, cert: undefined, key: undefined }),
   } as ServerConnection;
   const headers = impersonation(flags);
   const client = new ApiClient(
-    attentive(undiciTransport({ ...connection, userAgent: 'wherry' }), headers, (warning) =>
+    withHeadersAndWarnings(undiciTransport({ ...connection, userAgent: 'wherry' }), headers, (warning) =>
       context.terminal.err(`Warning: ${warning}`),
     ),
   );
@@ -62,25 +62,25 @@ export async function withSession<T>(
   }
 }
 
-/** A transport that adds headers to requests, and passes on each of the server's warnings once. */
-function attentive(
+/** Wraps a transport to add headers to requests, and to report each distinct server warning once. */
+function withHeadersAndWarnings(
   inner: Transport,
   headers: Readonly<Record<string, string>>,
   warn: (text: string) => void,
 ): Transport {
-  const said = new Set<string>();
+  const reported = new Set<string>();
   return {
     async request(request) {
       const response = await inner
         .request({ ...request, headers: { ...request.headers, ...headers } })
         .catch((cause: unknown) => {
           if (request.signal?.aborted === true || isUnreachable(cause)) throw cause;
-          // For example a certificate that is not trusted, or a server that does not speak TLS.
+          // For example an untrusted certificate, or a server without TLS.
           throw new CommandError(`Unable to connect to the server: ${describeError(cause)}`, { cause, plain: true });
         });
-      for (const warning of warningsOf(response.headers['warning'])) {
-        if (!said.has(warning)) warn(warning);
-        said.add(warning);
+      for (const warning of parseWarnings(response.headers['warning'])) {
+        if (!reported.has(warning)) warn(warning);
+        reported.add(warning);
       }
       return response;
     },
@@ -96,22 +96,24 @@ function impersonation({ as, asGroup = [] }: ConnectionFlags): Readonly<Record<s
   return { 'impersonate-user': as, ...(asGroup.length === 0 ? {} : { 'impersonate-group': asGroup.join(',') }) };
 }
 
-/** The kubeconfig that a verb means. @throws CommandError when there is none */
+/** The path of the kubeconfig to use. @throws CommandError if there is none */
 export function kubeconfigFile(context: Context, flags: ConnectionFlags): string {
   if (flags.kubeconfig !== undefined) return flags.kubeconfig;
-  const named = context.environment['KUBECONFIG']?.split(delimiter).filter((path) => path !== '') ?? [];
-  const first = named.find((path) => existsSync(path));
+  const listed = context.environment['KUBECONFIG']?.split(delimiter).filter((path) => path !== '') ?? [];
+  const first = listed.find((path) => existsSync(path));
   if (first !== undefined) return first;
-  if (named.length > 0) throw new CommandError(`KUBECONFIG names ${named.join(', ')}, which does not exist`);
+  if (listed.length > 0) throw new CommandError(`KUBECONFIG names ${listed.join(', ')}, which does not exist`);
   const cluster = context.environment['WHERRY_CLUSTER'] || undefined;
-  const ofCluster = join(context.home, cluster ?? 'default', 'kubeconfig');
-  context.checkClusterFormat(dirname(ofCluster));
-  // Who names a cluster must not change another one.
-  const places =
-    cluster === undefined ? [ofCluster, join(context.environment['HOME'] ?? '/', '.kube', 'config')] : [ofCluster];
-  const found = places.find((path) => existsSync(path));
+  const clusterKubeconfig = join(context.home, cluster ?? 'default', 'kubeconfig');
+  context.checkClusterFormat(dirname(clusterKubeconfig));
+  // With WHERRY_CLUSTER set, never fall back to a kubeconfig that may point to another cluster.
+  const candidates =
+    cluster === undefined
+      ? [clusterKubeconfig, join(context.environment['HOME'] ?? '/', '.kube', 'config')]
+      : [clusterKubeconfig];
+  const found = candidates.find((path) => existsSync(path));
   if (found === undefined && cluster !== undefined)
-    throw new CommandError(`WHERRY_CLUSTER names the cluster "${cluster}", which does not exist: ${ofCluster}`);
+    throw new CommandError(`WHERRY_CLUSTER names the cluster "${cluster}", which does not exist: ${clusterKubeconfig}`);
   if (found === undefined)
     throw new CommandError('No cluster is configured: start one with "wherry up", or set KUBECONFIG');
   return found;
@@ -124,9 +126,9 @@ function readKubeconfig(file: string, contextName: string | undefined): Kubeconf
   } catch (cause) {
     throw new CommandError(`Cannot read the kubeconfig ${file}`, { cause });
   }
-  const readBeside = (path: string): string => readFileSync(resolve(dirname(file), path), 'utf8');
+  const readRelative = (path: string): string => readFileSync(resolve(dirname(file), path), 'utf8');
   try {
-    return loadKubeconfig(bytes, readBeside, contextName);
+    return loadKubeconfig(bytes, readRelative, contextName);
   } catch (cause) {
     throw new CommandError(`${file}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { warningsOf } from './warnings.ts';
+import { parseWarnings } from './warnings.ts';
 
 it.each([
   [undefined, []],
@@ -9,4 +9,4 @@ it.each([
     ['299 - "a"', '299 x "b"'],
     ['a', 'b'],
   ],
-])('%j', (header, warnings) => expect(warningsOf(header)).toEqual(warnings));
+])('%j', (header, warnings) => expect(parseWarnings(header)).toEqual(warnings));

@@ -5,12 +5,12 @@ import { describeError, Failure, isUnreachable } from '../errors/failure.ts';
 import type { Session } from './session.ts';
 
 const RETRY_MS = 500;
-/** Node fires a longer timer at once. */
+/** Node fires a timer with a longer delay immediately. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
 /**
- * Runs `work` once the API server is ready, and again when the server goes away meanwhile, so `work` must be idempotent.
- * Errors that waiting cannot cure, such as a wrong certificate, are thrown at once.
+ * Runs `work` once the API server is ready, and again if the server goes down meanwhile, so `work` must be idempotent.
+ * Permanent errors, such as a wrong certificate, are thrown at once.
  * @param timeoutMs 0 for no limit
  * @throws Failure with the last error, after `timeoutMs`
  */

@@ -1,9 +1,9 @@
-/** Control characters but tab and line feed: C0, DEL and C1. A terminal acts on them. */
+/** The C0, DEL and C1 control characters except tab and line feed. A terminal would interpret them. */
 const CONTROL = /[^\P{Cc}\t\n]/gu;
 
 /**
- * Text that a terminal only displays. ESC and CR are written as kubectl writes them; the others as JSON does, so that
- * JSON output keeps its value.
+ * Makes text safe to print to a terminal. ESC and CR are escaped as in kubectl; the others as in JSON, so that JSON
+ * output keeps its value.
  */
 export function escapeControls(text: string): string {
   return text.replace(CONTROL, (character) => {

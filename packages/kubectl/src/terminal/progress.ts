@@ -1,7 +1,10 @@
 import type { Clock } from '@wherry/daemon';
 import type { Terminal } from './terminal.ts';
 
-/** Shows steps that run at the same time: a line when one is done, and the open ones on an interactive terminal. */
+/**
+ * Reports concurrent steps: one line per finished step, and on an interactive terminal a status line of the running
+ * ones.
+ */
 export class Progress {
   readonly #terminal: Terminal;
   readonly #clock: Clock;
@@ -12,7 +15,7 @@ export class Progress {
     this.#clock = clock;
   }
 
-  /** Runs `work` as the step `title`. Its text, when it returns one, says what came of it; `undefined` says nothing. */
+  /** Runs `work` as a step. `outcome` gives the line to print when it succeeds, or undefined for none. */
   async step<T>(title: string, work: () => Promise<T>, outcome: (result: T) => string | undefined): Promise<T> {
     const startedMs = this.#clock.monotonicMs();
     this.#open.add(title);
@@ -29,12 +32,12 @@ export class Progress {
     }
   }
 
-  /** A changing detail of what is being waited for. */
+  /** Shows a transient detail in the status line. */
   detail(text: string): void {
     this.#terminal.status(`  … ${text}`);
   }
 
-  /** A line that stays, for what takes long or what should be known. */
+  /** Prints a permanent line, for example before a slow operation. */
   note(text: string): void {
     this.#terminal.err(`  · ${text}`);
     this.#show();

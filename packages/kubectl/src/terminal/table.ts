@@ -1,4 +1,4 @@
-/** Columns as wide as their widest cell, three spaces apart, as kubectl's. */
+/** Formats a table whose columns are as wide as their widest cell and three spaces apart. */
 export function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
   const all = [header, ...rows];
   const widths = header.map((_, column) => Math.max(...all.map((row) => (row[column] ?? '').length)));

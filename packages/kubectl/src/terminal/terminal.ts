@@ -1,22 +1,22 @@
 import { escapeControls } from './escape.ts';
 
 /**
- * Where a command writes. Results go to `out`; progress, warnings and errors to `err`, so that pipes stay clean.
- * Lines may hold any text of the cluster: their control characters are escaped.
+ * A command's output. Results go to `out`; progress, warnings and errors go to `err`, so that pipes stay clean. Lines
+ * may contain text from the cluster, so their control characters are escaped.
  */
 export interface Terminal {
   /** @param colour an SGR parameter, such as 31 for red */
   out(line: string, colour?: number): void;
   err(line: string): void;
-  /** Adds no line end. Bytes (logs, archives) are never escaped; text is, unless it goes to a pipe or file. */
+  /** Writes without a newline. Bytes (logs, archives) are never escaped; a string is escaped only for a terminal. */
   write(bytes: string | Uint8Array): Promise<void>;
-  /** Whether a person watches progress. */
+  /** Whether standard error is a terminal. */
   readonly interactive: boolean;
-  /** Replaces the current line on an interactive terminal; nothing elsewhere. */
+  /** Replaces the status line on an interactive terminal; does nothing otherwise. */
   status(text: string): void;
-  /** Whether there is a person to ask. */
+  /** Whether the user can be prompted. */
   readonly canAsk: boolean;
-  /** Asks a person; undefined when there is none, or no answer. */
+  /** Prompts the user; undefined if that is not possible or there is no answer. */
   ask(question: string): Promise<string | undefined>;
 }
 
@@ -28,14 +28,14 @@ export function processTerminal(): Terminal {
     if (hasStatus) process.stderr.write('\r\x1b[2K');
     hasStatus = false;
   };
-  // The reader of a pipe may leave early (`wherry get pods | head -1`): that is its right and no failure.
+  // The reader of a pipe may exit early, as in `wherry get pods | head -1`. That is not an error.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit(0);
     throw error;
   });
   return {
     interactive,
-    // Lazily: looking at standard input opens it.
+    // A getter, because accessing standard input opens it.
     get canAsk() {
       return canAsk();
     },
@@ -63,13 +63,13 @@ export function processTerminal(): Terminal {
       if (!canAsk()) return undefined;
       clear();
       const { createInterface } = await import('node:readline/promises');
-      const asking = createInterface({ input: process.stdin, output: process.stderr });
-      // Ctrl-C and the end of input are no answer.
-      const ended = new Promise<undefined>((resolve) => asking.once('close', () => resolve(undefined)));
+      const prompt = createInterface({ input: process.stdin, output: process.stderr });
+      // Ctrl-C and the end of input count as no answer.
+      const ended = new Promise<undefined>((resolve) => prompt.once('close', () => resolve(undefined)));
       try {
-        return await Promise.race([asking.question(question), ended]);
+        return await Promise.race([prompt.question(question), ended]);
       } finally {
-        asking.close();
+        prompt.close();
       }
     },
   };

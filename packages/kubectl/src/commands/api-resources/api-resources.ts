@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/apiresources/apiresources.go and apiversions.go.
 import { readBody } from '@wherry/client';
 import { byBytes } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
@@ -17,7 +18,7 @@ export function apiResources(context: Context, flags: ApiResourcesFlags): Promis
     throw new CommandError('--sort-by accepts only name or kind');
   }
   return withSession(context, flags, async ({ discovery }) => {
-    const shown = preferred(await discovery.all()).filter((resource) => isWanted(resource, flags));
+    const shown = preferred(await discovery.all()).filter((resource) => matchesFilters(resource, flags));
     shown.sort((a, b) =>
       sortBy === 'kind'
         ? byBytes(a.kind, b.kind)
@@ -58,7 +59,7 @@ function row(
   ];
 }
 
-/** Each type once, in the first version that the server names for its group. */
+/** Each resource once, in the first version that the server lists for its group, which is the preferred one. */
 function preferred(all: readonly DiscoveredResource[]): DiscoveredResource[] {
   const versions = new Map<string, DiscoveredResource>();
   for (const resource of all) {
@@ -68,7 +69,7 @@ function preferred(all: readonly DiscoveredResource[]): DiscoveredResource[] {
   return [...versions.values()];
 }
 
-function isWanted(resource: DiscoveredResource, flags: ApiResourcesFlags): boolean {
+function matchesFilters(resource: DiscoveredResource, flags: ApiResourcesFlags): boolean {
   if (flags.apiGroup !== undefined && resource.group !== flags.apiGroup) return false;
   if (flags.namespaced !== undefined && String(resource.namespaced) !== String(flags.namespaced)) return false;
   if (flags.verbs?.every((verb) => resource.verbs.includes(verb)) === false) return false;

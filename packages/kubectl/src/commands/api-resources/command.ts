@@ -12,19 +12,19 @@ export interface ApiResourcesFlags extends ConnectionFlags {
 }
 export const apiResourcesCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('api-resources'))
-    .description('List the types that the server knows')
-    .option('--api-group <group>', 'only of this group')
-    .option('--namespaced <boolean>', 'only those that live in namespaces, or with false those that do not')
-    .option('--verbs <verbs>', 'only those that can be used so, for example list,watch', collect)
-    .option('--categories <names>', 'only of these categories', collect)
+    .description('List the resource types that the server supports')
+    .option('--api-group <group>', 'only resources of this API group')
+    .option('--namespaced <boolean>', 'true for only namespaced resources, false for only cluster-scoped ones')
+    .option('--verbs <verbs>', 'only resources that support these verbs, for example list,watch', collect)
+    .option('--categories <names>', 'only resources in these categories', collect)
     .option('--sort-by <field>', 'name or kind')
     .option('-o, --output <format>', 'wide or name')
-    .option('--no-headers', 'leave the headings out')
+    .option('--no-headers', 'do not print headers')
     .action(async (flags: ApiResourcesFlags) => (await import('./api-resources.ts')).apiResources(context, flags));
 };
 
 export const apiVersionsCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('api-versions'))
-    .description('List the versions of the API that the server speaks')
+    .description('List the API versions that the server supports')
     .action(async (flags: ConnectionFlags) => (await import('./api-resources.ts')).apiVersions(context, flags));
 };

@@ -1,15 +1,16 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/apply/apply.go.
 import { type ApiObject, facts, isNotFound, labelsMatch, parseLabelSelector } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { type DryRun, dryRunOf } from '../../command-line/dry-run.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
-import { fieldValidationOf } from '../../command-line/validation.ts';
+import { type DryRun, parseDryRun } from '../../command-line/dry-run.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { type Placed, place, readManifests, scopeOf } from '../../objects/manifest-mapping.ts';
+import { type MappedObject, place, readManifests, scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ApplyFlags } from './command.ts';
-import { annotated, lastAppliedOf, withoutNullFields } from './last-applied.ts';
+import { lastAppliedOf, withLastApplied, withoutNullFields } from './last-applied.ts';
 import { applyServerSide } from './server-side.ts';
 import { threeWayPatch } from './three-way.ts';
 
@@ -23,28 +24,28 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
   checkServerSide(flags);
   const manifests = await readManifests(flags.filename, flags.recursive);
   const selector = flags.selector === undefined ? undefined : parseLabelSelector(flags.selector);
-  const wanted = manifests.filter(
+  const selected = manifests.filter(
     ({ object }) => selector === undefined || labelsMatch(selector, object.metadata?.labels),
   );
-  if (wanted.length === 0) throw new CommandError('no objects passed to apply');
+  if (selected.length === 0) throw new CommandError('no objects passed to apply');
   await withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
+    const errors = new ErrorReporter(context);
     const results: PrintedObject[] = [];
-    const asWhole = ['json', 'yaml'].includes(parseOutput(flags.output).kind) && wanted.length > 1;
-    for (const { object, source } of wanted) {
-      const placed = await problems.attempt(() => place(session, object, source));
-      if (placed === undefined) continue;
+    const printsAsList = ['json', 'yaml'].includes(parseOutput(flags.output).kind) && selected.length > 1;
+    for (const { object, source } of selected) {
+      const mapped = await errors.attempt(() => place(session, object, source));
+      if (mapped === undefined) continue;
       let stage = 'applying';
-      const applied = await problems.attempt(
+      const applied = await errors.attempt(
         () =>
-          send(context, session, placed, flags, (name) => {
+          applyOne(context, session, mapped, flags, (name) => {
             stage = name;
           }),
         () => `when ${stage} "${source}"`,
       );
       if (applied === undefined) continue;
-      if (asWhole) results.push({ resource: placed.resource, object: applied.object });
-      else await report(context, flags, placed.resource, applied.object, applied.done);
+      if (printsAsList) results.push({ resource: mapped.resource, object: applied.object });
+      else await report(context, flags, mapped.resource, applied.object, applied.done);
     }
     const format = parseOutput(flags.output);
     if (results.length > 0 && format.kind !== 'table')
@@ -56,7 +57,7 @@ function checkServerSide({ serverSide, forceConflicts, dryRun }: ApplyFlags): vo
   if (forceConflicts === true && serverSide !== true) {
     throw new CommandError('--force-conflicts only works with --server-side');
   }
-  if (serverSide === true && dryRunOf(dryRun) === 'client') {
+  if (serverSide === true && parseDryRun(dryRun) === 'client') {
     throw new CommandError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");
   }
 }
@@ -66,38 +67,38 @@ interface Applied {
   readonly done: 'created' | 'configured' | 'unchanged' | 'serverside-applied';
 }
 
-/** @param enter told what is tried next, for the message if it fails */
-async function send(
+/** @param setStage called before each request, so that an error message can name the stage that failed */
+async function applyOne(
   context: Context,
   session: Session,
-  placed: Placed,
+  mapped: MappedObject,
   flags: ApplyFlags,
-  enter: (stage: string) => void,
+  setStage: (stage: string) => void,
 ): Promise<Applied> {
-  const { resource, namespace } = placed;
-  const name = placed.object.metadata?.name;
+  const { resource, namespace } = mapped;
+  const name = mapped.object.metadata?.name;
   if (name === undefined) {
-    const prefix = placed.object.metadata?.generateName;
+    const prefix = mapped.object.metadata?.generateName;
     throw new CommandError(
       prefix === undefined ? 'resource name may not be empty' : `from ${prefix}: cannot use generate name with apply`,
     );
   }
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   if (flags.serverSide === true) {
-    enter('applying');
-    return { object: await sendServerSide(session, placed, flags), done: 'serverside-applied' };
+    setStage('applying');
+    return { object: await sendServerSide(session, mapped, flags), done: 'serverside-applied' };
   }
-  const object = annotated(placed.object);
+  const object = withLastApplied(mapped.object);
   const options = {
     ...scopeOf(namespace),
     dryRun: strategy === 'server',
     fieldManager: FIELD_MANAGER,
-    fieldValidation: fieldValidationOf(flags.validate),
+    fieldValidation: parseFieldValidation(flags.validate),
   };
-  const live = await currentOf(session, placed, name);
+  const live = await getLiveObject(session, mapped, name);
   if (live === undefined) {
     if (strategy === 'client') return { object, done: 'created' };
-    enter('creating');
+    setStage('creating');
     return { object: await session.client.create(resource, withoutNullFields(object), options), done: 'created' };
   }
   const last = lastAppliedOf(live);
@@ -106,40 +107,40 @@ async function send(
       `Warning: resource ${resource.resource}/${name} is missing the kubectl.kubernetes.io/last-applied-configuration annotation which is required by wherry apply. wherry apply should only be used on resources created declaratively by either wherry create --save-config or wherry apply. The missing annotation will be patched automatically.`,
     );
   }
-  enter('patching');
-  return patch(session, placed, { object, live, last: last ?? {}, name }, strategy, options);
+  setStage('patching');
+  return patch(session, mapped, { object, live, last: last ?? {}, name }, strategy, options);
 }
 
-function sendServerSide(session: Session, placed: Placed, flags: ApplyFlags): Promise<ApiObject> {
-  return applyServerSide(session, placed, {
+function sendServerSide(session: Session, mapped: MappedObject, flags: ApplyFlags): Promise<ApiObject> {
+  return applyServerSide(session, mapped, {
     fieldManager: flags.fieldManager ?? SERVER_SIDE_MANAGER,
-    before: FIELD_MANAGER,
+    clientSideManager: FIELD_MANAGER,
     force: flags.forceConflicts === true,
-    dryRun: dryRunOf(flags.dryRun) === 'server',
-    fieldValidation: fieldValidationOf(flags.validate),
+    dryRun: parseDryRun(flags.dryRun) === 'server',
+    fieldValidation: parseFieldValidation(flags.validate),
   });
 }
 
 async function patch(
   session: Session,
-  { resource }: Placed,
+  { resource }: MappedObject,
   { object, live, last, name }: { object: ApiObject; live: ApiObject; last: Json; name: string },
   strategy: DryRun,
   options: Parameters<Session['client']['patch']>[3],
 ): Promise<Applied> {
   const schema = facts.ofKind(resource.group, resource.version, resource.kind);
-  const difference = threeWayPatch(last, object as Json, live as Json, schema);
-  if (Object.keys(difference).length === 0) return { object: live, done: 'unchanged' };
+  const changes = threeWayPatch(last, object as Json, live as Json, schema);
+  if (Object.keys(changes).length === 0) return { object: live, done: 'unchanged' };
   if (strategy === 'client') return { object, done: 'configured' };
   const type = schema === undefined ? 'merge' : 'strategic';
-  const patched = await session.client.patch(resource, name, difference, { ...options, type });
-  const isSame = patched.metadata?.resourceVersion === live.metadata?.resourceVersion;
-  return { object: patched, done: isSame && strategy === 'none' ? 'unchanged' : 'configured' };
+  const patched = await session.client.patch(resource, name, changes, { ...options, type });
+  const isUnchanged = patched.metadata?.resourceVersion === live.metadata?.resourceVersion;
+  return { object: patched, done: isUnchanged && strategy === 'none' ? 'unchanged' : 'configured' };
 }
 
-async function currentOf(
+async function getLiveObject(
   session: Session,
-  { resource, namespace }: Placed,
+  { resource, namespace }: MappedObject,
   name: string,
 ): Promise<ApiObject | undefined> {
   try {

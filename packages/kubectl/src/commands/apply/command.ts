@@ -19,10 +19,10 @@ export interface ApplyFlags extends ConnectionFlags, FileFlags, WriteFlags {
 
 export const applyCommand: CommandDefinition = (parent, context) => {
   withWrite(withFiles(withConnectionFlags(parent.command('apply'))))
-    .description('Make the cluster be as the manifests say: creates what is missing, patches what differs')
-    .option('-l, --selector <labels>', 'only those of the manifests with these labels')
-    .option('--validate <strategy>', 'what becomes of unknown fields: strict, warn or ignore', 'strict')
-    .option('--server-side', 'let the server merge, and note who owns which fields')
-    .option('--force-conflicts', 'with --server-side: take fields from those who own them')
+    .description('Create or update objects from manifests')
+    .option('-l, --selector <labels>', 'apply only the objects that match this label selector')
+    .option('--validate <strategy>', 'how to treat unknown fields: strict, warn or ignore', 'strict')
+    .option('--server-side', 'use server-side apply, which tracks field ownership')
+    .option('--force-conflicts', 'with --server-side: take ownership of conflicting fields')
     .action(async (flags: ApplyFlags) => (await import('./apply.ts')).apply(context, flags));
 };

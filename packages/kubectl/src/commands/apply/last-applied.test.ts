@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { annotated, LAST_APPLIED, lastAppliedOf, withoutNullFields } from './last-applied.ts';
+import { LAST_APPLIED, lastAppliedOf, withLastApplied, withoutNullFields } from './last-applied.ts';
 
 it('notes a manifest byte for byte as kubectl does', () => {
   const manifest = {
@@ -8,11 +8,11 @@ it('notes a manifest byte for byte as kubectl does', () => {
     metadata: { namespace: 'default', name: 'a' },
     data: { b: '<&>' },
   };
-  const text = annotated(manifest).metadata?.annotations?.[LAST_APPLIED];
+  const text = withLastApplied(manifest).metadata?.annotations?.[LAST_APPLIED];
   expect(text).toBe(
     '{"apiVersion":"v1","data":{"b":"\\u003c\\u0026\\u003e"},"kind":"ConfigMap","metadata":{"annotations":{},"name":"a","namespace":"default"}}\n',
   );
-  expect(lastAppliedOf(annotated(annotated(manifest)))).toEqual({
+  expect(lastAppliedOf(withLastApplied(withLastApplied(manifest)))).toEqual({
     ...manifest,
     metadata: { ...manifest.metadata, annotations: {} },
   });
@@ -20,7 +20,7 @@ it('notes a manifest byte for byte as kubectl does', () => {
 
 it('creates an object without its null fields, but with an empty annotation', () => {
   const manifest = { metadata: { annotations: { a: null }, labels: { b: null } }, list: [{ c: null }, null] };
-  expect(withoutNullFields(annotated(manifest))).toEqual({
+  expect(withoutNullFields(withLastApplied(manifest))).toEqual({
     metadata: { annotations: { a: '', [LAST_APPLIED]: expect.stringContaining('"labels":{"b":null}') }, labels: {} },
     list: [{}, null],
   });

@@ -1,15 +1,16 @@
+// Upstream: k8s.io/kubectl/pkg/util/apply.go.
 import type { ApiObject } from '@wherry/api';
 import { goJson, parseJson } from '@wherry/formats';
 import { CommandError } from '../../errors/command-error.ts';
 
-/** kubectl's own, in kubectl's encoding: the two can take turns on one object. */
+/** The same annotation and encoding as kubectl's, so that both tools can apply the same object. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** The manifest with itself as annotation, for the next apply to see what has been dropped. */
-export function annotated(manifest: ApiObject): ApiObject {
-  const { [LAST_APPLIED]: _, ...given } = manifest.metadata?.annotations ?? {};
-  // An annotation without a value is empty; any other field without one is unset.
-  const annotations = Object.fromEntries(Object.entries(given).map(([key, value]) => [key, value ?? '']));
+/** Adds the last-applied annotation, from which the next apply learns which fields were removed. */
+export function withLastApplied(manifest: ApiObject): ApiObject {
+  const { [LAST_APPLIED]: _, ...declared } = manifest.metadata?.annotations ?? {};
+  // A null annotation means the empty string; any other null field is unset.
+  const annotations = Object.fromEntries(Object.entries(declared).map(([key, value]) => [key, value ?? '']));
   const plain = { ...manifest, metadata: { ...manifest.metadata, annotations } };
   const text = `${goJson(plain)}\n`;
   return { ...plain, metadata: { ...plain.metadata, annotations: { ...annotations, [LAST_APPLIED]: text } } };
@@ -23,13 +24,13 @@ export function withoutNullFields<T>(value: T): T {
   return Object.fromEntries(fields.map(([key, field]) => [key, withoutNullFields(field)])) as T;
 }
 
-/** @returns undefined when the object was never applied */
+/** The parsed annotation; undefined if the object was never applied. */
 export function lastAppliedOf(live: ApiObject): Readonly<Record<string, unknown>> | undefined {
   const text = live.metadata?.annotations?.[LAST_APPLIED];
   if (text === undefined) return undefined;
   try {
     return parseJson(text) as Readonly<Record<string, unknown>>;
   } catch (cause) {
-    throw new CommandError(`the annotation ${LAST_APPLIED} of ${live.metadata?.name} is no JSON`, { cause });
+    throw new CommandError(`the annotation ${LAST_APPLIED} of ${live.metadata?.name} is not valid JSON`, { cause });
   }
 }

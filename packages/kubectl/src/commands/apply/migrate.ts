@@ -1,18 +1,19 @@
+// Upstream: k8s.io/client-go/util/csaupgrade/upgrade.go, UpgradeManagedFieldsPatch.
 import type { ApiObject, ManagedFieldsEntry } from '@wherry/api';
 
 type Fields = { readonly [element: string]: Fields };
 
 /**
- * What was applied by the client, as applied by the server's manager: without this, nothing that a manifest states no
- * more would go. A JSON patch; undefined when there is nothing to take over.
+ * A JSON patch that transfers the client-side manager's fields to the server-side manager; undefined if there are none.
+ * Without it, server-side apply would not remove fields that were last set by client-side apply.
  */
-export function migrationPatch(live: ApiObject, from: string, to: string): readonly object[] | undefined {
+export function migrationPatch(live: ApiObject, fromManager: string, toManager: string): readonly object[] | undefined {
   const { managedFields = [], resourceVersion } = live.metadata ?? {};
-  const old = managedFields.find((entry) => isOf(entry, from, 'Update'));
+  const old = managedFields.find((entry) => matchesEntry(entry, fromManager, 'Update'));
   if (old === undefined) return undefined;
-  const present = managedFields.find((entry) => isOf(entry, to, 'Apply'));
+  const present = managedFields.find((entry) => matchesEntry(entry, toManager, 'Apply'));
   const fieldsV1 = union((present?.fieldsV1 ?? {}) as Fields, (old.fieldsV1 ?? {}) as Fields);
-  const merged = { ...old, ...present, manager: to, operation: 'Apply', fieldsV1 };
+  const merged = { ...old, ...present, manager: toManager, operation: 'Apply', fieldsV1 };
   const value = [...managedFields.filter((entry) => entry !== old && entry !== present), merged];
   return [
     { op: 'replace', path: '/metadata/managedFields', value },
@@ -20,23 +21,23 @@ export function migrationPatch(live: ApiObject, from: string, to: string): reado
   ];
 }
 
-function isOf(entry: ManagedFieldsEntry, manager: string, operation: string): boolean {
+function matchesEntry(entry: ManagedFieldsEntry, manager: string, operation: string): boolean {
   return entry.manager === manager && entry.operation === operation && (entry.subresource ?? '') === '';
 }
 
-/** The server puts it in order. */
+/** The union of two FieldsV1 sets. The server sorts the keys. */
 function union(left: Fields, right: Fields): Fields {
   const all: Record<string, Fields> = { ...left };
-  for (const [element, below] of Object.entries(right)) {
-    const mine = left[element];
-    all[element] = mine === undefined ? below : unionBelow(mine, below);
+  for (const [element, children] of Object.entries(right)) {
+    const existing = left[element];
+    all[element] = existing === undefined ? children : unionChildren(existing, children);
   }
   return all;
 }
 
-/** Nothing below a field means that the field itself is meant. */
-function unionBelow(left: Fields, right: Fields): Fields {
-  const whole = [left, right].some((fields) => Object.keys(fields).length === 0);
+/** An empty set means the field itself, which becomes the entry `.` once the field has children. */
+function unionChildren(left: Fields, right: Fields): Fields {
+  const includesSelf = [left, right].some((fields) => Object.keys(fields).length === 0);
   const all = union(left, right);
-  return whole && Object.keys(all).length > 0 ? { '.': {}, ...all } : all;
+  return includesSelf && Object.keys(all).length > 0 ? { '.': {}, ...all } : all;
 }

@@ -1,24 +1,24 @@
 import { type ApiObject, isConflict, isNotFound } from '@wherry/api';
 import { CommandError } from '../../errors/command-error.ts';
-import type { Placed } from '../../objects/manifest-mapping.ts';
+import type { MappedObject } from '../../objects/manifest-mapping.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import type { Session } from '../../session/session.ts';
 import { LAST_APPLIED } from './last-applied.ts';
 import { migrationPatch } from './migrate.ts';
 
-export interface ServerSide {
+export interface ServerSideOptions {
   readonly fieldManager: string;
-  /** Manager of what was applied by the client before. */
-  readonly before: string;
+  /** The field manager of client-side apply, whose fields are migrated first. */
+  readonly clientSideManager: string;
   readonly force: boolean;
   readonly dryRun: boolean;
   readonly fieldValidation: 'Strict' | 'Warn' | 'Ignore';
 }
 
-/** A take-over from client-side apply that somebody interferes with is tried again as often. */
+/** Attempts at the migration when it conflicts with another writer. */
 const MIGRATIONS_MAX = 5;
 
-const help = `Please review the fields above--they currently have other managers. Here
+const conflictHelp = `Please review the fields above--they currently have other managers. Here
 are the ways you can resolve this warning:
 * If you intend to manage all of these fields, please re-run the apply
   command with the \`--force-conflicts\` flag.
@@ -29,25 +29,33 @@ are the ways you can resolve this warning:
   value; in this case, you'll become the manager if the other manager(s)
   stop managing the field (remove it from their configuration).`;
 
-export async function applyServerSide(session: Session, placed: Placed, how: ServerSide): Promise<ApiObject> {
-  const { resource, namespace, object } = placed;
-  const { before, ...options } = how;
-  if (!how.dryRun) await migrate(session, placed, before, how.fieldManager);
+export async function applyServerSide(
+  session: Session,
+  mapped: MappedObject,
+  settings: ServerSideOptions,
+): Promise<ApiObject> {
+  const { resource, namespace, object } = mapped;
+  const { clientSideManager, ...options } = settings;
+  if (!settings.dryRun) await migrate(session, mapped, clientSideManager, settings.fieldManager);
   try {
     return await session.client.apply(resource, object, { ...scopeOf(namespace), ...options });
   } catch (error) {
-    throw isConflict(error) ? new CommandError(`${(error as Error).message}\n${help}`, { cause: error }) : error;
+    throw isConflict(error)
+      ? new CommandError(`${(error as Error).message}\n${conflictHelp}`, { cause: error })
+      : error;
   }
 }
 
-async function migrate(session: Session, placed: Placed, from: string, to: string): Promise<void> {
-  const { resource, namespace, object } = placed;
+async function migrate(session: Session, mapped: MappedObject, fromManager: string, toManager: string): Promise<void> {
+  const { resource, namespace, object } = mapped;
   const name = object.metadata?.name ?? '';
   for (let attempt = 0; attempt < MIGRATIONS_MAX; attempt += 1) {
     try {
       const live = await session.client.get(resource, name, scopeOf(namespace));
       const patch =
-        live.metadata?.annotations?.[LAST_APPLIED] === undefined ? undefined : migrationPatch(live, from, to);
+        live.metadata?.annotations?.[LAST_APPLIED] === undefined
+          ? undefined
+          : migrationPatch(live, fromManager, toManager);
       if (patch !== undefined)
         await session.client.patch(resource, name, patch, { ...scopeOf(namespace), type: 'json' });
       return;

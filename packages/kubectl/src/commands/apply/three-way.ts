@@ -1,5 +1,6 @@
-// The patch that client-side apply sends: what the manifest adds and changes against the live object, and what it has
-// dropped since it was last applied. Everything else in the live object belongs to others and stays.
+// The patch of client-side apply: what the manifest adds or changes relative to the live object, and what it has
+// removed since it was last applied. All other live fields are left alone.
+// Upstream: k8s.io/apimachinery/pkg/util/strategicpatch/patch.go, CreateThreeWayMergePatch.
 
 import type { SchemaNode } from '@wherry/api';
 import { isObject, jsonEqual, ownValue, setOwn } from '@wherry/formats';
@@ -8,8 +9,8 @@ type Json = unknown;
 type JsonObject = Readonly<Record<string, Json>>;
 
 /**
- * @param schema the kind's field facts, which say how lists merge; undefined (a custom resource): lists are replaced
- * @returns a strategic merge patch (a merge patch without schema); empty when nothing is to be done
+ * @param schema says how lists merge; undefined for a custom resource, whose lists are replaced
+ * @returns a strategic merge patch, or a JSON merge patch without a schema; empty if nothing changes
  */
 export function threeWayPatch(
   lastApplied: JsonObject,
@@ -22,16 +23,16 @@ export function threeWayPatch(
 
 function diffObjects(
   last: JsonObject,
-  wanted: JsonObject,
+  desired: JsonObject,
   live: JsonObject,
   schema: SchemaNode | undefined,
 ): JsonObject {
   const patch: Record<string, Json> = {};
   for (const key of Object.keys(last)) {
-    if (!Object.hasOwn(wanted, key) && Object.hasOwn(live, key)) setOwn(patch, key, null);
+    if (!Object.hasOwn(desired, key) && Object.hasOwn(live, key)) setOwn(patch, key, null);
   }
-  for (const [key, value] of Object.entries(wanted)) {
-    const field = childOf(schema, key);
+  for (const [key, value] of Object.entries(desired)) {
+    const field = lookUpPatchMeta(schema, key);
     const current = ownValue(live, key);
     if (field?.merges === true && field.mergeKey === undefined && Array.isArray(value) && Array.isArray(current)) {
       Object.assign(patch, diffSets(key, ownValue(last, key), value, current));
@@ -46,30 +47,30 @@ function diffObjects(
   return patch;
 }
 
-/** What to send for one value; undefined when the live one is as wanted. */
-function diffValue(last: Json, wanted: Json, live: Json, child: Child | undefined): Json | undefined {
-  if (isObject(wanted) && isObject(live)) {
-    const patch = diffObjects(isObject(last) ? last : {}, wanted, live, child?.schema);
+/** The patch for one value; undefined if the live value already matches. */
+function diffValue(last: Json, desired: Json, live: Json, meta: PatchMeta | undefined): Json | undefined {
+  if (isObject(desired) && isObject(live)) {
+    const patch = diffObjects(isObject(last) ? last : {}, desired, live, meta?.schema);
     return Object.keys(patch).length === 0 ? undefined : patch;
   }
-  if (Array.isArray(wanted) && Array.isArray(live) && child?.merges === true && child.mergeKey !== undefined) {
-    return diffKeyed(Array.isArray(last) ? last : [], wanted, live, child.schema, child.mergeKey);
+  if (Array.isArray(desired) && Array.isArray(live) && meta?.merges === true && meta.mergeKey !== undefined) {
+    return diffKeyed(Array.isArray(last) ? last : [], desired, live, meta.schema, meta.mergeKey);
   }
-  return jsonEqual(wanted, live) ? undefined : wanted;
+  return jsonEqual(desired, live) ? undefined : desired;
 }
 
-/** Lists of objects with a merge key: items are patched by key, dropped ones deleted. */
+/** Lists with a merge key: items are patched by key, and removed items get a delete directive. */
 function diffKeyed(
   last: readonly Json[],
-  wanted: readonly Json[],
+  desired: readonly Json[],
   live: readonly Json[],
   schema: SchemaNode | undefined,
   key: string,
 ): Json | undefined {
   const byKey = (items: readonly Json[]) => new Map(items.filter(isObject).map((item) => [item[key], item] as const));
-  const [lastItems, wantedItems, liveItems] = [byKey(last), byKey(wanted), byKey(live)];
+  const [lastItems, desiredItems, liveItems] = [byKey(last), byKey(desired), byKey(live)];
   const changes: Json[] = [];
-  for (const [id, item] of wantedItems) {
+  for (const [id, item] of desiredItems) {
     const current = liveItems.get(id);
     if (current === undefined) changes.push(item);
     else {
@@ -78,31 +79,31 @@ function diffKeyed(
     }
   }
   for (const id of lastItems.keys()) {
-    if (!wantedItems.has(id) && liveItems.has(id)) changes.push({ $patch: 'delete', [key]: id });
+    if (!desiredItems.has(id) && liveItems.has(id)) changes.push({ $patch: 'delete', [key]: id });
   }
   return changes.length === 0 ? undefined : changes;
 }
 
-/** Lists of plain values that merge as sets (finalizers): additions, and a directive for what was dropped. */
-function diffSets(key: string, last: Json, wanted: readonly Json[], live: readonly Json[]): JsonObject {
-  const added = wanted.filter((value) => !live.includes(value));
+/** Lists of primitives that merge as sets, such as finalizers: the additions, and a directive for the removals. */
+function diffSets(key: string, last: Json, desired: readonly Json[], live: readonly Json[]): JsonObject {
+  const added = desired.filter((value) => !live.includes(value));
   const before: readonly Json[] = Array.isArray(last) ? last : [];
-  const dropped = before.filter((value) => !wanted.includes(value) && live.includes(value));
+  const dropped = before.filter((value) => !desired.includes(value) && live.includes(value));
   return {
     ...(added.length === 0 ? {} : { [key]: added }),
     ...(dropped.length === 0 ? {} : { [`$deleteFromPrimitiveList/${key}`]: dropped }),
   };
 }
 
-interface Child {
+interface PatchMeta {
   readonly schema: SchemaNode | undefined;
   readonly merges: boolean;
   readonly mergeKey: string | undefined;
   readonly retainKeys: boolean;
 }
 
-/** The facts of a field: of a list, the schema of its items. */
-function childOf(schema: SchemaNode | undefined, key: string): Child | undefined {
+/** A field's patch strategy and schema. For a list, the schema is that of its items. */
+function lookUpPatchMeta(schema: SchemaNode | undefined, key: string): PatchMeta | undefined {
   if (schema?.type === 'map') return { schema: schema.values, merges: false, mergeKey: undefined, retainKeys: false };
   const field = schema?.type === 'object' ? schema.fields.get(key) : undefined;
   if (field === undefined) return undefined;

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/auth/cani.go and whoami.go.
 import type {
   ApiObject,
   Resource,
@@ -16,63 +17,67 @@ import type { DiscoveredResource } from '../../session/discovery.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { CanIFlags, WhoAmIFlags } from './command.ts';
 
-function review<T extends ApiObject>(resource: string, kind: string, group = 'authorization.k8s.io'): Resource<T> {
+function reviewResource<T extends ApiObject>(
+  resource: string,
+  kind: string,
+  group = 'authorization.k8s.io',
+): Resource<T> {
   return { group, version: 'v1', resource, kind, namespaced: false };
 }
 
-export function canI(context: Context, words: readonly string[], flags: CanIFlags): Promise<void> {
+export function canI(context: Context, args: readonly string[], flags: CanIFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
     if (flags.list === true) return listRules(context, session, flags);
-    const [verb, what, name, ...more] = words;
-    if (verb === undefined || what === undefined || more.length > 0) {
+    const [verb, resourceArg, name, ...more] = args;
+    if (verb === undefined || resourceArg === undefined || more.length > 0) {
       throw new CommandError(
         "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'wherry auth can-i -h' for help and examples.",
       );
     }
-    const spec = what.startsWith('/')
-      ? { nonResourceAttributes: { verb, path: what } }
-      : { resourceAttributes: await attributesOf(context, session, verb, what, name, flags) };
-    const question: SelfSubjectAccessReview = { spec };
+    const spec = resourceArg.startsWith('/')
+      ? { nonResourceAttributes: { verb, path: resourceArg } }
+      : { resourceAttributes: await resourceAttributes(context, session, verb, resourceArg, name, flags) };
+    const request: SelfSubjectAccessReview = { spec };
     const { status } = await session.client.create(
-      review<SelfSubjectAccessReview>('selfsubjectaccessreviews', 'SelfSubjectAccessReview'),
-      question,
+      reviewResource<SelfSubjectAccessReview>('selfsubjectaccessreviews', 'SelfSubjectAccessReview'),
+      request,
     );
     const reason = status?.reason === undefined || status.reason === '' ? '' : ` - ${status.reason}`;
-    const trouble = status?.evaluationError === undefined ? '' : ` - ${status.evaluationError}`;
-    if (flags.quiet !== true) context.terminal.out(status?.allowed === true ? 'yes' : `no${reason}${trouble}`);
+    const evaluationError = status?.evaluationError === undefined ? '' : ` - ${status.evaluationError}`;
+    if (flags.quiet !== true) context.terminal.out(status?.allowed === true ? 'yes' : `no${reason}${evaluationError}`);
     if (status?.allowed !== true) process.exitCode = 1;
   });
 }
 
-async function attributesOf(
+async function resourceAttributes(
   context: Context,
   session: Session,
   verb: string,
-  what: string,
-  nameWord: string | undefined,
+  resourceArg: string,
+  nameArg: string | undefined,
   flags: CanIFlags,
 ) {
-  const [type = '', slashName] = what.split('/');
-  const name = nameWord ?? slashName;
-  const found = await typeOf(context, session, type);
+  const [type = '', slashName] = resourceArg.split('/');
+  const name = nameArg ?? slashName;
+  const found = await findResource(context, session, type);
   if (flags.allNamespaces !== true && found?.namespaced === false && flags.quiet !== true) {
     context.terminal.err(
       `Warning: resource '${found.resource}' is not namespace scoped${found.group === '' ? '' : ` in group '${found.group}'`}\n`,
     );
   }
-  const isEverywhere = flags.allNamespaces === true;
+  const allNamespaces = flags.allNamespaces === true;
   return {
     verb,
     group: found?.group ?? (type === '*' ? '*' : ''),
     resource: found?.resource ?? type,
-    ...(isEverywhere ? {} : { namespace: session.namespace }),
+    ...(allNamespaces ? {} : { namespace: session.namespace }),
     ...(name === undefined ? {} : { name }),
     ...(flags.subresource === undefined ? {} : { subresource: flags.subresource }),
   };
 }
 
-/** A type that the server does not know may be asked for nevertheless: rules may name it. */
-async function typeOf(context: Context, session: Session, type: string): Promise<DiscoveredResource | undefined> {
+/** An unknown resource type is only a warning, because RBAC rules may still name it. */
+async function findResource(context: Context, session: Session, type: string): Promise<DiscoveredResource | undefined> {
   if (type === '*') return undefined;
   try {
     return await session.discovery.find(type);
@@ -84,10 +89,10 @@ async function typeOf(context: Context, session: Session, type: string): Promise
 }
 
 async function listRules(context: Context, session: Session, flags: CanIFlags): Promise<void> {
-  const question: SelfSubjectRulesReview = { spec: { namespace: session.namespace } };
+  const request: SelfSubjectRulesReview = { spec: { namespace: session.namespace } };
   const { status } = await session.client.create(
-    review<SelfSubjectRulesReview>('selfsubjectrulesreviews', 'SelfSubjectRulesReview'),
-    question,
+    reviewResource<SelfSubjectRulesReview>('selfsubjectrulesreviews', 'SelfSubjectRulesReview'),
+    request,
   );
   const rows = ruleRows([...(status?.resourceRules ?? []), ...(status?.nonResourceRules ?? [])]);
   const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
@@ -99,11 +104,11 @@ async function listRules(context: Context, session: Session, flags: CanIFlags): 
 
 export function whoAmI(context: Context, flags: WhoAmIFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    const answer = await ask(session);
+    const response = await createSelfSubjectReview(session);
     const format = parseOutput(flags.output);
-    if (format.kind === 'json') return context.terminal.out(goJson(answer, 4));
-    if (format.kind === 'yaml') return context.terminal.write(toYaml(answer));
-    const { username = '', uid = '', groups = [], extra = {} } = answer.status?.userInfo ?? {};
+    if (format.kind === 'json') return context.terminal.out(goJson(response, 4));
+    if (format.kind === 'yaml') return context.terminal.write(toYaml(response));
+    const { username = '', uid = '', groups = [], extra = {} } = response.status?.userInfo ?? {};
     const rows = [
       ['ATTRIBUTE', 'VALUE'],
       ['Username', username],
@@ -115,9 +120,9 @@ export function whoAmI(context: Context, flags: WhoAmIFlags): Promise<void> {
   });
 }
 
-async function ask(session: Session): Promise<SelfSubjectReview> {
+async function createSelfSubjectReview(session: Session): Promise<SelfSubjectReview> {
   try {
-    const type = review<SelfSubjectReview>('selfsubjectreviews', 'SelfSubjectReview', 'authentication.k8s.io');
+    const type = reviewResource<SelfSubjectReview>('selfsubjectreviews', 'SelfSubjectReview', 'authentication.k8s.io');
     return await session.client.create(type, {});
   } catch (error) {
     if (isServerError(error) && error.status?.reason === 'NotFound') {

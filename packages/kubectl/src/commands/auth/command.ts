@@ -13,19 +13,19 @@ export interface WhoAmIFlags extends ConnectionFlags {
 }
 
 export const authCommand: CommandDefinition = (parent, context) => {
-  const auth = parent.command('auth').description('Ask who you are and what you may do');
-  const work = () => import('./auth.ts');
+  const auth = parent.command('auth').description('Inspect your identity and permissions');
+  const load = () => import('./auth.ts');
   withConnectionFlags(auth.command('can-i'))
-    .description('May I do this? wherry auth can-i create pods, can-i get /healthz, can-i --list')
-    .argument('[words...]', 'verb, then a type, type/name or a path')
+    .description('Check whether an action is allowed: wherry auth can-i create pods, can-i get /healthz, can-i --list')
+    .argument('[args...]', 'verb, then a type, type/name or a path')
     .option('-A, --all-namespaces', 'in all namespaces')
-    .option('-q, --quiet', 'only the exit code: 0 is yes, 1 is no')
-    .option('--list', 'all that is allowed')
+    .option('-q, --quiet', 'print nothing; the exit code tells: 0 is yes, 1 is no')
+    .option('--list', 'list all allowed actions')
     .option('--subresource <name>', 'for example log or scale')
-    .option('--no-headers', 'leave the headings out')
-    .action(async (words: readonly string[], flags: CanIFlags) => (await work()).canI(context, words, flags));
+    .option('--no-headers', 'do not print headers')
+    .action(async (args: readonly string[], flags: CanIFlags) => (await load()).canI(context, args, flags));
   withConnectionFlags(auth.command('whoami'))
-    .description('Show the user that the server takes you for')
+    .description('Show the user that you are authenticated as')
     .option('-o, --output <format>', 'json or yaml')
-    .action(async (flags: WhoAmIFlags) => (await work()).whoAmI(context, flags));
+    .action(async (flags: WhoAmIFlags) => (await load()).whoAmI(context, flags));
 };

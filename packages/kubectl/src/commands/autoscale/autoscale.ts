@@ -1,25 +1,26 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/autoscale/autoscale.go.
 import type { ApiObject } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
-import { fetchTarget, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets } from '../../objects/targets.ts';
 import { withSession } from '../../session/session.ts';
-import { wholeNumber } from '../create/generators.ts';
+import { parseInteger } from '../create/generators.ts';
 import type { AutoscaleFlags } from './command.ts';
 
 export function autoscale(context: Context, args: readonly string[], flags: AutoscaleFlags): Promise<void> {
-  const [min, max] = [wholeNumber('--min', flags.min ?? '-1'), wholeNumber('--max', flags.max)];
+  const [min, max] = [parseInteger('--min', flags.min ?? '-1'), parseInteger('--max', flags.max)];
   if (max < 1) throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
   if (max < min)
     throw new CommandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   return withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
+    const errors = new ErrorReporter(context);
     const resource = await session.discovery.find('horizontalpodautoscalers');
-    for (const target of await targetsOf(session, args, flags)) {
-      await problems.attempt(async () => {
+    for (const target of await resolveTargets(session, args, flags)) {
+      await errors.attempt(async () => {
         const { apiVersion, kind } = await fetchTarget(session, target);
         const autoscaler = {
           apiVersion: 'autoscaling/v2',
@@ -31,13 +32,13 @@ export function autoscale(context: Context, args: readonly string[], flags: Auto
             maxReplicas: max,
             ...(flags.cpuPercent === undefined
               ? {}
-              : { metrics: [cpuMetric(wholeNumber('--cpu-percent', flags.cpuPercent))] }),
+              : { metrics: [cpuMetric(parseInteger('--cpu-percent', flags.cpuPercent))] }),
           },
         } as ApiObject;
         const options = { namespace: target.namespace ?? session.namespace, dryRun: strategy === 'server' };
-        const made =
+        const created =
           strategy === 'client' ? autoscaler : await session.client.create<ApiObject>(resource, autoscaler, options);
-        await report(context, flags, resource, made, 'autoscaled');
+        await report(context, flags, resource, created, 'autoscaled');
       });
     }
   });

@@ -1,21 +1,22 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/certificates/certificates.go.
 import { type CertificateSigningRequest, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import type { ConnectionFlags } from '../../command-line/flags.ts';
 import { withSession } from '../../session/session.ts';
 
-const words = {
+const decisions = {
   approve: { type: 'Approved', reason: 'KubectlApprove', done: 'approved' },
   deny: { type: 'Denied', reason: 'KubectlDeny', done: 'denied' },
 } as const;
 
-/** Decides on requests one after another, with kubectl's condition and answer. */
+/** Approves or denies each request, with kubectl's condition and output. */
 export async function decide(
   context: Context,
   verb: 'approve' | 'deny',
   names: readonly string[],
   flags: ConnectionFlags,
 ): Promise<void> {
-  const { type, reason, done } = words[verb];
+  const { type, reason, done } = decisions[verb];
   const { signal } = context;
   await withSession(context, flags, async ({ client }) => {
     for (const text of names) {

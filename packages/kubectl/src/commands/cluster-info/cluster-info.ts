@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo.go.
 import { resources, type Service } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import type { ConnectionFlags } from '../../command-line/flags.ts';
@@ -11,21 +12,21 @@ export function clusterInfo(context: Context, flags: ConnectionFlags): Promise<v
     });
     context.terminal.out(`Kubernetes control plane is running at ${connection.server}`);
     for (const service of items) {
-      context.terminal.out(`${titleOf(service)} is running at ${addressOf(connection.server, service)}`);
+      context.terminal.out(`${serviceTitle(service)} is running at ${serviceUrl(connection.server, service)}`);
     }
   });
 }
 
-function titleOf({ metadata }: Service): string {
+function serviceTitle({ metadata }: Service): string {
   return metadata?.labels?.['kubernetes.io/name'] ?? metadata?.name ?? '';
 }
 
-/** Its load balancer's address, or the way to it through the API server. */
-function addressOf(server: string, { metadata, spec, status }: Service): string {
+/** The Service's load balancer address, or else its proxy URL on the API server. */
+function serviceUrl(server: string, { metadata, spec, status }: Service): string {
   const [ingress] = status?.loadBalancer?.ingress ?? [];
   const [port] = spec?.ports ?? [];
   if (ingress !== undefined) {
-    return (spec?.ports ?? []).map((one) => `http://${ingress.ip ?? ingress.hostname}:${one.port}`).join(' ');
+    return (spec?.ports ?? []).map(({ port }) => `http://${ingress.ip ?? ingress.hostname}:${port}`).join(' ');
   }
   const scheme = port?.name === 'https' || port?.port === 443 ? 'https:' : '';
   const name = `${scheme}${metadata?.name}${port?.name === undefined ? '' : `:${port.name}`}`;

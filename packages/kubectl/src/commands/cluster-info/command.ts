@@ -3,6 +3,6 @@ import { type ConnectionFlags, withConnectionFlags } from '../../command-line/fl
 
 export const clusterInfoCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('cluster-info'))
-    .description('Show where the control plane and its services are')
+    .description('Show the addresses of the control plane and cluster services')
     .action(async (flags: ConnectionFlags) => (await import('./cluster-info.ts')).clusterInfo(context, flags));
 };

@@ -3,7 +3,7 @@ import type { CommandDefinition } from '../../command-line/context.ts';
 export const completionCommand: CommandDefinition = (parent, context) => {
   parent
     .command('completion')
-    .description('Print a script that completes commands in your shell: source <(wherry completion bash)')
+    .description('Print a shell completion script: source <(wherry completion bash)')
     .argument('<shell>', 'bash or zsh')
     .action(async (shell: string) => {
       const { completionScript } = await import('./completion.ts');

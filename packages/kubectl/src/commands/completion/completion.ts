@@ -1,51 +1,51 @@
 import type { Command } from 'commander';
 import { CommandError } from '../../errors/command-error.ts';
 
-/** A command as the script knows it: by the words that lead to it. */
-interface Known {
+/** What the script needs to know about one command, identified by its path such as `rollout status`. */
+interface CommandInfo {
   readonly path: string;
   readonly commands: readonly string[];
   readonly flags: readonly string[];
-  /** Flags that take the next word as their value. */
-  readonly valued: readonly string[];
-  /** What its words name: `type` is a type and then names of it, `target` a pod. */
-  readonly words: 'type' | 'target' | 'none';
+  /** Flags that take the next argument as their value. */
+  readonly valueFlags: readonly string[];
+  /** What its arguments are: `type` is a resource type followed by names, `target` is a pod. */
+  readonly argumentKind: 'type' | 'target' | 'none';
 }
 
-/** The script for a shell, made from the commands that there are. @throws CommandError for an unknown shell */
+/** Generates the completion script from the registered commands. @throws CommandError for an unknown shell */
 export function completionScript(program: Command, shell: string): string {
   if (shell !== 'bash' && shell !== 'zsh') throw new CommandError(`Unsupported shell type "${shell}".`);
-  const known = knownCommands(program, '');
-  const bash = bashScript(known);
+  const infos = describeCommands(program, '');
+  const bash = bashScript(infos);
   return shell === 'bash'
     ? bash
     : `autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n${bash}`;
 }
 
-export function knownCommands(command: Command, path: string): readonly Known[] {
+export function describeCommands(command: Command, path: string): readonly CommandInfo[] {
   const children = command.commands;
   const [first] = command.registeredArguments;
   const visible = command.options.filter(({ hidden }) => !hidden);
-  const own: Known = {
+  const self: CommandInfo = {
     path,
     commands: children.map((child) => child.name()),
     flags: [...visible.flatMap(({ short, long }) => [long, short]), '--help'].filter(
       (flag) => flag !== undefined && flag !== null,
     ),
-    valued: visible
+    valueFlags: visible
       .filter(({ required }) => required)
       .flatMap(({ short, long }) => [long, short])
       .filter((flag) => flag !== undefined && flag !== null),
-    words: first?.name() === 'type' ? 'type' : first?.name() === 'target' ? 'target' : 'none',
+    argumentKind: first?.name() === 'type' ? 'type' : first?.name() === 'target' ? 'target' : 'none',
   };
-  return [own, ...children.flatMap((child) => knownCommands(child, `${path} ${child.name()}`.trim()))];
+  return [self, ...children.flatMap((child) => describeCommands(child, `${path} ${child.name()}`.trim()))];
 }
 
-function bashScript(known: readonly Known[]): string {
-  const cases = (value: (one: Known) => string): string =>
-    known
-      .filter((one) => value(one) !== '')
-      .map((one) => `    '${one.path}') echo '${value(one)}' ;;`)
+function bashScript(infos: readonly CommandInfo[]): string {
+  const cases = (value: (info: CommandInfo) => string): string =>
+    infos
+      .filter((info) => value(info) !== '')
+      .map((info) => `    '${info.path}') echo '${value(info)}' ;;`)
       .join('\n');
   return `# wherry's completion, made by "wherry completion"
 __wherry_commands() {
@@ -60,12 +60,12 @@ ${cases(({ flags }) => flags.join(' '))}
 }
 __wherry_valued() {
   case "$1" in
-${cases(({ valued }) => valued.join(' '))}
+${cases(({ valueFlags }) => valueFlags.join(' '))}
   esac
 }
 __wherry_kind() {
   case "$1" in
-${cases(({ words }) => (words === 'none' ? '' : words))}
+${cases(({ argumentKind }) => (argumentKind === 'none' ? '' : argumentKind))}
   esac
 }
 __wherry_complete() {

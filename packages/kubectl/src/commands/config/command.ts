@@ -20,54 +20,52 @@ export interface SetContextFlags extends ConfigFlags {
 }
 
 export const configCommand: CommandDefinition = (parent, context) => {
-  const config = parent
-    .command('config')
-    .description('Show and change the kubeconfig: which cluster, user and namespace are meant');
-  const work = () => import('./config.ts');
+  const config = parent.command('config').description('View and modify the kubeconfig');
+  const load = () => import('./config.ts');
   const define = (usage: string, description: string) =>
     config
       .command(usage)
       .description(description)
       .option(
         '--kubeconfig <file>',
-        'kubeconfig to use (default: $KUBECONFIG, else the cluster $WHERRY_CLUSTER or "default" of this machine)',
+        'kubeconfig to use (default: $KUBECONFIG, else that of the local cluster $WHERRY_CLUSTER or "default")',
       );
-  define('view', 'Print the kubeconfig, without keys')
-    .option('--minify', 'only the current context and what it names')
-    .option('--raw', 'with keys')
+  define('view', 'Print the kubeconfig, with credentials redacted')
+    .option('--minify', 'only the current context, its cluster and its user')
+    .option('--raw', 'include credentials')
     .option('-o, --output <format>', 'yaml or json', 'yaml')
-    .action(async (flags: ViewFlags) => (await work()).view(context, flags));
+    .action(async (flags: ViewFlags) => (await load()).view(context, flags));
   define('current-context', 'Print the name of the current context').action(async (flags: ConfigFlags) =>
-    (await work()).currentContext(context, flags),
+    (await load()).currentContext(context, flags),
   );
   define('get-contexts [names...]', 'List contexts')
     .option('-o, --output <format>', 'name')
-    .option('--no-headers', 'leave the headings out')
+    .option('--no-headers', 'do not print headers')
     .action(async (names: readonly string[], flags: GetContextsFlags) =>
-      (await work()).getContexts(context, names, flags),
+      (await load()).getContexts(context, names, flags),
     );
-  define('use-context <name>', 'Make a context the current one')
+  define('use-context <name>', 'Set the current context')
     .alias('use')
-    .action(async (name: string, flags: ConfigFlags) => (await work()).useContext(context, name, flags));
-  define('set-context [name]', 'Change a context, or make one: wherry config set-context --current --namespace=web')
-    .option('--current', 'the current context')
-    .option('-n, --namespace <name>', 'its namespace')
-    .option('--cluster <name>', 'its cluster')
-    .option('--user <name>', 'its user')
+    .action(async (name: string, flags: ConfigFlags) => (await load()).useContext(context, name, flags));
+  define('set-context [name]', 'Modify or create a context: wherry config set-context --current --namespace=web')
+    .option('--current', 'modify the current context')
+    .option('-n, --namespace <name>', 'namespace of the context')
+    .option('--cluster <name>', 'cluster of the context')
+    .option('--user <name>', 'user of the context')
     .action(async (name: string | undefined, flags: SetContextFlags) =>
-      (await work()).setContext(context, name, flags),
+      (await load()).setContext(context, name, flags),
     );
-  define('rename-context <name> <new-name>', 'Give a context another name').action(
+  define('rename-context <name> <new-name>', 'Rename a context').action(
     async (name: string, newName: string, flags: ConfigFlags) =>
-      (await work()).renameContext(context, name, newName, flags),
+      (await load()).renameContext(context, name, newName, flags),
   );
-  define('delete-context <name>', 'Forget a context').action(async (name: string, flags: ConfigFlags) =>
-    (await work()).deleteContext(context, name, flags),
+  define('delete-context <name>', 'Delete a context').action(async (name: string, flags: ConfigFlags) =>
+    (await load()).deleteContext(context, name, flags),
   );
   define('get-clusters', 'List clusters').action(async (flags: ConfigFlags) =>
-    (await work()).getNames(context, 'clusters', flags),
+    (await load()).getNames(context, 'clusters', flags),
   );
   define('get-users', 'List users').action(async (flags: ConfigFlags) =>
-    (await work()).getNames(context, 'users', flags),
+    (await load()).getNames(context, 'users', flags),
   );
 };

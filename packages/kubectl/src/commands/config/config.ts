@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/config/config.go and its subcommands.
 import { byBytes, goJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -37,7 +38,7 @@ export function currentContext(context: Context, flags: ConfigFlags): void {
 export function getContexts(context: Context, names: readonly string[], flags: GetContextsFlags): void {
   const { file } = open(context, flags);
   const all = file.contexts ?? [];
-  const missing = names.find((name) => !all.some((one) => one.name === name));
+  const missing = names.find((name) => !all.some((entry) => entry.name === name));
   if (missing !== undefined) throw new CommandError(`context ${missing} not found`);
   const shown = all
     .filter(({ name }) => names.length === 0 || names.includes(name))
@@ -58,26 +59,26 @@ export function getContexts(context: Context, names: readonly string[], flags: G
   for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) context.terminal.out(line);
 }
 
-export function getNames(context: Context, what: 'clusters' | 'users', flags: ConfigFlags): void {
-  const entries = open(context, flags).file[what] ?? [];
+export function getNames(context: Context, section: 'clusters' | 'users', flags: ConfigFlags): void {
+  const entries = open(context, flags).file[section] ?? [];
   context.terminal.out('NAME');
   for (const { name } of [...entries].sort((a, b) => byBytes(a.name, b.name))) context.terminal.out(name);
 }
 
 export function useContext(context: Context, name: string, flags: ConfigFlags): void {
   const { path, file } = open(context, flags);
-  if (file.contexts?.some((one) => one.name === name) !== true) {
+  if (file.contexts?.some((entry) => entry.name === name) !== true) {
     throw new CommandError(`no context exists with the name: "${name}"`);
   }
   writeKubeconfigFile(path, { ...file, 'current-context': name });
   context.terminal.out(`Switched to context "${name}".`);
 }
 
-export function setContext(context: Context, given: string | undefined, flags: SetContextFlags): void {
+export function setContext(context: Context, nameArg: string | undefined, flags: SetContextFlags): void {
   const { path, file } = open(context, flags);
-  if (flags.current === true && given !== undefined)
+  if (flags.current === true && nameArg !== undefined)
     throw new CommandError('you cannot specify both a context name and --current');
-  const name = flags.current === true ? file['current-context'] : given;
+  const name = flags.current === true ? file['current-context'] : nameArg;
   if (name === undefined || name === '') {
     throw new CommandError(
       flags.current === true ? 'no current context is set' : 'you must specify a non-empty context name or --current',
@@ -90,22 +91,22 @@ export function setContext(context: Context, given: string | undefined, flags: S
     ...(user === undefined ? {} : { user }),
   };
   const all = file.contexts ?? [];
-  const isKnown = all.some((one) => one.name === name);
+  const exists = all.some((entry) => entry.name === name);
   const change = (entry: ContextEntry): ContextEntry => ({ ...entry, context: { ...entry.context, ...changes } });
-  const contexts = isKnown
+  const contexts = exists
     ? all.map((entry) => (entry.name === name ? change(entry) : entry))
     : [...all, change({ name, context: {} })];
   writeKubeconfigFile(path, { ...file, contexts });
-  context.terminal.out(`Context "${name}" ${isKnown ? 'modified' : 'created'}.`);
+  context.terminal.out(`Context "${name}" ${exists ? 'modified' : 'created'}.`);
 }
 
 export function renameContext(context: Context, name: string, newName: string, flags: ConfigFlags): void {
   const { path, file } = open(context, flags);
   const all = file.contexts ?? [];
-  if (!all.some((one) => one.name === name)) {
+  if (!all.some((entry) => entry.name === name)) {
     throw new CommandError(`cannot rename the context "${name}", it's not in ${path}`);
   }
-  if (all.some((one) => one.name === newName)) {
+  if (all.some((entry) => entry.name === newName)) {
     throw new CommandError(`cannot rename the context "${name}", the context "${newName}" already exists in ${path}`);
   }
   const contexts = all.map((entry) => (entry.name === name ? { ...entry, name: newName } : entry));
@@ -117,12 +118,13 @@ export function renameContext(context: Context, name: string, newName: string, f
 export function deleteContext(context: Context, name: string, flags: ConfigFlags): void {
   const { path, file } = open(context, flags);
   const all = file.contexts ?? [];
-  if (!all.some((one) => one.name === name)) throw new CommandError(`cannot delete context ${name}, not in ${path}`);
+  if (!all.some((entry) => entry.name === name))
+    throw new CommandError(`cannot delete context ${name}, not in ${path}`);
   if (file['current-context'] === name) {
     context.terminal.err(
       'warning: this removed your active context, use "wherry config use-context" to select a different one',
     );
   }
-  writeKubeconfigFile(path, { ...file, contexts: all.filter((one) => one.name !== name) });
+  writeKubeconfigFile(path, { ...file, contexts: all.filter((entry) => entry.name !== name) });
   context.terminal.out(`deleted context ${name} from ${path}`);
 }

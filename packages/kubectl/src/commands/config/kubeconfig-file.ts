@@ -10,7 +10,7 @@ export interface NamedEntry {
 export interface ContextEntry extends NamedEntry {
   readonly context: { readonly cluster?: string; readonly user?: string; readonly namespace?: string };
 }
-/** A kubeconfig as its file holds it; what is not known here is kept. */
+/** A parsed kubeconfig. Unknown fields are preserved. */
 export interface KubeconfigFile extends Fields {
   readonly 'current-context'?: string;
   readonly clusters?: readonly (NamedEntry & { readonly cluster?: Fields })[];
@@ -26,11 +26,11 @@ export function readKubeconfigFile(path: string): KubeconfigFile {
   }
 }
 
-/** Replaces the file in one step: whoever reads it meanwhile gets the old one or the new one. */
+/** Replaces the file atomically, so that a concurrent reader never sees a partial one. */
 export function writeKubeconfigFile(path: string, file: KubeconfigFile): void {
-  const draft = `${path}.new`;
-  writeFileSync(draft, toYaml(file), { mode: 0o600 });
-  renameSync(draft, path);
+  const temporaryPath = `${path}.new`;
+  writeFileSync(temporaryPath, toYaml(file), { mode: 0o600 });
+  renameSync(temporaryPath, path);
 }
 
 const HIDDEN: Readonly<Record<string, string>> = {
@@ -41,7 +41,7 @@ const HIDDEN: Readonly<Record<string, string>> = {
   password: 'REDACTED',
 };
 
-/** Without keys and certificates. */
+/** Hides keys, certificates, tokens and passwords. */
 export function redacted(file: KubeconfigFile): KubeconfigFile {
   const hide = (fields: Fields | undefined): Fields =>
     Object.fromEntries(Object.entries(fields ?? {}).map(([key, value]) => [key, HIDDEN[key] ?? value]));
@@ -52,7 +52,7 @@ export function redacted(file: KubeconfigFile): KubeconfigFile {
   };
 }
 
-/** Only the current context, its cluster and its user. @throws CommandError when there is none */
+/** Keeps only the current context, its cluster and its user. @throws CommandError if there is no current context */
 export function minified(file: KubeconfigFile): KubeconfigFile {
   const current = file.contexts?.find(({ name }) => name === file['current-context']);
   if (current === undefined) throw new CommandError('current-context must exist in order to minify');

@@ -11,10 +11,10 @@ export const copyCommand: CommandDefinition = (parent, context) => {
     .description(
       'Copy files to and from containers (which need tar): wherry cp ./site web-1:/srv, cp web-1:/var/log ./log',
     )
-    .argument('<from>', 'path here, or [NAMESPACE/]POD:PATH')
-    .argument('<to>', 'path here, or [NAMESPACE/]POD:PATH')
-    .option('-c, --container <name>', 'which container')
-    .option('--no-preserve', 'files get the owner and rights of whoever unpacks them')
+    .argument('<from>', 'local path, or [NAMESPACE/]POD:PATH')
+    .argument('<to>', 'local path, or [NAMESPACE/]POD:PATH')
+    .option('-c, --container <name>', 'container name')
+    .option('--no-preserve', 'do not preserve ownership and permissions in the container')
     .action(async (from: string, to: string, flags: CopyFlags) =>
       (await import('./cp.ts')).copy(context, from, to, flags),
     );

@@ -20,17 +20,17 @@ export const createCommand: CommandDefinition = (parent, context) => {
   const create = withCreate(withFiles(parent.command('create')))
     .description('Create objects from files, or one of the kinds below')
     .action(async (flags: CreateFlags) => (await import('./create.ts')).createFromFiles(context, flags));
-  // Flags after a kind are that kind's own: without this (on all levels) they would be read as those of `create`.
+  // Flags after a subcommand belong to it. Without this, on every level, `create` would consume them.
   parent.enablePositionalOptions();
   create.enablePositionalOptions();
   createKinds(create, context);
 };
 
-/** A command that makes one object: its flags are those of all of them and its own. */
+/** Adds the flags that `create` and all its subcommands share. */
 export function withCreate(command: Command): Command {
   return withWrite(withConnectionFlags(command))
-    .option('--save-config', 'note the manifest in the object, as apply does')
-    .option('--validate <strategy>', 'what becomes of unknown fields: strict, warn or ignore', 'strict');
+    .option('--save-config', 'save the manifest in the last-applied annotation, as apply does')
+    .option('--validate <strategy>', 'how to treat unknown fields: strict, warn or ignore', 'strict');
 }
 
-export type Define = (create: Command, context: Context) => void;
+export type DefineSubcommands = (create: Command, context: Context) => void;

@@ -1,13 +1,14 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/create/create.go.
 import type { ApiObject } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
-import { fieldValidationOf } from '../../command-line/validation.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { type Manifest, place, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { withSession } from '../../session/session.ts';
-import { annotated } from '../apply/last-applied.ts';
+import { withLastApplied } from '../apply/last-applied.ts';
 import type { CreateFlags } from './command.ts';
 
 export async function createFromFiles(context: Context, flags: CreateFlags): Promise<void> {
@@ -17,30 +18,30 @@ export async function createFromFiles(context: Context, flags: CreateFlags): Pro
   await createAll(context, flags, manifests);
 }
 
-/** Creates one object that was made from flags. */
+/** Creates one object that was generated from flags. */
 export function createOne(context: Context, flags: CreateFlags, object: ApiObject): Promise<void> {
   return createAll(context, flags, [{ object, source: '' }]);
 }
 
 async function createAll(context: Context, flags: CreateFlags, manifests: readonly Manifest[]): Promise<void> {
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   await withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
+    const errors = new ErrorReporter(context);
     for (const { object: manifest, source } of manifests) {
-      const placed = await problems.attempt(() => place(session, manifest, source));
-      if (placed === undefined) continue;
-      const { resource, namespace } = placed;
-      const object = withoutVersion(flags.saveConfig === true ? annotated(placed.object) : placed.object);
-      // A client dry run prints what was written, not where it would go.
+      const mapped = await errors.attempt(() => place(session, manifest, source));
+      if (mapped === undefined) continue;
+      const { resource, namespace } = mapped;
+      const object = withoutVersion(flags.saveConfig === true ? withLastApplied(mapped.object) : mapped.object);
+      // A client dry run prints the manifest's own metadata, without the default namespace.
       const shown =
         namespace !== undefined && !session.namespaceGiven ? { ...object, metadata: manifest.metadata } : object;
       const options = {
         ...scopeOf(namespace),
         dryRun: strategy === 'server',
         fieldManager: 'wherry-create',
-        fieldValidation: fieldValidationOf(flags.validate ?? true),
+        fieldValidation: parseFieldValidation(flags.validate ?? true),
       };
-      const created = await problems.attempt(
+      const created = await errors.attempt(
         async () => (strategy === 'client' ? (shown as ApiObject) : session.client.create(resource, object, options)),
         source === '' ? undefined : `when creating "${source}"`,
       );

@@ -1,10 +1,11 @@
+// Builds the objects of `wherry create KIND` from flags.
+// Upstream: k8s.io/kubectl/pkg/cmd/create/create_deployment.go and its siblings.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ApiObject, Container } from '@wherry/api';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
 
-/** Objects as `wherry create KIND` makes them from flags. */
 export const namespace = (name: string): ApiObject => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
 
 export const serviceAccount = (name: string): ApiObject => ({
@@ -33,7 +34,7 @@ export function deployment(name: string, flags: DeploymentFlags, command: readon
       name: containerName(image),
       image,
       ...(command.length > 0 ? { command } : {}),
-      ...(flags.port === undefined ? {} : { ports: [{ containerPort: wholeNumber('--port', flags.port) }] }),
+      ...(flags.port === undefined ? {} : { ports: [{ containerPort: parseInteger('--port', flags.port) }] }),
     }),
   );
   return {
@@ -41,7 +42,7 @@ export function deployment(name: string, flags: DeploymentFlags, command: readon
     kind: 'Deployment',
     metadata: { name, labels },
     spec: {
-      replicas: wholeNumber('--replicas', flags.replicas),
+      replicas: parseInteger('--replicas', flags.replicas),
       selector: { matchLabels: labels },
       template: { metadata: { labels }, spec: { containers } },
     },
@@ -108,7 +109,7 @@ export function priorityClass(
     apiVersion: 'scheduling.k8s.io/v1',
     kind: 'PriorityClass',
     metadata: { name },
-    value: wholeNumber('--value', flags.value),
+    value: parseInteger('--value', flags.value),
     ...(globalDefault === true ? { globalDefault } : {}),
     ...(description === undefined ? {} : { description }),
     preemptionPolicy,
@@ -119,7 +120,7 @@ export function intOrString(text: string): number | string {
   return /^-?\d+$/.test(text) ? Number(text) : text;
 }
 
-export function wholeNumber(flag: string, text: string): number {
+export function parseInteger(flag: string, text: string): number {
   const number = Number(text);
   if (text === '' || !Number.isInteger(number))
     throw new CommandError(`invalid argument "${text}" for "${flag}": not a whole number`);
@@ -134,7 +135,7 @@ interface DataFlags {
 }
 
 export function configMap(name: string, flags: DataFlags): ApiObject {
-  const entries = dataOf(flags);
+  const entries = collectData(flags);
   const isText = (bytes: Buffer) => bytes.equals(Buffer.from(bytes.toString('utf8')));
   const text = entries.filter(([, bytes]) => isText(bytes)).map(([key, bytes]) => [key, bytes.toString('utf8')]);
   const binary = entries.filter(([, bytes]) => !isText(bytes)).map(([key, bytes]) => [key, bytes.toString('base64')]);
@@ -148,12 +149,12 @@ export function configMap(name: string, flags: DataFlags): ApiObject {
 }
 
 export function secret(name: string, flags: DataFlags): ApiObject {
-  return secretOf(name, dataOf(flags), flags.type);
+  return newSecret(name, collectData(flags), flags.type);
 }
 
 export function tlsSecret(name: string, flags: { readonly cert: string; readonly key: string }): ApiObject {
   const entries = [['tls.crt', read(flags.cert)] as const, ['tls.key', read(flags.key)] as const];
-  return secretOf(name, entries, 'kubernetes.io/tls');
+  return newSecret(name, entries, 'kubernetes.io/tls');
 }
 
 export function registrySecret(
@@ -169,10 +170,10 @@ export function registrySecret(
   const auth = Buffer.from(`${username}:${password}`).toString('base64');
   const account = { username, password, ...(email === undefined ? {} : { email }), auth };
   const config = Buffer.from(JSON.stringify({ auths: { [dockerServer]: account } }));
-  return secretOf(name, [['.dockerconfigjson', config]], 'kubernetes.io/dockerconfigjson');
+  return newSecret(name, [['.dockerconfigjson', config]], 'kubernetes.io/dockerconfigjson');
 }
 
-function secretOf(name: string, entries: readonly (readonly [string, Buffer])[], type: string | undefined): ApiObject {
+function newSecret(name: string, entries: readonly (readonly [string, Buffer])[], type: string | undefined): ApiObject {
   const data = Object.fromEntries(entries.map(([key, bytes]) => [key, bytes.toString('base64')]));
   return {
     apiVersion: 'v1',
@@ -183,27 +184,28 @@ function secretOf(name: string, entries: readonly (readonly [string, Buffer])[],
   } as ApiObject;
 }
 
-/** @throws CommandError for a key that comes twice */
-function dataOf(flags: DataFlags): readonly (readonly [string, Buffer])[] {
-  const literals = (flags.fromLiteral ?? []).map((text) => pair(text, 'literal source'));
+/** The entries of --from-literal, --from-file and --from-env-file. @throws CommandError for a duplicate key */
+function collectData(flags: DataFlags): readonly (readonly [string, Buffer])[] {
+  const literals = (flags.fromLiteral ?? []).map((text) => splitPair(text, 'literal source'));
   const entries = [
     ...literals.map(([key, value]) => [key, Buffer.from(value)] as const),
-    ...(flags.fromFile ?? []).flatMap(filesOf),
-    ...(flags.fromEnvFile ?? []).flatMap(environmentOf),
+    ...(flags.fromFile ?? []).flatMap(readFileSource),
+    ...(flags.fromEnvFile ?? []).flatMap(readEnvFile),
   ];
   const keys = entries.map(([key]) => key);
-  const twice = keys.find((key, index) => keys.indexOf(key) !== index);
-  if (twice !== undefined) throw new CommandError(`cannot add key ${twice}, another key by that name already exists`);
+  const duplicate = keys.find((key, index) => keys.indexOf(key) !== index);
+  if (duplicate !== undefined)
+    throw new CommandError(`cannot add key ${duplicate}, another key by that name already exists`);
   return entries;
 }
 
-function pair(text: string, what: string): readonly [string, string] {
+function splitPair(text: string, description: string): readonly [string, string] {
   const equals = text.indexOf('=');
-  if (equals < 1) throw new CommandError(`invalid ${what} ${text}, expected key=value`);
+  if (equals < 1) throw new CommandError(`invalid ${description} ${text}, expected key=value`);
   return [text.slice(0, equals), text.slice(equals + 1)];
 }
 
-function filesOf(text: string): readonly (readonly [string, Buffer])[] {
+function readFileSource(text: string): readonly (readonly [string, Buffer])[] {
   const equals = text.indexOf('=');
   const path = equals === -1 ? text : text.slice(equals + 1);
   const found = statSync(path, { throwIfNoEntry: false });
@@ -215,13 +217,13 @@ function filesOf(text: string): readonly (readonly [string, Buffer])[] {
     .map((entry) => [entry.name, read(join(path, entry.name))] as const);
 }
 
-function environmentOf(path: string): readonly (readonly [string, Buffer])[] {
+function readEnvFile(path: string): readonly (readonly [string, Buffer])[] {
   const lines = read(path).toString('utf8').split('\n');
   return lines
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'))
     .map((line) => {
-      const [key, value] = pair(line, 'environment line');
+      const [key, value] = splitPair(line, 'environment line');
       return [key, Buffer.from(value)] as const;
     });
 }

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/create/create_job.go.
 import type { ApiObject, CronJob } from '@wherry/api';
 import { resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
@@ -23,18 +24,18 @@ export async function createJob(
   if (flags.from !== undefined && command.length > 0) throw new CommandError('cannot specify --from and command');
   const job =
     flags.from === undefined
-      ? ofImage(name, flags.image ?? '', command)
-      : await ofCronJob(context, name, flags.from, flags);
+      ? jobFromImage(name, flags.image ?? '', command)
+      : await jobFromCronJob(context, name, flags.from, flags);
   await createOne(context, flags, job);
 }
 
-function ofImage(name: string, image: string, command: readonly string[]): ApiObject {
+function jobFromImage(name: string, image: string, command: readonly string[]): ApiObject {
   const container = { name, image, ...(command.length > 0 ? { command } : {}) };
   const spec = { template: { spec: { containers: [container], restartPolicy: 'Never' } } };
   return { apiVersion: 'batch/v1', kind: 'Job', metadata: { name }, spec } as ApiObject;
 }
 
-function ofCronJob(context: Context, name: string, from: string, flags: JobFlags): Promise<ApiObject> {
+function jobFromCronJob(context: Context, name: string, from: string, flags: JobFlags): Promise<ApiObject> {
   return withSession(context, flags, async ({ client, discovery, namespace }) => {
     const [type = '', cronJobName = ''] = from.split('/');
     const { resource } = await discovery.find(type);

@@ -2,15 +2,15 @@ import type { ApiObject } from '@wherry/api';
 import type { Command } from 'commander';
 import type { Context } from '../../command-line/context.ts';
 import { collect, collectArray } from '../../command-line/flags.ts';
-import { type CreateFlags, type Define, withCreate } from './command.ts';
-import { createAccess } from './rbac-commands.ts';
+import { type CreateFlags, type DefineSubcommands, withCreate } from './command.ts';
+import { createRbac } from './rbac-commands.ts';
 import { createServices } from './service-commands.ts';
 
-/** `wherry create KIND`: each kind's words and flags. */
-export const createKinds: Define = (create, context) => {
+/** Defines the subcommands of `wherry create`. */
+export const createKinds: DefineSubcommands = (create, context) => {
   const builders = () => import('./generators.ts');
-  simple(create, context, 'namespace <name>', 'ns', 'A namespace', async () => (await builders()).namespace);
-  simple(
+  defineGenerator(create, context, 'namespace <name>', 'ns', 'A namespace', async () => (await builders()).namespace);
+  defineGenerator(
     create,
     context,
     'serviceaccount <name>',
@@ -18,7 +18,7 @@ export const createKinds: Define = (create, context) => {
     'A service account',
     async () => (await builders()).serviceAccount,
   );
-  simple(
+  defineGenerator(
     create,
     context,
     'configmap <name>',
@@ -27,68 +27,68 @@ export const createKinds: Define = (create, context) => {
     async () => (await builders()).configMap,
   )
     .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectArray)
-    .option('--from-file <path>', 'a file or folder, named after itself or as key=path; may be repeated', collect)
+    .option('--from-file <path>', 'a file or directory, keyed by file name, or key=path; may be repeated', collect)
     .option('--from-env-file <file>', 'a file of KEY=value lines; may be repeated', collect);
-  simple(
+  defineGenerator(
     create,
     context,
     'deployment <name>',
     'deploy',
-    'A deployment of one image',
+    'A deployment',
     async () => (await builders()).deployment,
   )
     .argument('[command...]', 'command of the container, after --')
     .requiredOption('--image <image>', 'image to run; may be repeated', collect)
     .option('-r, --replicas <count>', 'number of pods', '1')
     .option('--port <port>', 'port that the container listens on');
-  simple(create, context, 'cronjob <name>', 'cj', 'A job at set times', async () => (await builders()).cronJob)
+  defineGenerator(create, context, 'cronjob <name>', 'cj', 'A cron job', async () => (await builders()).cronJob)
     .argument('[command...]', 'command of the container, after --')
     .requiredOption('--image <image>', 'image to run')
-    .requiredOption('--schedule <cron>', 'when, for example "*/5 * * * *"')
+    .requiredOption('--schedule <cron>', 'cron schedule, for example "*/5 * * * *"')
     .option('--restart <policy>', 'OnFailure or Never', 'OnFailure');
-  simple(
+  defineGenerator(
     create,
     context,
     'quota <name>',
     'resourcequota',
-    'Limits on what a namespace may use',
+    'A resource quota',
     async () => (await builders()).quota,
   )
-    .option('--hard <limits>', 'for example pods=10,requests.cpu=4', collect)
-    .option('--scopes <scopes>', 'what it applies to', collect);
-  simple(
+    .option('--hard <limits>', 'hard limits, for example pods=10,requests.cpu=4', collect)
+    .option('--scopes <scopes>', 'quota scopes', collect);
+  defineGenerator(
     create,
     context,
     'poddisruptionbudget <name>',
     'pdb',
-    'How many pods may be away at once',
+    'A pod disruption budget',
     async () => (await builders()).disruptionBudget,
   )
-    .requiredOption('--selector <labels>', 'which pods')
-    .option('--min-available <count>', 'number or percentage that stays')
-    .option('--max-unavailable <count>', 'number or percentage that may go');
-  simple(
+    .requiredOption('--selector <labels>', 'label selector of the pods')
+    .option('--min-available <count>', 'number or percentage of pods that must stay available')
+    .option('--max-unavailable <count>', 'number or percentage of pods that may be unavailable');
+  defineGenerator(
     create,
     context,
     'priorityclass <name>',
     'pc',
-    'A priority of pods',
+    'A priority class',
     async () => (await builders()).priorityClass,
   )
-    .requiredOption('--value <number>', 'higher is more important')
-    .option('--global-default', 'for pods that name none')
-    .option('--description <text>', 'when to use it')
+    .requiredOption('--value <number>', 'priority value; higher is more important')
+    .option('--global-default', 'use it for pods without a priority class')
+    .option('--description <text>', 'description of the class')
     .option('--preemption-policy <policy>', 'PreemptLowerPriority or Never', 'PreemptLowerPriority');
   createSecrets(create, context);
   createJob(create, context);
   createServices(create, context);
-  createAccess(create, context);
+  createRbac(create, context);
 };
 
 type Build = (name: string, flags: CreateFlags & never, command: readonly string[]) => ApiObject;
 
-/** A kind whose object is made from its flags alone. */
-export function simple(
+/** Defines a subcommand whose object is generated from its flags alone. */
+export function defineGenerator(
   create: Command,
   context: Context,
   usage: string,
@@ -99,18 +99,18 @@ export function simple(
   const command = withCreate(create.command(usage)).description(description);
   if (alias !== undefined) command.alias(alias);
   return command.action(async (name: string, ...rest: readonly unknown[]) => {
-    const words = Array.isArray(rest[0]) ? (rest[0] as readonly string[]) : [];
+    const commandArgs = Array.isArray(rest[0]) ? (rest[0] as readonly string[]) : [];
     const flags = command.opts<CreateFlags>();
     const build = (await load()) as Build;
     const { createOne } = await import('./create.ts');
-    await createOne(context, flags, build(name, flags as CreateFlags & never, words));
+    await createOne(context, flags, build(name, flags as CreateFlags & never, commandArgs));
   });
 }
 
 function createSecrets(create: Command, context: Context): void {
   const secret = create.command('secret').description('A secret: generic, tls or docker-registry');
   const builders = () => import('./generators.ts');
-  simple(
+  defineGenerator(
     secret,
     context,
     'generic <name>',
@@ -119,39 +119,39 @@ function createSecrets(create: Command, context: Context): void {
     async () => (await builders()).secret,
   )
     .option('--from-literal <key=value>', 'a key and its value; may be repeated', collectArray)
-    .option('--from-file <path>', 'a file or folder, named after itself or as key=path; may be repeated', collect)
+    .option('--from-file <path>', 'a file or directory, keyed by file name, or key=path; may be repeated', collect)
     .option('--from-env-file <file>', 'a file of KEY=value lines; may be repeated', collect)
     .option('--type <type>', 'type of the secret');
-  simple(
+  defineGenerator(
     secret,
     context,
     'tls <name>',
     undefined,
-    'A certificate and its key',
+    'A TLS secret from a certificate and its key',
     async () => (await builders()).tlsSecret,
   )
     .requiredOption('--cert <file>', 'certificate in PEM')
     .requiredOption('--key <file>', 'key in PEM');
-  simple(
+  defineGenerator(
     secret,
     context,
     'docker-registry <name>',
     undefined,
-    'Access to an image registry',
+    'A secret with credentials for an image registry',
     async () => (await builders()).registrySecret,
   )
-    .option('--docker-server <url>', 'the registry', 'https://index.docker.io/v1/')
+    .option('--docker-server <url>', 'address of the registry', 'https://index.docker.io/v1/')
     .requiredOption('--docker-username <name>', 'user name')
     .requiredOption('--docker-password <password>', 'password')
-    .option('--docker-email <address>', 'mail address');
+    .option('--docker-email <address>', 'email address');
 }
 
 function createJob(create: Command, context: Context): void {
   withCreate(create.command('job <name>'))
-    .description('A job of one image, or a run of a cron job now')
+    .description('A job, from an image or from a cron job')
     .argument('[command...]', 'command of the container, after --')
     .option('--image <image>', 'image to run')
-    .option('--from <cronjob/name>', 'cron job to run')
+    .option('--from <cronjob/name>', 'cron job to create the job from')
     .action(async (name: string, command: readonly string[], flags: CreateFlags) =>
       (await import('./job.ts')).createJob(context, name, command, flags),
     );

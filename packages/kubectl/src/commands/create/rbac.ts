@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/create/create_role.go, create_rolebinding.go and create_token.go.
 import { type ApiObject, resources, type TokenRequest } from '@wherry/api';
 import { parseDuration } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
@@ -46,7 +47,7 @@ export async function createRole(
   }
   const types = flags.resource ?? [];
   const groups =
-    types.length === 0 ? [] : await withSession(context, flags, ({ discovery }) => groupsOf(types, discovery));
+    types.length === 0 ? [] : await withSession(context, flags, ({ discovery }) => groupResources(types, discovery));
   const names = flags.resourceName === undefined ? {} : { resourceNames: flags.resourceName };
   const rules = [
     ...groups.map(([group, members]) => ({ apiGroups: [group], resources: members, ...names, verbs })),
@@ -55,8 +56,8 @@ export async function createRole(
   await createOne(context, flags, { ...object, rules } as ApiObject);
 }
 
-/** Types by the group they belong to, in their order. */
-async function groupsOf(
+/** Resolves resource types and groups them by API group, keeping their order. */
+async function groupResources(
   types: readonly string[],
   discovery: Discovery,
 ): Promise<readonly (readonly [string, readonly string[]])[]> {
@@ -96,9 +97,9 @@ function binding(kind: string, name: string, flags: BindingFlags): ApiObject {
     ...(flags.user ?? []).map((user) => ({ apiGroup: RBAC, kind: 'User', name: user })),
     ...(flags.group ?? []).map((group) => ({ apiGroup: RBAC, kind: 'Group', name: group })),
     ...(flags.serviceaccount ?? []).map((account) => {
-      const [namespace = '', own = ''] = account.split(':');
-      if (namespace === '' || own === '') throw new CommandError('serviceaccount must be <namespace>:<name>');
-      return { kind: 'ServiceAccount', name: own, namespace };
+      const [namespace = '', accountName = ''] = account.split(':');
+      if (namespace === '' || accountName === '') throw new CommandError('serviceaccount must be <namespace>:<name>');
+      return { kind: 'ServiceAccount', name: accountName, namespace };
     }),
   ];
   const roleRef = {
@@ -131,14 +132,14 @@ export function createToken(context: Context, name: string, flags: TokenFlags): 
       kind: 'TokenRequest',
       spec: { audiences: flags.audience, expirationSeconds: ms === undefined ? undefined : Math.ceil(ms / 1000) },
     } as ApiObject;
-    const answer = await client.create<ApiObject>(resources.serviceaccounts, request, {
+    const response = await client.create<ApiObject>(resources.serviceaccounts, request, {
       namespace,
       name,
       subresource: 'token',
     });
     const format = parseOutput(flags.output);
     const resource = await discovery.find('serviceaccounts');
-    if (format.kind === 'table') context.terminal.out((answer as TokenRequest).status?.token ?? '');
-    else await context.terminal.write(printObjects(format, [{ resource, object: answer }], true));
+    if (format.kind === 'table') context.terminal.out((response as TokenRequest).status?.token ?? '');
+    else await context.terminal.write(printObjects(format, [{ resource, object: response }], true));
   });
 }

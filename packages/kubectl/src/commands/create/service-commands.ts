@@ -1,56 +1,56 @@
 import { collect } from '../../command-line/flags.ts';
-import type { Define } from './command.ts';
-import { simple } from './kind-commands.ts';
+import type { DefineSubcommands } from './command.ts';
+import { defineGenerator } from './kind-commands.ts';
 
-export const createServices: Define = (create, context) => {
+export const createServices: DefineSubcommands = (create, context) => {
   const builders = () => import('./services.ts');
   const service = create
     .command('service')
     .alias('svc')
     .description('A service: clusterip, nodeport, loadbalancer or externalname');
   const TCP = '--tcp <port:target>';
-  const TCP_HELP = 'port, or port:target port; may be repeated';
-  simple(
+  const TCP_HELP = 'port, or port:targetPort; may be repeated';
+  defineGenerator(
     service,
     context,
     'clusterip <name>',
     undefined,
-    'Inside the cluster',
+    'A ClusterIP service',
     async () => (await builders()).clusterIp,
   )
     .option(TCP, TCP_HELP, collect)
-    .option('--clusterip <address>', 'address to take, or None for a headless service');
-  simple(
+    .option('--clusterip <address>', 'cluster IP, or None for a headless service');
+  defineGenerator(
     service,
     context,
     'nodeport <name>',
     undefined,
-    'On a port of every node',
+    'A NodePort service',
     async () => (await builders()).nodePort,
   )
     .option(TCP, TCP_HELP, collect)
-    .option('--node-port <port>', 'the port on nodes; default: one that is free');
-  simple(
+    .option('--node-port <port>', 'node port (default: allocated by the server)');
+  defineGenerator(
     service,
     context,
     'loadbalancer <name>',
     undefined,
-    'Behind a load balancer',
+    'A LoadBalancer service',
     async () => (await builders()).loadBalancer,
   ).option(TCP, TCP_HELP, collect);
-  simple(
+  defineGenerator(
     service,
     context,
     'externalname <name>',
     undefined,
-    'Another name for a host',
+    'An ExternalName service',
     async () => (await builders()).externalName,
   )
-    .requiredOption('--external-name <host>', 'the host')
+    .requiredOption('--external-name <host>', 'DNS name that the service is an alias for')
     .option(TCP, TCP_HELP, collect);
-  simple(create, context, 'ingress <name>', 'ing', 'HTTP routes to services', async () => (await builders()).ingress)
+  defineGenerator(create, context, 'ingress <name>', 'ing', 'An ingress', async () => (await builders()).ingress)
     .option('--class <name>', 'ingress class')
-    .option('--default-backend <service:port>', 'for what no rule matches')
+    .option('--default-backend <service:port>', 'backend for requests that match no rule')
     .option('--annotation <key=value>', 'annotation; may be repeated', (value, all: string[] = []) => [...all, value])
     .requiredOption(
       '--rule <rule>',

@@ -1,7 +1,8 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/create/create_service.go and create_ingress.go.
 import type { ApiObject, IngressBackend } from '@wherry/api';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { intOrString, wholeNumber } from './generators.ts';
+import { intOrString, parseInteger } from './generators.ts';
 
 interface ServiceFlags {
   readonly tcp?: readonly string[];
@@ -20,22 +21,27 @@ export const loadBalancer = (name: string, flags: ServiceFlags): ApiObject => se
 export const externalName = (name: string, flags: ServiceFlags): ApiObject =>
   service(name, 'ExternalName', flags, { externalName: flags.externalName });
 
-function service(name: string, type: string, flags: ServiceFlags, more: Readonly<Record<string, unknown>>): ApiObject {
+function service(
+  name: string,
+  type: string,
+  flags: ServiceFlags,
+  extraSpec: Readonly<Record<string, unknown>>,
+): ApiObject {
   const ports = (flags.tcp ?? []).map((text) => {
     const [port = '', target = port] = text.split(':');
     return {
       name: text.replace(':', '-'),
-      port: wholeNumber('--tcp', port),
+      port: parseInteger('--tcp', port),
       protocol: 'TCP',
       targetPort: intOrString(target),
-      ...(flags.nodePort === undefined ? {} : { nodePort: wholeNumber('--node-port', flags.nodePort) }),
+      ...(flags.nodePort === undefined ? {} : { nodePort: parseInteger('--node-port', flags.nodePort) }),
     };
   });
   return {
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { name, labels: { app: name } },
-    spec: { type, selector: { app: name }, ...(ports.length === 0 ? {} : { ports }), ...more },
+    spec: { type, selector: { app: name }, ...(ports.length === 0 ? {} : { ports }), ...extraSpec },
   } as ApiObject;
 }
 
@@ -51,25 +57,25 @@ interface Rule {
   readonly path: string;
   readonly pathType: 'Exact' | 'Prefix';
   readonly backend: IngressBackend;
-  /** Undefined: no TLS. Empty: the controller's own certificate. */
+  /** Undefined for no TLS; empty for the ingress controller's default certificate. */
   readonly secret: string | undefined;
 }
 
 export function ingress(name: string, flags: IngressFlags): ApiObject {
-  const rules = flags.rule.map(ruleOf);
+  const rules = flags.rule.map(parseRule);
   const hosts = [...Map.groupBy(rules, ({ host }) => host)];
-  const tls = hosts.flatMap(([host, ofHost]) => {
-    const secret = ofHost.find((rule) => rule.secret !== undefined)?.secret;
+  const tls = hosts.flatMap(([host, hostRules]) => {
+    const secret = hostRules.find((rule) => rule.secret !== undefined)?.secret;
     return secret === undefined
       ? []
       : [{ ...(host === '' ? {} : { hosts: [host] }), ...(secret === '' ? {} : { secretName: secret }) }];
   });
   const spec = {
     ...(flags.class === undefined ? {} : { ingressClassName: flags.class }),
-    ...(flags.defaultBackend === undefined ? {} : { defaultBackend: backendOf(flags.defaultBackend) }),
-    rules: hosts.map(([host, ofHost]) => ({
+    ...(flags.defaultBackend === undefined ? {} : { defaultBackend: parseBackend(flags.defaultBackend) }),
+    rules: hosts.map(([host, hostRules]) => ({
       ...(host === '' ? {} : { host }),
-      http: { paths: ofHost.map(({ path, pathType, backend }) => ({ path, pathType, backend })) },
+      http: { paths: hostRules.map(({ path, pathType, backend }) => ({ path, pathType, backend })) },
     })),
     ...(tls.length === 0 ? {} : { tls }),
   };
@@ -82,7 +88,7 @@ export function ingress(name: string, flags: IngressFlags): ApiObject {
   } as ApiObject;
 }
 
-function ruleOf(text: string): Rule {
+function parseRule(text: string): Rule {
   const found = /^([^/]*)(\/[^=]*)=([^,]+)(?:,tls(?:=(.*))?)?$/.exec(text);
   if (found === null) {
     throw new CommandError(`rule ${text} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`);
@@ -92,12 +98,12 @@ function ruleOf(text: string): Rule {
     host,
     path: path.replace(/\*$/, ''),
     pathType: path.endsWith('*') ? 'Prefix' : 'Exact',
-    backend: backendOf(target),
+    backend: parseBackend(target),
     secret: /,tls(=|$)/.test(text) ? secret : undefined,
   };
 }
 
-function backendOf(text: string): IngressBackend {
+function parseBackend(text: string): IngressBackend {
   const [name = '', port = ''] = text.split(':');
   if (name === '' || port === '') throw new CommandError(`backend ${text} should be in format service:port`);
   return { service: { name, port: /^\d+$/.test(port) ? { number: Number(port) } : { name: port } } };

@@ -1,12 +1,13 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/delete/delete.go.
 import { type ApiObject, isNotFound } from '@wherry/api';
 import type { DeleteOptions, PropagationPolicy } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
-import { type DryRun, dryRunOf, dryRunSuffix } from '../../command-line/dry-run.ts';
+import { type DryRun, dryRunSuffix, parseDryRun } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
 import { displayName, qualifiedName } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -24,27 +25,27 @@ const PROPAGATION: Readonly<Record<string, PropagationPolicy>> = {
 
 export function remove(context: Context, args: readonly string[], flags: DeleteFlags): Promise<void> {
   const options = deleteOptions(flags);
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   return withSession(context, flags, async (session) => {
     if (flags.force === true && Number(flags.gracePeriod) <= 0) {
       context.terminal.err(
         'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.',
       );
     }
-    const targets = await targetsOf(session, args, flags);
+    const targets = await resolveTargets(session, args, flags);
     if (targets.length === 0) context.terminal.out('No resources found');
-    const problems = new Problems(context);
+    const errors = new ErrorReporter(context);
     const deleted: Deleted[] = [];
     for (const target of targets) {
-      const one = await problems.attempt(() => deleteOne(session, target, flags, options, strategy));
-      if (one === undefined || one === 'missing') continue;
+      const result = await errors.attempt(() => deleteOne(session, target, flags, options, strategy));
+      if (result === undefined || result === 'missing') continue;
       context.terminal.out(deletedText(target, flags, options, strategy));
-      if (strategy === 'none') deleted.push(one);
+      if (strategy === 'none') deleted.push(result);
     }
     if (String(flags.wait) !== 'true') return;
     const timeoutMs = durationMs('--timeout', flags.timeout);
     const untilMs = timeoutMs > 0 ? context.clock.monotonicMs() + timeoutMs : undefined;
-    for (const one of deleted) await problems.attempt(async () => waitUntilGone(context, session, one, untilMs));
+    for (const result of deleted) await errors.attempt(async () => waitUntilGone(context, session, result, untilMs));
   });
 }
 
@@ -67,16 +68,16 @@ async function deleteOne(
       return { ...target, uid: undefined };
     }
     const dryRun = strategy === 'server';
-    const answer = await session.client.delete(target.resource, target.name, {
+    const response = await session.client.delete(target.resource, target.name, {
       ...scopeOf(target.namespace),
       ...options,
       dryRun,
     });
-    const uid = 'details' in answer ? answer.details?.uid : (answer as ApiObject).metadata?.uid;
+    const uid = 'details' in response ? response.details?.uid : (response as ApiObject).metadata?.uid;
     return { ...target, uid };
   } catch (error) {
     if (flags.ignoreNotFound === true && isNotFound(error)) return 'missing';
-    // What --all or a selector found may be gone before its turn.
+    // An object that --all or a selector found may have been deleted since the list.
     if (isNotFound(error) && (flags.all === true || flags.selector !== undefined)) return 'missing';
     throw error;
   }
@@ -89,14 +90,15 @@ function deleteOptions(flags: DeleteFlags): DeleteOptions {
       `invalid cascade value (${String(flags.cascade)}). Must be "background", "foreground", or "orphan"`,
     );
   }
-  const given = Number(flags.gracePeriod);
-  if (!Number.isInteger(given))
+  const gracePeriod = Number(flags.gracePeriod);
+  if (!Number.isInteger(gracePeriod))
     throw new CommandError(`invalid argument "${flags.gracePeriod}" for "--grace-period" flag`);
-  if (flags.now === true && given >= 0) throw new CommandError('--now and --grace-period cannot be specified together');
-  if (flags.force === true && given > 0)
+  if (flags.now === true && gracePeriod >= 0)
+    throw new CommandError('--now and --grace-period cannot be specified together');
+  if (flags.force === true && gracePeriod > 0)
     throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
-  const seconds = flags.now === true ? 1 : flags.force === true ? 0 : given;
-  // Zero is only taken with --force: otherwise the node still confirms, as soon as it can.
+  const seconds = flags.now === true ? 1 : flags.force === true ? 0 : gracePeriod;
+  // Zero requires --force. Without it, send 1, so that the kubelet still confirms the termination.
   const sent = seconds === 0 && flags.force !== true ? 1 : seconds;
   return { propagationPolicy, ...(sent < 0 ? {} : { gracePeriodSeconds: sent }) };
 }

@@ -9,12 +9,12 @@ export interface DescribeFlags extends ConnectionFlags, FileFlags {
 
 export const describeCommand: CommandDefinition = (parent, context) => {
   withFiles(withConnectionFlags(parent.command('describe')))
-    .description('Tell all about objects, with what happened to them')
+    .description('Show details of objects, with their events')
     .argument('[type]', 'type, or type/name')
-    .argument('[names...]', 'names, or what names begin with')
+    .argument('[names...]', 'names or name prefixes')
     .option('-l, --selector <labels>', 'label selector')
     .option('-A, --all-namespaces', 'across all namespaces')
-    .option('--show-events <boolean>', 'also what happened', 'true')
+    .option('--show-events <boolean>', 'include events', 'true')
     .action(async (type: string | undefined, names: readonly string[], flags: DescribeFlags) =>
       (await import('./describe.ts')).describeAll(context, type === undefined ? [] : [type, ...names], flags),
     );

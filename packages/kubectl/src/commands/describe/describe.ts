@@ -1,6 +1,7 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/describe/describe.go.
 import { type ApiObject, type Event, isNotFound, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { describeGeneric } from '../../describers/generic.ts';
 import { describers, withoutEvents } from '../../describers/index.ts';
 import { Outline } from '../../describers/outline.ts';
@@ -8,7 +9,7 @@ import { CommandError } from '../../errors/command-error.ts';
 import { seenText } from '../../objects/event-times.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { parseSelection } from '../../objects/selection.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { DescribeFlags } from './command.ts';
@@ -20,12 +21,12 @@ export function describeAll(context: Context, args: readonly string[], flags: De
     );
   }
   return withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
+    const errors = new ErrorReporter(context);
     let described = 0;
     let failed = 0;
     for (const target of await describeTargets(session, args, flags)) {
-      const texts = await problems.attempt(async () => {
-        const objects = await objectsOf(session, target);
+      const texts = await errors.attempt(async () => {
+        const objects = await findObjects(session, target);
         return Promise.all(objects.map((object) => describe(context, session, target.resource, object, flags)));
       });
       if (texts === undefined) failed++;
@@ -46,14 +47,14 @@ async function describeTargets(
   args: readonly string[],
   flags: DescribeFlags,
 ): Promise<readonly Target[]> {
-  if (flags.filename !== undefined) return targetsOf(session, args, flags);
+  if (flags.filename !== undefined) return resolveTargets(session, args, flags);
   const selections = await parseSelection(args, session.discovery);
-  const isWhole = selections.some(({ name }) => name === undefined);
-  return targetsOf(session, args, isWhole && flags.selector === undefined ? { ...flags, all: true } : flags);
+  const selectsAll = selections.some(({ name }) => name === undefined);
+  return resolveTargets(session, args, selectsAll && flags.selector === undefined ? { ...flags, all: true } : flags);
 }
 
-/** The object of the name, or else all whose names begin so. */
-async function objectsOf(session: Session, target: Target): Promise<readonly ApiObject[]> {
+/** The object with this name, or else all objects that have it as a name prefix. */
+async function findObjects(session: Session, target: Target): Promise<readonly ApiObject[]> {
   try {
     return [await fetchTarget(session, target)];
   } catch (error) {
@@ -79,39 +80,39 @@ async function describe(
   const describer = describers[key] ?? describeGeneric;
   await describer(object, outline, { client: session.client, nowMs });
   if (String(flags.showEvents) === 'true' && !withoutEvents.has(key)) {
-    describeEvents(outline, await eventsAbout(session, resource, object), nowMs);
+    describeEvents(outline, await listEvents(session, resource, object), nowMs);
   }
   return outline.text();
 }
 
-async function eventsAbout(
+async function listEvents(
   session: Session,
   { kind, namespaced }: DiscoveredResource,
   { metadata }: ApiObject,
 ): Promise<readonly Event[]> {
   const fields = [`involvedObject.name=${metadata?.name}`, `involvedObject.kind=${kind}`];
-  // Kubelets write their node's name where the uid belongs: only namespaced objects are told apart by it.
+  // Kubelets put the node's name in the uid field, so the uid is matched only for namespaced objects.
   if (namespaced && metadata?.uid !== undefined) fields.push(`involvedObject.uid=${metadata.uid}`);
   const { items } = await session.client.list(resources.events, {
     ...scopeOf(metadata?.namespace),
     fieldSelector: fields.join(','),
   });
-  // By this field alone, as kubectl: the scheduler's events have none, and come first.
+  // Sorted by lastTimestamp alone, as in kubectl. The scheduler's events have none and come first.
   return items.toSorted((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? ''));
 }
 
 function describeEvents(outline: Outline, events: readonly Event[], nowMs: number): void {
   const rows = events.map((event) => {
     const { type = '', reason = '', message = '', source } = event;
-    const from = source?.component ?? event.reportingComponent ?? '';
-    return [type, reason, seenText(event, nowMs), from, message.trim()];
+    const component = source?.component ?? event.reportingComponent ?? '';
+    return [type, reason, seenText(event, nowMs), component, message.trim()];
   });
   if (rows.length === 0) outline.field('Events', '<none>');
   else {
-    // kubectl's rule below Age is one longer than the word.
-    const rule = ['----', '------', '----', '----', '-------'];
+    // kubectl underlines Age with four dashes.
+    const underline = ['----', '------', '----', '----', '-------'];
     outline.block('Events', (inner) => {
-      inner.row('Type', 'Reason', 'Age', 'From', 'Message').row(...rule);
+      inner.row('Type', 'Reason', 'Age', 'From', 'Message').row(...underline);
       for (const row of rows) inner.row(...row);
     });
   }

@@ -23,7 +23,7 @@ function define(
   context: Parameters<CommandDefinition>[1],
 ): void {
   withWrite(withConnectionFlags(parent.command(verb)))
-    .description(verb === 'cordon' ? 'Let no new pods come to nodes' : 'Let new pods come to nodes again')
+    .description(verb === 'cordon' ? 'Mark nodes as unschedulable' : 'Mark nodes as schedulable')
     .argument('[nodes...]', 'names of nodes')
     .option('-l, --selector <labels>', 'nodes with these labels')
     .action(async (nodes: readonly string[], flags: CordonFlags) =>
@@ -33,19 +33,19 @@ function define(
 
 export const drainCommand: CommandDefinition = (parent, context) => {
   withWrite(withConnectionFlags(parent.command('drain')))
-    .description('Empty nodes for maintenance: cordon them and evict their pods, as disruption budgets allow')
+    .description('Cordon nodes and evict their pods, respecting disruption budgets')
     .argument('[nodes...]', 'names of nodes')
     .option('-l, --selector <labels>', 'nodes with these labels')
     .option('--pod-selector <labels>', 'only pods with these labels')
-    .option('--ignore-daemonsets', 'leave pods of daemon sets where they are')
-    .option('--delete-emptydir-data', 'also pods whose emptyDir volumes are lost with them')
-    .option('--force', 'also pods that nothing will create again')
-    .option('--disable-eviction', 'delete instead of evicting: disruption budgets are not asked')
-    .option('--grace-period <seconds>', 'seconds to end in; -1 is the pod’s own', '-1')
-    .option('--timeout <duration>', 'give up after this long; 0s is never', '0s')
+    .option('--ignore-daemonsets', 'skip pods that a DaemonSet manages')
+    .option('--delete-emptydir-data', 'also evict pods with emptyDir volumes, whose data is lost')
+    .option('--force', 'also evict pods that have no controller')
+    .option('--disable-eviction', 'delete pods instead of evicting them, bypassing disruption budgets')
+    .option('--grace-period <seconds>', 'grace period; -1 uses the pod’s own', '-1')
+    .option('--timeout <duration>', 'give up after this long; 0s waits forever', '0s')
     .option(
       '--skip-wait-for-delete-timeout <seconds>',
-      'do not wait for pods that have been ending for longer than this; 0 waits for all',
+      'do not wait for pods that have been terminating for longer than this; 0 waits for all',
       '0',
     )
     .action(async (nodes: readonly string[], flags: DrainFlags) =>

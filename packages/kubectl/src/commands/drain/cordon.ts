@@ -1,7 +1,8 @@
+// Upstream: k8s.io/kubectl/pkg/drain/cordon.go.
 import { type Node, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -14,9 +15,9 @@ export function cordonAll(
   flags: CordonFlags,
 ): Promise<void> {
   return withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
+    const errors = new ErrorReporter(context);
     for (const name of await nodeNames(session, verb, names, flags)) {
-      await problems.attempt(async () => cordon(context, session, name, verb === 'cordon', flags));
+      await errors.attempt(async () => cordon(context, session, name, verb === 'cordon', flags));
     }
   });
 }
@@ -51,7 +52,7 @@ export async function cordon(
     await report(context, flags, resource, node, `already ${verb}`);
     return node;
   }
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   const patch = { spec: { unschedulable: unschedulable ? true : null } };
   const changed =
     strategy === 'client'

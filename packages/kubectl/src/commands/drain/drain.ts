@@ -1,22 +1,23 @@
+// Upstream: k8s.io/kubectl/pkg/drain/drain.go.
 import { type ApiObject, controllerOf, isNotFound, objectKey, type Pod, resources, StatusError } from '@wherry/api';
 import { pollUntil } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import type { Context } from '../../command-line/context.ts';
-import { type DryRun, dryRunOf, dryRunSuffix } from '../../command-line/dry-run.ts';
+import { type DryRun, dryRunSuffix, parseDryRun } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { DrainFlags } from './command.ts';
 import { cordon, nodeNames } from './cordon.ts';
-import { verdictOf } from './filters.ts';
+import { podDeleteStatus } from './filters.ts';
 
-/** Between tries of an eviction that a disruption budget does not allow yet. */
+/** Interval between retries of an eviction that a PodDisruptionBudget blocks. */
 const RETRY_MS = 5000;
 const POLL_MS = 500;
 
-/** Why pods may not be removed so, a line for each reason. */
-class Refusals extends CommandError {
+/** Some pods cannot be deleted with the given flags. It has one line per reason. */
+class UndeletablePodsError extends CommandError {
   readonly lines: readonly string[];
 
   constructor(lines: readonly string[]) {
@@ -42,8 +43,11 @@ export function drain(context: Context, names: readonly string[], flags: DrainFl
         context.terminal.err(
           `error: unable to drain node "${name}" due to error: ${error.message}, continuing command...`,
         );
-        context.terminal.err(`There are pending nodes to be drained:\n${pending.map((one) => ` ${one}`).join('\n')}`);
-        for (const line of error instanceof Refusals ? error.lines : [error.message]) context.terminal.err(line);
+        context.terminal.err(
+          `There are pending nodes to be drained:\n${pending.map((pendingNode) => ` ${pendingNode}`).join('\n')}`,
+        );
+        for (const line of error instanceof UndeletablePodsError ? error.lines : [error.message])
+          context.terminal.err(line);
         process.exitCode = 1;
         return;
       }
@@ -60,10 +64,10 @@ async function drainOne(
 ): Promise<void> {
   const selector = flags.podSelector === undefined ? {} : { labelSelector: flags.podSelector };
   const { items } = await session.client.list(resources.pods, { fieldSelector: `spec.nodeName=${node}`, ...selector });
-  const leaving = await chosen(context, session, items, flags);
-  const strategy = dryRunOf(flags.dryRun);
+  const evictable = await podsToEvict(context, session, items, flags);
+  const strategy = parseDryRun(flags.dryRun);
   const verb = flags.disableEviction === true ? 'deleting' : 'evicting';
-  const started = leaving.map((pod) => {
+  const started = evictable.map((pod) => {
     context.terminal.out(`${verb} pod ${objectKey(pod)}${dryRunSuffix(strategy)}`);
     return removePod(context, session, pod, flags, strategy, untilMs);
   });
@@ -75,8 +79,8 @@ async function drainOne(
   }
 }
 
-/** @throws CommandError naming all pods that may not be removed so */
-async function chosen(
+/** @throws CommandError listing every pod that cannot be deleted with these flags */
+async function podsToEvict(
   context: Context,
   session: Session,
   pods: readonly Pod[],
@@ -92,27 +96,27 @@ async function chosen(
     ownerExists: (pod: Pod) => !missing.has(controllerOf(pod.metadata)?.uid ?? ''),
   };
   const warnings = new Map<string, string[]>();
-  const refusals = new Map<string, string[]>();
-  const leaving: Pod[] = [];
+  const errors = new Map<string, string[]>();
+  const evictable: Pod[] = [];
   const note = (notes: Map<string, string[]>, text: string, pod: Pod) =>
     notes.set(text, [...(notes.get(text) ?? []), objectKey(pod)]);
   for (const pod of pods) {
-    const verdict = verdictOf(pod, options);
-    if (verdict.kind === 'refuse') note(refusals, verdict.reason, pod);
-    else if (verdict.warning !== undefined) note(warnings, verdict.warning, pod);
-    if (verdict.kind === 'evict') leaving.push(pod);
+    const decision = podDeleteStatus(pod, options);
+    if (decision.kind === 'refuse') note(errors, decision.reason, pod);
+    else if (decision.warning !== undefined) note(warnings, decision.warning, pod);
+    if (decision.kind === 'evict') evictable.push(pod);
   }
-  if (refusals.size > 0) {
-    throw new Refusals([...refusals].map(([text, keys]) => `${text}: ${keys.join(', ')}`));
+  if (errors.size > 0) {
+    throw new UndeletablePodsError([...errors].map(([text, keys]) => `${text}: ${keys.join(', ')}`));
   }
   if (warnings.size > 0) {
     const texts = [...warnings].map(([text, keys]) => `${text}: ${keys.join(', ')}`);
     context.terminal.err(`Warning: ${texts.join('; ')}`);
   }
-  return leaving;
+  return evictable;
 }
 
-/** Uids of daemon sets that are gone though pods still name them. */
+/** UIDs of DaemonSets that pods still reference but that no longer exist. */
 async function missingDaemonSets(session: Session, pods: readonly Pod[]): Promise<ReadonlySet<string>> {
   const missing = new Set<string>();
   for (const { metadata } of pods) {
@@ -139,7 +143,7 @@ async function removePod(
   if (strategy === 'client') return;
   const { name = '', namespace = '', uid } = pod.metadata ?? {};
   const { clock, signal } = context;
-  const checkTime = (): void => {
+  const checkDeadline = (): void => {
     if (clock.monotonicMs() >= untilMs) {
       throw new CommandError(
         `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: global timeout reached: ${flags.timeout}`,
@@ -157,19 +161,19 @@ async function removePod(
         `error when evicting pods/"${name}" -n "${namespace}" (will retry after 5s): ${error.message}`,
       );
       if (!(await pause(clock, RETRY_MS, signal))) signal.throwIfAborted();
-      checkTime();
+      checkDeadline();
     }
   }
   if (strategy === 'server') return;
   const done = await pollUntil(clock, POLL_MS, signal, async () => {
     try {
-      const now = await session.client.get(resources.pods, name, { namespace });
-      if (now.metadata?.uid !== uid) return true;
+      const current = await session.client.get(resources.pods, name, { namespace });
+      if (current.metadata?.uid !== uid) return true;
     } catch (error) {
       if (isNotFound(error)) return true;
       throw error;
     }
-    checkTime();
+    checkDeadline();
     return false;
   });
   if (!done) signal.throwIfAborted();

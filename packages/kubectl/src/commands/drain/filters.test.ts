@@ -1,6 +1,6 @@
 import type { Pod } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { type DrainOptions, verdictOf } from './filters.ts';
+import { type DrainOptions, podDeleteStatus } from './filters.ts';
 
 const none: DrainOptions = {
   ignoreDaemonSets: false,
@@ -31,4 +31,4 @@ it.each<[string, Pod, Partial<DrainOptions>, string]>([
   ['with local data, allowed', { ...pod('ReplicaSet'), spec: scratch }, { deleteEmptyDirData: true }, 'evict'],
   ['long gone', pod('ReplicaSet', { deletionTimestamp: '2026-01-01T00:00:00Z' }), { skipWaitSeconds: 30 }, 'leave'],
   ['going', pod('ReplicaSet', { deletionTimestamp: '2026-01-01T00:00:45Z' }), { skipWaitSeconds: 30 }, 'evict'],
-])('%s', (_, given, options, kind) => expect(verdictOf(given, { ...none, ...options }).kind).toBe(kind));
+])('%s', (_, given, options, kind) => expect(podDeleteStatus(given, { ...none, ...options }).kind).toBe(kind));

@@ -1,26 +1,27 @@
+// Upstream: k8s.io/kubectl/pkg/drain/filters.go.
 import { controllerOf, type Pod } from '@wherry/api';
 
 export interface DrainOptions {
   readonly ignoreDaemonSets: boolean;
   readonly deleteEmptyDirData: boolean;
   readonly force: boolean;
-  /** Pods that have been ending for longer are not waited for; 0 waits for all. */
+  /** Skip pods that have been terminating for longer than this; 0 skips none. */
   readonly skipWaitSeconds: number;
   readonly nowMs: number;
-  /** Whether the object that owns a pod is still there. */
+  /** Whether the pod's controller still exists. */
   readonly ownerExists: (pod: Pod) => boolean;
 }
 
-export type Verdict =
+export type PodDeleteStatus =
   | { readonly kind: 'evict'; readonly warning?: string }
   | { readonly kind: 'leave'; readonly warning?: string }
-  /** What kubectl says of it: `cannot delete …`. */
+  /** The reason is kubectl's message, `cannot delete …`. */
   | { readonly kind: 'refuse'; readonly reason: string };
 
 const MIRROR = 'kubernetes.io/config.mirror';
 
-/** What draining its node does with a pod. */
-export function verdictOf(pod: Pod, options: DrainOptions): Verdict {
+/** Decides whether a drain evicts a pod, skips it, or fails because of it. */
+export function podDeleteStatus(pod: Pod, options: DrainOptions): PodDeleteStatus {
   const { metadata, spec, status } = pod;
   const isFinished = status?.phase === 'Succeeded' || status?.phase === 'Failed';
   if (metadata?.annotations?.[MIRROR] !== undefined) return { kind: 'leave' };
@@ -36,8 +37,8 @@ export function verdictOf(pod: Pod, options: DrainOptions): Verdict {
       : { kind: 'refuse', reason: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' };
   }
   if (metadata?.deletionTimestamp !== undefined && options.skipWaitSeconds > 0) {
-    const endingSeconds = (options.nowMs - Date.parse(metadata.deletionTimestamp)) / 1000;
-    if (endingSeconds > options.skipWaitSeconds) return { kind: 'leave' };
+    const terminatingSeconds = (options.nowMs - Date.parse(metadata.deletionTimestamp)) / 1000;
+    if (terminatingSeconds > options.skipWaitSeconds) return { kind: 'leave' };
   }
   const hasLocalData = spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined) === true && !isFinished;
   if (hasLocalData && !options.deleteEmptyDirData) {

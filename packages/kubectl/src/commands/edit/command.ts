@@ -9,12 +9,12 @@ export interface EditFlags extends ConnectionFlags, FileFlags {
 
 export const editCommand: CommandDefinition = (parent, context) => {
   withFiles(withConnectionFlags(parent.command('edit')))
-    .description('Change objects in your editor ($KUBE_EDITOR, $EDITOR, else vi)')
+    .description('Edit objects in your editor ($KUBE_EDITOR, $EDITOR, else vi)')
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names of objects of this type')
     .option('-o, --output <format>', 'yaml or json', 'yaml')
-    .option('--subresource <name>', 'status, instead of the object itself')
-    .option('--validate <strategy>', 'what becomes of unknown fields: strict, warn or ignore', 'strict')
+    .option('--subresource <name>', 'subresource to write: status')
+    .option('--validate <strategy>', 'how to treat unknown fields: strict, warn or ignore', 'strict')
     .action(async (type: string | undefined, names: readonly string[], flags: EditFlags) =>
       (await import('./edit.ts')).edit(context, type === undefined ? [] : [type, ...names], flags),
     );

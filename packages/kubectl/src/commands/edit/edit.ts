@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/util/editor/editoptions.go.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,11 +7,11 @@ import { type ApiObject, facts } from '@wherry/api';
 import { decodeText, readYaml, yamlProblem } from '@wherry/client';
 import { goJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { fieldValidationOf } from '../../command-line/validation.ts';
+import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { errorText, isServerError } from '../../errors/error-text.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { displayName, toYaml } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import { threeWayPatch } from '../apply/three-way.ts';
@@ -29,11 +30,11 @@ export function edit(context: Context, args: readonly string[], flags: EditFlags
     throw new CommandError(`The flag 'output' must be one of yaml|json`);
   }
   return withSession(context, flags, async (session) => {
-    for (const target of await targetsOf(session, args, flags)) await editOne(context, session, target, flags);
+    for (const target of await resolveTargets(session, args, flags)) await editOne(context, session, target, flags);
   });
 }
 
-/** Opens the editor until what it leaves is taken, is unchanged, or is empty. */
+/** Reopens the editor until the result is accepted, unchanged or empty. */
 async function editOne(context: Context, session: Session, target: Target, flags: EditFlags): Promise<void> {
   const { managedFields: _, ...metadata } = (await fetchTarget(session, target)).metadata ?? {};
   const original: ApiObject = { ...(await fetchTarget(session, target)), metadata };
@@ -41,7 +42,7 @@ async function editOne(context: Context, session: Session, target: Target, flags
   const file = join(folder, `${target.name}.${flags.output}`);
   let text = flags.output === 'json' ? `${goJson(original, 4)}\n` : toYaml(original);
   let reason = '';
-  let isKept = false;
+  let keepsFile = false;
   try {
     for (;;) {
       writeFileSync(file, HEADER + reason + text, { mode: 0o600 });
@@ -51,8 +52,8 @@ async function editOne(context: Context, session: Session, target: Target, flags
       if (isUnchanged && reason === '') return context.terminal.err('Edit cancelled, no changes made.');
       if (edited.trim() === '') return context.terminal.err('Edit cancelled, saved file was empty.');
       if (isUnchanged) {
-        // The same mistake again: whoever saved it has given up.
-        isKept = true;
+        // The invalid file was saved again unchanged, which cancels the edit.
+        keepsFile = true;
         throw new CommandError(
           `Edit cancelled, no valid changes were saved. A copy of your changes has been stored to "${file}"`,
         );
@@ -74,13 +75,13 @@ async function editOne(context: Context, session: Session, target: Target, flags
       }
     }
   } finally {
-    if (!isKept) rmSync(folder, { recursive: true, force: true });
+    if (!keepsFile) rmSync(folder, { recursive: true, force: true });
   }
 }
 
 function runEditor({ environment }: Context, file: string): void {
   const editor = environment['KUBE_EDITOR'] || environment['EDITOR'] || 'vi';
-  // By the shell, as kubectl does: $EDITOR may hold flags.
+  // Run through the shell, because $EDITOR may contain flags.
   const { status, error } = spawnSync('/bin/sh', ['-c', `${editor} "$0"`, file], { stdio: 'inherit' });
   if (error !== undefined) throw new CommandError(`unable to launch the editor "${editor}"`, { cause: error });
   if (status !== 0) throw new CommandError(`there was a problem with the editor "${editor}"`);
@@ -103,7 +104,7 @@ function parse(text: string): ApiObject {
   }
 }
 
-/** @returns false when nothing differs */
+/** Patches the object. @returns false if nothing changed */
 async function save(
   session: Session,
   { resource, namespace, name }: Target,
@@ -121,7 +122,7 @@ async function save(
     ...(subresource === undefined ? {} : { subresource }),
     type: schema === undefined ? 'merge' : 'strategic',
     fieldManager: 'wherry-edit',
-    fieldValidation: fieldValidationOf(flags.validate),
+    fieldValidation: parseFieldValidation(flags.validate),
   });
   return true;
 }

@@ -12,12 +12,12 @@ export interface EventFlags extends ConnectionFlags {
 
 export const eventsCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('events'))
-    .description('Show what happened, oldest first')
+    .description('List events, oldest first')
     .option('-A, --all-namespaces', 'across all namespaces')
-    .option('--for <type/name>', 'only about this object')
-    .option('--types <types>', 'only of these types: Normal or Warning', collect)
-    .option('-w, --watch', 'go on showing new events')
+    .option('--for <type/name>', 'only events about this object')
+    .option('--types <types>', 'only events of these types: Normal or Warning', collect)
+    .option('-w, --watch', 'watch for new events')
     .option('-o, --output <format>', 'json, yaml, name, jsonpath=…')
-    .option('--no-headers', 'leave the headings out')
+    .option('--no-headers', 'do not print headers')
     .action(async (flags: EventFlags) => (await import('./events.ts')).events(context, flags));
 };

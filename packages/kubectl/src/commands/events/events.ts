@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/events/events.go.
 import { type Event, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -19,14 +20,14 @@ async function show(context: Context, session: Session, flags: EventFlags): Prom
     ...(await fieldSelector(session, flags)),
   };
   const list = await session.client.list(resources.events, scope);
-  const wanted = list.items.filter((event) => isWanted(event, flags)).sort((a, b) => lastMs(a) - lastMs(b));
+  const selected = list.items.filter((event) => matchesTypes(event, flags)).sort((a, b) => lastMs(a) - lastMs(b));
   const format = parseOutput(flags.output);
   if (format.kind !== 'table') {
     const resource = await session.discovery.find('events');
-    const objects = wanted.map((object) => ({ resource, object: { apiVersion: 'v1', kind: 'Event', ...object } }));
+    const objects = selected.map((object) => ({ resource, object: { apiVersion: 'v1', kind: 'Event', ...object } }));
     return context.terminal.write(printObjects(format, objects, false));
   }
-  if (wanted.length === 0 && flags.watch !== true) {
+  if (selected.length === 0 && flags.watch !== true) {
     context.terminal.err(
       flags.allNamespaces === true ? 'No events found.' : `No events found in ${session.namespace} namespace.`,
     );
@@ -41,7 +42,7 @@ async function show(context: Context, session: Session, flags: EventFlags): Prom
     'MESSAGE',
   ];
   const aligner = new ColumnAligner();
-  const rows = wanted.map((event) => row(context, event, flags));
+  const rows = selected.map((event) => row(context, event, flags));
   for (const line of aligner.align(flags.headers ? [heading, ...rows] : rows)) context.terminal.out(line);
   if (flags.watch !== true) return;
   const resourceVersion = list.metadata.resourceVersion ?? '';
@@ -52,7 +53,7 @@ async function show(context: Context, session: Session, flags: EventFlags): Prom
       resourceVersion,
       signal,
     })) {
-      if (type === 'DELETED' || !isWanted(object, flags)) continue;
+      if (type === 'DELETED' || !matchesTypes(object, flags)) continue;
       for (const line of aligner.align([row(context, object, flags)])) context.terminal.out(line);
     }
   } catch (error) {
@@ -69,8 +70,8 @@ async function fieldSelector(session: Session, flags: EventFlags): Promise<{ rea
   return { fieldSelector: `involvedObject.kind=${kind},involvedObject.name=${name}` };
 }
 
-function isWanted({ type = '' }: Event, flags: EventFlags): boolean {
-  return flags.types === undefined || flags.types.some((one) => one.toLowerCase() === type.toLowerCase());
+function matchesTypes({ type = '' }: Event, flags: EventFlags): boolean {
+  return flags.types === undefined || flags.types.some((allowed) => allowed.toLowerCase() === type.toLowerCase());
 }
 
 function row(context: Context, event: Event, flags: EventFlags): readonly string[] {

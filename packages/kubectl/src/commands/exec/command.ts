@@ -12,12 +12,12 @@ export interface ExecFlags extends ConnectionFlags {
 export const execCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('exec'))
     .description('Run a command in a container: wherry exec -it web-1 -- sh')
-    .argument('<target>', 'pod, or type/name of what owns pods')
+    .argument('<target>', 'pod, or type/name of a workload or service')
     .argument('[command...]', 'the command, after --')
-    .option('-c, --container <name>', 'which container')
-    .option('-i, --stdin', 'pass standard input on')
-    .option('-t, --tty', 'a terminal in the container')
-    .option('-q, --quiet', 'only what the command writes')
+    .option('-c, --container <name>', 'container name')
+    .option('-i, --stdin', 'pass standard input to the container')
+    .option('-t, --tty', 'allocate a TTY')
+    .option('-q, --quiet', 'print only the command’s output')
     .action(async (target: string, command: readonly string[], flags: ExecFlags) =>
       (await import('./exec.ts')).exec(context, target, command, flags),
     );
@@ -25,11 +25,11 @@ export const execCommand: CommandDefinition = (parent, context) => {
 
 export const attachCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('attach'))
-    .description('Join the streams of a container’s running process')
-    .argument('<target>', 'pod, or type/name of what owns pods')
-    .option('-c, --container <name>', 'which container')
-    .option('-i, --stdin', 'pass standard input on')
-    .option('-t, --tty', 'the container’s terminal')
-    .option('-q, --quiet', 'only what the process writes')
+    .description('Attach to a running container')
+    .argument('<target>', 'pod, or type/name of a workload or service')
+    .option('-c, --container <name>', 'container name')
+    .option('-i, --stdin', 'pass standard input to the container')
+    .option('-t, --tty', 'use the container’s TTY')
+    .option('-q, --quiet', 'print only the container’s output')
     .action(async (target: string, flags: ExecFlags) => (await import('./exec.ts')).attach(context, target, flags));
 };

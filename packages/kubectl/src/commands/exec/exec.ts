@@ -1,9 +1,10 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/exec/exec.go, and cmd/attach/attach.go.
 import { type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { chosenContainer } from '../../pods/choose-container.ts';
-import { podsOf } from '../../pods/choose-pods.ts';
+import { chooseContainer } from '../../pods/choose-container.ts';
+import { resolvePods } from '../../pods/choose-pods.ts';
 import { runRemote } from '../../pods/remote-command.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ExecFlags } from './command.ts';
@@ -12,48 +13,48 @@ export function exec(context: Context, target: string, command: readonly string[
   if (command.length === 0) throw new CommandError('you must specify at least one command for the container');
   return withSession(context, flags, async (session) => {
     const pod = await runningPod(session, target, 'exec into');
-    const container = chosenContainer(pod, flags.container, sayer(context, flags));
-    await join(context, session, pod, 'exec', { ...flags, container }, command);
+    const container = chooseContainer(pod, flags.container, noticePrinter(context, flags));
+    await streamSession(context, session, pod, 'exec', { ...flags, container }, command);
   });
 }
 
 export function attach(context: Context, target: string, flags: ExecFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
     const pod = await runningPod(session, target, 'attach to');
-    const container = chosenContainer(pod, flags.container, sayer(context, flags));
+    const container = chooseContainer(pod, flags.container, noticePrinter(context, flags));
     await attachTo(context, session, pod, { ...flags, container });
   });
 }
 
-/** Joins a container's own process. A terminal is only asked for where the container has one. */
+/** Attaches to a container's main process. A TTY is requested only if the container has one. */
 export async function attachTo(context: Context, session: Session, pod: Pod, flags: ExecFlags): Promise<void> {
-  const own = pod.spec?.containers.find(({ name }) => name === flags.container);
-  const tty = flags.tty === true && own?.tty === true;
+  const containerSpec = pod.spec?.containers.find(({ name }) => name === flags.container);
+  const tty = flags.tty === true && containerSpec?.tty === true;
   if (flags.tty === true && !tty) {
     context.terminal.err(`Unable to use a TTY - container ${flags.container ?? ''} did not allocate one`);
   } else if (tty && flags.stdin === true && flags.quiet !== true) {
     context.terminal.err("If you don't see a command prompt, try pressing enter.");
   }
-  await join(context, session, pod, 'attach', { ...flags, tty }, []);
+  await streamSession(context, session, pod, 'attach', { ...flags, tty }, []);
 }
 
-function sayer(context: Context, flags: ExecFlags): (text: string) => void {
+function noticePrinter(context: Context, flags: ExecFlags): (text: string) => void {
   return (text) => {
     if (flags.quiet !== true) context.terminal.err(text);
   };
 }
 
-async function runningPod(session: Session, target: string, doing: string): Promise<Pod> {
-  const [pod] = await podsOf(session, target, undefined);
+async function runningPod(session: Session, target: string, action: string): Promise<Pod> {
+  const [pod] = await resolvePods(session, target, undefined);
   if (pod === undefined) throw new CommandError(`${target} has no pods`);
   const phase = pod.status?.phase;
   if (phase === 'Succeeded' || phase === 'Failed') {
-    throw new CommandError(`cannot ${doing} a container in a completed pod; current phase is ${phase}`);
+    throw new CommandError(`cannot ${action} a container in a completed pod; current phase is ${phase}`);
   }
   return pod;
 }
 
-async function join(
+async function streamSession(
   context: Context,
   session: Session,
   pod: Pod,
@@ -68,7 +69,7 @@ async function join(
   }
   const tty = flags.tty === true && (isTerminal || flags.stdin !== true);
   const query = new URLSearchParams({ container: flags.container ?? '', stdout: 'true', stderr: String(!tty) });
-  for (const word of command) query.append('command', word);
+  for (const arg of command) query.append('command', arg);
   if (flags.stdin === true) query.set('stdin', 'true');
   if (tty) query.set('tty', 'true');
   const path = `${objectPath(resources.pods, name, namespace, kind)}?${query}`;

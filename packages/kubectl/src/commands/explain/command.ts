@@ -10,7 +10,7 @@ export const explainCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('explain'))
     .description('Show the fields of a type: wherry explain deployment.spec.strategy')
     .argument('<type.path>', 'type, and the path of a field')
-    .option('--recursive', 'all fields below, by name and type only')
-    .option('--api-version <group/version>', 'of this version of the API')
+    .option('--recursive', 'list all nested fields, with names and types only')
+    .option('--api-version <group/version>', 'API version to describe')
     .action(async (path: string, flags: ExplainFlags) => (await import('./explain.ts')).explain(context, path, flags));
 };

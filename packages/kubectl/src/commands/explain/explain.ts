@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/explain/explain.go.
 import { ownValue } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -6,13 +7,13 @@ import { type Session, withSession } from '../../session/session.ts';
 import type { ExplainFlags } from './command.ts';
 import { OpenApi, type OpenApiSchema } from './open-api.ts';
 
-/** Width of descriptions, their indent included. */
+/** Line width of descriptions, including their indentation. */
 const WIDTH = 80;
 
 export function explain(context: Context, text: string, flags: ExplainFlags): Promise<void> {
   const [type = '', ...fields] = text.split('.');
   return withSession(context, flags, async (session) => {
-    const resource = await typeOf(session, type, flags.apiVersion);
+    const resource = await findResource(session, type, flags.apiVersion);
     const api = await OpenApi.load(session, resource);
     const root = api.ofKind(resource);
     if (root === undefined)
@@ -26,17 +27,21 @@ export function explain(context: Context, text: string, flags: ExplainFlags): Pr
       '',
     ];
     context.terminal.out(lines.join('\n'));
-    const { schema, last } = follow(api, root, fields);
-    context.terminal.out(described(api, schema, last, flags.recursive === true).join('\n'));
+    const { schema, last } = lookUpField(api, root, fields);
+    context.terminal.out(formatSchema(api, schema, last, flags.recursive === true).join('\n'));
   });
 }
 
-async function typeOf(session: Session, type: string, apiVersion: string | undefined): Promise<DiscoveredResource> {
+async function findResource(
+  session: Session,
+  type: string,
+  apiVersion: string | undefined,
+): Promise<DiscoveredResource> {
   const resource = await session.discovery.find(type);
   if (apiVersion === undefined) return resource;
   const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion];
   const found = (await session.discovery.all()).find(
-    (one) => one.group === group && one.version === version && one.kind === resource.kind,
+    (candidate) => candidate.group === group && candidate.version === version && candidate.kind === resource.kind,
   );
   if (found === undefined) {
     throw new CommandError(`couldn't find resource for "${apiVersion}, Kind=${resource.kind}"`);
@@ -44,8 +49,8 @@ async function typeOf(session: Session, type: string, apiVersion: string | undef
   return found;
 }
 
-/** The schema at the end of a path of fields, and the name of the last. */
-function follow(
+/** The schema at the end of a field path, and the last field's name. */
+function lookUpField(
   api: OpenApi,
   root: OpenApiSchema,
   fields: readonly string[],
@@ -59,7 +64,7 @@ function follow(
   return { schema, last: fields.at(-1) };
 }
 
-function described(
+function formatSchema(
   api: OpenApi,
   schema: OpenApiSchema,
   field: string | undefined,
@@ -69,10 +74,10 @@ function described(
   const lines: string[] = [];
   if (field !== undefined) {
     const { enum: values = [] } = inner.schema;
-    const choice = values.length === 0 ? [''] : ['ENUM:', ...values.map((value) => `    ${enumText(value)}`)];
-    lines.push(`FIELD: ${field} <${api.typeName(schema)}>`, ...choice, '');
+    const enumLines = values.length === 0 ? [''] : ['ENUM:', ...values.map((value) => `    ${enumText(value)}`)];
+    lines.push(`FIELD: ${field} <${api.typeName(schema)}>`, ...enumLines, '');
   }
-  // What the field is for, and what its type is.
+  // The field's own description, then that of its type.
   const descriptions = [...new Set([schema.description, inner.schema.description])].filter(
     (text) => text !== undefined,
   );
@@ -80,17 +85,17 @@ function described(
     'DESCRIPTION:',
     ...(descriptions.length === 0
       ? ['    <empty>']
-      : [...descriptions.flatMap((description) => wrapped(description, '    ')), '    ']),
+      : [...descriptions.flatMap((description) => wrap(description, '    ')), '    ']),
   );
   if (inner.schema.properties !== undefined) {
     lines.push('FIELDS:');
-    if (isRecursive) lines.push(...names(api, inner.schema, '  ', new Set([inner.name])));
-    else lines.push(...details(api, inner.schema));
+    if (isRecursive) lines.push(...formatFieldsRecursively(api, inner.schema, '  ', new Set([inner.name])));
+    else lines.push(...formatFields(api, inner.schema));
   }
   return [...lines, ''];
 }
 
-function details(api: OpenApi, { properties = {}, required = [] }: OpenApiSchema): readonly string[] {
+function formatFields(api: OpenApi, { properties = {}, required = [] }: OpenApiSchema): readonly string[] {
   return Object.entries(properties)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([name, schema]) => {
@@ -98,14 +103,14 @@ function details(api: OpenApi, { properties = {}, required = [] }: OpenApiSchema
       return [
         fieldLine(api, name, schema, required, '  '),
         ...enumLine(schema, '  '),
-        ...(description === undefined ? ['    <no description>'] : wrapped(description, '    ')),
+        ...(description === undefined ? ['    <no description>'] : wrap(description, '    ')),
         '',
       ];
     });
 }
 
-/** @param seen types that are being described already: some contain themselves */
-function names(
+/** @param seen the enclosing types, so that a recursive type is not expanded again */
+function formatFieldsRecursively(
   api: OpenApi,
   { properties = {}, required = [] }: OpenApiSchema,
   indent: string,
@@ -115,11 +120,13 @@ function names(
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([name, schema]) => {
       const inner = api.inner(schema);
-      const isKnown = inner.name !== undefined && seen.has(inner.name);
+      const isRecursion = inner.name !== undefined && seen.has(inner.name);
       return [
         fieldLine(api, name, schema, required, indent),
         ...enumLine(schema, indent),
-        ...(isKnown ? [] : names(api, inner.schema, `${indent}  `, new Set([...seen, inner.name]))),
+        ...(isRecursion
+          ? []
+          : formatFieldsRecursively(api, inner.schema, `${indent}  `, new Set([...seen, inner.name]))),
       ];
     });
 }
@@ -140,7 +147,7 @@ function enumLine({ enum: values = [] }: OpenApiSchema, indent: string): readonl
 
 const enumText = (value: unknown): string => (value === '' ? '""' : String(value));
 
-function wrapped(text: string, indent: string): readonly string[] {
+function wrap(text: string, indent: string): readonly string[] {
   return text.split('\n').flatMap((paragraph) => {
     const lines: string[] = [];
     let line = '';

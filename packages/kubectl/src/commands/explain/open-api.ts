@@ -3,7 +3,7 @@ import { CommandError } from '../../errors/command-error.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import type { Session } from '../../session/session.ts';
 
-/** What is read of a schema of the server's OpenAPI documents. */
+/** The parts of an OpenAPI schema that `explain` uses. */
 export interface OpenApiSchema {
   readonly type?: string;
   readonly format?: string;
@@ -22,7 +22,7 @@ export interface OpenApiSchema {
   }[];
 }
 
-/** The schemas of one version of the API. */
+/** The OpenAPI v3 schemas of one group version. */
 export class OpenApi {
   readonly #schemas: Readonly<Record<string, OpenApiSchema>>;
 
@@ -38,7 +38,7 @@ export class OpenApi {
     const path = group === '' ? `api/${version}` : `apis/${group}/${version}`;
     const url = index.paths?.[path]?.serverRelativeURL;
     if (url === undefined)
-      throw new CommandError(`couldn't find resource for "${path}": the server has no OpenAPI document of it`);
+      throw new CommandError(`couldn't find resource for "${path}": the server has no OpenAPI document for it`);
     const document = await read<{
       readonly components?: { readonly schemas?: Readonly<Record<string, OpenApiSchema>> };
     }>(session, url);
@@ -48,12 +48,12 @@ export class OpenApi {
   ofKind({ group, version, kind }: DiscoveredResource): OpenApiSchema | undefined {
     return Object.values(this.#schemas).find((schema) =>
       schema['x-kubernetes-group-version-kind']?.some(
-        (one) => one.group === group && one.version === version && one.kind === kind,
+        (gvk) => gvk.group === group && gvk.version === version && gvk.kind === kind,
       ),
     );
   }
 
-  /** The schema behind a reference, and its short name. */
+  /** Follows a `$ref`, and returns the target with its short name. */
   resolve(schema: OpenApiSchema): { readonly schema: OpenApiSchema; readonly name: string | undefined } {
     const reference = schema.$ref ?? (schema.allOf?.length === 1 ? schema.allOf[0]?.$ref : undefined);
     if (reference === undefined) return { schema, name: undefined };
@@ -63,7 +63,7 @@ export class OpenApi {
     return { schema: found, name: full.split('.').at(-1) };
   }
 
-  /** The schema that holds a field's own fields: of lists and maps, that of their items. */
+  /** The schema that has a field's subfields: for a list or map, that of its items. */
   inner(schema: OpenApiSchema): { readonly schema: OpenApiSchema; readonly name: string | undefined } {
     const resolved = this.resolve(schema);
     if (resolved.name !== undefined) return resolved;
@@ -73,12 +73,12 @@ export class OpenApi {
     return resolved;
   }
 
-  /** As a field's type is shown: `string`, `[]Container`, `map[string]Quantity`. */
+  /** A field's type as kubectl prints it: `string`, `[]Container`, `map[string]Quantity`. */
   typeName(schema: OpenApiSchema): string {
     const { name, schema: resolved } = this.resolve(schema);
-    // A name for plain text, such as Time, tells less than what it is.
-    const isPlain = resolved.type !== undefined && resolved.type !== 'object' && resolved.type !== 'array';
-    if (name !== undefined) return isPlain ? (resolved.type ?? name) : name;
+    // A named scalar, such as Time, is shown as its underlying type.
+    const isScalar = resolved.type !== undefined && resolved.type !== 'object' && resolved.type !== 'array';
+    if (name !== undefined) return isScalar ? (resolved.type ?? name) : name;
     if (schema.items !== undefined) return `[]${this.typeName(schema.items)}`;
     if (typeof schema.additionalProperties === 'object')
       return `map[string]${this.typeName(schema.additionalProperties)}`;

@@ -1,13 +1,14 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/expose/expose.go.
 import { type ApiObject, type LabelSelector, type PodSpec, resources, type ServicePort } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { type Session, withSession } from '../../session/session.ts';
-import { intOrString, wholeNumber } from '../create/generators.ts';
+import { intOrString, parseInteger } from '../create/generators.ts';
 import type { ExposeFlags } from './command.ts';
 
 const KINDS = ['Pod', 'Service', 'ReplicationController', 'Deployment', 'ReplicaSet'];
@@ -22,9 +23,9 @@ type Exposed = ApiObject & {
 
 export function expose(context: Context, args: readonly string[], flags: ExposeFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
-    for (const target of await targetsOf(session, args, flags)) {
-      await problems.attempt(() => exposeOne(context, session, target, flags));
+    const errors = new ErrorReporter(context);
+    for (const target of await resolveTargets(session, args, flags)) {
+      await errors.attempt(() => exposeOne(context, session, target, flags));
     }
   });
 }
@@ -39,26 +40,30 @@ async function exposeOne(context: Context, session: Session, target: Target, fla
     kind: 'Service',
     metadata: { name: flags.name ?? target.name, ...(labels === undefined ? {} : { labels }) },
     spec: {
-      selector: selectorOf(object, target, flags),
-      ports: portsOf(object, flags),
+      selector: serviceSelector(object, target, flags),
+      ports: servicePorts(object, flags),
       ...(type === undefined ? {} : { type }),
       ...(clusterIp === undefined ? {} : { clusterIP: clusterIp }),
       ...(externalIp === undefined ? {} : { externalIPs: [externalIp] }),
       ...(sessionAffinity === undefined ? {} : { sessionAffinity }),
     },
   } as ApiObject;
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   const options = {
     namespace: target.namespace ?? session.namespace,
     dryRun: strategy === 'server',
     fieldManager: 'wherry-expose',
   };
-  const made =
+  const created =
     strategy === 'client' ? service : await session.client.create<ApiObject>(resources.services, service, options);
-  await report(context, flags, await session.discovery.find('services'), made, 'exposed');
+  await report(context, flags, await session.discovery.find('services'), created, 'exposed');
 }
 
-function selectorOf(object: Exposed, { resource, name }: Target, flags: ExposeFlags): Readonly<Record<string, string>> {
+function serviceSelector(
+  object: Exposed,
+  { resource, name }: Target,
+  flags: ExposeFlags,
+): Readonly<Record<string, string>> {
   if (flags.selector !== undefined) return parseLabelPairs(flags.selector.split(','));
   if (resource.kind === 'Pod') {
     const { labels } = object.metadata ?? {};
@@ -66,11 +71,12 @@ function selectorOf(object: Exposed, { resource, name }: Target, flags: ExposeFl
     return labels;
   }
   const { selector } = object.spec ?? {};
-  const isPlain = resource.kind === 'Service' || resource.kind === 'ReplicationController';
-  const labels = isPlain
+  const hasMapSelector = resource.kind === 'Service' || resource.kind === 'ReplicationController';
+  const labels = hasMapSelector
     ? (selector as Readonly<Record<string, string>> | undefined)
     : (selector as LabelSelector | undefined)?.matchLabels;
-  const hasExpressions = !isPlain && ((selector as LabelSelector | undefined)?.matchExpressions ?? []).length > 0;
+  const hasExpressions =
+    !hasMapSelector && ((selector as LabelSelector | undefined)?.matchExpressions ?? []).length > 0;
   if (hasExpressions)
     throw new CommandError(`couldn't convert expressions of ${resource.resource}/${name} to map-based selector format`);
   if (labels === undefined || Object.keys(labels).length === 0) {
@@ -79,10 +85,10 @@ function selectorOf(object: Exposed, { resource, name }: Target, flags: ExposeFl
   return labels;
 }
 
-function portsOf(object: Exposed, flags: ExposeFlags): readonly Readonly<Record<string, unknown>>[] {
+function servicePorts(object: Exposed, flags: ExposeFlags): readonly Readonly<Record<string, unknown>>[] {
   const { port, targetPort, protocol } = flags;
   if (port !== undefined) {
-    const numbers = port.split(',').map((one) => wholeNumber('--port', one));
+    const numbers = port.split(',').map((entry) => parseInteger('--port', entry));
     return numbers.map((number, index) => ({
       ...(numbers.length > 1 ? { name: `port-${index + 1}` } : {}),
       port: number,
@@ -93,19 +99,19 @@ function portsOf(object: Exposed, flags: ExposeFlags): readonly Readonly<Record<
   const containers = object.spec?.template?.spec?.containers ?? object.spec?.containers ?? [];
   const found =
     object.kind === 'Service'
-      ? (object.spec?.ports ?? []).map((one) => ({ port: one.port, protocol: one.protocol }))
+      ? (object.spec?.ports ?? []).map((entry) => ({ port: entry.port, protocol: entry.protocol }))
       : containers.flatMap(({ ports = [] }) =>
-          ports.map((one) => ({ port: one.containerPort, protocol: one.protocol })),
+          ports.map((entry) => ({ port: entry.containerPort, protocol: entry.protocol })),
         );
   if (found.length === 0) {
     throw new CommandError(
       "couldn't find port via --port flag or introspection\nSee 'wherry expose -h' for help and examples",
     );
   }
-  return found.map((one, index) => ({
+  return found.map((entry, index) => ({
     ...(found.length > 1 ? { name: `port-${index + 1}` } : {}),
-    port: one.port,
-    protocol: protocol ?? one.protocol ?? 'TCP',
-    targetPort: targetPort === undefined ? one.port : intOrString(targetPort),
+    port: entry.port,
+    protocol: protocol ?? entry.protocol ?? 'TCP',
+    targetPort: targetPort === undefined ? entry.port : intOrString(targetPort),
   }));
 }

@@ -1,8 +1,9 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/get/get.go.
 import { type ApiList, type ApiObject, StatusError, type Table } from '@wherry/api';
 import { readBody } from '@wherry/client';
 import { parseJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { place, readManifests } from '../../objects/manifest-mapping.ts';
 import { parseSelection, type Selection } from '../../objects/selection.ts';
@@ -15,7 +16,7 @@ import type { GetFlags } from './command.ts';
 import { includeObject, labelOptions, listOptions, requestPath, showsNamespaces, TABLE_ACCEPT } from './requests.ts';
 import { watchObjects, watchTable } from './watch.ts';
 
-const NOTHING_GIVEN = `You must specify the type of resource to get. Use "wherry api-resources" for a complete list of supported resources.
+const NO_RESOURCE_MESSAGE = `You must specify the type of resource to get. Use "wherry api-resources" for a complete list of supported resources.
 
 error: Required resource not specified.
 Use "wherry explain <resource>" for a detailed description of that resource (e.g. wherry explain pods).
@@ -24,7 +25,7 @@ See 'wherry get -h' for help and examples`;
 export function get(context: Context, args: readonly string[], flags: GetFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
     if (flags.raw !== undefined) return printRaw(context, session, flags.raw);
-    const selections = await selectionsOf(session, args, flags);
+    const selections = await resolveSelections(session, args, flags);
     const format = parseOutput(flags.output);
     const isWatch = flags.watch === true || flags.watchOnly === true;
     if (isWatch && new Set(selections.map(({ resource }) => resource.resource)).size > 1) {
@@ -32,10 +33,10 @@ export function get(context: Context, args: readonly string[], flags: GetFlags):
     }
     if (format.kind === 'table') return getTables(context, session, selections, flags, format.wide);
     if (isWatch) return watchObjects(context, session, selections, flags, format);
-    const problems = new Problems(context);
+    const errors = new ErrorReporter(context);
     const objects: PrintedObject[] = [];
     for (const selection of selections) {
-      const found = await problems.attempt(() => fetchObjects(session, selection, flags));
+      const found = await errors.attempt(() => fetchObjects(session, selection, flags));
       objects.push(...(found ?? []));
     }
     if (flags.sortBy !== undefined) sortBy(objects, flags.sortBy, ({ object }) => object);
@@ -51,7 +52,11 @@ async function printRaw(context: Context, session: Session, path: string): Promi
   for await (const chunk of response.body) await context.terminal.write(chunk);
 }
 
-async function selectionsOf(session: Session, args: readonly string[], flags: GetFlags): Promise<readonly Selection[]> {
+async function resolveSelections(
+  session: Session,
+  args: readonly string[],
+  flags: GetFlags,
+): Promise<readonly Selection[]> {
   if (flags.filename !== undefined) {
     const manifests = await readManifests(flags.filename, flags.recursive);
     return Promise.all(
@@ -61,7 +66,7 @@ async function selectionsOf(session: Session, args: readonly string[], flags: Ge
       }),
     );
   }
-  if (args.length === 0) throw new CommandError(NOTHING_GIVEN, { plain: true });
+  if (args.length === 0) throw new CommandError(NO_RESOURCE_MESSAGE, { plain: true });
   const selections = await parseSelection(args, session.discovery);
   if (
     flags.allNamespaces === true &&
@@ -76,7 +81,7 @@ async function fetchObjects(session: Session, selection: Selection, flags: GetFl
   const { resource, name, namespace = session.namespace } = selection;
   const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
   if (name !== undefined) {
-    const object = await orNothing(flags, () => session.client.get(resource, name, { namespace }));
+    const object = await ignoreNotFoundIfSet(flags, () => session.client.get(resource, name, { namespace }));
     return object === undefined ? [] : [{ resource, object }];
   }
   const list: ApiList<ApiObject> = await session.client.list(resource, listOptions(session, flags));
@@ -92,16 +97,16 @@ async function getTables(
 ): Promise<void> {
   const groups = [...Map.groupBy(selections, ({ resource }) => `${resource.resource}.${resource.group}`).values()];
   const showsKind = groups.length > 1 || flags.showKind === true;
-  const problems = new Problems(context);
+  const errors = new ErrorReporter(context);
   let printed = 0;
   let failed = 0;
   let watched: Table | undefined;
   for (const group of groups) {
     const found: Table[] = [];
     for (const selection of group) {
-      const table = await problems.attempt(async () => {
-        const answer = await orNothing(flags, () => fetchTable(session, selection, flags));
-        return answer ?? 'nothing';
+      const table = await errors.attempt(async () => {
+        const response = await ignoreNotFoundIfSet(flags, () => fetchTable(session, selection, flags));
+        return response ?? 'nothing';
       });
       if (table === undefined) failed++;
       else if (table !== 'nothing') found.push(table);
@@ -142,7 +147,7 @@ async function fetchTable(session: Session, selection: Selection, flags: GetFlag
   return parseJson((await readBody(response)).toString('utf8')) as Table;
 }
 
-async function orNothing<T>(flags: GetFlags, fetch: () => Promise<T>): Promise<T | undefined> {
+async function ignoreNotFoundIfSet<T>(flags: GetFlags, fetch: () => Promise<T>): Promise<T | undefined> {
   try {
     return await fetch();
   } catch (error) {

@@ -5,12 +5,12 @@ import type { GetFlags } from './command.ts';
 
 export const TABLE_ACCEPT = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
 
-/** Whole objects are needed beside the cells only to sort by their fields. */
+/** Table rows need the full object only for --sort-by. */
 export function includeObject(flags: GetFlags): string {
   return flags.sortBy === undefined ? 'Metadata' : 'Object';
 }
 
-/** Where a selection is read: the object itself, or its collection with the selectors. */
+/** The URL path of a selection: the object, or its collection with the selectors. */
 export function requestPath(
   session: Session,
   { resource, name, namespace = session.namespace }: Selection,
@@ -25,7 +25,7 @@ export function requestPath(
   return `${collectionPath(resource, options.namespace)}?${parameters}`;
 }
 
-/** Where a selection is watched; a single object through its collection. */
+/** The URL path for watching a selection. A single object is watched through its collection, by a field selector. */
 export function watchPath(
   session: Session,
   { resource, name, namespace = session.namespace }: Selection,

@@ -15,7 +15,7 @@ interface Change<T> {
   readonly object: T;
 }
 
-/** Shows the rows there are, then a row for each change, until Ctrl-C. */
+/** Prints the current rows, then a row for each change, until the watch ends or is interrupted. */
 export async function watchTable(
   context: Context,
   session: Session,
@@ -44,15 +44,15 @@ export async function watchTable(
   };
   if (flags.watchOnly !== true) print(first, 'ADDED');
   const resourceVersion = first.metadata.resourceVersion ?? '';
-  const changes = changesOf<Table>(context, session, selection, flags, resourceVersion, TABLE_ACCEPT);
+  const changes = watchChanges<Table>(context, session, selection, flags, resourceVersion, TABLE_ACCEPT);
   for await (const { type, object } of changes) {
-    // The server describes the columns once, in the first event.
+    // The server sends the column definitions only in the first event.
     if ((object.columnDefinitions?.length ?? 0) > 0) columns = object.columnDefinitions;
     print({ ...object, columnDefinitions: columns }, type);
   }
 }
 
-/** As `watchTable`, in a format that prints whole objects. */
+/** Like `watchTable`, for the formats that print whole objects. */
 export async function watchObjects(
   context: Context,
   session: Session,
@@ -77,11 +77,11 @@ export async function watchObjects(
   const list = await session.client.list(resource, options);
   if (flags.watchOnly !== true) for (const item of list.items) await print(item);
   const resourceVersion = list.metadata.resourceVersion ?? '';
-  const changes = changesOf<ApiObject>(context, session, selection, flags, resourceVersion, 'application/json');
+  const changes = watchChanges<ApiObject>(context, session, selection, flags, resourceVersion, 'application/json');
   for await (const { object } of changes) await print(object);
 }
 
-async function* changesOf<T>(
+async function* watchChanges<T>(
   context: Context,
   session: Session,
   selection: Selection,
@@ -104,7 +104,7 @@ async function* changesOf<T>(
     }
   } catch (error) {
     if (!signal.aborted) throw error;
-    // Ctrl-C is how a watch ends; the shell's code for it is the caller's to set.
+    // Ctrl-C is the normal end of a watch. 130 is the shell's exit code for SIGINT.
     process.exitCode = 130;
   }
 }

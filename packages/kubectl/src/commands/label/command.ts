@@ -31,13 +31,13 @@ function define(
   withWrite(withSelector(withFiles(withConnectionFlags(parent.command(verb)))))
     .description(`Change ${field}: wherry ${verb} pod web tier=front debug-`)
     .argument('[type]', 'type, or type/name')
-    .argument('[words...]', `names, then key=value to set and key- to remove`)
-    .option('--overwrite', 'replace values that are set already')
+    .argument('[args...]', `names, then key=value to set and key- to remove`)
+    .option('--overwrite', 'overwrite existing values')
     .option('--list', `show the ${field}`)
     .option('-A, --all-namespaces', 'with --all or a selector: in all namespaces')
-    .option('--field-selector <fields>', 'all objects with these fields')
-    .option('--resource-version <version>', 'only if the object is still of this version')
-    .action(async (type: string | undefined, words: readonly string[], flags: LabelFlags) =>
-      (await import('./label.ts')).change(context, field, type === undefined ? [] : [type, ...words], flags),
+    .option('--field-selector <fields>', 'field selector')
+    .option('--resource-version <version>', 'only if the object has this resourceVersion')
+    .action(async (type: string | undefined, args: readonly string[], flags: LabelFlags) =>
+      (await import('./label.ts')).change(context, field, type === undefined ? [] : [type, ...args], flags),
     );
 }

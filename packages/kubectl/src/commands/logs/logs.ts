@@ -1,15 +1,16 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/logs/logs.go.
 import { isNotFound, type Pod, resources } from '@wherry/api';
 import { lines, objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { chosenContainer } from '../../pods/choose-container.ts';
-import { podsOf } from '../../pods/choose-pods.ts';
+import { chooseContainer } from '../../pods/choose-container.ts';
+import { resolvePods } from '../../pods/choose-pods.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { LogFlags } from './command.ts';
 
-/** Lines of each log when a selector finds several. */
+/** The default of --tail with a selector. */
 const SELECTED_TAIL = '10';
 
 interface Source {
@@ -27,7 +28,7 @@ export function logs(context: Context, target: string | undefined, flags: LogFla
     throw new CommandError('at most one of `sinceTime` or `since` may be specified');
   }
   return withSession(context, flags, async (session) => {
-    const pods = await found(session, target, flags);
+    const pods = await findPods(session, target, flags);
     const [first] = pods;
     if (first === undefined) {
       context.terminal.err(`No resources found in ${session.namespace} namespace.`);
@@ -35,15 +36,15 @@ export function logs(context: Context, target: string | undefined, flags: LogFla
     }
     const all = flags.selector !== undefined || flags.allPods === true;
     if (pods.length > 1 && !all) context.terminal.err(`Found ${pods.length} pods, using pod/${first.metadata?.name}`);
-    const sources = (all ? pods : [first]).flatMap((pod) => sourcesOf(context, pod, flags));
+    const sources = (all ? pods : [first]).flatMap((pod) => logSources(context, pod, flags));
     await copyAll(context, session, sources, flags);
   });
 }
 
-/** kubectl's own words for what is not there, which name the namespace. */
-async function found(session: Session, target: string | undefined, flags: LogFlags): Promise<readonly Pod[]> {
+/** Finds the pods. NotFound gets kubectl's message, which names the namespace. */
+async function findPods(session: Session, target: string | undefined, flags: LogFlags): Promise<readonly Pod[]> {
   try {
-    return await podsOf(session, target, flags.selector);
+    return await resolvePods(session, target, flags.selector);
   } catch (error) {
     if (!isNotFound(error)) throw error;
     const { message } = error as Error;
@@ -55,13 +56,13 @@ async function found(session: Session, target: string | undefined, flags: LogFla
 
 async function copyAll(context: Context, session: Session, sources: readonly Source[], flags: LogFlags): Promise<void> {
   const path = (source: Source) => logPath(source, flags);
-  const problems = new Problems(context);
+  const errors = new ErrorReporter(context);
   const copy = (source: Source): Promise<unknown> =>
     flags.ignoreErrors === true
-      ? problems.attempt(() => copyLog(context, session, source, path(source), flags))
+      ? errors.attempt(() => copyLog(context, session, source, path(source), flags))
       : copyLog(context, session, source, path(source), flags);
   if (flags.follow !== true) {
-    // One after the other: lines of one container stay together.
+    // Sequentially, so that each container's lines stay together.
     for (const source of sources) await copy(source);
     return;
   }
@@ -74,14 +75,14 @@ async function copyAll(context: Context, session: Session, sources: readonly Sou
   await Promise.all(sources.map(copy));
 }
 
-function sourcesOf(context: Context, pod: Pod, flags: LogFlags): readonly Source[] {
+function logSources(context: Context, pod: Pod, flags: LogFlags): readonly Source[] {
   if (flags.allContainers === true) {
     const { initContainers = [], containers = [], ephemeralContainers = [] } = pod.spec ?? {};
     return [...initContainers, ...containers, ...ephemeralContainers].map(({ name }) => ({ pod, container: name }));
   }
   const { container } = flags;
   try {
-    return [{ pod, container: chosenContainer(pod, container, (text) => context.terminal.err(text)) }];
+    return [{ pod, container: chooseContainer(pod, container, (text) => context.terminal.err(text)) }];
   } catch (cause) {
     if (!(cause instanceof CommandError)) throw cause;
     throw new CommandError(`container ${container} is not valid for pod ${pod.metadata?.name}`, { cause });

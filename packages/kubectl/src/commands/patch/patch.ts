@@ -1,13 +1,14 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/patch/patch.go.
 import { readFileSync } from 'node:fs';
 import type { ApiObject } from '@wherry/api';
 import { decodeText, readDocuments, yamlProblem } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { PatchFlags } from './command.ts';
 
@@ -20,9 +21,9 @@ export function patch(context: Context, args: readonly string[], flags: PatchFla
   }
   const changes = readPatch(flags);
   return withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
-    for (const target of await targetsOf(session, args, flags)) {
-      await problems.attempt(() => patchOne(context, session, target, changes, type, flags));
+    const errors = new ErrorReporter(context);
+    for (const target of await resolveTargets(session, args, flags)) {
+      await errors.attempt(() => patchOne(context, session, target, changes, type, flags));
     }
   });
 }
@@ -53,7 +54,7 @@ async function patchOne(
   flags: PatchFlags,
 ): Promise<void> {
   const { resource, namespace, name } = target;
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   const { subresource } = flags;
   const before = await fetchTarget(session, target);
   const options = {
@@ -64,7 +65,7 @@ async function patchOne(
     fieldManager: 'wherry-patch',
   };
   const after = await session.client.patch<ApiObject>(resource, name, changes, options);
-  const isSame = before.metadata?.resourceVersion === after.metadata?.resourceVersion && strategy === 'none';
+  const isUnchanged = before.metadata?.resourceVersion === after.metadata?.resourceVersion && strategy === 'none';
   const shown = subresource === 'scale' ? await session.discovery.scale() : resource;
-  await report(context, flags, shown, after, isSame ? 'patched (no change)' : 'patched');
+  await report(context, flags, shown, after, isUnchanged ? 'patched (no change)' : 'patched');
 }

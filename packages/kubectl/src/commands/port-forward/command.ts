@@ -8,8 +8,8 @@ export interface PortForwardFlags extends ConnectionFlags {
 
 export const portForwardCommand: CommandDefinition = (parent, context) => {
   withConnectionFlags(parent.command('port-forward'))
-    .description('Reach ports of a pod from this machine: wherry port-forward svc/web 8080:80')
-    .argument('[target]', 'pod, or type/name of what owns pods')
+    .description('Forward local ports to a pod: wherry port-forward svc/web 8080:80')
+    .argument('[target]', 'pod, or type/name of a workload or service')
     .argument('[ports...]', 'port, LOCAL:REMOTE, or :REMOTE for any free local port')
     .option('--address <addresses>', 'addresses to listen on (default: localhost)', collect)
     .option('--pod-running-timeout <duration>', 'how long to wait for the pod to run', '1m')

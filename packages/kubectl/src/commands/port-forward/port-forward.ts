@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/portforward/portforward.go.
 import { createServer, type Server, type Socket } from 'node:net';
 import { type Pod, resources } from '@wherry/api';
 import { objectPath, pollUntil } from '@wherry/client';
@@ -5,8 +6,8 @@ import { WebSocket } from 'ws';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { podsOf } from '../../pods/choose-pods.ts';
-import { onRefused, openSocket } from '../../pods/websocket.ts';
+import { resolvePods } from '../../pods/choose-pods.ts';
+import { onSocketError, openSocket } from '../../pods/websocket.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { PortForwardFlags } from './command.ts';
 import { type ForwardedPort, parsePorts, podPort, servicePort } from './ports.ts';
@@ -14,26 +15,26 @@ import { type ForwardedPort, parsePorts, podPort, servicePort } from './ports.ts
 const PROTOCOL = 'v4.channel.k8s.io';
 const DATA = 0;
 const ERROR = 1;
-/** Each channel's first message is the port's number, in two bytes. */
+/** A channel's first message starts with the channel byte and a two-byte port number. */
 const HEADER_BYTES = 3;
-/** Unsent bytes of a connection at which reading it pauses. */
+/** Reading from a local connection pauses while this many bytes are unsent. */
 const BUFFERED_BYTES_MAX = 1024 * 1024;
 const POLL_MS = 250;
 
 export function portForward(
   context: Context,
   target: string | undefined,
-  words: readonly string[],
+  args: readonly string[],
   flags: PortForwardFlags,
 ): Promise<void> {
-  if (target === undefined || words.length === 0) {
+  if (target === undefined || args.length === 0) {
     throw new CommandError(
       "TYPE/NAME and list of ports are required for port-forward\nSee 'wherry port-forward -h' for help and examples",
     );
   }
   return withSession(context, flags, async (session) => {
     const pod = await runningPod(context, session, target, flags);
-    const ports = parsePorts(words, await portReader(session, target, pod));
+    const ports = parsePorts(args, await remotePortResolver(session, target, pod));
     const addresses = (flags.address ?? ['localhost']).flatMap((address) =>
       address === 'localhost' ? ['127.0.0.1', '::1'] : [address],
     );
@@ -56,7 +57,7 @@ async function runningPod(context: Context, session: Session, target: string, fl
   const untilMs = clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
   let pod: Pod | undefined;
   const done = await pollUntil(clock, POLL_MS, signal, async () => {
-    [pod] = await podsOf(session, target, undefined);
+    [pod] = await resolvePods(session, target, undefined);
     const phase = pod?.status?.phase;
     if (phase === 'Running') return true;
     if (phase === 'Succeeded' || phase === 'Failed' || clock.monotonicMs() >= untilMs) {
@@ -68,14 +69,14 @@ async function runningPod(context: Context, session: Session, target: string, fl
   return pod;
 }
 
-async function portReader(session: Session, target: string, pod: Pod): Promise<(text: string) => number> {
+async function remotePortResolver(session: Session, target: string, pod: Pod): Promise<(text: string) => number> {
   const [type = '', name = ''] = target.split('/');
   if (name === '' || (await session.discovery.find(type)).resource !== 'services') return (text) => podPort(pod, text);
   const service = await session.client.get(resources.services, name, { namespace: session.namespace });
   return (text) => servicePort(service, pod, text);
 }
 
-/** At least one of the addresses must be free: a machine may lack one of the two loopbacks. */
+/** Listens on every address that works, and fails only if none does: a host may lack IPv4 or IPv6 loopback. */
 async function listenAll(
   context: Context,
   session: Session,
@@ -91,7 +92,7 @@ async function listenAll(
       const server = await listen(context, session, pod, { ...port, local }, address);
       servers.push(server);
       const bound = server.address();
-      // Both loopbacks get the same port.
+      // If the port was chosen by the system, reuse it for the other addresses.
       if (typeof bound === 'object' && bound !== null) local = bound.port;
       const shown = address.includes(':') ? `[${address}]` : address;
       context.terminal.out(`Forwarding from ${shown}:${local} -> ${port.remote}`);
@@ -119,7 +120,7 @@ function listen(context: Context, session: Session, pod: Pod, port: ForwardedPor
   });
 }
 
-/** Carries one connection: a WebSocket of its own, so that a slow one holds up no other. */
+/** Forwards one connection over its own WebSocket, so that a slow connection does not block others. */
 function forward(context: Context, session: Session, pod: Pod, port: ForwardedPort, local: Socket): void {
   const { name = '', namespace } = pod.metadata ?? {};
   const path = `${objectPath(resources.pods, name, namespace, 'portforward')}?ports=${port.remote}`;
@@ -129,14 +130,14 @@ function forward(context: Context, session: Session, pod: Pod, port: ForwardedPo
     local.destroy();
     remote.terminate();
   };
-  onRefused(remote, (error) => fail(error.message));
+  onSocketError(remote, (error) => fail(error.message));
   remote.on('open', () => local.resume());
-  const begun = new Set<number>();
+  const startedChannels = new Set<number>();
   remote.on('message', (data: Buffer) => {
     const channel = data[0] ?? DATA;
-    // The header, which may not come with the first data.
-    const payload = begun.has(channel) ? data.subarray(1) : data.subarray(HEADER_BYTES);
-    begun.add(channel);
+    // Strip the header, which may arrive alone or together with the first data.
+    const payload = startedChannels.has(channel) ? data.subarray(1) : data.subarray(HEADER_BYTES);
+    startedChannels.add(channel);
     if (payload.length === 0) return;
     if (channel === ERROR) return fail(payload.toString('utf8'));
     if (!local.write(payload)) {
@@ -152,7 +153,7 @@ function forward(context: Context, session: Session, pod: Pod, port: ForwardedPo
       if (remote.bufferedAmount < BUFFERED_BYTES_MAX) local.resume();
     });
   });
-  // The protocol cannot say that only one side has ended: an ended reader is told what is left, until all is over.
+  // The protocol has no half-close, so the WebSocket stays open until the local socket is fully closed.
   local.on('close', () => remote.close());
   local.on('error', () => remote.terminate());
   context.signal.addEventListener('abort', () => {

@@ -1,46 +1,46 @@
 import type { Pod, Service } from '@wherry/api';
 import { CommandError } from '../../errors/command-error.ts';
 
-/** A port of this machine and the pod's that it leads to. */
+/** A local port and the pod port that it is forwarded to. */
 export interface ForwardedPort {
-  /** 0 is any that is free. */
+  /** 0 lets the system choose a free port. */
   readonly local: number;
   readonly remote: number;
 }
 
 /**
- * Reads `8080`, `8080:80`, `8080:http` and `:80`.
- * @param remoteOf gives the pod's port for what the user named: a service's port, or a port's name
+ * Parses `8080`, `8080:80`, `8080:http` and `:80`.
+ * @param resolveRemote maps a Service port or a port name to the pod's port number
  */
-export function parsePorts(words: readonly string[], remoteOf: (text: string) => number): readonly ForwardedPort[] {
-  return words.map((word) => {
-    const parts = word.split(':');
-    if (parts.length > 2) throw new CommandError(`invalid port format '${word}'`);
+export function parsePorts(args: readonly string[], resolveRemote: (text: string) => number): readonly ForwardedPort[] {
+  return args.map((arg) => {
+    const parts = arg.split(':');
+    if (parts.length > 2) throw new CommandError(`invalid port format '${arg}'`);
     const [left = '', right = left] = parts;
-    const remote = remoteOf(right);
+    const remote = resolveRemote(right);
     const local =
       parts.length === 1
         ? /^\d+$/.test(left)
-          ? number(left, 'local')
+          ? parsePort(left, 'local')
           : remote
         : left === ''
           ? 0
-          : number(left, 'local');
+          : parsePort(left, 'local');
     return { local, remote };
   });
 }
 
-function number(text: string, which: string): number {
+function parsePort(text: string, side: string): number {
   const value = Number(text);
   if (!/^\d+$/.test(text) || value > 65_535)
-    throw new CommandError(`error parsing ${which} port '${text}': it is no port`);
+    throw new CommandError(`error parsing ${side} port '${text}': not a valid port`);
   return value;
 }
 
-/** The pod's port of a number or of a name. */
+/** Resolves a port number, or the name of a container port. */
 export function podPort(pod: Pod, text: string): number {
   if (/^\d+$/.test(text)) {
-    const port = number(text, 'remote');
+    const port = parsePort(text, 'remote');
     if (port === 0) throw new CommandError('remote port must be > 0');
     return port;
   }
@@ -49,13 +49,13 @@ export function podPort(pod: Pod, text: string): number {
   return found.containerPort;
 }
 
-/** The pod's port behind a service's. */
+/** Resolves a Service port to its target port in the pod. */
 export function servicePort(service: Service, pod: Pod, text: string): number {
   const ports = service.spec?.ports ?? [];
   const found = ports.find((port) => (/^\d+$/.test(text) ? port.port === Number(text) : port.name === text));
   if (found === undefined)
     throw new CommandError(`Service ${service.metadata?.name} does not have a service port ${text}`);
-  // A headless service's clients come to the pods themselves.
+  // Clients of a headless Service connect to the pods directly, so targetPort does not apply.
   if (service.spec?.clusterIP === 'None') return found.port;
   return podPort(pod, String(found.targetPort ?? found.port));
 }

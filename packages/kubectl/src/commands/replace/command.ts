@@ -19,12 +19,12 @@ export interface ReplaceFlags extends ConnectionFlags, FileFlags, WriteFlags {
 
 export const replaceCommand: CommandDefinition = (parent, context) => {
   withWrite(withFiles(withConnectionFlags(parent.command('replace'))))
-    .description('Put manifests in the place of the objects that there are')
-    .option('--force', 'delete the objects and create them anew')
-    .option('--grace-period <seconds>', 'with --force: seconds to end in; -1 is the object’s own', '-1')
-    .option('--timeout <duration>', 'with --force: how long to wait for the deletion; 0s is as long as it takes', '0s')
-    .option('--save-config', 'note the manifest in the object, as apply does')
-    .option('--subresource <name>', 'status, instead of the object itself')
-    .option('--validate <strategy>', 'what becomes of unknown fields: strict, warn or ignore', 'strict')
+    .description('Replace existing objects with manifests')
+    .option('--force', 'delete and re-create the objects')
+    .option('--grace-period <seconds>', 'with --force: grace period; -1 uses the object’s own', '-1')
+    .option('--timeout <duration>', 'with --force: how long to wait for the deletion; 0s waits forever', '0s')
+    .option('--save-config', 'save the manifest in the last-applied annotation, as apply does')
+    .option('--subresource <name>', 'subresource to write: status')
+    .option('--validate <strategy>', 'how to treat unknown fields: strict, warn or ignore', 'strict')
     .action(async (flags: ReplaceFlags) => (await import('./replace.ts')).replace(context, flags));
 };

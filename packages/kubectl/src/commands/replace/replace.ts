@@ -1,16 +1,17 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/replace/replace.go.
 import { type ApiObject, isNotFound } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
-import { fieldValidationOf } from '../../command-line/validation.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { type Placed, place, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
+import { type MappedObject, place, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
 import { qualifiedName } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
-import { annotated, LAST_APPLIED } from '../apply/last-applied.ts';
+import { LAST_APPLIED, withLastApplied } from '../apply/last-applied.ts';
 import type { ReplaceFlags } from './command.ts';
 
 export async function replace(context: Context, flags: ReplaceFlags): Promise<void> {
@@ -18,21 +19,21 @@ export async function replace(context: Context, flags: ReplaceFlags): Promise<vo
   const manifests = await readManifests(flags.filename, flags.recursive);
   if (manifests.length === 0) throw new CommandError('no objects passed to replace');
   await withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
-    const placed: (Placed & { readonly source: string })[] = [];
-    for (const { object, source } of manifests) placed.push({ ...(await place(session, object, source)), source });
-    // All are deleted before any is created: what hangs together goes together.
+    const errors = new ErrorReporter(context);
+    const mapped: (MappedObject & { readonly source: string })[] = [];
+    for (const { object, source } of manifests) mapped.push({ ...(await place(session, object, source)), source });
+    // Delete all objects before creating any, so that related objects are replaced together.
     if (flags.force === true)
-      for (const one of placed) await problems.attempt(() => removeOne(context, session, one, flags));
-    for (const one of placed) {
-      await problems.attempt(() => replaceOne(context, session, one, flags), `when replacing "${one.source}"`);
+      for (const item of mapped) await errors.attempt(() => removeOne(context, session, item, flags));
+    for (const item of mapped) {
+      await errors.attempt(() => replaceOne(context, session, item, flags), `when replacing "${item.source}"`);
     }
   });
 }
 
-async function removeOne(context: Context, session: Session, placed: Placed, flags: ReplaceFlags): Promise<void> {
-  const { resource, namespace } = placed;
-  const name = placed.object.metadata?.name ?? '';
+async function removeOne(context: Context, session: Session, mapped: MappedObject, flags: ReplaceFlags): Promise<void> {
+  const { resource, namespace } = mapped;
+  const name = mapped.object.metadata?.name ?? '';
   const seconds = Number(flags.gracePeriod);
   const options = { ...scopeOf(namespace), ...(seconds < 0 ? {} : { gracePeriodSeconds: seconds }) };
   let uid: string | undefined;
@@ -49,16 +50,21 @@ async function removeOne(context: Context, session: Session, placed: Placed, fla
   context.terminal.out(`${qualifiedName(resource)} "${name}" deleted`);
 }
 
-async function replaceOne(context: Context, session: Session, placed: Placed, flags: ReplaceFlags): Promise<void> {
-  const { resource, namespace } = placed;
-  const strategy = dryRunOf(flags.dryRun);
-  const isApplied = placed.object.metadata?.annotations?.[LAST_APPLIED] !== undefined;
-  const object = flags.saveConfig === true || isApplied ? annotated(placed.object) : placed.object;
+async function replaceOne(
+  context: Context,
+  session: Session,
+  mapped: MappedObject,
+  flags: ReplaceFlags,
+): Promise<void> {
+  const { resource, namespace } = mapped;
+  const strategy = parseDryRun(flags.dryRun);
+  const isApplied = mapped.object.metadata?.annotations?.[LAST_APPLIED] !== undefined;
+  const object = flags.saveConfig === true || isApplied ? withLastApplied(mapped.object) : mapped.object;
   const options = {
     ...scopeOf(namespace),
     dryRun: strategy === 'server',
     fieldManager: 'wherry-replace',
-    fieldValidation: fieldValidationOf(flags.validate),
+    fieldValidation: parseFieldValidation(flags.validate),
   };
   const { subresource } = flags;
   const replaced: ApiObject =

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/polymorphichelpers/history.go and rollback.go.
 import {
   type ApiObject,
   type ControllerRevision,
@@ -8,7 +9,7 @@ import {
 } from '@wherry/api';
 import { goJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
 import { Outline } from '../../describers/outline.ts';
 import { describeTemplate } from '../../describers/pod-template.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -22,8 +23,8 @@ import type { RolloutFlags } from './command.ts';
 const REVISION = 'deployment.kubernetes.io/revision';
 const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 const TEMPLATE_HASH = 'pod-template-hash';
-/** Annotations of a replica set that are about itself: they do not come back with a template. */
-const OWN_ANNOTATIONS = [
+/** ReplicaSet annotations that a rollback does not copy to the Deployment. */
+const ANNOTATIONS_TO_SKIP = [
   REVISION,
   'deployment.kubernetes.io/revision-history',
   'deployment.kubernetes.io/desired-replicas',
@@ -36,23 +37,23 @@ interface Revision {
   readonly number: number;
   readonly cause: string | undefined;
   readonly template: PodTemplateSpec | undefined;
-  /** What holds it: a replica set or a controller revision. */
+  /** The ReplicaSet or ControllerRevision that stores the revision. */
   readonly holder: ApiObject;
 }
 
-/** Oldest first. */
-async function revisionsOf(
+/** A workload's revisions, oldest first. */
+async function listRevisions(
   session: Session,
   { resource, namespace = '' }: Target,
   owner: ApiObject,
 ): Promise<readonly Revision[]> {
   const { client } = session;
-  const isOwn = (one: ApiObject) => controllerOf(one.metadata)?.uid === owner.metadata?.uid;
+  const isOwned = (object: ApiObject) => controllerOf(object.metadata)?.uid === owner.metadata?.uid;
   const byNumber = (a: Revision, b: Revision) => a.number - b.number;
   if (resource.kind === 'Deployment') {
     const { items } = await client.list(resources.replicasets, { namespace });
     return items
-      .filter(isOwn)
+      .filter(isOwned)
       .map((holder) => ({
         number: Number(holder.metadata?.annotations?.[REVISION] ?? 0),
         cause: holder.metadata?.annotations?.[CHANGE_CAUSE],
@@ -63,7 +64,7 @@ async function revisionsOf(
   }
   const { items } = await client.list(resources.controllerrevisions, { namespace });
   return items
-    .filter(isOwn)
+    .filter(isOwned)
     .map((holder) => ({
       number: Number(holder.revision),
       cause: holder.metadata?.annotations?.[CHANGE_CAUSE],
@@ -81,17 +82,17 @@ export async function history(context: Context, session: Session, target: Target
   if (!KINDS.includes(resource.kind)) {
     throw new CommandError(`no history viewer has been implemented for "${resource.kind}"`);
   }
-  const revisions = await revisionsOf(session, target, await fetchTarget(session, target));
-  const wanted = Number(flags.revision);
-  const chosen = wanted === 0 ? revisions : revisions.filter(({ number }) => number === wanted);
-  if (wanted !== 0 && chosen.length === 0) throw new CommandError(`unable to find the specified revision`);
+  const revisions = await listRevisions(session, target, await fetchTarget(session, target));
+  const requested = Number(flags.revision);
+  const chosen = requested === 0 ? revisions : revisions.filter(({ number }) => number === requested);
+  if (requested !== 0 && chosen.length === 0) throw new CommandError(`unable to find the specified revision`);
   const format = parseOutput(flags.output);
   if (format.kind !== 'table') {
     const holders = chosen.map(({ holder }) => ({ resource, object: holder }));
     return context.terminal.write(printObjects(format, holders, holders.length === 1));
   }
-  if (wanted !== 0) {
-    context.terminal.out(`${displayName(resource, name)} with revision #${wanted}`);
+  if (requested !== 0) {
+    context.terminal.out(`${displayName(resource, name)} with revision #${requested}`);
     const outline = new Outline();
     describeTemplate(outline, chosen[0]?.template);
     return context.terminal.write(`${outline.text()}\n`);
@@ -112,16 +113,16 @@ export async function undo(context: Context, session: Session, target: Target, f
       `you cannot rollback a paused deployment; resume it first with 'wherry rollout resume' and try again`,
     );
   }
-  const revisions = await revisionsOf(session, target, owner);
-  const wanted = Number(flags.toRevision);
-  const found = wanted === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === wanted);
+  const revisions = await listRevisions(session, target, owner);
+  const requested = Number(flags.toRevision);
+  const found = requested === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === requested);
   if (found === undefined) {
     throw new CommandError(
-      wanted === 0 && resource.kind !== 'Deployment'
+      requested === 0 && resource.kind !== 'Deployment'
         ? 'no last revision to roll back to'
-        : wanted === 0
+        : requested === 0
           ? `no rollout history found for ${resource.kind.toLowerCase()} "${name}"`
-          : `unable to find specified revision ${wanted} in history`,
+          : `unable to find specified revision ${requested} in history`,
     );
   }
   if (resource.kind === 'Deployment') await undoDeployment(context, session, target, owner, found, flags);
@@ -142,19 +143,19 @@ async function undoDeployment(
     const skipped = `skipped rollback (current template already matches revision ${found.number})`;
     return report(context, flags, resource, owner, skipped);
   }
-  const kept = pick(owner.metadata?.annotations, (key) => OWN_ANNOTATIONS.includes(key));
-  const restored = pick(found.holder.metadata?.annotations, (key) => !OWN_ANNOTATIONS.includes(key));
+  const kept = pick(owner.metadata?.annotations, (key) => ANNOTATIONS_TO_SKIP.includes(key));
+  const restored = pick(found.holder.metadata?.annotations, (key) => !ANNOTATIONS_TO_SKIP.includes(key));
   const patch = [
     { op: 'replace', path: '/spec/template', value: template },
     { op: 'add', path: '/metadata/annotations', value: { ...kept, ...restored } },
   ];
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   const options = { namespace, type: 'json', dryRun: strategy === 'server' } as const;
   const patched = strategy === 'client' ? owner : await session.client.patch<ApiObject>(resource, name, patch, options);
   await report(context, flags, resource, patched, 'rolled back');
 }
 
-/** A controller revision's data is itself the patch that brings it back. */
+/** A ControllerRevision's data is the strategic merge patch that restores it. */
 async function undoToControllerRevision(
   context: Context,
   session: Session,
@@ -163,7 +164,7 @@ async function undoToControllerRevision(
   found: Revision,
   flags: RolloutFlags,
 ): Promise<void> {
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   const { data } = found.holder as ControllerRevision;
   const options = { namespace, type: 'strategic', dryRun: strategy === 'server' } as const;
   const patched = strategy === 'client' ? owner : await session.client.patch<ApiObject>(resource, name, data, options);
@@ -172,7 +173,7 @@ async function undoToControllerRevision(
 
 function pick(
   annotations: Readonly<Record<string, string>> | undefined,
-  isWanted: (key: string) => boolean,
+  predicate: (key: string) => boolean,
 ): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(annotations ?? {}).filter(([key]) => isWanted(key)));
+  return Object.fromEntries(Object.entries(annotations ?? {}).filter(([key]) => predicate(key)));
 }

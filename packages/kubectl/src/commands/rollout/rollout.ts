@@ -1,15 +1,16 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/rollout/rollout.go and its subcommands.
 import type { ApiObject, DaemonSet, Deployment, StatefulSet } from '@wherry/api';
 import { pollUntil } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { parseSelection } from '../../objects/selection.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { RolloutFlags } from './command.ts';
 import { history, undo } from './revisions.ts';
@@ -18,45 +19,45 @@ import { rolloutStatus } from './status.ts';
 const POLL_MS = 250;
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
-type Work = (context: Context, session: Session, target: Target, flags: RolloutFlags) => Promise<void>;
+type Subcommand = (context: Context, session: Session, target: Target, flags: RolloutFlags) => Promise<void>;
 
 export function rollout(
   context: Context,
-  verb: keyof typeof works,
+  verb: keyof typeof subcommands,
   args: readonly string[],
   flags: RolloutFlags,
 ): Promise<void> {
   return withSession(context, flags, async (session) => {
     if (args.length === 0 && flags.filename === undefined) throw new CommandError('required resource not specified');
-    const problems = new Problems(context);
+    const errors = new ErrorReporter(context);
     for (const target of await rolloutTargets(session, args, flags)) {
-      await problems.attempt(() => works[verb](context, session, target, flags));
+      await errors.attempt(() => subcommands[verb](context, session, target, flags));
     }
   });
 }
 
-/** A type without names means all of it. */
+/** A type without names selects all objects of that type. */
 async function rolloutTargets(
   session: Session,
   args: readonly string[],
   flags: RolloutFlags,
 ): Promise<readonly Target[]> {
-  if (flags.filename !== undefined || flags.selector !== undefined) return targetsOf(session, args, flags);
+  if (flags.filename !== undefined || flags.selector !== undefined) return resolveTargets(session, args, flags);
   const selections = await parseSelection(args, session.discovery);
-  const isWhole = selections.some(({ name }) => name === undefined);
-  return targetsOf(session, args, isWhole ? { ...flags, all: true } : flags);
+  const selectsAll = selections.some(({ name }) => name === undefined);
+  return resolveTargets(session, args, selectsAll ? { ...flags, all: true } : flags);
 }
 
-const status: Work = async (context, session, target, flags) => {
+const status: Subcommand = async (context, session, target, flags) => {
   const { clock, signal } = context;
   const timeoutMs = durationMs('--timeout', flags.timeout);
   const untilMs = timeoutMs > 0 ? clock.monotonicMs() + timeoutMs : Number.POSITIVE_INFINITY;
-  let said = '';
+  let lastMessage = '';
   const done = await pollUntil(clock, POLL_MS, signal, async () => {
     const object = await fetchTarget<Deployment & DaemonSet & StatefulSet>(session, target);
     const { message, complete } = rolloutStatus(target.resource.kind, object);
-    if (message !== said) context.terminal.out(message);
-    said = message;
+    if (message !== lastMessage) context.terminal.out(message);
+    lastMessage = message;
     if (complete || String(flags.watch) === 'false') return true;
     if (clock.monotonicMs() >= untilMs) throw new CommandError('timed out waiting for the condition');
     return false;
@@ -64,7 +65,7 @@ const status: Work = async (context, session, target, flags) => {
   if (!done) signal.throwIfAborted();
 };
 
-const restart: Work = async (context, session, target, flags) => {
+const restart: Subcommand = async (context, session, target, flags) => {
   const { resource, name } = target;
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(resource.kind)) {
     throw new CommandError(`${resource.resource} "${name}" restarting is not supported`);
@@ -83,7 +84,7 @@ const restart: Work = async (context, session, target, flags) => {
   await patchAndReport(context, session, target, object, patch, flags, 'restarted');
 };
 
-function setPaused(paused: boolean): Work {
+function setPaused(paused: boolean): Subcommand {
   return async (context, session, target, flags) => {
     const { resource, name } = target;
     const done = paused ? 'paused' : 'resumed';
@@ -107,7 +108,7 @@ async function patchAndReport(
   flags: RolloutFlags,
   done: string,
 ): Promise<void> {
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   const options = { ...scopeOf(namespace), type: 'strategic', dryRun: strategy === 'server' } as const;
   const patched =
     strategy === 'client' ? object : await session.client.patch<ApiObject>(resource, name, patch, options);
@@ -119,4 +120,4 @@ function qualified({ resource, name }: Target): string {
   return `${resource.resource}${resource.group === '' ? '' : `.${resource.group}`} "${name}"`;
 }
 
-const works = { status, history, undo, restart, pause: setPaused(true), resume: setPaused(false) };
+const subcommands = { status, history, undo, restart, pause: setPaused(true), resume: setPaused(false) };

@@ -1,13 +1,14 @@
+// Upstream: k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go.
 import { type DaemonSet, type Deployment, getCondition, type StatefulSet } from '@wherry/api';
 import { CommandError } from '../../errors/command-error.ts';
 
 export interface RolloutStatus {
-  /** In kubectl's words. */
+  /** kubectl's message. */
   readonly message: string;
   readonly complete: boolean;
 }
 
-/** Where a rollout stands. @throws CommandError when it has failed, or the kind has no rollouts */
+/** @throws CommandError if the rollout has failed, or the kind has no rollouts */
 export function rolloutStatus(kind: string, object: Deployment & DaemonSet & StatefulSet): RolloutStatus {
   switch (kind) {
     case 'Deployment':
@@ -29,13 +30,13 @@ function deploymentStatus({ metadata, spec, status }: Deployment): RolloutStatus
   if (getCondition(status?.conditions, 'Progressing')?.reason === 'ProgressDeadlineExceeded') {
     throw new CommandError(`deployment "${name}" exceeded its progress deadline`);
   }
-  const wanted = spec?.replicas ?? 1;
+  const desired = spec?.replicas ?? 1;
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0 } = status ?? {};
-  const waiting = (what: string): RolloutStatus => ({
-    message: `Waiting for deployment "${name}" rollout to finish: ${what}...`,
+  const waiting = (detail: string): RolloutStatus => ({
+    message: `Waiting for deployment "${name}" rollout to finish: ${detail}...`,
     complete: false,
   });
-  if (updatedReplicas < wanted) return waiting(`${updatedReplicas} out of ${wanted} new replicas have been updated`);
+  if (updatedReplicas < desired) return waiting(`${updatedReplicas} out of ${desired} new replicas have been updated`);
   if (replicas > updatedReplicas) return waiting(`${replicas - updatedReplicas} old replicas are pending termination`);
   if (availableReplicas < updatedReplicas)
     return waiting(`${availableReplicas} of ${updatedReplicas} updated replicas are available`);
@@ -50,8 +51,8 @@ function daemonSetStatus({ metadata, spec, status }: DaemonSet): RolloutStatus {
     return { message: 'Waiting for daemon set spec update to be observed...', complete: false };
   }
   const { updatedNumberScheduled = 0, desiredNumberScheduled = 0, numberAvailable = 0 } = status ?? {};
-  const waiting = (what: string): RolloutStatus => ({
-    message: `Waiting for daemon set "${name}" rollout to finish: ${what}...`,
+  const waiting = (detail: string): RolloutStatus => ({
+    message: `Waiting for daemon set "${name}" rollout to finish: ${detail}...`,
     complete: false,
   });
   if (updatedNumberScheduled < desiredNumberScheduled) {
@@ -68,7 +69,7 @@ function statefulSetStatus({ metadata, spec, status }: StatefulSet): RolloutStat
   if ((metadata?.generation ?? 0) > (status?.observedGeneration ?? 0)) {
     return { message: 'Waiting for statefulset spec update to be observed...', complete: false };
   }
-  const wanted = spec?.replicas ?? 1;
+  const desired = spec?.replicas ?? 1;
   const {
     readyReplicas = 0,
     updatedReplicas = 0,
@@ -76,16 +77,16 @@ function statefulSetStatus({ metadata, spec, status }: StatefulSet): RolloutStat
     currentRevision = '',
     currentReplicas = 0,
   } = status ?? {};
-  if (readyReplicas < wanted)
-    return { message: `Waiting for ${wanted - readyReplicas} pods to be ready...`, complete: false };
+  if (readyReplicas < desired)
+    return { message: `Waiting for ${desired - readyReplicas} pods to be ready...`, complete: false };
   const partition = spec?.updateStrategy?.rollingUpdate?.partition ?? 0;
   if (partition > 0) {
-    if (updatedReplicas >= wanted - partition)
+    if (updatedReplicas >= desired - partition)
       return {
         message: `partitioned roll out complete: ${updatedReplicas} new pods have been updated...`,
         complete: true,
       };
-    const message = `Waiting for partitioned roll out to finish: ${updatedReplicas} out of ${wanted - partition} new pods have been updated...`;
+    const message = `Waiting for partitioned roll out to finish: ${updatedReplicas} out of ${desired - partition} new pods have been updated...`;
     return { message, complete: false };
   }
   if (updateRevision !== currentRevision) {

@@ -1,8 +1,9 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/run/run.go.
 import { type ApiObject, type Pod, resources } from '@wherry/api';
 import { objectPath, pollUntil } from '@wherry/client';
 import { ownValue, parseJson, setOwn } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -10,7 +11,7 @@ import { report } from '../../objects/report.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
 import { parseOutput } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
-import { wholeNumber } from '../create/generators.ts';
+import { parseInteger } from '../create/generators.ts';
 import { attachTo } from '../exec/exec.ts';
 import type { RunFlags } from './command.ts';
 
@@ -26,34 +27,35 @@ export async function run(context: Context, name: string, args: readonly string[
   if (!['Always', 'OnFailure', 'Never'].includes(flags.restart)) {
     throw new CommandError(`invalid restart policy: ${flags.restart}`);
   }
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   if (isAttached && strategy !== 'none')
     throw new CommandError('--dry-run can’t be used with attached containers options (--attach, --stdin, or --tty)');
   await withSession(context, flags, async (session) => {
     const { namespace } = session;
     const options = { namespace, dryRun: strategy === 'server', fieldManager: 'wherry-run' };
     if (flags.expose === true) {
-      const service = serviceOf(name, flags);
-      const made = strategy === 'client' ? service : await session.client.create(resources.services, service, options);
-      await report(context, flags, await session.discovery.find('services'), made, 'created');
+      const service = buildService(name, flags);
+      const created =
+        strategy === 'client' ? service : await session.client.create(resources.services, service, options);
+      await report(context, flags, await session.discovery.find('services'), created, 'created');
       if (parseOutput(flags.output).kind === 'yaml') context.terminal.out('---');
     }
-    const wanted = podOf(name, args, flags);
-    const pod = strategy === 'client' ? wanted : await session.client.create(resources.pods, wanted, options);
-    if (isAttached) await follow(context, session, pod, flags);
+    const desired = buildPod(name, args, flags);
+    const pod = strategy === 'client' ? desired : await session.client.create(resources.pods, desired, options);
+    if (isAttached) await attachOrPrintLogs(context, session, pod, flags);
     else await report(context, flags, await session.discovery.find('pods'), pod, 'created');
   });
 }
 
-function podOf(name: string, args: readonly string[], flags: RunFlags): Pod {
-  const words = args.length === 0 ? {} : flags.command === true ? { command: args } : { args };
+function buildPod(name: string, args: readonly string[], flags: RunFlags): Pod {
+  const commandOrArgs = args.length === 0 ? {} : flags.command === true ? { command: args } : { args };
   const variables = Object.entries(parseLabelPairs(flags.env ?? [])).map(([key, value]) => ({ name: key, value }));
   const container = {
     name,
     image: flags.image,
-    ...words,
+    ...commandOrArgs,
     ...(variables.length === 0 ? {} : { env: variables }),
-    ...(flags.port === undefined ? {} : { ports: [{ containerPort: wholeNumber('--port', flags.port) }] }),
+    ...(flags.port === undefined ? {} : { ports: [{ containerPort: parseInteger('--port', flags.port) }] }),
     ...(flags.imagePullPolicy === undefined ? {} : { imagePullPolicy: flags.imagePullPolicy }),
     ...(flags.stdin === true ? { stdin: true, stdinOnce: true } : {}),
     ...(flags.tty === true ? { tty: true } : {}),
@@ -65,48 +67,48 @@ function podOf(name: string, args: readonly string[], flags: RunFlags): Pod {
     kind: 'Pod',
     metadata: {
       name,
-      labels: labelsOf(name, flags),
+      labels: podLabels(name, flags),
       ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
     },
     spec: { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy: flags.restart },
   } as Pod;
-  return flags.overrides === undefined ? pod : (merged(pod, parseJson(flags.overrides)) as Pod);
+  return flags.overrides === undefined ? pod : (mergePatch(pod, parseJson(flags.overrides)) as Pod);
 }
 
-function labelsOf(name: string, flags: RunFlags): Readonly<Record<string, string>> {
+function podLabels(name: string, flags: RunFlags): Readonly<Record<string, string>> {
   return flags.labels === undefined ? { run: name } : parseLabelPairs(flags.labels);
 }
 
-function serviceOf(name: string, flags: RunFlags): ApiObject {
-  const port = wholeNumber('--port', flags.port ?? '');
+function buildService(name: string, flags: RunFlags): ApiObject {
+  const port = parseInteger('--port', flags.port ?? '');
   const ports = [{ port, protocol: 'TCP', targetPort: port }];
   return {
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { name },
-    spec: { selector: labelsOf(name, flags), ports },
+    spec: { selector: podLabels(name, flags), ports },
   } as ApiObject;
 }
 
-/** A JSON merge patch applied. */
-function merged(base: unknown, patch: unknown): unknown {
+/** Applies a JSON merge patch (RFC 7386). */
+function mergePatch(base: unknown, patch: unknown): unknown {
   if (typeof patch !== 'object' || patch === null || Array.isArray(patch)) return patch;
   const result: Record<string, unknown> = {
     ...(typeof base === 'object' && base !== null && !Array.isArray(base) ? base : {}),
   };
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) delete result[key];
-    else setOwn(result, key, merged(ownValue(result, key), value));
+    else setOwn(result, key, mergePatch(ownValue(result, key), value));
   }
   return result;
 }
 
-/** Joins the pod's streams, or prints its log when it has ended before that. */
-async function follow(context: Context, session: Session, pod: Pod, flags: RunFlags): Promise<void> {
+/** Attaches to the pod, or prints its log if it has already terminated. */
+async function attachOrPrintLogs(context: Context, session: Session, pod: Pod, flags: RunFlags): Promise<void> {
   const { name = '', namespace, uid } = pod.metadata ?? {};
   const container = pod.spec?.containers[0]?.name ?? name;
   try {
-    const started = await untilStarted(context, session, pod, flags);
+    const started = await waitUntilStarted(context, session, pod, flags);
     if (started.status?.phase === 'Running') {
       await attachTo(context, session, started, { ...flags, container });
     } else {
@@ -114,7 +116,7 @@ async function follow(context: Context, session: Session, pod: Pod, flags: RunFl
       const response = await session.client.raw({ method: 'GET', path });
       for await (const chunk of response.body) await context.terminal.write(chunk);
     }
-    if (flags.restart === 'Never') await takeExitCode(context, session, pod, container);
+    if (flags.restart === 'Never') await propagateExitCode(context, session, pod, container);
   } finally {
     if (flags.rm === true) {
       await session.client.delete(resources.pods, name, { namespace: namespace ?? '' });
@@ -125,23 +127,23 @@ async function follow(context: Context, session: Session, pod: Pod, flags: RunFl
   }
 }
 
-async function untilStarted(context: Context, session: Session, pod: Pod, flags: RunFlags): Promise<Pod> {
+async function waitUntilStarted(context: Context, session: Session, pod: Pod, flags: RunFlags): Promise<Pod> {
   const { clock, signal } = context;
   const untilMs = clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
-  let now = pod;
+  let current = pod;
   const done = await pollUntil(clock, POLL_MS, signal, async () => {
-    now = await session.client.get(resources.pods, pod.metadata?.name ?? '', { namespace: session.namespace });
-    const phase = now.status?.phase;
+    current = await session.client.get(resources.pods, pod.metadata?.name ?? '', { namespace: session.namespace });
+    const phase = current.status?.phase;
     if (phase !== undefined && phase !== 'Pending') return true;
     if (clock.monotonicMs() >= untilMs) throw new CommandError('timed out waiting for the condition');
     return false;
   });
   if (!done) signal.throwIfAborted();
-  return now;
+  return current;
 }
 
-/** A pod that runs once ends wherry with its own code. */
-async function takeExitCode(context: Context, session: Session, pod: Pod, container: string): Promise<void> {
+/** Waits for the container to terminate, and makes its exit code this process's. */
+async function propagateExitCode(context: Context, session: Session, pod: Pod, container: string): Promise<void> {
   const { clock, signal } = context;
   let code: number | undefined;
   await pollUntil(clock, POLL_MS, signal, async () => {

@@ -19,13 +19,13 @@ export interface ScaleFlags extends ConnectionFlags, FileFlags, SelectorFlags, W
 
 export const scaleCommand: CommandDefinition = (parent, context) => {
   withWrite(withSelector(withFiles(withConnectionFlags(parent.command('scale')))))
-    .description('Set the number of pods: wherry scale deployment/web --replicas=5')
+    .description('Set the number of replicas: wherry scale deployment/web --replicas=5')
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names of objects of this type')
-    .requiredOption('--replicas <count>', 'the new number')
-    .option('--current-replicas <count>', 'only if this is the number now; -1 is any', '-1')
-    .option('--resource-version <version>', 'only if the object is still of this version')
-    .option('--timeout <duration>', 'wait until the pods are there, at most this long; 0s does not wait', '0s')
+    .requiredOption('--replicas <count>', 'desired number of replicas')
+    .option('--current-replicas <count>', 'only if this is the current number; -1 matches any', '-1')
+    .option('--resource-version <version>', 'only if the object has this resourceVersion')
+    .option('--timeout <duration>', 'wait this long for the replicas to exist; 0s does not wait', '0s')
     .action(async (type: string | undefined, names: readonly string[], flags: ScaleFlags) =>
       (await import('./scale.ts')).scale(context, type === undefined ? [] : [type, ...names], flags),
     );

@@ -1,13 +1,14 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/scale/scale.go.
 import type { ApiObject, Scale } from '@wherry/api';
 import { objectPath, pollUntil, readBody } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ScaleFlags } from './command.ts';
 
@@ -19,10 +20,10 @@ export function scale(context: Context, args: readonly string[], flags: ScaleFla
     throw new CommandError(`The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0`);
   }
   return withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
-    const targets = await targetsOf(session, args, flags);
+    const errors = new ErrorReporter(context);
+    const targets = await resolveTargets(session, args, flags);
     if (targets.length === 0) throw new CommandError('no objects passed to scale');
-    for (const target of targets) await problems.attempt(() => scaleOne(context, session, target, replicas, flags));
+    for (const target of targets) await errors.attempt(() => scaleOne(context, session, target, replicas, flags));
   });
 }
 
@@ -34,14 +35,14 @@ async function scaleOne(
   flags: ScaleFlags,
 ): Promise<void> {
   const { resource, namespace, name } = target;
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   const path = objectPath(resource, name, namespace, 'scale');
   const response = await session.client.raw({ method: 'GET', path, headers: { accept: 'application/json' } });
   const current = JSON.parse((await readBody(response)).toString('utf8')) as Scale;
-  const now = current.spec?.replicas ?? 0;
+  const actual = current.spec?.replicas ?? 0;
   const expected = Number(flags.currentReplicas);
-  if (expected !== -1 && expected !== now) {
-    throw new CommandError(`Expected replicas to be ${expected}, was ${now}`);
+  if (expected !== -1 && expected !== actual) {
+    throw new CommandError(`Expected replicas to be ${expected}, was ${actual}`);
   }
   if (strategy !== 'client') {
     const { resourceVersion } = flags;
@@ -54,11 +55,11 @@ async function scaleOne(
     });
   }
   const timeoutMs = durationMs('--timeout', flags.timeout);
-  if (timeoutMs > 0) await untilScaled(context, session, target, replicas, timeoutMs);
+  if (timeoutMs > 0) await waitUntilScaled(context, session, target, replicas, timeoutMs);
   await report(context, flags, resource, await fetchTarget(session, target), 'scaled');
 }
 
-async function untilScaled(
+async function waitUntilScaled(
   context: Context,
   session: Session,
   target: Target,

@@ -25,33 +25,29 @@ export interface SetResourcesFlags extends SetFlags {
 }
 
 export const setCommand: CommandDefinition = (parent, context) => {
-  const set = parent
-    .command('set')
-    .description('Change one thing of a workload: image, env, resources or serviceaccount');
-  const work = () => import('./set.ts');
+  const set = parent.command('set').description('Set a workload’s image, env, resources or serviceaccount');
+  const load = () => import('./set.ts');
   const define = (name: string, description: string) =>
     withWrite(withSelector(withFiles(withConnectionFlags(set.command(name)))))
       .description(description)
-      .argument('[words...]', 'type/name or type and names, then what to set');
+      .argument('[args...]', 'type/name or type and names, then what to set');
   define('image', 'Change images: wherry set image deployment/web web=example/web:2; * means all containers').action(
-    async (words: readonly string[], flags: SetFlags) => (await work()).setImage(context, words, flags),
+    async (args: readonly string[], flags: SetFlags) => (await load()).setImage(context, args, flags),
   );
-  define('env', 'Change variables: wherry set env deployment/web LEVEL=debug OLD-')
-    .option('-e, --env <name=value>', 'a variable; may be repeated', collectArray)
-    .option('-c, --containers <names>', 'which containers; * means all', '*')
-    .option('--list', 'show the variables')
-    .option('--no-overwrite', 'leave values that are set already')
-    .action(async (words: readonly string[], flags: SetEnvFlags) => (await work()).setEnv(context, words, flags));
+  define('env', 'Change environment variables: wherry set env deployment/web LEVEL=debug OLD-')
+    .option('-e, --env <name=value>', 'environment variable; may be repeated', collectArray)
+    .option('-c, --containers <names>', 'container names; * means all', '*')
+    .option('--list', 'list the variables')
+    .option('--no-overwrite', 'fail if a variable is already set')
+    .action(async (args: readonly string[], flags: SetEnvFlags) => (await load()).setEnv(context, args, flags));
   define('resources', 'Change requests and limits: wherry set resources deployment/web --limits=cpu=1,memory=512Mi')
     .option('--limits <amounts>', 'for example cpu=200m,memory=512Mi')
     .option('--requests <amounts>', 'for example cpu=100m,memory=256Mi')
-    .option('-c, --containers <names>', 'which containers; * means all', '*')
-    .action(async (words: readonly string[], flags: SetResourcesFlags) =>
-      (await work()).setResources(context, words, flags),
+    .option('-c, --containers <names>', 'container names; * means all', '*')
+    .action(async (args: readonly string[], flags: SetResourcesFlags) =>
+      (await load()).setResources(context, args, flags),
     );
   define('serviceaccount', 'Change the service account: wherry set serviceaccount deployment/web reader')
     .alias('sa')
-    .action(async (words: readonly string[], flags: SetFlags) =>
-      (await work()).setServiceAccount(context, words, flags),
-    );
+    .action(async (args: readonly string[], flags: SetFlags) => (await load()).setServiceAccount(context, args, flags));
 };

@@ -1,57 +1,58 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/set/set_image.go, set_env.go, set_resources.go and set_serviceaccount.go.
 import type { ApiObject, Container, EnvVar, PodSpec } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { SetEnvFlags, SetFlags, SetResourcesFlags } from './command.ts';
 
-/** The new containers, init containers or service account; undefined when nothing is to change. */
+/** Computes a strategic merge patch of a pod spec; undefined if nothing changes. */
 type Change = (spec: PodSpec) => Readonly<Record<string, unknown>> | undefined;
 
-export function setImage(context: Context, words: readonly string[], flags: SetFlags): Promise<void> {
-  const images = new Map(words.filter((word) => word.includes('=')).map(split));
+export function setImage(context: Context, args: readonly string[], flags: SetFlags): Promise<void> {
+  const images = new Map(args.filter((arg) => arg.includes('=')).map(split));
   if (images.size === 0) throw new CommandError('at least one image update is required');
   const change: Change = (spec) => {
     const all = [...(spec.initContainers ?? []), ...spec.containers];
     const unknown = [...images.keys()].find((key) => key !== '*' && !all.some(({ name }) => name === key));
     if (unknown !== undefined) throw new CommandError(`unable to find container named "${unknown}"`);
     return eachContainer(spec, ({ name, image }) => {
-      const wanted = images.get(name) ?? images.get('*');
-      return wanted === undefined || wanted === image ? undefined : { image: wanted };
+      const newImage = images.get(name) ?? images.get('*');
+      return newImage === undefined || newImage === image ? undefined : { image: newImage };
     });
   };
   return update(
     context,
-    words.filter((word) => !word.includes('=')),
+    args.filter((arg) => !arg.includes('=')),
     flags,
     'image updated',
     change,
   );
 }
 
-export function setEnv(context: Context, words: readonly string[], flags: SetEnvFlags): Promise<void> {
-  const isVariable = (word: string) => word.includes('=') || (word.endsWith('-') && word.length > 1);
-  const variables = [...words.filter(isVariable), ...(flags.env ?? [])];
-  const names = words.filter((word) => !isVariable(word));
+export function setEnv(context: Context, args: readonly string[], flags: SetEnvFlags): Promise<void> {
+  const isVariable = (arg: string) => arg.includes('=') || (arg.endsWith('-') && arg.length > 1);
+  const variables = [...args.filter(isVariable), ...(flags.env ?? [])];
+  const names = args.filter((arg) => !isVariable(arg));
   if (flags.list === true) return listEnv(context, names, flags);
   if (variables.length === 0) throw new CommandError('at least one environment variable must be provided');
-  const set = new Map(variables.filter((word) => word.includes('=')).map(split));
-  const removed = variables.filter((word) => !word.includes('=')).map((word) => word.slice(0, -1));
+  const set = new Map(variables.filter((arg) => arg.includes('=')).map(split));
+  const removed = variables.filter((arg) => !arg.includes('=')).map((arg) => arg.slice(0, -1));
   return update(context, names, flags, 'env updated', (spec) =>
     eachContainer(spec, (container) => {
-      if (!isChosen(container, flags.containers)) return undefined;
-      const has = (name: string) => container.env?.some((one) => one.name === name) === true;
-      const clash = [...set.keys()].find(has);
-      if (!flags.overwrite && clash !== undefined) {
-        throw new CommandError(`'${clash}' already has a value, and --overwrite is false`);
+      if (!isSelected(container, flags.containers)) return undefined;
+      const has = (name: string) => container.env?.some((item) => item.name === name) === true;
+      const conflict = [...set.keys()].find(has);
+      if (!flags.overwrite && conflict !== undefined) {
+        throw new CommandError(`'${conflict}' already has a value, and --overwrite is false`);
       }
       const changes = [
-        // A value in place of a reference takes its place.
+        // A literal value replaces a valueFrom reference.
         ...[...set].map(([name, value]) => ({ name, value, valueFrom: null })),
         ...removed.filter(has).map((name) => ({ $patch: 'delete', name })),
       ];
@@ -62,11 +63,11 @@ export function setEnv(context: Context, words: readonly string[], flags: SetEnv
 
 function listEnv(context: Context, names: readonly string[], flags: SetEnvFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    for (const target of await targetsOf(session, names, flags)) {
-      const { spec } = templateOf(await fetchTarget(session, target), target);
-      for (const container of spec.containers.filter((one) => isChosen(one, flags.containers))) {
+    for (const target of await resolveTargets(session, names, flags)) {
+      const { spec } = findPodSpec(await fetchTarget(session, target), target);
+      for (const container of spec.containers.filter((item) => isSelected(item, flags.containers))) {
         context.terminal.out(`# ${target.resource.kind} ${target.name}, container ${container.name}`);
-        for (const one of container.env ?? []) context.terminal.out(variableText(one));
+        for (const item of container.env ?? []) context.terminal.out(variableText(item));
       }
     }
   });
@@ -85,34 +86,34 @@ function variableText({ name, value, valueFrom }: EnvVar): string {
   return `${name}=${value ?? ''}`;
 }
 
-export function setResources(context: Context, words: readonly string[], flags: SetResourcesFlags): Promise<void> {
+export function setResources(context: Context, args: readonly string[], flags: SetResourcesFlags): Promise<void> {
   if (flags.limits === undefined && flags.requests === undefined) {
     throw new CommandError('you must specify an update to requests or limits (in the form of --requests/--limits)');
   }
   const amounts = (text: string | undefined) => (text === undefined ? undefined : parseLabelPairs(text.split(',')));
   const resources = { limits: amounts(flags.limits), requests: amounts(flags.requests) };
-  return update(context, words, flags, 'resource requirements updated', (spec) =>
-    eachContainer(spec, (container) => (isChosen(container, flags.containers) ? { resources } : undefined)),
+  return update(context, args, flags, 'resource requirements updated', (spec) =>
+    eachContainer(spec, (container) => (isSelected(container, flags.containers) ? { resources } : undefined)),
   );
 }
 
-export function setServiceAccount(context: Context, words: readonly string[], flags: SetFlags): Promise<void> {
-  const name = words.at(-1);
-  if (name === undefined || (words.length < 2 && flags.filename === undefined))
+export function setServiceAccount(context: Context, args: readonly string[], flags: SetFlags): Promise<void> {
+  const name = args.at(-1);
+  if (name === undefined || (args.length < 2 && flags.filename === undefined))
     throw new CommandError('serviceaccount is required');
-  return update(context, words.slice(0, -1), flags, 'serviceaccount updated', () => ({ serviceAccountName: name }));
+  return update(context, args.slice(0, -1), flags, 'serviceaccount updated', () => ({ serviceAccountName: name }));
 }
 
 function eachContainer(
   spec: PodSpec,
   change: (container: Container) => Readonly<Record<string, unknown>> | undefined,
 ): Readonly<Record<string, unknown>> | undefined {
-  const patchOf = (containers: readonly Container[] | undefined) =>
+  const patchContainers = (containers: readonly Container[] | undefined) =>
     (containers ?? []).flatMap((container) => {
       const patch = change(container);
       return patch === undefined ? [] : [{ name: container.name, ...patch }];
     });
-  const [containers, initContainers] = [patchOf(spec.containers), patchOf(spec.initContainers)];
+  const [containers, initContainers] = [patchContainers(spec.containers), patchContainers(spec.initContainers)];
   if (containers.length + initContainers.length === 0) return undefined;
   return {
     ...(containers.length === 0 ? {} : { containers }),
@@ -120,8 +121,8 @@ function eachContainer(
   };
 }
 
-function isChosen({ name }: Container, wanted: string): boolean {
-  return wanted === '*' || wanted.split(',').includes(name);
+function isSelected({ name }: Container, names: string): boolean {
+  return names === '*' || names.split(',').includes(name);
 }
 
 function update(
@@ -132,9 +133,9 @@ function update(
   change: Change,
 ): Promise<void> {
   return withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
-    for (const target of await targetsOf(session, names, flags)) {
-      await problems.attempt(() => updateOne(context, session, target, flags, done, change));
+    const errors = new ErrorReporter(context);
+    for (const target of await resolveTargets(session, names, flags)) {
+      await errors.attempt(() => updateOne(context, session, target, flags, done, change));
     }
   });
 }
@@ -148,10 +149,10 @@ async function updateOne(
   change: Change,
 ): Promise<void> {
   const object = await fetchTarget(session, target);
-  const { spec, wrap } = templateOf(object, target);
+  const { spec, wrap } = findPodSpec(object, target);
   const changes = change(spec);
   if (changes === undefined) return;
-  const strategy = dryRunOf(flags.dryRun);
+  const strategy = parseDryRun(flags.dryRun);
   const options = { ...scopeOf(target.namespace), type: 'strategic', dryRun: strategy === 'server' } as const;
   const changed =
     strategy === 'client'
@@ -160,8 +161,8 @@ async function updateOne(
   await report(context, flags, target.resource, changed, done);
 }
 
-/** Where a kind keeps the pod it makes, and how a patch of that is wrapped. */
-function templateOf(object: ApiObject, { resource, name }: Target) {
+/** An object's pod spec, and a function that nests a patch of it at the same path. */
+function findPodSpec(object: ApiObject, { resource, name }: Target) {
   const { spec } = object as {
     readonly spec?: PodSpec & {
       readonly template?: { readonly spec?: PodSpec };
@@ -182,7 +183,7 @@ function templateOf(object: ApiObject, { resource, name }: Target) {
   throw new CommandError(`${resource.resource}/${name} has no pod template`);
 }
 
-function split(word: string): readonly [string, string] {
-  const equals = word.indexOf('=');
-  return [word.slice(0, equals), word.slice(equals + 1)];
+function split(arg: string): readonly [string, string] {
+  const equals = arg.indexOf('=');
+  return [arg.slice(0, equals), arg.slice(equals + 1)];
 }

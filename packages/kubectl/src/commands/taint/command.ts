@@ -13,13 +13,13 @@ export interface TaintFlags extends ConnectionFlags, SelectorFlags, WriteFlags {
 
 export const taintCommand: CommandDefinition = (parent, context) => {
   withWrite(withConnectionFlags(parent.command('taint')))
-    .description('Keep pods off nodes: wherry taint node node-1 gpu=yes:NoSchedule, and gpu- to remove')
+    .description('Add or remove node taints: wherry taint node node-1 gpu=yes:NoSchedule, and gpu- to remove')
     .argument('<type>', 'node')
-    .argument('[words...]', 'names of nodes, then key=value:Effect to set and key:Effect- or key- to remove')
+    .argument('[args...]', 'names of nodes, then key=value:Effect to set and key:Effect- or key- to remove')
     .option('-l, --selector <labels>', 'nodes with these labels')
     .option('--all', 'all nodes')
-    .option('--overwrite', 'replace values that are set already')
-    .action(async (type: string, words: readonly string[], flags: TaintFlags) =>
-      (await import('./taint.ts')).taint(context, type, words, flags),
+    .option('--overwrite', 'overwrite existing values')
+    .action(async (type: string, args: readonly string[], flags: TaintFlags) =>
+      (await import('./taint.ts')).taint(context, type, args, flags),
     );
 };

@@ -1,24 +1,25 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/taint/taint.go.
 import { type Node, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
-import { dryRunOf } from '../../command-line/dry-run.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { parseDryRun } from '../../command-line/dry-run.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { TaintFlags } from './command.ts';
 import { changedTaints, parseTaints, type TaintChanges } from './taints.ts';
 
-export function taint(context: Context, type: string, words: readonly string[], flags: TaintFlags): Promise<void> {
-  const isChange = (word: string) => /[=:]|-$/.test(word);
-  const changes = parseTaints(words.filter(isChange));
+export function taint(context: Context, type: string, args: readonly string[], flags: TaintFlags): Promise<void> {
+  const isChange = (arg: string) => /[=:]|-$/.test(arg);
+  const changes = parseTaints(args.filter(isChange));
   if (changes.set.length + changes.removed.length === 0)
     throw new CommandError('at least one taint update is required');
   return withSession(context, flags, async (session) => {
-    const problems = new Problems(context);
-    const names = words.filter((word) => !isChange(word));
-    for (const target of await targetsOf(session, [type, ...names], flags)) {
-      await problems.attempt(() => taintOne(context, session, target, changes, flags));
+    const errors = new ErrorReporter(context);
+    const names = args.filter((arg) => !isChange(arg));
+    for (const target of await resolveTargets(session, [type, ...names], flags)) {
+      await errors.attempt(() => taintOne(context, session, target, changes, flags));
     }
   });
 }
@@ -34,8 +35,8 @@ async function taintOne(
     throw new CommandError(`invalid resource type ${target.resource.resource}, only node types are supported`);
   const node = await fetchTarget<Node>(session, target);
   const taints = changedTaints(target.name, node.spec?.taints ?? [], changes, flags.overwrite === true);
-  const strategy = dryRunOf(flags.dryRun);
-  // Whole and with the version it was made from: taints have no key that a patch could merge them by.
+  const strategy = parseDryRun(flags.dryRun);
+  // Taints have no merge key, so the patch replaces the list, guarded by the resourceVersion.
   const patch = { metadata: { resourceVersion: node.metadata?.resourceVersion }, spec: { taints } };
   const changed =
     strategy === 'client'

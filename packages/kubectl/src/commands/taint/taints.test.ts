@@ -11,16 +11,16 @@ describe('taints', () => {
     ['overwrites', [{ ...a, value: '0' }], ['a=1:NoSchedule'], true, [a]],
     ['removes one effect', [a, b], ['a:NoExecute-'], false, [a]],
     ['removes a key', [a, b], ['a-'], false, []],
-  ] as const)('%s', (_, current, words, overwrite, result) => {
-    expect(changedTaints('n', current, parseTaints(words), overwrite)).toEqual(result);
+  ] as const)('%s', (_, current, args, overwrite, result) => {
+    expect(changedTaints('n', current, parseTaints(args), overwrite)).toEqual(result);
   });
 
   it.each([
     [[a], ['a=2:NoSchedule'], 'node n already has a taint(s) with same effect(s) and --overwrite is false'],
     [[a], ['b-'], 'taint "b" not found'],
     [[a], ['a:NoExecute-'], 'taint "a:NoExecute" not found'],
-  ])('refuses', (current, words, message) => {
-    expect(() => changedTaints('n', current, parseTaints(words), false)).toThrow(message);
+  ])('refuses', (current, args, message) => {
+    expect(() => changedTaints('n', current, parseTaints(args), false)).toThrow(message);
   });
 
   it.each([['a=b'], ['=b:NoSchedule'], ['a:Foo'], ['a=b=c:NoSchedule']])('cannot read %s', (word) => {

@@ -5,32 +5,30 @@ const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
 export interface TaintChanges {
   readonly set: readonly Taint[];
-  /** Without effect: all taints of the key. */
+  /** An undefined effect removes all taints with the key. */
   readonly removed: readonly { readonly key: string; readonly effect: string | undefined }[];
 }
 
-/** `key=value:Effect`, `key:Effect`, `key:Effect-` and `key-`. */
-export function parseTaints(words: readonly string[]): TaintChanges {
+/** Parses `key=value:Effect`, `key:Effect`, `key:Effect-` and `key-`. */
+export function parseTaints(args: readonly string[]): TaintChanges {
   const set: Taint[] = [];
   const removed: { key: string; effect: string | undefined }[] = [];
-  for (const word of words) {
-    const isRemoval = word.endsWith('-');
-    const [left = '', effect, ...more] = (isRemoval ? word.slice(0, -1) : word).split(':');
+  for (const arg of args) {
+    const isRemoval = arg.endsWith('-');
+    const [left = '', effect, ...more] = (isRemoval ? arg.slice(0, -1) : arg).split(':');
     const [key = '', value, ...rest] = left.split('=');
-    if (key === '' || more.length + rest.length > 0) throw new CommandError(`invalid taint spec: ${word}`);
+    if (key === '' || more.length + rest.length > 0) throw new CommandError(`invalid taint spec: ${arg}`);
     if (effect !== undefined && !EFFECTS.includes(effect)) {
       throw new CommandError(`invalid taint effect: ${effect}, unsupported taint effect`);
     }
     if (isRemoval) removed.push({ key, effect });
-    else if (effect === undefined) throw new CommandError(`invalid taint spec: ${word}`);
+    else if (effect === undefined) throw new CommandError(`invalid taint spec: ${arg}`);
     else set.push({ key, effect, ...(value === undefined ? {} : { value }) });
   }
   return { set, removed };
 }
 
-/**
- * @throws CommandError when a taint to remove is not there, or one to set is and may not be overwritten
- */
+/** @throws CommandError if a taint to remove is missing, or a taint to set exists and `overwrite` is false */
 export function changedTaints(
   node: string,
   current: readonly Taint[],
@@ -38,8 +36,8 @@ export function changedTaints(
   overwrite: boolean,
 ): readonly Taint[] {
   const { set, removed } = changes;
-  const isSame = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect === b.effect;
-  if (!overwrite && current.some((taint) => set.some((one) => isSame(one, taint)))) {
+  const hasSameKeyAndEffect = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect === b.effect;
+  if (!overwrite && current.some((taint) => set.some((added) => hasSameKeyAndEffect(added, taint)))) {
     throw new CommandError(`node ${node} already has a taint(s) with same effect(s) and --overwrite is false`);
   }
   for (const { key, effect } of removed) {
@@ -49,7 +47,7 @@ export function changedTaints(
   }
   const kept = current.filter(
     (taint) =>
-      !set.some((one) => isSame(one, taint)) &&
+      !set.some((added) => hasSameKeyAndEffect(added, taint)) &&
       !removed.some(({ key, effect }) => key === taint.key && (effect === undefined || effect === taint.effect)),
   );
   return [...set, ...kept];

@@ -1,3 +1,4 @@
+// Upstream: k8s.io/kubectl/pkg/metricsutil/metrics_printer.go.
 import { type ApiObject, parseQuantity, type Resource, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -25,10 +26,10 @@ interface Row {
 
 export function topNodes(context: Context, name: string | undefined, flags: TopFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    const metrics = await metricsOf<NodeMetrics>(session, 'nodes', false, name, flags);
+    const metrics = await fetchMetrics<NodeMetrics>(session, 'nodes', false, name, flags);
     const nodes = await session.client.list(resources.nodes);
     const rows = metrics.map(({ metadata, usage }): Row => {
-      const node = nodes.items.find((one) => one.metadata?.name === metadata?.name);
+      const node = nodes.items.find((candidate) => candidate.metadata?.name === metadata?.name);
       const { cpu: cpuMax, memory: memoryMax } = node?.status?.allocatable ?? {};
       const [cpu, memory] = [amount(usage.cpu), amount(usage.memory)];
       const cells = [
@@ -46,7 +47,7 @@ export function topNodes(context: Context, name: string | undefined, flags: TopF
 
 export function topPods(context: Context, name: string | undefined, flags: TopFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    const metrics = await metricsOf<PodMetrics>(session, 'pods', true, name, flags);
+    const metrics = await fetchMetrics<PodMetrics>(session, 'pods', true, name, flags);
     if (metrics.length === 0) {
       context.terminal.err(
         flags.allNamespaces === true ? 'No resources found' : `No resources found in ${session.namespace} namespace.`,
@@ -54,7 +55,7 @@ export function topPods(context: Context, name: string | undefined, flags: TopFl
       return;
     }
     const rows = metrics.flatMap(({ metadata, containers }): readonly Row[] => {
-      const before = [...(flags.allNamespaces === true ? [metadata?.namespace ?? ''] : []), metadata?.name ?? ''];
+      const nameCells = [...(flags.allNamespaces === true ? [metadata?.namespace ?? ''] : []), metadata?.name ?? ''];
       const parts = containers.map(({ name: container, usage }) => ({
         container,
         cpu: amount(usage.cpu),
@@ -62,14 +63,14 @@ export function topPods(context: Context, name: string | undefined, flags: TopFl
       }));
       if (flags.containers === true) {
         return parts.map(({ container, cpu, memory }) => ({
-          cells: [...before, container, milliText(cpu), mebiText(memory)],
+          cells: [...nameCells, container, milliText(cpu), mebiText(memory)],
           cpu,
           memory,
         }));
       }
       const cpu = parts.reduce((sum, part) => sum + part.cpu, 0n);
       const memory = parts.reduce((sum, part) => sum + part.memory, 0n);
-      return [{ cells: [...before, milliText(cpu), mebiText(memory)], cpu, memory }];
+      return [{ cells: [...nameCells, milliText(cpu), mebiText(memory)], cpu, memory }];
     });
     const heading = [
       ...(flags.allNamespaces === true ? ['NAMESPACE'] : []),
@@ -81,7 +82,7 @@ export function topPods(context: Context, name: string | undefined, flags: TopFl
   });
 }
 
-async function metricsOf<T extends ApiObject>(
+async function fetchMetrics<T extends ApiObject>(
   session: Session,
   type: string,
   namespaced: boolean,
@@ -115,12 +116,12 @@ function print(context: Context, heading: readonly string[], rows: readonly Row[
   const ordered =
     sortBy === 'cpu' || sortBy === 'memory' ? rows.toSorted((a, b) => (a[sortBy] < b[sortBy] ? 1 : -1)) : rows;
   const cells = ordered.map((row) => row.cells);
-  // kubectl fills up the last column too.
+  // kubectl pads the last column too.
   const lines = (flags.headers ? [heading, ...cells] : cells).map((line) => [...line, '']);
   for (const line of alignColumns(lines)) context.terminal.out(line);
 }
 
-/** In billionths. */
+/** A quantity in billionths; zero if it is missing. */
 function amount(text: string | undefined): bigint {
   return text === undefined ? 0n : parseQuantity(text).nano;
 }
@@ -134,7 +135,7 @@ function mebiText(nano: bigint): string {
   return `${nano / NANO / MEBI}Mi`;
 }
 
-function percent(nano: bigint, whole: string | undefined): string {
-  const all = amount(whole);
+function percent(nano: bigint, total: string | undefined): string {
+  const all = amount(total);
   return all === 0n ? '<unknown>' : `${(nano * 100n) / all}%`;
 }

@@ -19,7 +19,7 @@ export interface WaitFlags extends ConnectionFlags, FileFlags, SelectorFlags {
 
 export const waitCommand: CommandDefinition = (parent, context) => {
   withSelector(withFiles(withConnectionFlags(parent.command('wait'))))
-    .description('Wait until objects are as wished: wherry wait pod/web-1 --for=condition=Ready')
+    .description('Wait for a condition on objects: wherry wait pod/web-1 --for=condition=Ready')
     .argument('[type]', 'type, or type/name')
     .argument('[names...]', 'names of objects of this type')
     .option(
@@ -27,9 +27,13 @@ export const waitCommand: CommandDefinition = (parent, context) => {
       "create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE]; may be repeated",
       collectArray,
     )
-    .option('--timeout <duration>', 'how long to wait, for example 2m; 0s looks once, below 0 is a week', '30s')
+    .option(
+      '--timeout <duration>',
+      'how long to wait, for example 2m; 0s checks once, a negative value waits a week',
+      '30s',
+    )
     .option('-A, --all-namespaces', 'with --all or a selector: in all namespaces')
-    .option('--field-selector <fields>', 'all objects with these fields')
+    .option('--field-selector <fields>', 'field selector')
     .option('-o, --output <format>', 'print the objects as json, yaml, name, jsonpath=…')
     .action(async (type: string | undefined, names: readonly string[], flags: WaitFlags) =>
       (await import('./wait.ts')).wait(context, type === undefined ? [] : [type, ...names], flags),

@@ -9,7 +9,7 @@ export type WaitCondition =
   | { readonly kind: 'condition'; readonly name: string; readonly value: string }
   | { readonly kind: 'jsonpath'; readonly path: string; readonly value: string | undefined };
 
-/** @throws CommandError with kubectl's words */
+/** @throws CommandError with kubectl's message */
 export function parseCondition(text: string): WaitCondition {
   const lower = text.toLowerCase();
   if (lower === 'create' || lower === 'delete') return { kind: lower };
@@ -48,7 +48,7 @@ interface WithConditions extends ApiObject {
   };
 }
 
-/** Whether an object is as wished; a missing one is undefined. */
+/** Whether the object meets the condition. An undefined object does not exist. */
 export function isMet(condition: WaitCondition, object: ApiObject | undefined): boolean {
   if (condition.kind === 'create') return object !== undefined;
   if (condition.kind === 'delete') return object === undefined;
@@ -57,7 +57,7 @@ export function isMet(condition: WaitCondition, object: ApiObject | undefined): 
     const { metadata, status } = object as WithConditions;
     const found = status?.conditions?.find(({ type }) => type?.toLowerCase() === condition.name.toLowerCase());
     if (found === undefined) return false;
-    // A condition about an earlier state of the object says nothing about this one.
+    // Ignore a condition that was computed for an older generation.
     const observed = found.observedGeneration ?? status?.observedGeneration;
     if (observed !== undefined && observed < (metadata?.generation ?? 0)) return false;
     return found.status?.toLowerCase() === condition.value.toLowerCase();

@@ -1,10 +1,11 @@
+// Upstream: k8s.io/kubectl/pkg/cmd/wait/wait.go.
 import { type ApiObject, isNotFound } from '@wherry/api';
 import { pollUntil } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { Problems } from '../../command-line/error-reporter.ts';
+import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { fetchTarget, type Target, targetsOf } from '../../objects/targets.ts';
+import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { displayName, parseOutput, printObjects } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { WaitFlags } from './command.ts';
@@ -19,17 +20,17 @@ export function wait(context: Context, args: readonly string[], flags: WaitFlags
   const untilMs = context.clock.monotonicMs() + (timeoutMs < 0 ? WEEK_MS : timeoutMs);
   return withSession(context, flags, async (session) => {
     const isDeletion = conditions.some(({ kind }) => kind === 'delete');
-    const targets = await targetsSoon(context, session, args, flags, conditions, untilMs);
+    const targets = await waitForTargets(context, session, args, flags, conditions, untilMs);
     if (targets.length === 0 && !isDeletion) throw new CommandError('no matching resources found');
-    const problems = new Problems(context);
+    const errors = new ErrorReporter(context);
     for (const target of targets) {
-      await problems.attempt(async () => {
+      await errors.attempt(async () => {
         let object: ApiObject | undefined;
-        // An object that is gone was there before: only then has a deletion been waited for.
-        const before = isDeletion ? await current(session, target) : undefined;
+        // Remember the object's uid. If it is already gone, there is nothing to wait for.
+        const before = isDeletion ? await getIfExists(session, target) : undefined;
         if (isDeletion && before === undefined) return;
         for (const condition of conditions)
-          object = await untilMet(context, session, target, condition, untilMs, before?.metadata?.uid);
+          object = await waitUntilMet(context, session, target, condition, untilMs, before?.metadata?.uid);
         const format = parseOutput(flags.output);
         const shown = object ?? before;
         if (format.kind === 'table' || shown === undefined) {
@@ -42,8 +43,8 @@ export function wait(context: Context, args: readonly string[], flags: WaitFlags
   });
 }
 
-/** What is waited to be created may have no match for its selector at first. */
-async function targetsSoon(
+/** Resolves the targets. With --for=create, polls until the selector matches something. */
+async function waitForTargets(
   context: Context,
   session: Session,
   args: readonly string[],
@@ -52,17 +53,17 @@ async function targetsSoon(
   untilMs: number,
 ): Promise<readonly Target[]> {
   const { clock, signal } = context;
-  let targets = await targetsOf(session, args, flags);
+  let targets = await resolveTargets(session, args, flags);
   if (!conditions.some(({ kind }) => kind === 'create')) return targets;
   await pollUntil(clock, POLL_MS, signal, async () => {
     if (targets.length > 0 || clock.monotonicMs() >= untilMs) return true;
-    targets = await targetsOf(session, args, flags);
+    targets = await resolveTargets(session, args, flags);
     return targets.length > 0;
   });
   return targets;
 }
 
-async function current(session: Session, target: Target): Promise<ApiObject | undefined> {
+async function getIfExists(session: Session, target: Target): Promise<ApiObject | undefined> {
   try {
     return await fetchTarget(session, target);
   } catch (error) {
@@ -71,8 +72,8 @@ async function current(session: Session, target: Target): Promise<ApiObject | un
   }
 }
 
-/** @param uid of the object whose deletion is waited for: another one of its name is not it */
-async function untilMet(
+/** @param uid of the object whose deletion is awaited; a new object with the same name counts as deleted */
+async function waitUntilMet(
   context: Context,
   session: Session,
   target: Target,
@@ -84,7 +85,7 @@ async function untilMet(
   let object: ApiObject | undefined;
   const mayBeMissing = condition.kind === 'create' || condition.kind === 'delete';
   const done = await pollUntil(clock, POLL_MS, signal, async () => {
-    object = mayBeMissing ? await current(session, target) : await fetchTarget(session, target);
+    object = mayBeMissing ? await getIfExists(session, target) : await fetchTarget(session, target);
     if (uid !== undefined && object !== undefined && object.metadata?.uid !== uid) object = undefined;
     if (isMet(condition, object)) return true;
     if (clock.monotonicMs() >= untilMs) {
