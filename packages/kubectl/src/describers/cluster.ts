@@ -11,6 +11,7 @@ import {
 import { selectorText } from '../printers/selector-text.ts';
 import { type Describer, describeLabels, describeName } from './describer.ts';
 import { limitHeading, limitRows } from './limits.ts';
+import { sortedEntries } from './outline.ts';
 import { endpointsText } from './service-endpoints.ts';
 
 export const describeService: Describer<Service> = async (service, outline, { client }) => {
@@ -76,9 +77,9 @@ export const describeConfigMap: Describer<ConfigMap> = (configMap, outline) => {
   describeName(outline, configMap);
   describeLabels(outline, configMap);
   outline.row('').row('Data').row('====');
-  for (const [key, value] of byKey(data)) outline.row(`${key}:`).row('----').row(value).row('').row('');
+  for (const [key, value] of sortedEntries(data)) outline.row(`${key}:`).row('----').row(value).row('').row('');
   outline.row('BinaryData').row('====');
-  for (const [key, value] of byKey(binaryData)) {
+  for (const [key, value] of sortedEntries(binaryData)) {
     outline.row(`${key}: ${Buffer.from(value, 'base64').length} bytes`);
   }
   outline.row('');
@@ -94,17 +95,13 @@ export const describeSecret: Describer<Secret> = (secret, outline) => {
     .row('')
     .row('Data')
     .row('====');
-  for (const [key, value] of byKey(secret.data)) {
+  for (const [key, value] of sortedEntries(secret.data)) {
     const bytes = Buffer.from(value, 'base64');
     // Like kubectl, print a service account token in full: the caller can read the Secret anyway.
     const isToken = key === 'token' && secret.type === 'kubernetes.io/service-account-token';
     outline.field(key, isToken ? bytes.toString('utf8') : `${bytes.length} bytes`);
   }
 };
-
-function byKey(data: Readonly<Record<string, string>> | undefined): readonly (readonly [string, string])[] {
-  return Object.entries(data ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
-}
 
 export const describeServiceAccount: Describer<ServiceAccount> = (account, outline) => {
   describeName(outline, account);
@@ -143,7 +140,8 @@ export const describeNamespace: Describer<Namespace> = async (namespace, outline
   for (const { metadata, status } of quotas.items as readonly ResourceQuota[]) {
     const inner = outline.inner();
     inner.field('Name', metadata?.name).row('Resource', 'Used', 'Hard').row('--------', '---', '---');
-    for (const [resource, hard] of byKey(status?.hard)) inner.row(resource, status?.used?.[resource] ?? '0', hard);
+    for (const [resource, hard] of sortedEntries(status?.hard))
+      inner.row(resource, status?.used?.[resource] ?? '0', hard);
   }
   const ranges = await client.list(resources.limitranges, { namespace: name });
   outline.row('');

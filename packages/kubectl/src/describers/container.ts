@@ -85,7 +85,11 @@ function describeState(outline: Outline, label: string, state: ContainerState | 
   } else outline.field(label, 'Waiting').inner().field('Reason', state?.waiting?.reason);
 }
 
-function describeAmounts(outline: Outline, label: string, amounts: Readonly<Record<string, string>> | undefined): void {
+export function describeAmounts(
+  outline: Outline,
+  label: string,
+  amounts: Readonly<Record<string, string>> | undefined,
+): void {
   const entries = Object.entries(amounts ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
   if (entries.length === 0) return;
   outline.block(label, (inner) => {

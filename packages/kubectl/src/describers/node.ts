@@ -1,6 +1,7 @@
 import { isNotFound, type Lease, type Node, type Pod, resources } from '@wherry/api';
 import { humanDuration, ownValue } from '@wherry/formats';
 import { type Amounts, amountText, podAmounts, shareText, sumOf } from './amounts.ts';
+import { describeAmounts } from './container.ts';
 import { type Describer, describeLabels } from './describer.ts';
 import type { Outline } from './outline.ts';
 import { timeText } from './times.ts';
@@ -67,14 +68,6 @@ function describeLease(outline: Outline, lease: Lease | undefined): void {
       .field('HolderIdentity', lease?.spec?.holderIdentity ?? '<unset>')
       .field('AcquireTime', timeText(lease?.spec?.acquireTime) ?? '<unset>')
       .field('RenewTime', timeText(lease?.spec?.renewTime) ?? '<unset>');
-  });
-}
-
-function describeAmounts(outline: Outline, label: string, amounts: Amounts | undefined): void {
-  const entries = Object.entries(amounts ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
-  if (entries.length === 0) return;
-  outline.block(label, (inner) => {
-    for (const [name, amount] of entries) inner.field(name, amount);
   });
 }
 

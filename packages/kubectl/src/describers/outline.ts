@@ -41,12 +41,12 @@ export class Outline {
   labels(label: string, labels: StringMap): this {
     return this.list(
       label,
-      sorted(labels).map(([key, value]) => `${key}=${value}`),
+      sortedEntries(labels).map(([key, value]) => `${key}=${value}`),
     );
   }
 
   annotations(label: string, annotations: StringMap): this {
-    const shown = sorted(annotations).filter(([key]) => key !== LAST_APPLIED);
+    const shown = sortedEntries(annotations).filter(([key]) => key !== LAST_APPLIED);
     const values = shown.flatMap(([key, value]) => {
       const text = value.replace(/\n$/, '');
       if (key.length + text.length + 2 <= ANNOTATION_MAX && !text.includes('\n')) return [`${key}: ${text}`];
@@ -85,7 +85,7 @@ export class Outline {
   }
 }
 
-function sorted(map: StringMap): readonly (readonly [string, string])[] {
+export function sortedEntries(map: StringMap): readonly (readonly [string, string])[] {
   return Object.entries(map ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 

@@ -1,4 +1,5 @@
 import type { ApiObject } from '@wherry/api';
+import { withoutManagedFields } from '@wherry/client';
 import { goJson, goText } from '@wherry/formats';
 import type { OutputFormat } from '../command-line/output-format.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
@@ -61,10 +62,4 @@ export function printObjects(
     case 'jsonpath-as-json':
       return `${goJson(valuesAt(format.template, document), 4)}\n`;
   }
-}
-
-function withoutManagedFields(object: ApiObject): ApiObject {
-  if (object.metadata?.managedFields === undefined) return object;
-  const { managedFields: _, ...metadata } = object.metadata;
-  return { ...object, metadata };
 }

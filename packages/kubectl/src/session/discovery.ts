@@ -1,6 +1,8 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import { type ApiClient, readBody } from '@wherry/client';
+import { groupVersion } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
 import { CommandError } from '../errors/command-error.ts';
+import { getJson } from './get-json.ts';
 
 /** A resource from the server's aggregated discovery. */
 export interface DiscoveredResource extends Resource {
@@ -66,9 +68,7 @@ export class Discovery {
   async ofObject(object: ApiObject, source?: string): Promise<DiscoveredResource> {
     const { apiVersion = '', kind = '', metadata } = object;
     const found = (await this.all()).find(
-      (resource) =>
-        resource.kind === kind &&
-        `${resource.group === '' ? '' : `${resource.group}/`}${resource.version}` === apiVersion,
+      (resource) => resource.kind === kind && groupVersion(resource) === apiVersion,
     );
     if (found === undefined) {
       const origin = source === undefined ? '' : ` from "${source}"`;
@@ -87,10 +87,7 @@ export class Discovery {
 
   async #fetch(): Promise<readonly DiscoveredResource[]> {
     const documents = await Promise.all(
-      ['/api', '/apis'].map(async (path) => {
-        const response = await this.#client.raw({ method: 'GET', path, headers: { accept: AGGREGATED } });
-        return JSON.parse((await readBody(response)).toString('utf8')) as AggregatedDiscovery;
-      }),
+      ['/api', '/apis'].map((path) => getJson<AggregatedDiscovery>(this.#client, path, AGGREGATED)),
     );
     return documents.flatMap(({ items }) =>
       items.flatMap(({ metadata, versions }) =>

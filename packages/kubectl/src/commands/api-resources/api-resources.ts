@@ -1,11 +1,12 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/apiresources/apiresources.go and apiversions.go.
-import { readBody } from '@wherry/client';
+import { groupVersion, qualified } from '@wherry/api';
 import { byBytes } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import type { ConnectionFlags } from '../../command-line/flags.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { alignColumns } from '../../printers/columns.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
+import { getJson } from '../../session/get-json.ts';
 import { withSession } from '../../session/session.ts';
 import type { ApiResourcesFlags } from './command.ts';
 
@@ -27,7 +28,7 @@ export function apiResources(context: Context, flags: ApiResourcesFlags): Promis
           : byBytes(a.group, b.group) || byBytes(a.resource, b.resource),
     );
     if (output === 'name') {
-      for (const { resource, group } of shown) context.terminal.out(group === '' ? resource : `${resource}.${group}`);
+      for (const resource of shown) context.terminal.out(qualified(resource));
       return;
     }
     const isWide = output === 'wide';
@@ -48,11 +49,10 @@ function row(
   { resource, shortNames, group, version, namespaced, kind, verbs, categories }: DiscoveredResource,
   isWide: boolean,
 ) {
-  const apiVersion = group === '' ? version : `${group}/${version}`;
   return [
     resource,
     shortNames.join(','),
-    apiVersion,
+    groupVersion({ group, version }),
     String(namespaced),
     kind,
     ...(isWide ? [verbs.toSorted().join(','), categories.join(',')] : []),
@@ -78,17 +78,13 @@ function matchesFilters(resource: DiscoveredResource, flags: ApiResourcesFlags):
 
 export function apiVersions(context: Context, flags: ConnectionFlags): Promise<void> {
   return withSession(context, flags, async ({ client }) => {
-    const read = async <T>(path: string): Promise<T> => {
-      const response = await client.raw({ method: 'GET', path, headers: { accept: 'application/json' } });
-      return JSON.parse((await readBody(response)).toString('utf8')) as T;
-    };
-    const core = await read<{ readonly versions?: readonly string[] }>('/api');
-    const { groups = [] } = await read<{
+    const core = await getJson<{ readonly versions?: readonly string[] }>(client, '/api');
+    const { groups = [] } = await getJson<{
       readonly groups?: readonly { readonly versions: readonly { readonly groupVersion: string }[] }[];
-    }>('/apis');
+    }>(client, '/apis');
     const all = [
       ...(core.versions ?? []),
-      ...groups.flatMap(({ versions }) => versions.map(({ groupVersion }) => groupVersion)),
+      ...groups.flatMap(({ versions }) => versions.map((version) => version.groupVersion)),
     ];
     for (const version of all.sort(byBytes)) context.terminal.out(version);
   });

@@ -85,8 +85,6 @@ export const createKinds: DefineSubcommands = (create, context) => {
   createRbac(create, context);
 };
 
-type Build = (name: string, flags: CreateFlags & never, command: readonly string[]) => ApiObject;
-
 /** Defines a subcommand whose object is generated from its flags alone. */
 export function defineGenerator(
   create: Command,
@@ -101,9 +99,9 @@ export function defineGenerator(
   return command.action(async (name: string, ...rest: readonly unknown[]) => {
     const commandArgs = Array.isArray(rest[0]) ? (rest[0] as readonly string[]) : [];
     const flags = command.opts<CreateFlags>();
-    const build = (await load()) as Build;
+    const build = await load();
     const { createOne } = await import('./create.ts');
-    await createOne(context, flags, build(name, flags as CreateFlags & never, commandArgs));
+    await createOne(context, flags, build(name, flags as never, commandArgs));
   });
 }
 

@@ -1,4 +1,4 @@
-import { collect } from '../../command-line/flags.ts';
+import { collect, collectArray } from '../../command-line/flags.ts';
 import type { DefineSubcommands } from './command.ts';
 import { defineGenerator } from './kind-commands.ts';
 
@@ -51,10 +51,6 @@ export const createServices: DefineSubcommands = (create, context) => {
   defineGenerator(create, context, 'ingress <name>', 'ing', 'An ingress', async () => (await builders()).ingress)
     .option('--class <name>', 'ingress class')
     .option('--default-backend <service:port>', 'backend for requests that match no rule')
-    .option('--annotation <key=value>', 'annotation; may be repeated', (value, all: string[] = []) => [...all, value])
-    .requiredOption(
-      '--rule <rule>',
-      'host/path=service:port[,tls[=secret]]; may be repeated',
-      (value, all: string[] = []) => [...all, value],
-    );
+    .option('--annotation <key=value>', 'annotation; may be repeated', collectArray)
+    .requiredOption('--rule <rule>', 'host/path=service:port[,tls[=secret]]; may be repeated', collectArray);
 };

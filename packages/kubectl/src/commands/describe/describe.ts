@@ -1,5 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/describe/describe.go.
-import { type ApiObject, type Event, isNotFound, resources } from '@wherry/api';
+import { type ApiObject, type Event, groupVersion, isNotFound, qualified, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { describeGeneric } from '../../describers/generic.ts';
@@ -62,8 +62,8 @@ async function findObjects(session: Session, target: Target): Promise<readonly A
     const { items } = await session.client.list(target.resource, scopeOf(target.namespace));
     const found = items.filter(({ metadata }) => metadata?.name?.startsWith(target.name) === true);
     if (found.length === 0) throw error;
-    const { group, version, kind } = target.resource;
-    return found.map((item) => ({ apiVersion: group === '' ? version : `${group}/${version}`, kind, ...item }));
+    const { resource } = target;
+    return found.map((item) => ({ apiVersion: groupVersion(resource), kind: resource.kind, ...item }));
   }
 }
 
@@ -76,7 +76,7 @@ async function describe(
 ): Promise<string> {
   const outline = new Outline();
   const nowMs = context.clock.now();
-  const key = resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`;
+  const key = qualified(resource);
   const describer = describers[key] ?? describeGeneric;
   await describer(object, outline, { client: session.client, nowMs });
   if (String(flags.showEvents) === 'true' && !withoutEvents.has(key)) {

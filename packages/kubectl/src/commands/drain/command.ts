@@ -1,4 +1,5 @@
-import type { CommandDefinition } from '../../command-line/context.ts';
+import type { Command } from 'commander';
+import type { CommandDefinition, Context } from '../../command-line/context.ts';
 import { type ConnectionFlags, type WriteFlags, withConnectionFlags, withWrite } from '../../command-line/flags.ts';
 
 export interface CordonFlags extends ConnectionFlags, WriteFlags {
@@ -17,11 +18,7 @@ export interface DrainFlags extends CordonFlags {
 export const cordonCommand: CommandDefinition = (parent, context) => define('cordon', parent, context);
 export const uncordonCommand: CommandDefinition = (parent, context) => define('uncordon', parent, context);
 
-function define(
-  verb: 'cordon' | 'uncordon',
-  parent: Parameters<CommandDefinition>[0],
-  context: Parameters<CommandDefinition>[1],
-): void {
+function define(verb: 'cordon' | 'uncordon', parent: Command, context: Context): void {
   withWrite(withConnectionFlags(parent.command(verb)))
     .description(verb === 'cordon' ? 'Mark nodes as unschedulable' : 'Mark nodes as schedulable')
     .argument('[nodes...]', 'names of nodes')

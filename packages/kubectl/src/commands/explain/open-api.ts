@@ -1,6 +1,6 @@
-import { readBody } from '@wherry/client';
 import { CommandError } from '../../errors/command-error.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
+import { getJson } from '../../session/get-json.ts';
 import type { Session } from '../../session/session.ts';
 
 /** The parts of an OpenAPI schema that `explain` uses. */
@@ -31,17 +31,17 @@ export class OpenApi {
   }
 
   static async load(session: Session, { group, version }: DiscoveredResource): Promise<OpenApi> {
-    const index = await read<{ readonly paths?: Readonly<Record<string, { readonly serverRelativeURL: string }>> }>(
-      session,
+    const index = await getJson<{ readonly paths?: Readonly<Record<string, { readonly serverRelativeURL: string }>> }>(
+      session.client,
       '/openapi/v3',
     );
     const path = group === '' ? `api/${version}` : `apis/${group}/${version}`;
     const url = index.paths?.[path]?.serverRelativeURL;
     if (url === undefined)
       throw new CommandError(`couldn't find resource for "${path}": the server has no OpenAPI document for it`);
-    const document = await read<{
+    const document = await getJson<{
       readonly components?: { readonly schemas?: Readonly<Record<string, OpenApiSchema>> };
-    }>(session, url);
+    }>(session.client, url);
     return new OpenApi(document.components?.schemas ?? {});
   }
 
@@ -84,9 +84,4 @@ export class OpenApi {
       return `map[string]${this.typeName(schema.additionalProperties)}`;
     return schema.type === undefined ? 'Object' : schema.type === 'object' ? 'Object' : schema.type;
   }
-}
-
-async function read<T>({ client }: Session, path: string): Promise<T> {
-  const response = await client.raw({ method: 'GET', path, headers: { accept: 'application/json' } });
-  return JSON.parse((await readBody(response)).toString('utf8')) as T;
 }

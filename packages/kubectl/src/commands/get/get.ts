@@ -1,7 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/get/get.go.
-import { type ApiList, type ApiObject, StatusError, type Table } from '@wherry/api';
-import { readBody } from '@wherry/client';
-import { parseJson } from '@wherry/formats';
+import { type ApiList, type ApiObject, groupVersion, StatusError, type Table } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -11,6 +9,7 @@ import { alignColumns } from '../../printers/columns.ts';
 import { displayName, type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
 import { sortBy } from '../../printers/sort-by.ts';
 import { tableCells } from '../../printers/table.ts';
+import { getJson } from '../../session/get-json.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { GetFlags } from './command.ts';
 import { includeObject, labelOptions, listOptions, requestPath, showsNamespaces, TABLE_ACCEPT } from './requests.ts';
@@ -79,7 +78,7 @@ async function resolveSelections(
 
 async function fetchObjects(session: Session, selection: Selection, flags: GetFlags): Promise<PrintedObject[]> {
   const { resource, name, namespace = session.namespace } = selection;
-  const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
+  const apiVersion = groupVersion(resource);
   if (name !== undefined) {
     const object = await ignoreNotFoundIfSet(flags, () => session.client.get(resource, name, { namespace }));
     return object === undefined ? [] : [{ resource, object }];
@@ -143,8 +142,7 @@ async function getTables(
 
 async function fetchTable(session: Session, selection: Selection, flags: GetFlags): Promise<Table> {
   const path = requestPath(session, selection, flags, { includeObject: includeObject(flags) });
-  const response = await session.client.raw({ method: 'GET', path, headers: { accept: TABLE_ACCEPT } });
-  return parseJson((await readBody(response)).toString('utf8')) as Table;
+  return getJson<Table>(session.client, path, TABLE_ACCEPT);
 }
 
 async function ignoreNotFoundIfSet<T>(flags: GetFlags, fetch: () => Promise<T>): Promise<T | undefined> {

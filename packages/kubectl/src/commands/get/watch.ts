@@ -1,4 +1,4 @@
-import { type ApiObject, type Status, StatusError, type Table } from '@wherry/api';
+import { type ApiObject, groupVersion, type Status, StatusError, type Table } from '@wherry/api';
 import { lines } from '@wherry/client';
 import { parseJson } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
@@ -63,7 +63,7 @@ export async function watchObjects(
   const [selection] = selections;
   if (selection === undefined) return;
   const { resource, name, namespace = session.namespace } = selection;
-  const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
+  const apiVersion = groupVersion(resource);
   let printed = 0;
   const print = (object: ApiObject): Promise<void> => {
     const typed = { apiVersion, kind: resource.kind, ...object };

@@ -1,4 +1,5 @@
-import type { CommandDefinition } from '../../command-line/context.ts';
+import type { Command } from 'commander';
+import type { CommandDefinition, Context } from '../../command-line/context.ts';
 import {
   type ConnectionFlags,
   type FileFlags,
@@ -22,12 +23,7 @@ export const labelCommand: CommandDefinition = (parent, context) => define('labe
 export const annotateCommand: CommandDefinition = (parent, context) =>
   define('annotate', 'annotations', parent, context);
 
-function define(
-  verb: string,
-  field: 'labels' | 'annotations',
-  parent: Parameters<CommandDefinition>[0],
-  context: Parameters<CommandDefinition>[1],
-): void {
+function define(verb: string, field: 'labels' | 'annotations', parent: Command, context: Context): void {
   withWrite(withSelector(withFiles(withConnectionFlags(parent.command(verb)))))
     .description(`Change ${field}: wherry ${verb} pod web tier=front debug-`)
     .argument('[type]', 'type, or type/name')

@@ -1,6 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/scale/scale.go.
+
 import type { ApiObject, Scale } from '@wherry/api';
-import { objectPath, pollUntil, readBody } from '@wherry/client';
+import { objectPath, pollUntil } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { parseDryRun } from '../../command-line/dry-run.ts';
 import { durationMs } from '../../command-line/durations.ts';
@@ -9,6 +10,7 @@ import { CommandError } from '../../errors/command-error.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
+import { getJson } from '../../session/get-json.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ScaleFlags } from './command.ts';
 
@@ -37,8 +39,7 @@ async function scaleOne(
   const { resource, namespace, name } = target;
   const strategy = parseDryRun(flags.dryRun);
   const path = objectPath(resource, name, namespace, 'scale');
-  const response = await session.client.raw({ method: 'GET', path, headers: { accept: 'application/json' } });
-  const current = JSON.parse((await readBody(response)).toString('utf8')) as Scale;
+  const current = await getJson<Scale>(session.client, path);
   const actual = current.spec?.replicas ?? 0;
   const expected = Number(flags.currentReplicas);
   if (expected !== -1 && expected !== actual) {
