@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/cp/cp.go.
 import { stat } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
-import { PassThrough, Readable } from 'node:stream';
+import { PassThrough } from 'node:stream';
 import { type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
@@ -9,9 +9,8 @@ import { CommandError } from '../../errors/command-error.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
 import { runWithStreams } from '../../pods/remote-command.ts';
 import { type Session, withSession } from '../../session/session.ts';
+import { packFiles, readArchive, unpackEntry } from './archive.ts';
 import type { CopyFlags } from './command.ts';
-import { packFiles, unpackEntry } from './files.ts';
-import { readTar } from './read.ts';
 
 /** A local path if `pod` is undefined, otherwise a path in a pod's container. */
 interface FileSpec {
@@ -77,7 +76,7 @@ async function copyToPod(
   if (isDirectory) path = posix.join(path, basename(found.isDirectory() ? join(src, '.') : src));
   const owner = flags.preserve ? [] : ['--no-same-permissions', '--no-same-owner'];
   const command = ['tar', ...owner, '-xmf', '-', '-C', posix.dirname(path)];
-  const stdin = Readable.from(packFiles(src, posix.basename(path)), { objectMode: false });
+  const stdin = packFiles(src, posix.basename(path));
   const code = await execInPod(context, session, pod, flags, command, stdin);
   if (code !== 0) throw new CommandError(`command terminated with exit code ${code}`);
 }
@@ -135,8 +134,8 @@ async function copyFromPod(
 
 /** Entries have their full path in the container; `prefix`, the requested path, is mapped to `target`. */
 async function unpack(context: Context, archive: AsyncIterable<Buffer>, prefix: string, target: string): Promise<void> {
-  for await (const entry of readTar(archive)) {
-    const path = posix.normalize(entry.path).replace(/^\/+|\/+$/g, '');
+  for await (const entry of readArchive(archive)) {
+    const path = posix.normalize(entry.header.name).replace(/^\/+|\/+$/g, '');
     const relative =
       prefix === ''
         ? path
@@ -147,6 +146,6 @@ async function unpack(context: Context, archive: AsyncIterable<Buffer>, prefix: 
             : undefined;
     const skipReason =
       relative === undefined ? 'it is outside the requested path' : await unpackEntry(target, relative, entry);
-    if (skipReason !== undefined) context.terminal.err(`warning: skipping ${entry.path}: ${skipReason}`);
+    if (skipReason !== undefined) context.terminal.err(`warning: skipping ${entry.header.name}: ${skipReason}`);
   }
 }
