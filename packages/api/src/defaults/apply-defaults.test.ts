@@ -50,7 +50,7 @@ describe('applyDefaults', () => {
     ['v1', 'Node', { spec: { podCIDR: '10.0.0.0/24' } }, { spec: { podCIDRs: ['10.0.0.0/24'] } }],
     ['v1', 'Node', { spec: { podCIDRs: ['10.0.0.0/24'] } }, { spec: { podCIDR: '10.0.0.0/24' } }],
     ['v1', 'Secret', { data: { a: 'YQ==' }, stringData: { b: 'b' } }, { data: { a: 'YQ==', b: 'Yg==' } }],
-  ])('brings older and newer fields of a %s %s together', (version, kind, given, expected) => {
+  ])('keeps the old and new fields of a %s %s equal', (version, kind, given, expected) => {
     expect(defaulted(version, kind, given)).toMatchObject(expected);
   });
 
@@ -407,7 +407,7 @@ describe('applyDefaults', () => {
     ['localhost:5000/nginx:1', 'IfNotPresent'],
     [`nginx@sha256:${'a1'.repeat(32)}`, 'IfNotPresent'],
     [`nginx:latest@sha256:${'a1'.repeat(32)}`, 'Always'],
-    // No reference at all: nothing is known of its tag.
+    // An invalid reference has no tag.
     ['nginx@sha256:abc', 'IfNotPresent'],
     ['Nginx', 'IfNotPresent'],
     ['../nginx', 'IfNotPresent'],

@@ -5,7 +5,7 @@ import { enumNames } from './enums.ts';
 import { openApiV2Document } from './v2.ts';
 import { openApiV3Document, openApiV3Index } from './v3.ts';
 
-/** Every `$ref` of a document, wherever it stands. */
+/** Every `$ref` in a document, at any depth. */
 function references(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, item]) =>
@@ -50,7 +50,7 @@ describe('OpenAPI v3', () => {
     expect(ids).toContain('readCoreV1NamespacedPodLog');
   });
 
-  it('lets kubectl see that a kind validates fields and runs dry', () => {
+  it('advertises fieldValidation and dryRun to kubectl', () => {
     const patch = at(apps, 'paths', '/apis/apps/v1/namespaces/{namespace}/deployments/{name}', 'patch');
     const names = (at(patch, 'parameters') as { name: string }[]).map(({ name }) => name);
     expect(names).toEqual(expect.arrayContaining(['dryRun', 'fieldManager', 'fieldValidation']));
@@ -58,14 +58,14 @@ describe('OpenAPI v3', () => {
     expect(at(patch, 'x-kubernetes-action')).toBe('patch');
   });
 
-  it('answers what upstream answers to a delete', () => {
+  it('has upstream’s response type for a delete', () => {
     const response = (path: string): unknown =>
       at(core, 'paths', path, 'delete', 'responses', '200', 'content', 'application/json', 'schema', '$ref');
     expect(response('/api/v1/namespaces/{namespace}/pods/{name}')).toBe('#/components/schemas/io.k8s.api.core.v1.Pod');
     expect(response('/api/v1/namespaces/{namespace}/secrets/{name}')).toMatch(/meta\.v1\.Status$/);
   });
 
-  it('prints facts as schemas', () => {
+  it('converts built-in definitions to schemas', () => {
     const schemas = at(core, 'components', 'schemas');
     expect(at(schemas, 'io.k8s.api.core.v1.PodSpec', 'properties', 'containers')).toEqual({
       description: expect.stringMatching(/^The pod's containers/),

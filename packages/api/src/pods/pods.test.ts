@@ -88,7 +88,7 @@ describe('nodes', () => {
     expect(untoleratedTaint([taint], [toleration], ['NoSchedule'])).toEqual(expected ? undefined : taint);
   });
 
-  it('looks at effects asked for only', () => {
+  it('considers only the given effects', () => {
     expect(untoleratedTaint([taint], [], ['NoExecute'])).toBeUndefined();
   });
 
@@ -112,7 +112,7 @@ describe('nodes', () => {
     [affinity([{ key: 'cores', operator: 'Lt', values: ['9'] }]), true],
     [affinity([], [{ key: 'metadata.name', operator: 'In', values: ['n1'] }]), true],
     [affinity([]), false],
-  ])('node suits pod %#: %s', (pod, expected) => {
+  ])('node matches pod %#: %s', (pod, expected) => {
     expect(nodeSuitsPod(pod, node)).toBe(expected);
   });
 });

@@ -12,7 +12,7 @@ it('the canonical text of a quantity is the same amount', () => {
   );
 });
 
-it('what is added and subtracted again changes nothing, whatever the units', () => {
+it('adding and then subtracting a quantity changes nothing, in any unit', () => {
   fc.assert(
     fc.property(quantity, quantity, (one, other) => {
       expect(compareQuantities(subtractQuantities(addQuantities(one, other), other), one)).toBe(0);

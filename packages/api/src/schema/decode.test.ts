@@ -51,7 +51,7 @@ describe('decodeObject', () => {
   it('leaves out what Go leaves out, and writes what Go always writes', () => {
     const spec = { minReadySeconds: 0, paused: false, replicas: 0, strategy: { type: '' } };
     const { object } = decode('apps', 'Deployment', { spec });
-    // replicas is a pointer in Go: 0 is another thing than nothing.
+    // replicas is a pointer in Go: 0 differs from unset.
     expect(object).toMatchObject({ spec: { replicas: 0, strategy: {} } });
     expect(JSON.stringify(object)).not.toMatch(/minReadySeconds|paused|"type"/);
     expect(decode('apps', 'StatefulSet', {}).object).toMatchObject({ spec: { serviceName: '' } });
@@ -101,7 +101,7 @@ describe('decodeObject', () => {
     expect(decode('apps', 'Deployment', { spec: { ...spec, ...given } }).error).toBe(error);
   });
 
-  it('refuses a body that is no object', () => {
+  it('refuses a body that is not an object', () => {
     expect(decode('', 'Pod', []).error).toBe('json: cannot unmarshal array into Go value of type v1.Pod');
   });
 
@@ -152,7 +152,7 @@ describe('decodeObject', () => {
     });
   });
 
-  it('keeps what any value may hold as it is', () => {
+  it('keeps arbitrary JSON fields unchanged', () => {
     const data = { a: null, b: [], c: { d: {} } };
     expect(decode('apps', 'ControllerRevision', { data, revision: 1 }).object).toMatchObject({ data });
   });

@@ -13,7 +13,7 @@ function accessWith(status: object) {
   return { clock, transport, access: new DelegatedAccess(new ApiClient(transport), clock, ages) };
 }
 
-it('asks who bears a token, once while the answer counts', async () => {
+it('reviews a token once while the result is cached', async () => {
   const { clock, transport, access } = accessWith({ authenticated: true, user: { username: 'ann', groups: ['g'] } });
   expect(await access.authenticate('secret')).toEqual({ name: 'ann', groups: ['g'] });
   await clock.advance(900);
@@ -24,11 +24,11 @@ it('asks who bears a token, once while the answer counts', async () => {
   expect(transport.requests).toHaveLength(2);
 });
 
-it('knows nobody by a token that the API server refuses', async () => {
+it('returns no user for a token that the API server rejects', async () => {
   expect(await accessWith({ error: 'expired' }).access.authenticate('old')).toBeUndefined();
 });
 
-it('asks what a caller may do, and believes a refusal for a shorter time', async () => {
+it('reviews access, and caches a denial for a shorter time', async () => {
   const { clock, transport, access } = accessWith({ allowed: false, reason: 'no' });
   expect(await access.permit({ name: 'ann', groups: [] }, wanted)).toEqual({ allowed: false, reason: 'no' });
   await clock.advance(150);
@@ -39,7 +39,7 @@ it('asks what a caller may do, and believes a refusal for a shorter time', async
   });
 });
 
-it('never asks about superusers', async () => {
+it('allows superusers without a review', async () => {
   const { transport, access } = accessWith({ allowed: false });
   expect(await access.permit({ name: 'admin', groups: ['system:masters'] }, wanted)).toEqual({ allowed: true });
   expect(transport.requests).toEqual([]);

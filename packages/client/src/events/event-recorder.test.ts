@@ -52,7 +52,7 @@ describe('EventRecorder', () => {
     expect(sent('PATCH').map(({ count }) => count)).toEqual([2, 3]);
   });
 
-  it('never takes a name that another component gives at the same moment', async () => {
+  it('avoids names that another component generates at the same time', async () => {
     const options = { client: new ApiClient(transport), clock, logger: silentLogger, scope };
     for (const component of ['deployment-controller', 'endpoint-slice-controller', 'kubelet'])
       new EventRecorder({ ...options, component }).event(pod, 'Normal', 'Told', 'by somebody');
@@ -60,7 +60,7 @@ describe('EventRecorder', () => {
     expect(new Set(sent('POST').map(({ metadata }) => metadata?.name)).size).toBe(3);
   });
 
-  it('combines similar events after ten, and holds back a flood', async () => {
+  it('aggregates similar events after ten, and rate-limits a flood', async () => {
     for (let i = 0; i < 40; i++) recorder.event(pod, 'Warning', 'Failed', `error ${i}`);
     for (let turn = 0; turn < 5; turn++) await clock.advance(1);
     const created = sent('POST');

@@ -33,7 +33,7 @@ beforeEach(() => {
 });
 afterEach(() => scope.close());
 
-it('tells who did what, when, and with whom', async () => {
+it('records the reporter, action, time and related object', async () => {
   recorder.event(pod, { ...news, related: { ...pod, metadata: { ...pod.metadata, name: 'other' } } });
   await clock.advance(1);
   expect(sent('POST')[0]).toMatchObject({
@@ -47,7 +47,7 @@ it('tells who did what, when, and with whom', async () => {
   expect(sent('POST')[0]?.count).toBeUndefined();
 });
 
-it('makes a series of what comes again, and writes its length when it is over', async () => {
+it('turns repetitions into a series, and writes its count when it finishes', async () => {
   for (let turn = 0; turn < 20; turn++) {
     recorder.event(pod, news);
     await clock.advance(1_000);

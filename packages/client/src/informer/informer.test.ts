@@ -109,7 +109,7 @@ describe('Informer', () => {
     expect(changes).toEqual(['added default/a 5', 'deleted default/a 5', 'added default/a 11']);
   });
 
-  it('keeps trying while the server is away, more and more slowly', async () => {
+  it('retries with backoff while the server is down', async () => {
     start();
     await clock.advance(60_000);
     const tries = transport.requests.length;
@@ -118,7 +118,7 @@ describe('Informer', () => {
     expect(informer.hasSynced).toBe(false);
   });
 
-  it('grows as slow when the server goes away after the first list', async () => {
+  it('backs off too when the server goes down after the first list', async () => {
     lists = [() => podList('10')];
     start();
     await clock.advance(60_000);
@@ -126,7 +126,7 @@ describe('Informer', () => {
     expect(transport.requests.length).toBeLessThan(30);
   });
 
-  it('stops waiting for the first list when told to', async () => {
+  it('stops waiting for the first list when the signal aborts', async () => {
     start();
     const abort = new AbortController();
     const synced = informer.synced(abort.signal);

@@ -5,7 +5,7 @@ import { json, ScriptedTransport } from '../testing/scripted-transport.ts';
 import type { ServerConnection } from '../transport/undici-transport.ts';
 import { createReloadingClient } from './reloading-client.ts';
 
-it('takes up credentials that change, and keeps those it has when the new ones cannot be read', async () => {
+it('reloads changed credentials, and keeps the current ones when the new ones cannot be read', async () => {
   const clock = new VirtualClock();
   const scope = new Scope('test', silentLogger);
   const used: string[] = [];

@@ -70,14 +70,14 @@ describe('LeaderElector', () => {
     return scope;
   }
 
-  it('leads at once when nobody does, and renews', async () => {
+  it('leads at once when there is no leader, and renews', async () => {
     candidate('a');
     await clock.advance(60_000);
     expect(log).toEqual(['a leads at 0']);
     expect(server.lease?.spec).toMatchObject({ holderIdentity: 'a', leaseDurationSeconds: 15, leaseTransitions: 0 });
   });
 
-  it('renews without reading, until somebody else has written the lease', async () => {
+  it('renews without reading, until another client has written the lease', async () => {
     candidate('a');
     await clock.advance(1_000);
     const { reads } = server;
@@ -100,7 +100,7 @@ describe('LeaderElector', () => {
     expect(server.lease.spec).toMatchObject({ holderIdentity: 'b', leaseTransitions: 5 });
   });
 
-  it('waits on the memory of the server, and asks the store before it takes over', async () => {
+  it('reads from the watch cache while waiting, and from the store before it takes over', async () => {
     server.lease = { metadata: named('0'), spec: { holderIdentity: 'dead', leaseTransitions: 4 } };
     candidate('b');
     await clock.advance(12_000);

@@ -64,7 +64,7 @@ describe('EndpointPublisher', () => {
     await scope.close();
   });
 
-  it('creates it again when somebody deletes it', async () => {
+  it('creates it again when it is deleted', async () => {
     slices.replace([], '10');
     await clock.advance(10);
     slices.remove(KEY);
@@ -88,7 +88,7 @@ describe('EndpointPublisher', () => {
     await scope.close();
   });
 
-  it('takes it back when it stops', async () => {
+  it('deletes it when it stops', async () => {
     slices.replace([], '10');
     await clock.advance(10);
     await scope.close();

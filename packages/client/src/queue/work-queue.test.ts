@@ -13,7 +13,7 @@ describe('WorkQueue', () => {
     expect([await queue.take(), await queue.take()]).toEqual(['a', 'b']);
   });
 
-  it('gives a key out again only when the work on it is done', async () => {
+  it('returns a key again only after `done`', async () => {
     const queue = new WorkQueue(new VirtualClock());
     queue.add('a');
     await queue.take();
@@ -23,7 +23,7 @@ describe('WorkQueue', () => {
     expect(await queue.take()).toBe('a');
   });
 
-  it('hands a key to whoever already waits, marked as being worked on', async () => {
+  it('hands a key to an idle worker and marks it as processing', async () => {
     const queue = new WorkQueue(new VirtualClock());
     const waiting = queue.take();
     queue.add('a');
@@ -58,7 +58,7 @@ describe('WorkQueue', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('ends waiting takers and timers when closed', async () => {
+  it('releases idle workers and cancels timers when closed', async () => {
     const clock = new VirtualClock();
     const queue = new WorkQueue(clock);
     const waiting = queue.take();

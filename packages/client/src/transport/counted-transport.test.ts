@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { json, ScriptedTransport } from '../testing/scripted-transport.ts';
 import { countedTransport } from './counted-transport.ts';
 
-it('counts answers by their codes, and requests without one', async () => {
+it('counts responses by status code, and requests without one', async () => {
   const metrics = createMetrics();
   const scripted = new ScriptedTransport(({ path }) => (path === '/gone' ? undefined : json({}, 404)));
   const transport = countedTransport(scripted, 'https://10.0.0.1:6443', metrics);

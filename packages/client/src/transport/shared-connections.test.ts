@@ -90,14 +90,14 @@ describe('multiplexed requests', () => {
     expect(sessions).toHaveLength(2);
   });
 
-  it('are refused with the reason when nobody listens', async () => {
+  it('fail with the cause when the connection is refused', async () => {
     const { port } = server.address() as AddressInfo;
     const nowhere = transportTo({ port: port === 1 ? 2 : 1 });
     await expect(nowhere.request(watch)).rejects.toMatchObject({ code: 'ECONNREFUSED' });
     await nowhere.close();
   });
 
-  it('use HTTP/1.1 where the server speaks nothing else', async () => {
+  it('use HTTP/1.1 when the server does not support HTTP/2', async () => {
     const old = createHttps(pair, (_, response) => response.end('http/1.1'));
     old.listen(0, '127.0.0.1');
     await once(old, 'listening');
@@ -109,9 +109,9 @@ describe('multiplexed requests', () => {
     old.close();
   });
 
-  describe('to a peer that falls silent', () => {
+  describe('to an unresponsive peer', () => {
     const trusting = () => ({ secureContext: createSecureContext({ ca: pair.cert }) });
-    /** A busy machine needs its time for a handshake, and to answer. */
+    /** Generous, because a busy machine is slow to complete a handshake and to respond. */
     const quick = { connectTimeoutMs: 30_000, headersTimeoutMs: 60_000, silentMsMax: 400 };
     let peers: Socket[];
     let relay: Server;
@@ -149,7 +149,7 @@ describe('multiplexed requests', () => {
       expect(await first(again.body)).toBe('one\n');
     });
 
-    it('are given up when it says nothing after the handshake', async () => {
+    it('fail when it sends nothing after the handshake', async () => {
       const mute = createTls({ ...pair, ALPNProtocols: ['h2'] }, (socket) => peers.push(socket.on('error', () => {})));
       mute.listen(0, '127.0.0.1');
       await once(mute, 'listening');

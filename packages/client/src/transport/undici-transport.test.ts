@@ -8,7 +8,7 @@ import { ApiClient } from '../api/api-client.ts';
 import { readBody } from './transport.ts';
 import { undiciTransport } from './undici-transport.ts';
 
-/** Answers half of an object, and the rest when told to. */
+/** Sends half of an object, and the rest on demand. */
 const server = createServer((_, response) => {
   response.writeHead(200, { 'content-type': 'application/json' });
   response.write('{"metadata":');
@@ -27,12 +27,12 @@ afterEach(async () => {
   server.close();
 });
 
-test('an answer that stops half-way fails instead of holding its caller for ever', async () => {
+test('a response that stalls fails instead of blocking its caller forever', async () => {
   const client = new ApiClient(transport);
   await expect(client.get(resources.nodes, 'a')).rejects.toThrow('Body Timeout Error');
 });
 
-test('a stream may pause for as long as it likes', async () => {
+test('a stream may pause indefinitely', async () => {
   const response = await transport.request({ method: 'GET', path: '/logs' });
   const whole = readBody(response);
   await systemClock.sleep(1500);

@@ -20,7 +20,7 @@ describe('Outline', () => {
     expect(outline.text()).toBe('Empty:  <none>\nSome:\n  Type   Status\n  ----   ------\n  Ready  True\n');
   });
 
-  it('leaves out what apply notes, and breaks long annotations', () => {
+  it('omits the last-applied annotation, and breaks long annotations', () => {
     const outline = new Outline().annotations('Annotations', {
       'kubectl.kubernetes.io/last-applied-configuration': '{}',
       note: 'one\ntwo\n',

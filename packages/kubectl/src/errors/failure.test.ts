@@ -5,7 +5,7 @@ import { unixSocketOf } from './failure.ts';
 const failureOf = (where: { readonly path: string } | { readonly port: number; readonly host: string }) =>
   new Promise<unknown>((resolve) => connect(where).once('error', resolve));
 
-it('knows the socket of an engine that is not there, and takes nothing else for one', async () => {
+it('finds the Unix socket of a failed connection, and of no other error', async () => {
   expect(unixSocketOf(await failureOf({ path: '/nowhere/docker.sock' }))).toBe('/nowhere/docker.sock');
   expect(unixSocketOf(await failureOf({ port: 1, host: '127.0.0.1' }))).toBeUndefined();
   expect(unixSocketOf(new Error('other'))).toBeUndefined();

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { parseManifest, readManifests } from './manifests.ts';
 
 describe('parseManifest', () => {
-  it('takes documents and lists apart, and passes over empty ones', () => {
+  it('splits documents and lists, and skips empty ones', () => {
     const text = `
 apiVersion: v1
 kind: ConfigMap

@@ -15,7 +15,7 @@ describe('alignColumns', () => {
     expect(alignColumns([['A', 'B']])).toEqual(['A     B']);
   });
 
-  it('keeps the room of columns before an empty last cell', () => {
+  it('keeps the width of columns before an empty last cell', () => {
     expect(
       alignColumns([
         ['NAME', 'APP'],

@@ -8,7 +8,7 @@ describe('alignTabs', () => {
     expect(align('Name:\tweb\nNamespace:\tdefault')).toBe('Name:       web\nNamespace:  default');
   });
 
-  it('begins anew after a line without the column', () => {
+  it('starts a new column after a line without the column', () => {
     expect(align('A:\t1\nContainers:\nLonger:\t2')).toBe('A:  1\nContainers:\nLonger:  2');
   });
 
@@ -24,7 +24,7 @@ describe('alignTabs', () => {
     expect(align('a\tb \nlonger\tc')).toBe('a       b \nlonger  c');
   });
 
-  it('counts letters, not bytes or halves of pairs', () => {
+  it('counts code points, not bytes or surrogates', () => {
     expect(align('ü😀\tx\nabc\ty')).toBe('ü😀   x\nabc  y');
   });
 });

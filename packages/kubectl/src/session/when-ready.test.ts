@@ -29,7 +29,7 @@ it('waits while connections are refused and while the server is not ready', asyn
   expect(work).toHaveBeenCalledTimes(1);
 });
 
-it('repeats work that the server broke off', async () => {
+it('repeats work that a server outage interrupted', async () => {
   const { outcome, work } = start([], vi.fn().mockRejectedValueOnce(systemError('ECONNRESET')));
   expect(await outcome).toBe('done');
   expect(work).toHaveBeenCalledTimes(2);

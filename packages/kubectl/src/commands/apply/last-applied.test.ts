@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { LAST_APPLIED, lastAppliedOf, withLastApplied, withoutNullFields } from './last-applied.ts';
 
-it('notes a manifest byte for byte as kubectl does', () => {
+it('encodes the annotation byte for byte as kubectl does', () => {
   const manifest = {
     kind: 'ConfigMap',
     apiVersion: 'v1',
@@ -26,4 +26,5 @@ it('creates an object without its null fields, but with an empty annotation', ()
   });
 });
 
-it('knows what was never applied', () => expect(lastAppliedOf({ metadata: { name: 'a' } })).toBeUndefined());
+it('returns undefined for an object that was never applied', () =>
+  expect(lastAppliedOf({ metadata: { name: 'a' } })).toBeUndefined());

@@ -7,7 +7,7 @@ const deployment = (spec: object, metadata: object = {}) => ({ metadata: { name:
 const pod = (...containers: object[]) => ({ template: { spec: { containers } } });
 
 describe('threeWayPatch', () => {
-  it('is empty when the live object is as wanted, whatever else it has', () => {
+  it('is empty when the live object matches, even with extra fields', () => {
     const manifest = deployment({ replicas: 3, ...pod({ name: 'a', image: 'x' }) });
     const live = deployment(
       {

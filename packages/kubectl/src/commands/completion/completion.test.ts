@@ -12,7 +12,7 @@ function program(): Command {
 
 /** What bash would offer for the last word. */
 function offered(words: readonly string[]): readonly string[] {
-  // Names of objects come from a cluster, which is pretended.
+  // Names of objects come from a cluster, which is faked.
   const script = `${completionScript(program(), 'bash')}
 wherry() { echo "asked: $*"; }
 COMP_WORDS=(${words.map((word) => `'${word}'`).join(' ')}); COMP_CWORD=${words.length - 1}

@@ -33,14 +33,14 @@ describe('create', () => {
     [{ fromFile: ['/nowhere'] }, 'error reading /nowhere: no such file or directory'],
   ])('no secret of %j', (flags, message) => expect(() => secret('s', flags)).toThrow(message));
 
-  it('access to a registry', () => {
+  it('a registry secret', () => {
     const object = registrySecret('r', { dockerServer: 's', dockerUsername: 'u', dockerPassword: 'p' });
     const { data } = object as { data?: Record<string, string> };
     const text = Buffer.from(data?.['.dockerconfigjson'] ?? '', 'base64').toString('utf8');
     expect(text).toBe('{"auths":{"s":{"username":"u","password":"p","auth":"dTpw"}}}');
   });
 
-  it('refuses what does not go together', () => {
+  it('rejects conflicting flags', () => {
     expect(() => deployment('d', { image: ['a', 'b'], replicas: '1' }, ['x'])).toThrow('multiple --image');
     expect(() => deployment('d', { image: ['a'], replicas: 'x' }, [])).toThrow('not a whole number');
     expect(() => disruptionBudget('p', { selector: 'a=b' })).toThrow('must be specified');
