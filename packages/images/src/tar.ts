@@ -1,15 +1,18 @@
-/** A file, folder or link inside an image layer. Paths have no leading slash; missing parent folders are added. */
+/**
+ * A file, directory or symlink in an image layer. Paths have no leading slash; missing parent directories are added.
+ */
 export type LayerEntry =
   | { readonly kind: 'file'; readonly path: string; readonly mode: number; readonly content: Content }
   | { readonly kind: 'folder'; readonly path: string; readonly mode: number }
   | { readonly kind: 'link'; readonly path: string; readonly target: string };
 
-/** One piece, or several that follow each other: a layer of 120 MB is never joined in memory. */
+/** One buffer or a sequence of buffers, so that a large layer is never concatenated in memory. */
 export type Content = Uint8Array | readonly Uint8Array[];
 
 /**
- * A tar archive as a list of pieces (contents are not copied). The same entries always give the same bytes: owners are
- * root and times are zero, so that layers and images have stable digests.
+ * A tar archive as a list of buffers; file contents are not copied. The output is deterministic (owner root, time
+ * zero), so that layers and images have stable digests. tar-stream pads header fields differently, which would change
+ * every digest.
  */
 export function tarPieces(entries: readonly LayerEntry[]): readonly Uint8Array[] {
   const pieces: Uint8Array[] = [];

@@ -5,8 +5,8 @@ import { Failure } from '@wherry/kubectl/failure';
 import {
   Discovery,
   type Manifest,
+  mapManifest,
   parseManifest,
-  place,
   readManifests,
   type Session,
   scopeOf,
@@ -63,7 +63,7 @@ export function applyManifests(context: Context, manifests: readonly Manifest[])
 
 async function send({ signal }: Context, session: Session, { object, source }: Manifest): Promise<ApiObject> {
   try {
-    const placed = await place(session, object);
+    const placed = await mapManifest(session, object);
     const options = {
       ...scopeOf(placed.namespace),
       fieldManager: 'wherry',

@@ -16,7 +16,7 @@ export interface MappedObject {
  * Finds the resource and namespace of a manifest's object.
  * @throws CommandError if --namespace and the manifest specify different namespaces
  */
-export async function place(session: Session, object: ApiObject, source?: string): Promise<MappedObject> {
+export async function mapManifest(session: Session, object: ApiObject, source?: string): Promise<MappedObject> {
   const resource = await session.discovery.ofObject(object, source);
   if (!resource.namespaced) return { resource, namespace: undefined, object };
   const declared = object.metadata?.namespace;

@@ -3,7 +3,7 @@ import type { FileFlags, SelectorFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
 import type { Session } from '../session/session.ts';
-import { place, readManifests, scopeOf } from './manifest-mapping.ts';
+import { mapManifest, readManifests, scopeOf } from './manifest-mapping.ts';
 import { parseSelection } from './selection.ts';
 
 /** One object that a command operates on. */
@@ -32,7 +32,7 @@ export async function resolveTargets(
   if (flags.filename !== undefined) {
     const targets: Target[] = [];
     for (const { object } of await readManifests(flags.filename, flags.recursive)) {
-      const mapped = await place(session, object);
+      const mapped = await mapManifest(session, object);
       targets.push({ ...mapped, name: object.metadata?.name ?? '' });
     }
     return targets;

@@ -5,7 +5,7 @@ import { type DryRun, parseDryRun } from '../../command-line/dry-run.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { type MappedObject, place, readManifests, scopeOf } from '../../objects/manifest-mapping.ts';
+import { type MappedObject, mapManifest, readManifests, scopeOf } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -33,7 +33,7 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
     const results: PrintedObject[] = [];
     const printsAsList = ['json', 'yaml'].includes(parseOutput(flags.output).kind) && selected.length > 1;
     for (const { object, source } of selected) {
-      const mapped = await errors.attempt(() => place(session, object, source));
+      const mapped = await errors.attempt(() => mapManifest(session, object, source));
       if (mapped === undefined) continue;
       let stage = 'applying';
       const applied = await errors.attempt(

@@ -5,7 +5,7 @@ import { parseDryRun } from '../../command-line/dry-run.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { type Manifest, place, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
+import { type Manifest, mapManifest, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { withSession } from '../../session/session.ts';
 import { withLastApplied } from '../apply/last-applied.ts';
@@ -28,7 +28,7 @@ async function createAll(context: Context, flags: CreateFlags, manifests: readon
   await withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);
     for (const { object: manifest, source } of manifests) {
-      const mapped = await errors.attempt(() => place(session, manifest, source));
+      const mapped = await errors.attempt(() => mapManifest(session, manifest, source));
       if (mapped === undefined) continue;
       const { resource, namespace } = mapped;
       const object = withoutVersion(flags.saveConfig === true ? withLastApplied(mapped.object) : mapped.object);

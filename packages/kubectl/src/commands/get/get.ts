@@ -3,7 +3,7 @@ import { type ApiList, type ApiObject, groupVersion, StatusError, type Table } f
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { place, readManifests } from '../../objects/manifest-mapping.ts';
+import { mapManifest, readManifests } from '../../objects/manifest-mapping.ts';
 import { parseSelection, type Selection } from '../../objects/selection.ts';
 import { alignColumns } from '../../printers/columns.ts';
 import { displayName, type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
@@ -60,7 +60,7 @@ async function resolveSelections(
     const manifests = await readManifests(flags.filename, flags.recursive);
     return Promise.all(
       manifests.map(async ({ object, source }) => {
-        const { resource, namespace } = await place(session, object, source);
+        const { resource, namespace } = await mapManifest(session, object, source);
         return { resource, name: object.metadata?.name ?? '', ...(namespace === undefined ? {} : { namespace }) };
       }),
     );

@@ -6,7 +6,13 @@ import { durationMs } from '../../command-line/durations.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { type MappedObject, place, readManifests, scopeOf, withoutVersion } from '../../objects/manifest-mapping.ts';
+import {
+  type MappedObject,
+  mapManifest,
+  readManifests,
+  scopeOf,
+  withoutVersion,
+} from '../../objects/manifest-mapping.ts';
 import { report } from '../../objects/report.ts';
 import { waitUntilGone } from '../../objects/wait-for-deletion.ts';
 import { qualifiedName } from '../../printers/printer.ts';
@@ -21,7 +27,8 @@ export async function replace(context: Context, flags: ReplaceFlags): Promise<vo
   await withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);
     const mapped: (MappedObject & { readonly source: string })[] = [];
-    for (const { object, source } of manifests) mapped.push({ ...(await place(session, object, source)), source });
+    for (const { object, source } of manifests)
+      mapped.push({ ...(await mapManifest(session, object, source)), source });
     // Delete all objects before creating any, so that related objects are replaced together.
     if (flags.force === true)
       for (const item of mapped) await errors.attempt(() => removeOne(context, session, item, flags));
