@@ -125,3 +125,24 @@ it('all init containers run again in a new sandbox, before the others', async ()
     { restartCount: 1, ready: true },
   ]);
 });
+
+it.each([
+  ['is 1 s', [1]],
+  ['is 0 s', [0]],
+  ['is shortened to 1 s', [30, 1]],
+  ['is shortened to 0 s', [30, 0]],
+])('a container has 2 s before SIGKILL when its grace period %s', async (_, graces) => {
+  const { api, clock, runtime, advanceUntil } = await run({
+    annotations: { 'hollow.wherry.io/stop-time': 'never' },
+    spec: { terminationGracePeriodSeconds: Math.max(...graces) },
+  });
+  await advanceUntil(() => containerOf(api, 'a')?.ready);
+  const { calls } = vi.mocked(runtime.stopContainer).mock;
+  for (const [index, seconds] of graces.entries()) {
+    api.delete('pods', 'default', 'a', seconds);
+    await advanceUntil(() => calls.length > index);
+  }
+  const graceMs = calls.at(-1)?.[1];
+  await clock.advance(30_000);
+  expect(graceMs).toBe(2_000);
+});

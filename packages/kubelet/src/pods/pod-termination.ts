@@ -52,7 +52,7 @@ export async function killContainer(
   signal.throwIfAborted();
   // If the grace period was shortened meanwhile, the new one counts from now.
   const graceMs = state.graceShortened.signal.aborted
-    ? state.graceMs
+    ? graceAfterHookMs(state.graceMs, 0)
     : graceAfterHookMs(kill.graceMs, clock.monotonicMs() - startedAtMs);
   await orAborted(runtime.stopContainer(kill.id, graceMs), signal);
 }

@@ -1,6 +1,7 @@
 // The pod workers. Each pod moves through running, terminating and terminated. The API, the PLEG, probes and timers
 // only wake a pod; its sync then reads the latest state.
 // Upstream: pkg/kubelet/pod_workers.go.
+
 import type { Pod } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
@@ -10,6 +11,7 @@ import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { PodIdentity } from '../runtime/runtime.ts';
 import { AllocationManager } from './allocation-manager.ts';
 import { removeOrphanedVolumes } from './orphaned-volumes.ts';
+import { graceAfterHookMs } from './plan/termination.ts';
 import { isOver, newPodState, type PodEnvironment, type PodState, type TerminationReason } from './pod-environment.ts';
 import {
   currentGraceMs,
@@ -210,7 +212,7 @@ export class PodWorkers {
     for (const container of runtime.containers) {
       if (container.phase !== 'running') continue;
       this.#options.scope.run('shorten grace period', () =>
-        this.#environment.runtime.stopContainer(container.id, graceMs),
+        this.#environment.runtime.stopContainer(container.id, graceAfterHookMs(graceMs, 0)),
       );
     }
   }

@@ -57,9 +57,9 @@ describe('grace periods', () => {
     expect([grace(undefined, undefined), grace(undefined, 7), grace(3, 7), grace(0, 7)]).toEqual([30, 7, 3, 1]);
   });
 
-  it('leaves two seconds after a long hook, but not more than there were', () => {
+  it('leaves at least two seconds between SIGTERM and SIGKILL', () => {
     expect([graceAfterHookMs(30_000, 5_000), graceAfterHookMs(30_000, 40_000), graceAfterHookMs(1_000, 1_000)]).toEqual(
-      [25_000, 2_000, 1_000],
+      [25_000, 2_000, 2_000],
     );
   });
 });

@@ -5,8 +5,8 @@ import type { Container, Pod, Probe } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import type { RuntimeContainer, RuntimePod } from '../../runtime/plan/runtime-state.ts';
 
-/** Whatever a preStop hook has used up, a process gets this long between SIGTERM and SIGKILL. */
-export const graceAfterHookMsMin = 2_000;
+/** Upstream's minimumGracePeriodInSeconds: SIGKILL never follows SIGTERM sooner, whatever the grace period is. */
+const graceAfterHookMsMin = 2_000;
 
 /** The pod's grace period, taken from its deletion if it is being deleted. At least 1. */
 export function podGraceSeconds(pod: Pod): number {
@@ -21,7 +21,7 @@ export function probeGraceSeconds(pod: Pod, probe: Probe | undefined): number {
 
 /** Milliseconds that remain for SIGTERM once the preStop hook has taken `hookMs`. */
 export function graceAfterHookMs(graceMs: number, hookMs: number): number {
-  return Math.max(Math.min(graceMs, graceAfterHookMsMin), graceMs - hookMs);
+  return Math.max(graceAfterHookMsMin, graceMs - hookMs);
 }
 
 /**
