@@ -20,7 +20,11 @@ let pulls: string[];
 const factsOf = (name: string) => ({ id: `id of ${name}`, reference: name, names: [name], sizeBytes: 1, user: '' });
 const secretOf = (uid: string, password: string): Secret => {
   const config = { auths: { 'registry.test': { username: 'u', password } } };
-  return { metadata: { uid }, data: { '.dockerconfigjson': Buffer.from(JSON.stringify(config)).toString('base64') } };
+  return {
+    metadata: { uid },
+    type: 'kubernetes.io/dockerconfigjson',
+    data: { '.dockerconfigjson': Buffer.from(JSON.stringify(config)).toString('base64') },
+  };
 };
 
 beforeEach(async () => {
@@ -95,4 +99,18 @@ it('public images and preloaded images are open to all pods', async () => {
   expect(await wants(node, open, 'IfNotPresent')).toBe('pulled');
   expect(await wants(node, open, 'IfNotPresent')).toBe('there');
   expect(await wants(puller(), open, 'Never', 'wrong')).toBe('there');
+});
+
+it.each([
+  ['kubernetes.io/dockerconfigjson', { '.dockerconfigjson': 'right', '.dockercfg': 'wrong' }, 'pulled'],
+  ['kubernetes.io/dockercfg', { '.dockerconfigjson': 'wrong', '.dockercfg': 'right' }, 'pulled'],
+  ['kubernetes.io/dockercfg', { '.dockerconfigjson': 'right' }, 'ErrImagePull'],
+  ['Opaque', { '.dockerconfigjson': 'right' }, 'ErrImagePull'],
+])('a pull secret of type %s with %j: %s', async (type, passwords, expected) => {
+  const data = Object.entries(passwords).map(([key, password]) => {
+    const auths = { 'registry.test': { username: 'u', password } };
+    return [key, btoa(JSON.stringify(key === '.dockercfg' ? auths : { auths }))];
+  });
+  secrets.set('typed', { metadata: { uid: '4' }, type, data: Object.fromEntries(data) });
+  expect(await wants(puller(), own, 'IfNotPresent', 'typed')).toBe(expected);
 });

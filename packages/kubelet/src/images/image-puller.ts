@@ -12,7 +12,7 @@ import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/b
 import type { StartFailure } from '../runtime/plan/runtime-state.ts';
 import type { ImageInfo, PodIdentity, RegistryAuth, Runtime } from '../runtime/runtime.ts';
 import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from './plan/image-reference.ts';
-import { credentialsIn, lookUp, serverAddress } from './plan/keyring.ts';
+import { credentialsIn, dockerConfigOf, lookUp, serverAddress } from './plan/keyring.ts';
 import { accessKeys, type PullRecords } from './pull-records.ts';
 
 /** An image that a container or an image volume needs. */
@@ -166,9 +166,8 @@ export class ImagePuller {
       this.#options.events.pod(pod, 'Warning', 'FailedToRetrieveImagePullSecret', text);
     }
     const all = secrets.flatMap((secret, index) => {
-      const encoded = secret?.data?.['.dockerconfigjson'] ?? secret?.data?.['.dockercfg'];
-      if (secret === undefined || encoded === undefined) return [];
-      const { credentials, isMalformed } = credentialsIn(encoded);
+      if (secret === undefined) return [];
+      const { credentials, isMalformed } = credentialsIn(dockerConfigOf(secret) ?? '');
       if (isMalformed) {
         const text = `Image pull secret "${names[index]}" is not a valid Docker configuration; attempting to pull the image may not succeed.`;
         this.#options.events.pod(pod, 'Warning', 'FailedToRetrieveImagePullSecret', text);

@@ -40,6 +40,11 @@ it.each([
   ['docker.io/library', 'busybox', true],
   ['https://index.docker.io/v1/', 'reg.io/a', false],
   ['', 'reg.io/a', false],
+  ['eu.reg.*', 'eu.reg.io/a', true],
+  ['eu.reg.c*', 'eu.reg.io/a', false],
+  ['*.reg.io:5000/team', 'eu.reg.io:5000/team/a', true],
+  ['*.reg.io:5001/team', 'eu.reg.io:5000/team/a', false],
+  ['https://index.docker.io/v1/', 'mydocker.io/team/a', false],
 ])('key %s and image %s: %s', (server, image, isMatch) => {
   expect(found([server], image)).toEqual(isMatch ? [0] : []);
 });

@@ -1,5 +1,6 @@
 // Matches the credentials of pull secrets against an image.
 // Upstream: pkg/credentialprovider/keyring.go and config.go.
+import type { Secret } from '@wherry/api';
 import { isObject } from '@wherry/formats';
 import type { ImageReference } from './image-reference.ts';
 
@@ -12,6 +13,12 @@ export interface PullCredential {
 
 const decoded = (base64: string): string =>
   new TextDecoder().decode(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)));
+
+/** The secret's Docker configuration, in base64. As upstream, its type decides the key, and other types have none. */
+export function dockerConfigOf({ type, data }: Secret): string | undefined {
+  if (type === 'kubernetes.io/dockerconfigjson') return data?.['.dockerconfigjson'];
+  return type === 'kubernetes.io/dockercfg' ? data?.['.dockercfg'] : undefined;
+}
 
 /**
  * The entries of a `.dockerconfigjson` or `.dockercfg`. Throws nothing: a parser's message would quote the secret.
