@@ -73,10 +73,11 @@ export function startEviction(
     pods: () => workers.active(),
     usage,
     evict: (uid, termination, graceMs) => workers.evict(uid, termination, graceMs),
+    isTerminated: (uid) => workers.isOver(uid),
     reclaimDisk: async () => {
       // Containers first, because a container keeps its image in use.
-      const hadEnded = await workers.removeTerminated();
-      return (await images.removeUnused()) || hadEnded;
+      await workers.removeTerminated();
+      await images.removeUnused();
     },
     onConditions,
     events,

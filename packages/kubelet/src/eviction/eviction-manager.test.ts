@@ -11,6 +11,8 @@ function world(hard: readonly string[], soft: readonly string[] = []) {
   const state = {
     disk: 90,
     reclaims: 0,
+    reclaim: () => Promise.resolve(false),
+    terminated: [] as string[],
     evicted: [] as string[],
     graces: [] as number[],
     events: [] as string[],
@@ -36,15 +38,16 @@ function world(hard: readonly string[], soft: readonly string[] = []) {
         'nodefs.inodesFree': well,
         'pid.available': well,
       }),
-    pods: () => pods,
+    pods: () => pods.filter(({ metadata }) => !state.evicted.includes(metadata?.uid ?? '')),
+    isTerminated: (uid) => state.terminated.includes(uid),
     usage: (asked) => Promise.resolve(asked.map(usageOf)),
-    evict: (uid, _verdict, graceMs) => {
+    evict: (uid, _termination, graceMs) => {
       state.evicted.push(uid);
       state.graces.push(graceMs);
     },
     reclaimDisk: () => {
       state.reclaims++;
-      return Promise.resolve(false);
+      return state.reclaim();
     },
     onConditions: () => void state.changes++,
     events: { event: (_node, _type, reason) => void state.events.push(reason) },
@@ -85,5 +88,38 @@ describe('EvictionManager', () => {
     await clock.advance(60_000);
     await manager.synchronize();
     expect(state).toMatchObject({ evicted: ['large'], graces: [7_000] });
+  });
+
+  it.each([
+    ['has terminated', ['large'], 10_000],
+    ['is 30 s past its grace period', [], 21_000],
+  ])('evicts the next pod only when the last one %s', async (_, terminated, waitMs) => {
+    const { manager, state, clock } = world(['nodefs.available<10%']);
+    state.disk = 5;
+    await manager.synchronize();
+    await clock.advance(10_000);
+    await manager.synchronize();
+    expect(state.evicted).toEqual(['large']);
+    state.terminated = terminated;
+    await clock.advance(waitMs);
+    await manager.synchronize();
+    expect(state.evicted).toEqual(['large', 'small']);
+  });
+
+  it.each([
+    ['frees enough', 50, false, []],
+    ['frees too little', 8, false, ['large']],
+    ['fails', 5, true, ['large']],
+    ['fails after it has freed enough', 50, true, []],
+  ])('after garbage collection that %s', async (_, disk, fails, evicted) => {
+    const { manager, state } = world(['nodefs.available<10%']);
+    state.disk = 5;
+    state.reclaim = async () => {
+      state.disk = disk;
+      if (fails) throw new Error('the engine is down');
+      return true;
+    };
+    await manager.synchronize();
+    expect(state.evicted).toEqual(evicted);
   });
 });

@@ -32,8 +32,9 @@ export interface EvictionOptions {
   /** Measures these pods. Slow, because it walks their directories. */
   readonly usage: (pods: readonly Pod[]) => Promise<readonly PodUsage[]>;
   readonly evict: (podUid: string, termination: TerminationReason, graceMs: number) => void;
-  /** Removes exited containers and unused images. @returns whether it removed any */
-  readonly reclaimDisk: () => Promise<boolean>;
+  readonly isTerminated: (podUid: string) => boolean;
+  /** Removes exited containers and unused images. */
+  readonly reclaimDisk: () => Promise<unknown>;
   readonly onConditions: () => void;
   readonly events: EventSink;
   readonly nodeName: string;
@@ -44,12 +45,16 @@ export interface EvictionOptions {
 /** Upstream's monitoring interval. */
 const monitoringIntervalMs = 10_000;
 const hardGraceMs = 1_000;
+/** Upstream's podCleanupTimeout: how long past its grace period an evicted pod delays the next eviction. */
+const cleanupMsMax = 30_000;
 
 export class EvictionManager {
   readonly #options: EvictionOptions;
   /** When each threshold was first met. */
   readonly #metSinceMs = new Map<Threshold, number>();
   readonly #lastTrueMs = new Map<string, number>();
+  /** Evicted pods that may still hold their resources, by UID, with the time at which to stop waiting for them. */
+  readonly #evicted = new Map<string, number>();
 
   constructor(options: EvictionOptions) {
     this.#options = options;
@@ -76,9 +81,24 @@ export class EvictionManager {
   async synchronize(): Promise<void> {
     const observed = await this.#options.observe();
     const due = this.#due(observed);
-    if (await this.#evictOverLimit()) return;
+    if (this.#isEvicting() || (await this.#evictOverLimit())) return;
     const threshold = mostUrgent(due);
     if (threshold !== undefined) await this.#reclaim(threshold, observed);
+  }
+
+  /** Until an evicted pod has terminated, the observations do not show whether another one has to go. */
+  #isEvicting(): boolean {
+    const { isTerminated, clock } = this.#options;
+    for (const [uid, untilMs] of this.#evicted) {
+      if (isTerminated(uid) || clock.monotonicMs() >= untilMs) this.#evicted.delete(uid);
+    }
+    return this.#evicted.size > 0;
+  }
+
+  #evict({ metadata }: Pod, termination: TerminationReason, graceMs: number): void {
+    const uid = metadata?.uid ?? '';
+    this.#evicted.set(uid, this.#options.clock.monotonicMs() + graceMs + cleanupMsMax);
+    this.#options.evict(uid, termination, graceMs);
   }
 
   /** Thresholds that have been met for their grace period. */
@@ -102,28 +122,32 @@ export class EvictionManager {
 
   /** Evicts pods that exceed their local storage limits. @returns whether there were any */
   async #evictOverLimit(): Promise<boolean> {
-    const { pods, usage, evict } = this.#options;
+    const { pods, usage } = this.#options;
     let any = false;
     for (const podUsage of await usage(pods().filter(limitsDisk))) {
       const message = diskLimitViolation(podUsage);
       if (message === undefined || isCriticalPod(podUsage.pod)) continue;
-      evict(podUsage.pod.metadata?.uid ?? '', { reason: 'Evicted', message }, hardGraceMs);
+      this.#evict(podUsage.pod, { reason: 'Evicted', message }, hardGraceMs);
       any = true;
     }
     return any;
   }
 
   async #reclaim(threshold: Threshold, observed: Observations): Promise<void> {
-    const { pods, usage, evict, events, nodeName, softGraceMs, reclaimDisk, observe } = this.#options;
+    const { pods, usage, events, nodeName, softGraceMs, reclaimDisk, observe, logger } = this.#options;
     const node = { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: nodeName };
     events.event(node, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${resourceOf(threshold)}`);
-    const isDisk = conditionOf(threshold) === 'DiskPressure';
-    if (isDisk && (await reclaimDisk()) && !isMet(threshold, await observe())) return;
+    if (conditionOf(threshold) === 'DiskPressure') {
+      await reclaimDisk().catch((error: unknown) =>
+        logger.warn({ err: error }, 'cannot remove unused containers and images'),
+      );
+      if (!isMet(threshold, await observe())) return;
+    }
     const ranked = rankForEviction(await usage(pods()), threshold);
     const first = ranked.find(({ pod }) => !isCriticalPod(pod));
     if (first === undefined) return;
     const message = pressureMessage(first, threshold, observed);
     const termination = { reason: 'Evicted', message, disruption: { reason: 'TerminationByKubelet', message } };
-    evict(first.pod.metadata?.uid ?? '', termination, threshold.graceMs === 0 ? hardGraceMs : softGraceMs);
+    this.#evict(first.pod, termination, threshold.graceMs === 0 ? hardGraceMs : softGraceMs);
   }
 }

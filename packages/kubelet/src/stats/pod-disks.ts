@@ -77,7 +77,8 @@ export async function podDisks({ pod, containers }: MeasuredPod, disks: NodeDisk
   const perContainer = await Promise.all(containers.map((item) => containerDisks(item, disks)));
   const isEphemeral = (name: string) => {
     const source = pod.spec?.volumes?.find((volume) => volume.name === name);
-    return source?.emptyDir !== undefined && source.emptyDir.medium !== 'Memory';
+    // Upstream's IsLocalEphemeralVolume.
+    return source?.configMap !== undefined || (source?.emptyDir !== undefined && !source.emptyDir.medium);
   };
   const local = volumes.filter(({ name }) => isEphemeral(name)).map(({ use }) => use);
   const written = perContainer.flatMap(({ layer, logs }) => [layer, logs]);

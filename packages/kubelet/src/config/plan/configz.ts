@@ -9,7 +9,7 @@ function thresholdText({ min }: Threshold): string {
 }
 
 function textsBySignal(thresholds: readonly Threshold[], text: (threshold: Threshold) => string): object {
-  return Object.fromEntries(thresholds.map((threshold) => [threshold.signal, text(threshold)]));
+  return Object.fromEntries(thresholds.map((threshold) => [threshold.alias ?? threshold.signal, text(threshold)]));
 }
 
 export function configz(config: KubeletConfig): object {

@@ -31,6 +31,37 @@ describe('parseThresholds', () => {
   it('names an invalid threshold', () => {
     expect(() => parseThresholds(['memory<1'])).toThrow('eviction threshold "memory<1"');
   });
+
+  it.each(['0%', '100%'])('takes %s for no threshold', (value) => {
+    expect(parseThresholds([`nodefs.available<${value}`])).toEqual([]);
+  });
+
+  it.each([
+    ['nodefs.available<-5%', undefined, 'must be >= 0%: -5%'],
+    ['nodefs.available<150%', undefined, 'must be <= 100%: 150%'],
+    ['nodefs.available<ten%', undefined, 'Cannot read eviction threshold'],
+    ['nodefs.available<%', undefined, 'Cannot read eviction threshold'],
+    ['memory.available<-1Mi', undefined, 'must be positive: -1Mi'],
+    ['memory.available<1Gi', [], 'grace period must be specified for the soft eviction threshold memory.available'],
+    ['memory.available<1Gi', ['memory.available=-30s'], 'Cannot read the eviction grace period'],
+    ['memory.available<1Gi', ['memory.available=1m', 'mem.available=1m'], 'unsupported eviction signal mem.available'],
+  ])('rejects %s with the grace periods %j', (threshold, graces, message) => {
+    expect(() => parseThresholds([threshold], graces)).toThrow(message);
+  });
+
+  it.each([
+    ['imagefs.available', 'nodefs.available'],
+    ['imagefs.inodesFree', 'nodefs.inodesFree'],
+    ['allocatableMemory.available', 'memory.available'],
+  ])('checks %s against the observation of %s', (signal, source) => {
+    const met = (now: Observations) => parseThresholds([`${signal}<15%`]).map((threshold) => isMet(threshold, now));
+    expect(met(observed({}))).toEqual([false]);
+    expect(met(observed({ [source]: { available: 14, capacity: 100 } }))).toEqual([true]);
+  });
+
+  it('ignores containerfs, which always follows nodefs', () => {
+    expect(parseThresholds(['containerfs.available<15%', 'containerfs.inodesFree<5%'])).toEqual([]);
+  });
 });
 
 it('isMet compares with an amount or a share', () => {
@@ -63,6 +94,25 @@ describe('rankForEviction', () => {
     ];
     const names = rankForEviction(pods, memory).map(({ pod }) => pod.metadata?.name);
     expect(names).toEqual(['greedier', 'greedy', 'important', 'modest']);
+  });
+
+  it.each([
+    ['pid.available', 'processes'],
+    ['nodefs.inodesFree', 'inodes'],
+    ['nodefs.available', 'diskBytes'],
+  ])('ranks by priority and then by usage for %s', (signal, field) => {
+    const pod = (name: string, used: number, priority = 0) => ({ ...uses(name, 0, 0, priority), [field]: used });
+    const pods = [pod('important', 900, 10), pod('small', 5), pod('large', 50)];
+    const ranked = parseThresholds([`${signal}<5%`]).flatMap((threshold) => rankForEviction(pods, threshold));
+    expect(ranked.map(({ pod }) => pod.metadata?.name)).toEqual(['large', 'small', 'important']);
+  });
+
+  it('names a pod-level memory request in the message', () => {
+    const spec = { containers: [], resources: { requests: { memory: '200Mi' } } };
+    const usage = { ...uses('p', 300, 0), pod: { metadata: { name: 'p' }, spec } };
+    expect(pressureMessage(usage, memory, observed({}))).toContain(
+      'available: 1000Mi. Pod p was using 300Mi, request is 200Mi, has larger consumption of memory. ',
+    );
   });
 
   it('holds a sidecar to its own request and limit', () => {

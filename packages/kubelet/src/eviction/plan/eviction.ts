@@ -29,33 +29,71 @@ const signals: Readonly<Record<Signal, SignalInfo>> = {
   'pid.available': { condition: 'PIDPressure', resource: 'pids' },
 };
 
-function isSignal(text: string): text is Signal {
-  return Object.hasOwn(signals, text);
+/** Upstream's other signals. Images and pods share one file system here, and `memoryObservation` covers allocatable. */
+const aliases = new Map<string, Signal>([
+  ['imagefs.available', 'nodefs.available'],
+  ['imagefs.inodesFree', 'nodefs.inodesFree'],
+  ['allocatableMemory.available', 'memory.available'],
+]);
+/** Upstream accepts thresholds for these, and replaces them with those of nodefs. */
+const ignoredSignals: readonly string[] = ['containerfs.available', 'containerfs.inodesFree'];
+
+function parseSignal(name: string): Signal | undefined {
+  return Object.hasOwn(signals, name) ? (name as Signal) : aliases.get(name);
 }
 
 export interface Threshold {
   readonly signal: Signal;
+  /** The configured name, where that is an alias of `signal`. */
+  readonly alias?: string;
   /** The threshold is met below this much available: an amount, or a share of the capacity. */
   readonly min: { readonly amount: number } | { readonly share: number };
   /** How long the threshold must be met before an eviction; 0 for a hard threshold. */
   readonly graceMs: number;
 }
 
-/** `memory.available<100Mi,nodefs.available<10%`. @throws Error that names what cannot be read */
-export function parseThresholds(flags: readonly string[], graces: readonly string[] = []): readonly Threshold[] {
-  const periods = new Map(graces.map((text) => [text.split('=')[0], text.split('=')[1] ?? '']));
+/**
+ * Upstream's ParseThresholdConfig.
+ * @param flags each `memory.available<100Mi` or `nodefs.available<10%`
+ * @param graces for soft thresholds, which each need one: `memory.available=1m30s`
+ * @throws Error that names the invalid flag
+ */
+export function parseThresholds(flags: readonly string[], graces?: readonly string[]): readonly Threshold[] {
+  const periods = graces && new Map(graces.map(parseGracePeriod));
   return flags.flatMap((text) => {
-    const [signal = '', value = ''] = text.split('<');
-    // This kubelet treats images and pod data as one file system.
-    if (signal === 'imagefs.available' || signal === 'imagefs.inodesFree') return [];
-    if (!isSignal(signal) || value === '') {
+    const [name = '', value = ''] = text.split('<');
+    if (ignoredSignals.includes(name)) return [];
+    const signal = parseSignal(name);
+    if (signal === undefined || value === '' || (value.endsWith('%') && !/^[+-]?(\d+\.?\d*|\.\d+)%$/.test(value))) {
       throw new Error(`Cannot read eviction threshold "${text}": write <signal><<quantity or percentage>`);
     }
-    const min = value.endsWith('%') ? { share: Number(value.slice(0, -1)) / 100 } : { amount: quantityToNumber(value) };
-    const graceMs = parseDuration(periods.get(signal) ?? '0s');
-    if (graceMs === undefined) throw new Error(`Cannot read the eviction grace period of ${signal}: write it as 1m30s`);
-    return [{ signal, min, graceMs }];
+    if (value === '0%' || value === '100%') return [];
+    const graceMs = periods === undefined ? 0 : periods.get(name);
+    if (graceMs === undefined)
+      throw new Error(`grace period must be specified for the soft eviction threshold ${name}`);
+    return [{ signal, ...(name !== signal && { alias: name }), min: parseMinimum(name, value), graceMs }];
   });
+}
+
+function parseMinimum(name: string, value: string): Threshold['min'] {
+  if (!value.endsWith('%')) {
+    const amount = quantityToNumber(value);
+    if (amount < 0) throw new Error(`eviction threshold ${name} must be positive: ${value}`);
+    return { amount };
+  }
+  const share = Number(value.slice(0, -1)) / 100;
+  if (share >= 0 && share <= 1) return { share };
+  throw new Error(`eviction percentage threshold ${name} must be ${share < 0 ? '>= 0%' : '<= 100%'}: ${value}`);
+}
+
+function parseGracePeriod(text: string): readonly [name: string, ms: number] {
+  const [name = '', value = ''] = text.split('=');
+  if (parseSignal(name) === undefined && !ignoredSignals.includes(name))
+    throw new Error(`unsupported eviction signal ${name}`);
+  const ms = parseDuration(value);
+  if (ms === undefined || ms < 0)
+    throw new Error(`Cannot read the eviction grace period of ${name}: write it as 1m30s`);
+  return [name, ms];
 }
 
 export interface Observation {
@@ -139,6 +177,13 @@ export function pressureMessage(usage: PodUsage, threshold: Threshold, observed:
     `The node was low on resource: ${resource}. `,
     `Threshold quantity: ${text(minimumOf(threshold, capacity))}, available: ${text(available)}. `,
   ];
+  const podRequest = usage.pod.spec?.resources?.requests?.['memory'];
+  if (resource === 'memory' && podRequest !== undefined) {
+    const { name } = usage.pod.metadata ?? {};
+    parts.push(
+      `Pod ${name} was using ${text(usage.memoryBytes)}, request is ${podRequest}, has larger consumption of memory. `,
+    );
+  }
   for (const { name, memoryBytes, diskBytes } of usage.containers) {
     if (resource !== 'memory' && resource !== 'ephemeral-storage') break;
     // Ephemeral containers have no requests, and are not named.
