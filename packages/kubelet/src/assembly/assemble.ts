@@ -173,8 +173,8 @@ async function diskVolumes(
   const objects = apiStorageObjects(client, clock, nodeName);
   const publish = (drivers: readonly RegisteredDriver[]) => publishDrivers(client, nodeName, drivers);
   const registry = new PluginRegistry({ rootDirectory, publish, clock, logger, scope });
-  const csi = new CsiVolumes({ rootDirectory, nodeName, registry, references, objects, tokens, run });
-  const persistentVolumes = new PersistentVolumes({ rootDirectory, objects, csi, run });
+  const csi = new CsiVolumes({ rootDirectory, nodeName, registry, references, objects, tokens, run, logger });
+  const persistentVolumes = new PersistentVolumes({ rootDirectory, objects, csi, run, logger });
   const volumes = new DiskVolumes({ rootDirectory, sources, csi, persistentVolumes, runtime, run, clock, logger });
   await volumes.prepare();
   await registry.start();

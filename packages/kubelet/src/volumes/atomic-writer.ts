@@ -66,25 +66,36 @@ async function writeVersion(root: string, payload: Payload, group: number | unde
 /** Brings the volume to exactly these files. Safe to repeat after a crash at any point. */
 export async function writeAtomically(directory: string, payload: Payload, options: AtomicWriteOptions): Promise<void> {
   await makeFolder(directory, options.sticky === true ? 0o1777 : 0o777, options.group);
-  const previous = await currentVersion(directory);
   await rm(join(directory, options.version), { recursive: true, force: true });
-  await writeVersion(join(directory, options.version), payload, options.group);
+  try {
+    await writeVersion(join(directory, options.version), payload, options.group);
+  } catch (error) {
+    // Each retry has a new version name, so partial versions would pile up.
+    await rm(join(directory, options.version), { recursive: true, force: true });
+    throw error;
+  }
   await rm(join(directory, newDataLink), { force: true });
   await symlink(options.version, join(directory, newDataLink));
   await rename(join(directory, newDataLink), join(directory, dataLink));
+  await syncLinks(directory, payload);
+}
+
+/**
+ * Makes the visible symlinks match the payload, and removes old versions. An unchanged payload needs this too, since a
+ * kubelet may have been killed just after it switched `..data`.
+ */
+export async function syncLinks(directory: string, payload: Payload): Promise<void> {
+  const version = await currentVersion(directory);
   const names = new Set([...payload.keys()].map((path) => path.split('/')[0] ?? path));
   for (const name of names) {
     if (!(await exists(join(directory, name)))) await symlink(join(dataLink, name), join(directory, name));
   }
   for (const entry of await readdir(directory, { withFileTypes: true })) {
     const { name } = entry;
-    if (name === dataLink || name === options.version || names.has(name)) continue;
+    if (name === dataLink || name === version || names.has(name)) continue;
     if (name.startsWith('..')) await rm(join(directory, name), { recursive: true, force: true });
     // An entry that is not a symlink is the mount point of a nested volume.
     else if (entry.isSymbolicLink()) await unlink(join(directory, name));
-  }
-  if (previous !== undefined && previous !== options.version) {
-    await rm(join(directory, previous), { recursive: true, force: true });
   }
 }
 

@@ -1,7 +1,9 @@
 // emptyDir volumes, on disk or on a tmpfs.
 // Upstream: pkg/volume/emptydir/empty_dir.go.
+
 import { chmod, chown, mkdir, rename, stat } from 'node:fs/promises';
-import { type Container, type EmptyDirVolumeSource, type Pod, quantityValue } from '@wherry/api';
+import { type EmptyDirVolumeSource, type Pod, quantityValue } from '@wherry/api';
+import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { mountsBelow, mountTmpfs } from './mount/mounts.ts';
 import { VolumeError } from './plan/volume-payload.ts';
@@ -23,7 +25,8 @@ export async function emptyDir(
   allocatableBytes: number,
 ): Promise<void> {
   const inMemory = medium === 'Memory';
-  if (!inMemory && medium !== '') throw new VolumeError(`storage medium "${medium}" is not supported`);
+  if (medium.startsWith('HugePages')) throw new VolumeError(`storage medium "${medium}" is not supported`);
+  if (!inMemory && medium !== '') throw new VolumeError(`unknown storage medium "${medium}"`);
   const group = pod.spec?.securityContext?.fsGroup;
   const mode = openToAll | (inMemory ? sticky : 0) | (group === undefined ? 0 : setgid);
   if (inMemory) {
@@ -59,14 +62,6 @@ async function exists(path: string): Promise<boolean> {
 
 /** The size of the tmpfs. Its contents count as the pod's memory, so it is at most the pod's limit. */
 export function memoryBytes(pod: Pod, limitBytes: number, allocatableBytes: number): number {
-  const containers = pod.spec?.containers ?? [];
-  const limits = containers.map(memoryLimit);
-  const ofPod = limits.every((limit) => limit > 0) ? limits.reduce((sum, limit) => sum + limit, 0) : allocatableBytes;
-  const most = Math.min(allocatableBytes, ofPod);
-  return limitBytes > 0 ? Math.min(limitBytes, most) : most;
-}
-
-function memoryLimit({ resources }: Container): number {
-  const limit = resources?.limits?.['memory'];
-  return limit === undefined ? 0 : quantityValue(limit);
+  const maxBytes = Math.min(allocatableBytes, podCgroup(pod).limits.memoryBytes || allocatableBytes);
+  return limitBytes > 0 ? Math.min(limitBytes, maxBytes) : maxBytes;
 }

@@ -8,6 +8,8 @@ import { hostPath } from './host-path.ts';
 const noFolder = 'is not a directory';
 it.each<readonly [string, string, string]>([
   ['', 'new', 'nothing'],
+  ['', 'file/below', 'nothing'],
+  ['Directory', 'file/below', noFolder],
   ['Directory', 'folder', 'folder'],
   ['Directory', 'new', noFolder],
   ['DirectoryOrCreate', 'new', 'folder'],

@@ -15,7 +15,8 @@ async function kindOf(path: string): Promise<Kind> {
     if (stats.isCharacterDevice()) return 'character device';
     return stats.isBlockDevice() ? 'block device' : 'other';
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return 'nothing';
+    if (error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'ENOTDIR'))
+      return 'nothing';
     throw error;
   }
 }
@@ -31,6 +32,7 @@ const requiredKinds: Readonly<Record<string, Kind>> = {
 /** Returns the path once it has the required type. @throws VolumeError with upstream's message if it has not */
 export async function hostPath(source: HostPathVolumeSource): Promise<string> {
   const { path, type = '' } = source;
+  if (type === '') return path;
   const kind = await kindOf(path);
   if (type === 'DirectoryOrCreate' && kind === 'nothing') await mkdir(path, { recursive: true, mode: 0o755 });
   else if (type === 'DirectoryOrCreate' && kind !== 'directory') throw mismatch(path, 'directory');

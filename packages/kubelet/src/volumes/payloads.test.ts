@@ -18,3 +18,7 @@ it('a projected volume names every source that is missing, once', async () => {
 it('a projected token has a clean path', async () => {
   expect([...(await project({ serviceAccountToken: { path: './token' } })).keys()]).toEqual(['token']);
 });
+
+it('a projected volume skips an empty source', async () => {
+  expect([...(await project({}, { serviceAccountToken: { path: 'token' } })).keys()]).toEqual(['token']);
+});

@@ -66,7 +66,10 @@ async function fromProjection(context: Context, projection: VolumeProjection, mo
     const isOwned = user !== undefined || context.pod.spec?.securityContext?.fsGroup !== undefined;
     return new Map([[cleanPath(path), { content, mode: isOwned ? 0o600 : mode, user }]]);
   }
-  throw new VolumeError(`projection "${Object.keys(projection)[0] ?? ''}" is not supported`);
+  const [kind] = Object.keys(projection);
+  // The API accepts an empty source, and upstream skips it.
+  if (kind === undefined) return new Map();
+  throw new VolumeError(`projection "${kind}" is not supported`);
 }
 
 function fromDownward(context: Context, items: Parameters<typeof downwardPayload>[1], mode: number): Payload {

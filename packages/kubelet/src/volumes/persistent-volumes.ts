@@ -1,6 +1,8 @@
 // Volumes with external storage: claims, CSI and NFS. Once set up they change only in size.
+
 import { realpath } from 'node:fs/promises';
 import type { PersistentVolume, Pod, Volume } from '@wherry/api';
+import type { Logger } from '@wherry/daemon';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { numericId } from '../podspec/security.ts';
@@ -22,6 +24,7 @@ export interface PersistentVolumesOptions {
   readonly objects: StorageObjects;
   readonly csi: CsiVolumes;
   readonly run: RunCommand;
+  readonly logger: Logger;
 }
 
 /** The mutex key that keeps one pod from mounting a device while another releases it. */
@@ -101,7 +104,7 @@ export class PersistentVolumes {
     // fsGroup never applies to a hostPath volume, whose files belong to the node.
     if (group !== undefined && found?.kind === 'files' && !found.readOnly && volume.spec?.local !== undefined) {
       // The administrator's symlink at the volume's path is followed. Symlinks inside the volume are not.
-      await applyFsGroup(run, await realpath(found.path), { group, policy, readOnly });
+      await applyFsGroup(run, await realpath(found.path), { group, policy, readOnly, logger: this.#options.logger });
     }
     return found;
   }

@@ -1,10 +1,11 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Pod } from '@wherry/api';
 import { silentLogger, VirtualClock } from '@wherry/daemon';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import type { HostVolume } from './mount/host-volume.ts';
+import { podPaths } from './mount/paths.ts';
 import { DiskVolumes, type DiskVolumesOptions } from './pod-volumes.ts';
 
 it('DiskVolumes leaves no work behind when one of several volumes cannot be made', async () => {
@@ -40,6 +41,39 @@ it('DiskVolumes leaves no work behind when one of several volumes cannot be made
   await new Promise((later) => setTimeout(later, 50));
   expect(isSettled).toBe(false);
   slow.resolve({ path: '/v', kind: 'files', readOnly: false });
-  await expect(made).rejects.toThrow('MountVolume.SetUp failed for volume "bad" : storage medium "Stone"');
+  await expect(made).rejects.toThrow('MountVolume.SetUp failed for volume "bad" : unknown storage medium "Stone"');
   await rm(rootDirectory, { recursive: true });
+});
+
+async function configMapVolume(items: readonly { key: string; path: string }[]) {
+  const rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-volumes-'));
+  onTestFinished(() => rm(rootDirectory, { recursive: true }));
+  const sources = { references: { configMap: async () => ({ data: { a: '1' } }) } };
+  const volumes = new DiskVolumes({
+    rootDirectory,
+    sources,
+    clock: new VirtualClock(),
+  } as unknown as DiskVolumesOptions);
+  const containers = [{ name: 'c', volumeMounts: [{ name: 'v', mountPath: '/v' }] }];
+  const pod = {
+    metadata: { uid: 'u' },
+    spec: { containers, volumes: [{ name: 'v', configMap: { name: 'm', items } }] },
+  };
+  return { setUp: () => volumes.setUp(pod, 0), path: podPaths(rootDirectory, 'u').volume('configmap', 'v') };
+}
+
+it('DiskVolumes completes the symlinks of a write that was interrupted after the switch of ..data', async () => {
+  const { setUp, path } = await configMapVolume([]);
+  await setUp();
+  const before = await readdir(path);
+  await rm(join(path, 'a'));
+  await setUp();
+  expect(await readFile(join(path, 'a'), 'utf8')).toBe('1');
+  expect(await readdir(path)).toEqual(before);
+});
+
+it('DiskVolumes keeps nothing of a write that fails', async () => {
+  const { setUp, path } = await configMapVolume(['x', 'x/y'].map((path) => ({ key: 'a', path })));
+  await expect(setUp()).rejects.toThrow('EISDIR');
+  expect(await readdir(path)).toEqual([]);
 });

@@ -7,7 +7,7 @@ import type { Clock, Logger } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { realPath } from '../plugins/node-paths.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
-import { currentVersion, writeAtomically } from './atomic-writer.ts';
+import { currentVersion, syncLinks, writeAtomically } from './atomic-writer.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
 import { emptyDir } from './empty-dir.ts';
 import { hostPath } from './host-path.ts';
@@ -167,7 +167,10 @@ export class DiskVolumes implements PodVolumes {
     const group = pod.spec?.securityContext?.fsGroup;
     const payload = group === undefined ? plain : readableByGroup(plain);
     const { path, inMemory } = await this.#payloadPlace(pod.metadata?.uid ?? '', volume);
-    if (samePayload(await readPayload(path), payload)) return path;
+    if (samePayload(await readPayload(path), payload)) {
+      await syncLinks(path, payload);
+      return path;
+    }
     const at = new Date(this.#options.clock.now()).toISOString().replace(/[-:T]/g, '_').slice(0, -1);
     // The volume's directory is world-accessible, as upstream, so its parent keeps the node's other users out.
     await mkdir(dirname(path), { recursive: true });

@@ -105,7 +105,7 @@ export function subPathOf(
     if (value === '') missing.add(name);
     return value;
   };
-  const sub = subPathExpr === undefined ? subPath : expand(subPathExpr, known);
+  const sub = subPathExpr ? expand(subPathExpr, known) : subPath;
   if (missing.size > 0) throw new ContainerConfigError(`missing value for ${[...missing].sort().join(', ')}`);
   if (sub?.startsWith('/')) {
     throw new ContainerConfigError(`error SubPath \`${sub}\` must not be an absolute path`);

@@ -1,10 +1,12 @@
 // Stages CSI volumes on the node, publishes them to pods, and undoes both. Each step is recorded in a `vol_data.json`
 // at upstream's path, so that a restarted kubelet can undo it.
 // Upstream: pkg/volume/csi/csi_mounter.go.
+
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { compareQuantities, type Pod, quantityValue, type SecretReference } from '@wherry/api';
+import type { Logger } from '@wherry/daemon';
 import type { References } from '../../apiclient/object-cache.ts';
 import { KeyedMutex } from '../../concurrency/keyed-mutex.ts';
 import type { RunCommand } from '../../host/commands.ts';
@@ -36,6 +38,7 @@ export interface CsiVolumesOptions {
   readonly objects: StorageObjects;
   readonly tokens: ServiceAccountTokens;
   readonly run: RunCommand;
+  readonly logger: Logger;
 }
 
 /** What is in `vol_data.json`. */
@@ -218,7 +221,12 @@ export class CsiVolumes {
     });
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
     if (group !== undefined && changesGroup(source, csiDriver)) {
-      await applyFsGroup(this.#options.run, target, { group, policy, readOnly: source.readOnly });
+      await applyFsGroup(this.#options.run, target, {
+        group,
+        policy,
+        readOnly: source.readOnly,
+        logger: this.#options.logger,
+      });
     }
     const grows = !source.isEphemeral && (await registered.driver.can('expand'));
     // Upstream's rule: the mount's options tell whether its file system keeps SELinux labels.

@@ -1,13 +1,15 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { chmod, chown, mkdir, mkdtemp, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { silentLogger } from '@wherry/daemon';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runCommand } from '../../host/commands.ts';
+import { mayMount } from '../../testing/may-mount.ts';
 import { applyFsGroup } from './ownership.ts';
 
-const wish = { group: 1234, policy: undefined, readOnly: false };
+const options = { group: 1234, policy: undefined, readOnly: false, logger: silentLogger };
 
 /** Only root may change ownership. */
 describe.runIf(process.getuid?.() === 0)('applyFsGroup', () => {
@@ -27,7 +29,7 @@ describe.runIf(process.getuid?.() === 0)('applyFsGroup', () => {
 
   it('changes all files, but no symlink targets', async () => {
     await symlink(outside, join(volume, 'link'));
-    await applyFsGroup(runCommand, volume, wish);
+    await applyFsGroup(runCommand, volume, options);
     const shown = async (path: string) => {
       const { gid, mode } = await stat(path);
       return [gid, mode & 0o2770];
@@ -37,6 +39,29 @@ describe.runIf(process.getuid?.() === 0)('applyFsGroup', () => {
     expect(await shown(outside)).toEqual([0, 0o600]);
   });
 
+  it.each([
+    ['Always', 1234],
+    ['OnRootMismatch', 0],
+  ] as const)('with the policy %s and a matching root gives a file the group %i', async (policy, group) => {
+    await chown(volume, 0, 1234);
+    await chmod(volume, 0o2770);
+    await applyFsGroup(runCommand, volume, { ...options, policy });
+    expect((await stat(join(volume, 'folder/file'))).gid).toBe(group);
+  });
+
+  it.runIf(mayMount)('warns of a file that cannot be changed, and changes the others', async () => {
+    const warn = vi.fn();
+    const readOnly = join(volume, 'folder');
+    await runCommand('mount', ['-t', 'tmpfs', '-o', 'ro', 'tmpfs', readOnly]);
+    try {
+      await applyFsGroup(runCommand, volume, { ...options, logger: { ...silentLogger, warn } });
+    } finally {
+      await runCommand('umount', [readOnly]);
+    }
+    expect((await stat(volume)).gid).toBe(1234);
+    expect(warn.mock.calls).toMatchObject([[{ path: volume, err: { code: 'EROFS' } }, expect.any(String)]]);
+  });
+
   it('changes no file outside for a container that puts a link in place of a file', async () => {
     const swap = `const fs = require('fs');
       const file = '${volume}/file';
@@ -44,7 +69,7 @@ describe.runIf(process.getuid?.() === 0)('applyFsGroup', () => {
     const container = spawn(process.execPath, ['-e', swap]);
     await once(container, 'spawn');
     try {
-      for (let round = 0; round < 100; round++) await applyFsGroup(runCommand, volume, wish).catch(() => undefined);
+      for (let round = 0; round < 100; round++) await applyFsGroup(runCommand, volume, options).catch(() => undefined);
     } finally {
       container.kill('SIGKILL');
       await once(container, 'exit');

@@ -1,8 +1,10 @@
 // Applies a pod's fsGroup to the files of a volume.
 // Upstream: pkg/volume/volume_linux.go.
+
 import { constants } from 'node:fs';
 import { chmod, chown, lchown, open, opendir, stat } from 'node:fs/promises';
 import type { PodSecurityContext } from '@wherry/api';
+import type { Logger } from '@wherry/daemon';
 import type { RunCommand } from '../../host/commands.ts';
 import { assertResponsive } from './network-filesystem.ts';
 import { openPath } from './sub-path.ts';
@@ -17,6 +19,7 @@ export interface OwnershipOptions {
   /** `OnRootMismatch` skips the walk if the volume's root already has the right group and mode. */
   readonly policy: NonNullable<PodSecurityContext['fsGroupChangePolicy']> | undefined;
   readonly readOnly: boolean;
+  readonly logger: Logger;
 }
 
 /** The group gets ownership of every file and read access, and write access unless the volume is read-only. */
@@ -24,7 +27,14 @@ export async function applyFsGroup(run: RunCommand, path: string, options: Owner
   await assertResponsive(run, path);
   const access = options.readOnly ? groupReads : groupWrites;
   if (options.policy === 'OnRootMismatch' && (await hasOwnership(path, options.group, access))) return;
-  await changeOwnership(path, options.group, access);
+  // As upstream, a file that cannot be changed does not fail the mount: a file server may refuse root.
+  let failures = 0;
+  let err: unknown;
+  await changeOwnership(path, options.group, access, (error) => {
+    failures++;
+    err ??= error;
+  });
+  if (failures > 0) options.logger.warn({ err, path, failures }, 'cannot apply fsGroup to some files of a volume');
 }
 
 async function hasOwnership(path: string, group: number, access: number): Promise<boolean> {
@@ -37,7 +47,12 @@ async function hasOwnership(path: string, group: number, access: number): Promis
  * Works on open file descriptors, because a pod that already has the volume could replace a checked path with a
  * symlink.
  */
-async function changeOwnership(path: string, group: number, access: number): Promise<void> {
+async function changeOwnership(
+  path: string,
+  group: number,
+  access: number,
+  onError: (error: unknown) => void,
+): Promise<void> {
   const file = await open(path, openPath | constants.O_NOFOLLOW);
   try {
     const stats = await file.stat();
@@ -46,10 +61,11 @@ async function changeOwnership(path: string, group: number, access: number): Pro
     const opened = `/proc/self/fd/${file.fd}`;
     const isFolder = stats.isDirectory();
     if (isFolder) {
-      for await (const entry of await opendir(opened)) await changeOwnership(`${opened}/${entry.name}`, group, access);
+      for await (const entry of await opendir(opened))
+        await changeOwnership(`${opened}/${entry.name}`, group, access, onError).catch(onError);
     }
-    await chown(opened, stats.uid, group);
-    await chmod(opened, (stats.mode & 0o7777) | access | (isFolder ? groupEnters : 0));
+    await chown(opened, stats.uid, group).catch(onError);
+    await chmod(opened, (stats.mode & 0o7777) | access | (isFolder ? groupEnters : 0)).catch(onError);
   } finally {
     await file.close();
   }

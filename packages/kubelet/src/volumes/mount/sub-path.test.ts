@@ -5,18 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runCommand } from '../../host/commands.ts';
+import { mayMount } from '../../testing/may-mount.ts';
 import { unmountBelow } from './mounts.ts';
 import { mountSubPath } from './sub-path.ts';
-
-/** Mounting needs privileges that a test run may lack. */
-const mayMount = (() => {
-  try {
-    execFileSync('unshare', ['--mount', 'true'], { stdio: 'ignore' });
-    return process.getuid?.() === 0;
-  } catch {
-    return false;
-  }
-})();
 
 describe.runIf(mayMount)('mountSubPath', () => {
   let root: string;
@@ -88,6 +79,17 @@ describe.runIf(mayMount)('mountSubPath', () => {
     await symlink('real', join(volume, 'link'));
     await mountSubPath(runCommand, volume, 'link/new', target);
     expect(await readdir(join(volume, 'real'))).toEqual(['new']);
+  });
+
+  it.each([
+    ['a symlink loop', 'link', 'ELOOP'],
+    ['a dangling symlink', 'missing', 'outside its volume'],
+    ['a file', 'file', 'ENOTDIR'],
+  ])('creates nothing below %s', async (_, to, message) => {
+    await writeFile(join(volume, 'file'), '');
+    await symlink(to, join(volume, 'link'));
+    await expect(mountSubPath(runCommand, volume, 'link/new', target)).rejects.toThrow(message);
+    expect(await readdir(volume)).toEqual(['file', 'link']);
   });
 
   it.each([

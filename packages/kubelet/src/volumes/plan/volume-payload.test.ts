@@ -35,9 +35,24 @@ describe('payloads', () => {
 
   it.each([
     ['./a', 'a'],
+    ['.hidden/..a', '.hidden/..a'],
     ['x//./y/', 'x/y'],
   ])('hold the path %s as %s', (path, clean) => {
     expect([...configMapPayload(config, { ...source, items: [{ key: 'a', path }] }).keys()]).toEqual([clean]);
+  });
+
+  it.each([
+    ['must not be empty', ''],
+    ['must be relative path', '/etc/a'],
+    ["must not contain '..'", 'a/../b'],
+    ["must not start with '..'", '..data'],
+    ["must not start with '..'", './..data'],
+    ['filenames must be less than or equal to 255 characters', 'é'.repeat(128)],
+    ['must be less than or equal to 4096 characters', 'a/'.repeat(2049)],
+  ])('refuse a path: %s (%#)', (message, path) => {
+    expect(() => configMapPayload(config, { ...source, items: [{ key: 'a', path }] })).toThrow(
+      `invalid path: ${message}`,
+    );
   });
 
   it('hold the pod’s own metadata', () => {

@@ -57,17 +57,26 @@ function keyedPayload(data: ReadonlyMap<string, string | Uint8Array>, source: Ke
   return files;
 }
 
+const pathBytesMax = 4096;
+const nameBytesMax = 255;
+
 /**
  * Removes `.` and empty segments. The first segment becomes the symlink that containers see.
- * @throws VolumeError if the path leaves the volume, which the API server also rejects
+ * @throws VolumeError with the message of upstream's validatePath
  */
 export function cleanPath(path: string): string {
-  if (path.startsWith('/') || path.split('/').includes('..'))
-    throw new VolumeError(`path must be relative without "..": ${path}`);
-  return path
-    .split('/')
-    .filter((step) => step !== '' && step !== '.')
-    .join('/');
+  const invalid = (problem: string) => new VolumeError(`invalid path: ${problem}`);
+  const names = path.split('/').filter((name) => name !== '' && name !== '.');
+  if (path.startsWith('/')) throw invalid(`must be relative path: ${path}`);
+  if (names.length === 0) throw invalid(`must not be empty: "${path}"`);
+  if (asBytes(path).length > pathBytesMax) throw invalid(`must be less than or equal to ${pathBytesMax} characters`);
+  if (names.includes('..')) throw invalid(`must not contain '..': ${path}`);
+  if (names.some((name) => asBytes(name).length > nameBytesMax)) {
+    throw invalid(`filenames must be less than or equal to ${nameBytesMax} characters`);
+  }
+  // The atomic writer reserves these names.
+  if (names[0]?.startsWith('..')) throw invalid(`must not start with '..': ${path}`);
+  return names.join('/');
 }
 
 export function configMapPayload(map: ConfigMap | undefined, source: KeyedSource): Payload {

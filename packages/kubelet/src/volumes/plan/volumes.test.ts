@@ -33,6 +33,24 @@ describe('a volume in memory', () => {
     ['is as large as it may be', pod(container({})), 5, 5],
     ['is no larger than the pod', pod(limited, limited), 50, 20],
     ['is no larger than the node', pod(container({}), limited), 0, 100],
+    [
+      'counts a sidecar’s limit',
+      { spec: { containers: [limited], initContainers: [{ ...limited, restartPolicy: 'Always' }] } },
+      0,
+      20,
+    ],
+    [
+      'is unlimited by an init container without a limit',
+      { spec: { containers: [limited], initContainers: [container({})] } },
+      0,
+      100,
+    ],
+    [
+      'is no larger than a pod-level limit',
+      { spec: { containers: [container({})], resources: { limits: { memory: '30' } } } },
+      0,
+      30,
+    ],
   ])('%s', (_, one, limit, expected) => {
     expect(memoryBytes(one, limit, 100)).toBe(expected);
   });
@@ -41,6 +59,9 @@ describe('a volume in memory', () => {
 describe('a subPath', () => {
   const lookUp = (name: string) => ({ POD: 'p', UP: '..', ROOT: '/tmp' })[name];
   const part = (subPathExpr: string) => subPathOf({ name: 'v', mountPath: '/v', subPathExpr }, lookUp);
+  it('applies beside an empty subPathExpr', () => {
+    expect(subPathOf({ name: 'v', mountPath: '/v', subPath: 'a', subPathExpr: '' }, lookUp)).toBe('a');
+  });
   it('may be named by variables', () => expect(part('logs/$(POD)')).toBe('logs/p'));
   it.each([
     ['$(NOBODY)/$(ALSO)', 'missing value for ALSO, NOBODY'],
