@@ -1,7 +1,6 @@
 // Assembles a kubelet from its adapters and starts it. The order matters: no pod's files or containers are touched
 // before the API server has listed the node's pods.
 // Upstream: pkg/kubelet/kubelet.go, NewMainKubelet and Run.
-
 import { mkdir } from 'node:fs/promises';
 import { type Pod, resources } from '@wherry/api';
 import { EventRecorder, InformerFactory } from '@wherry/client';

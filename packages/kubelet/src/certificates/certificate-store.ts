@@ -5,6 +5,7 @@ import { mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promise
 import { join } from 'node:path';
 import type { Clock } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
+import { unlessMissing } from '../host/errors.ts';
 import { type Pair, type ParsedKeyPair, readPair, splitPair } from './key-pair.ts';
 
 export class CertificateStore {
@@ -26,13 +27,8 @@ export class CertificateStore {
 
   /** @returns undefined before the first certificate. @throws when the stored one is invalid */
   async current(): Promise<ParsedKeyPair | undefined> {
-    let text: string;
-    try {
-      text = await readFile(this.path, 'utf8');
-    } catch (error) {
-      if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
-      throw error;
-    }
+    const text = await readFile(this.path, 'utf8').catch(unlessMissing);
+    if (text === undefined) return undefined;
     try {
       return readPair(splitPair(text));
     } catch (cause) {

@@ -2,6 +2,7 @@
 // takes for a whole node.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasCode } from '../host/errors.ts';
 import {
   type CgroupMount,
   type CgroupPaths,
@@ -19,10 +20,6 @@ import {
  */
 export function read(folder: string, name: string): string {
   return readFileSync(join(folder, name), 'utf8');
-}
-
-export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof Error && 'code' in error && codes.includes(String(error.code));
 }
 
 /** @returns undefined when the cgroup does not exist, or is removed during the read */

@@ -1,6 +1,5 @@
 // Maps containers to their pods' cgroups. Docker stores the mapping as CgroupParent, so it survives a kubelet restart.
 // Pods of releases without pod cgroups keep running without one.
-
 import type { OomFolders } from './oom-kills.ts';
 import type { CgroupLimits } from './plan/container-cgroup.ts';
 import type { CgroupState, PodCgroup } from './plan/pod-cgroup.ts';

@@ -3,8 +3,9 @@
 import { mkdirSync, readdirSync, rmdirSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hasCode } from '../host/errors.ts';
 import type { QosClass } from '../podspec/qos.ts';
-import { hasCode, ifThere, read, usageAt } from './cgroup-files.ts';
+import { ifThere, read, usageAt } from './cgroup-files.ts';
 import type { OomFolders } from './oom-kills.ts';
 import type { CgroupNames } from './plan/cgroup-names.ts';
 import { type CgroupLimits, roundedQuota, sharesWithin, systemdQuotaStepMicros } from './plan/container-cgroup.ts';

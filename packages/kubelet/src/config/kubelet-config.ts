@@ -1,5 +1,4 @@
 // The kubelet's settings, and the adapters through which it reaches the API, the runtime and the host.
-
 import { milliValue, quantityToNumber, type Taint } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';

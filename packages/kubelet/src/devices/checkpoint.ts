@@ -1,5 +1,6 @@
 // The checkpoint of device assignments, so that a restarted kubelet does not assign a device twice.
 import { readFile, rename, writeFile } from 'node:fs/promises';
+import { unlessMissing } from '../host/errors.ts';
 
 /** Pod uid → container → resource → ids. */
 export type AssignedDevices = Map<string, Map<string, Map<string, readonly string[]>>>;
@@ -16,15 +17,8 @@ type Stored = {
 };
 
 export async function readCheckpoint(path: string): Promise<DeviceCheckpoint> {
-  let text: string;
-  try {
-    text = await readFile(path, 'utf8');
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') {
-      return { resources: new Set(), pods: new Map() };
-    }
-    throw error;
-  }
+  const text = await readFile(path, 'utf8').catch(unlessMissing);
+  if (text === undefined) return { resources: new Set(), pods: new Map() };
   const { resources, pods }: Stored = JSON.parse(text);
   const containersOf = (containers: Stored['pods'][string]) =>
     new Map(Object.entries(containers).map(([name, held]) => [name, new Map(Object.entries(held))] as const));

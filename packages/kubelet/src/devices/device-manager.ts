@@ -1,11 +1,11 @@
 // Tracks the devices that device plugins advertise (GPUs and the like) and assigns them to containers.
 // Upstream: pkg/kubelet/cm/devicemanager/manager.go.
-
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Container, isSidecar, type Pod, quantityToNumber } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
+import { messageOf } from '../host/errors.ts';
 import { realPath } from '../plugins/node-paths.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import type { Device, Mount } from '../runtime/runtime.ts';
@@ -96,8 +96,7 @@ export class DeviceManager {
         allocations.push(await plugin.allocate(ids));
       } catch (error) {
         if (error instanceof ContainerConfigError) throw error;
-        const reason = error instanceof Error ? error.message : String(error);
-        throw new ContainerConfigError(`Allocate failed for ${resource}: ${reason}`, { cause: error });
+        throw new ContainerConfigError(`Allocate failed for ${resource}: ${messageOf(error)}`, { cause: error });
       }
     }
     return this.#granted(allocations);

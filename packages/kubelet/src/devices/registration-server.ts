@@ -1,6 +1,7 @@
 // The gRPC server on which device plugins register. Every kubelet runs it and few have plugins, so its one method is
-// served with node:http2: the gRPC library would cost 10 MB and half a second at each start.
+// served with node:http2: the gRPC library would add to every start.
 import { createServer, type ServerHttp2Stream } from 'node:http2';
+import { messageOf } from '../host/errors.ts';
 
 /** The gRPC message prefix: compression flag and length. */
 const headerBytes = 5;
@@ -17,7 +18,7 @@ export async function serveRegistration(
     const answered = headers[':path'] === '/v1beta1.Registration/Register' ? read(stream).then(register) : refuse();
     answered.then(
       () => respond(stream),
-      (error: unknown) => respond(stream, error instanceof Error ? error.message : String(error)),
+      (error: unknown) => respond(stream, messageOf(error)),
     );
   });
   const sessions = new Set<{ destroy(): void }>();

@@ -1,5 +1,4 @@
 // The adapters of a hollow node other than its runtime: no-op network and volumes, simulated probes.
-
 import type { Clock } from '@wherry/daemon';
 import type { References } from '../apiclient/object-cache.ts';
 import type { PodEvents } from '../apiclient/pod-events.ts';

@@ -1,13 +1,13 @@
 // Ensures that a container's image is on the node, following its pull policy. Failures carry upstream's reasons, and
 // each pair of pod and image has its own back-off.
 // Upstream: pkg/kubelet/images/image_manager.go, EnsureImageExists.
-
 import type { Pod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { EventType, PodEvents } from '../apiclient/pod-events.ts';
 import { Semaphore } from '../concurrency/semaphore.ts';
+import { messageOf } from '../host/errors.ts';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/backoff.ts';
 import type { StartFailure } from '../runtime/plan/runtime-state.ts';
 import type { ImageInfo, PodIdentity, RegistryAuth, Runtime } from '../runtime/runtime.ts';
@@ -136,7 +136,7 @@ export class ImagePuller {
     const { clock } = this.#options;
     const nowMs = clock.now();
     const previous = this.#failures.get(key);
-    const text = error instanceof Error ? error.message : String(error);
+    const text = messageOf(error);
     const message = `failed to pull image "${request.image}": ${text}`;
     const entry = nextBackoff(previous?.entry, nowMs, nowMs);
     this.#failures.delete(key);
@@ -198,7 +198,7 @@ async function pullWithAny(
       return candidate?.keys ?? [];
     } catch (error) {
       signal.throwIfAborted();
-      reasons.add(error instanceof Error ? error.message : String(error));
+      reasons.add(messageOf(error));
     }
   }
   const text = [...reasons].join(', ');

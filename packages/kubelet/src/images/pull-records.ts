@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import type { Secret } from '@wherry/api';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
+import { unlessMissing } from '../host/errors.ts';
 import type { PullCredential } from './plan/keyring.ts';
 
 /** More images than a disk holds. Beyond it the oldest record is dropped, which opens that image to all pods. */
@@ -48,8 +49,8 @@ export class PullRecords {
 
   async #read(): Promise<Map<string, readonly string[]>> {
     if (this.#images !== undefined) return this.#images;
-    const text = this.#path === undefined ? '{}' : await readFile(this.#path, 'utf8').catch(emptyIfMissing);
-    const stored: Readonly<Record<string, readonly string[]>> = JSON.parse(text);
+    const text = this.#path === undefined ? undefined : await readFile(this.#path, 'utf8').catch(unlessMissing);
+    const stored: Readonly<Record<string, readonly string[]>> = JSON.parse(text ?? '{}');
     // A concurrent call may have loaded the file meanwhile.
     this.#images ??= new Map(Object.entries(stored));
     return this.#images;
@@ -60,9 +61,4 @@ export class PullRecords {
     await writeFile(`${this.#path}.new`, JSON.stringify(Object.fromEntries(images)), { mode: 0o600 });
     await rename(`${this.#path}.new`, this.#path);
   }
-}
-
-function emptyIfMissing(error: unknown): string {
-  if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return '{}';
-  throw error;
 }

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { hasCode } from '../host/errors.ts';
 import { parseResolvConf, type ResolverConfig } from './plan/dns.ts';
 
 /** The upstream servers of systemd-resolved; kubeadm points the kubelet to this file. */
@@ -17,7 +18,7 @@ export async function readHostResolver(path: string, uplinksPath = uplinksFile):
     return parseResolvConf(await readFile(uplinksPath, 'utf8'));
   } catch (error) {
     // In a container, resolv.conf may be a copy of the host's while this file is missing.
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return given;
+    if (hasCode(error, 'ENOENT')) return given;
     throw error;
   }
 }

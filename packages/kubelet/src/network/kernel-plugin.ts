@@ -3,6 +3,7 @@
 import { writeFile } from 'node:fs/promises';
 import { commandRunner, silentLogger } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
+import { messageOf } from '../host/errors.ts';
 import { type AttachedSandbox, type NetworkPlugin, PeerRouteError } from './network-plugin.ts';
 import { NodeFirewall } from './node-firewall.ts';
 import { ipv4, ipv6, type KernelFamily } from './plan/ip-family.ts';
@@ -108,7 +109,7 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     try {
       await this.#setPeerRoutes(routes, own, routesJson);
     } catch (cause) {
-      throw new PeerRouteError(`Cannot route to other nodes: ${cause instanceof Error ? cause.message : cause}`, {
+      throw new PeerRouteError(`Cannot route to other nodes: ${messageOf(cause)}`, {
         cause,
       });
     }

@@ -3,6 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import type { Node, Pod } from '@wherry/api';
+import { hasCode, messageOf } from '../host/errors.ts';
 import type { RuntimePod, RuntimeSandbox } from '../runtime/plan/runtime-state.ts';
 import { type AttachedSandbox, type NetworkPlugin, PeerRouteError } from './network-plugin.ts';
 import { kernelFamilyOf } from './plan/ip-family.ts';
@@ -69,7 +70,7 @@ export class PodNetwork {
     try {
       this.#lastAllocated = (await readFile(this.#options.stateFile, 'utf8')).trim();
     } catch (error) {
-      if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) throw error;
+      if (!hasCode(error, 'ENOENT')) throw error;
     }
   }
 
@@ -265,8 +266,6 @@ export class PodNetwork {
     };
   }
 }
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** The API accepts any string in these fields, and they end up in firewall rules. */
 const isAddress = (text: string): boolean => isIP(text) !== 0 && !text.includes('%');

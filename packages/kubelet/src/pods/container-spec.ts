@@ -9,6 +9,7 @@ import { podDescription } from '../apiclient/pod-events.ts';
 import { cgroupSettings } from '../cgroups/plan/container-cgroup.ts';
 import type { AllocatedDevices } from '../devices/device-manager.ts';
 import type { RunCommand } from '../host/commands.ts';
+import { messageOf } from '../host/errors.ts';
 import { containerHash } from '../podspec/container-hash.ts';
 import { envFileValue } from '../podspec/env-file.ts';
 import { ContainerConfigError, containerEnvironment } from '../podspec/environment.ts';
@@ -133,8 +134,7 @@ async function seccompProfile(
   try {
     return { seccompProfile: await readFile(path, 'utf8') };
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new ContainerConfigError(`cannot load seccomp profile "${path}": ${reason}`);
+    throw new ContainerConfigError(`cannot load seccomp profile "${path}": ${messageOf(cause)}`);
   }
 }
 

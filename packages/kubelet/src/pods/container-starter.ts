@@ -1,9 +1,9 @@
 // Starts one container: back-off, image pull, creation, start, postStart hook. Each failure has upstream's reason.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, startContainer.
-
 import type { Container, Pod } from '@wherry/api';
 import { formatDuration } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
+import { messageOf } from '../host/errors.ts';
 import type { ImageOutcome } from '../images/image-puller.ts';
 import { containerHash } from '../podspec/container-hash.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
@@ -165,7 +165,7 @@ function creationFailed(
   signal: AbortSignal,
 ): StartOutcome {
   if (signal.aborted) throw error;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   events.container(pod, container.name, 'Warning', 'Failed', `Error: ${message}`);
   const refused = error instanceof RuntimeError;
   if (!refused && !(error instanceof ContainerConfigError)) throw error;
@@ -203,7 +203,7 @@ async function postStart(
     return { kind: 'started' };
   } catch (error) {
     if (signal.aborted) throw error;
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     // As upstream, the event omits the hook's output: it may be secret, and events have more readers than logs.
     environment.events.container(pod, container.name, 'Warning', 'FailedPostStartHook', 'PostStartHook failed');
     environment.logger.warn({ err: error, pod: state.identity, container: container.name }, 'a postStart hook failed');

@@ -5,6 +5,7 @@ import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { type PodEvents, podDescription } from '../apiclient/pod-events.ts';
 import { withDeadline } from '../concurrency/deadline.ts';
+import { messageOf } from '../host/errors.ts';
 import { type HttpGet, httpResponseToHttps } from '../probes/http-probe.ts';
 import { httpRequest, withoutHeader } from '../probes/plan/http-request.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -57,7 +58,7 @@ export async function runHook(
   if (sleep !== undefined) return clock.sleep(Math.min(Number(sleep.seconds) * 1000, timeoutMs), signal);
   const where = `for Container ${quote(target.container.name)} in Pod ${quote(podDescription(target.pod))}`;
   const failure = (hook: string, cause: unknown, more = '') =>
-    new Error(`${hook} ${where} failed - error: ${cause instanceof Error ? cause.message : cause}${more}`, { cause });
+    new Error(`${hook} ${where} failed - error: ${messageOf(cause)}${more}`, { cause });
   if (exec !== undefined) {
     const command = exec.command ?? [];
     const hook = `Exec lifecycle hook ([${command.join(' ')}])`;

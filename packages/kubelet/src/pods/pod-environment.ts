@@ -1,5 +1,4 @@
 // The dependencies of a pod worker, and the state that it keeps between two syncs.
-
 import type { Pod, Service } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';

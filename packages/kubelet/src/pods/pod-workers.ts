@@ -1,7 +1,6 @@
 // The pod workers. Each pod moves through running, terminating and terminated. The API, the PLEG, probes and timers
 // only wake a pod; its sync then reads the latest state.
 // Upstream: pkg/kubelet/pod_workers.go.
-
 import type { Pod } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';

@@ -3,6 +3,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import type { Pod } from '@wherry/api';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
+import { messageOf } from '../host/errors.ts';
 import {
   formatResolvConf,
   nodeHostsFile,
@@ -80,7 +81,7 @@ export async function beginSandbox(
   const { events, logger, network } = environment;
   const reportFailure = (error: unknown): void => {
     if (signal.aborted && error === signal.reason) return;
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     logger.warn({ err: error, pod: identity }, 'cannot create a sandbox');
     events.pod(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`);
   };

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Pod } from '@wherry/api';
 import { readYaml } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { unlessMissing } from '../host/errors.ts';
 import { staticPod } from './plan/static-pod.ts';
 
 export interface StaticPodsOptions {
@@ -114,10 +115,7 @@ export class StaticPods {
 
   async #files(): Promise<readonly string[]> {
     const { path, logger } = this.#options;
-    const stats = await stat(path).catch((error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') return undefined;
-      throw error;
-    });
+    const stats = await stat(path).catch(unlessMissing);
     if (stats === undefined) return [];
     if (!stats.isDirectory()) return [path];
     const names = (await readdir(path)).filter(

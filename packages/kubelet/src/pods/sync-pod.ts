@@ -1,6 +1,5 @@
 // One sync of a pod that should be running: read the runtime, report the status, compute the actions, execute them.
 // Upstream: pkg/kubelet/kubelet.go and pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod.
-
 import { isSidecar, type Pod, resources } from '@wherry/api';
 import { logPlan } from '@wherry/client';
 import { exponentialBackoffMs, parseApiTime, rfc3339 } from '@wherry/formats';

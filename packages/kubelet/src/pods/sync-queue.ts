@@ -1,6 +1,5 @@
 // The work queue of the pod workers. `wake` marks a pod as needing a sync. A pod is never synced twice at once: a wake
 // during a sync causes one more. Idle pods take no memory here, since a process may have many thousands.
-
 import type { Clock, Logger, Scope, Timer } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
 

@@ -2,6 +2,7 @@
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, getTerminationMessage.
 import { open } from 'node:fs/promises';
 import type { Container } from '@wherry/api';
+import { hasCode, messageOf } from '../host/errors.ts';
 import { containerNamed, everyContainer } from '../podspec/pod-containers.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -26,7 +27,7 @@ async function fileTail(path: string): Promise<Buffer> {
       await handle.close();
     }
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return Buffer.alloc(0);
+    if (hasCode(error, 'ENOENT')) return Buffer.alloc(0);
     throw error;
   }
 }
@@ -39,8 +40,7 @@ async function logTail(runtime: Runtime, id: string): Promise<Buffer> {
     for await (const chunk of log) tail = Buffer.concat([tail, chunk]).subarray(-logBytesMax);
     return tail;
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    return Buffer.from(`Error on reading termination message from logs: ${reason}`);
+    return Buffer.from(`Error on reading termination message from logs: ${messageOf(error)}`);
   }
 }
 

@@ -5,6 +5,7 @@ import type { Container, Probe } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { DeadlineExceeded, withDeadline } from '../concurrency/deadline.ts';
+import { messageOf } from '../host/errors.ts';
 import { rpcErrorMessage } from '../plugins/rpc-error.ts';
 import { expandAll } from '../podspec/expand.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
@@ -137,7 +138,7 @@ async function probeExec(probe: Probe, target: ProbeTarget, runtime: Runtime): P
         output: `command timed out: "${command.join(' ')}" timed out after ${timeoutMs / 1000}s`,
       };
     }
-    return { kind: 'error', message: error instanceof Error ? error.message : String(error) };
+    return { kind: 'error', message: messageOf(error) };
   }
 }
 
@@ -151,7 +152,7 @@ export function realProber(runtime: Runtime, clock: Clock): RunProbe {
       return { kind: 'error', message: 'missing probe handler' };
     } catch (error) {
       signal.throwIfAborted();
-      return { kind: 'error', message: error instanceof Error ? error.message : String(error) };
+      return { kind: 'error', message: messageOf(error) };
     }
   };
   return async (probe, target, signal) => {

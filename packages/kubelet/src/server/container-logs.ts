@@ -1,8 +1,8 @@
 // GET /containerLogs/{namespace}/{pod}/{container}
-
 import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { hasCode } from '../host/errors.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { HttpError } from './http-error.ts';
@@ -69,10 +69,6 @@ export async function serveLogs(
   } catch (error) {
     // A client that disconnects is not an error.
     if (!response.writableEnded && !response.destroyed) response.end();
-    if (
-      !controller.signal.aborted &&
-      !(error instanceof Error && 'code' in error && error.code === 'ERR_STREAM_PREMATURE_CLOSE')
-    )
-      throw error;
+    if (!controller.signal.aborted && !hasCode(error, 'ERR_STREAM_PREMATURE_CLOSE')) throw error;
   }
 }

@@ -1,6 +1,5 @@
 // The kubelet's HTTPS server on :10250: logs, exec, attach, port-forward, pods, statistics and metrics.
 // Upstream: pkg/kubelet/server/server.go.
-
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { Socket } from 'node:net';
@@ -9,6 +8,7 @@ import type { Pod } from '@wherry/api';
 import type { Access } from '@wherry/client';
 import { type Clock, type Health, type Logger, listenHost, type Metrics, openExtraListeners } from '@wherry/daemon';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
+import { messageOf } from '../host/errors.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import { readySandbox } from '../runtime/plan/runtime-state.ts';
 import { type Runtime, RuntimeError, type Session } from '../runtime/runtime.ts';
@@ -330,10 +330,6 @@ function statusOf(error: unknown): number {
   if (error instanceof HttpError) return error.status;
   if (!(error instanceof RuntimeError)) return 500;
   return error.failure === 'not-found' ? 404 : error.failure === 'refused' ? 400 : 500;
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 async function openSession(

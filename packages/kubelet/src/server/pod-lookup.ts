@@ -1,5 +1,4 @@
 // Resolves the names in a URL to a pod and a container of the runtime.
-
 import { type Container, isPodTerminal, type Pod } from '@wherry/api';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import { containerNamed, everyStatus } from '../podspec/pod-containers.ts';

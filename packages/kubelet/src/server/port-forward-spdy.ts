@@ -3,6 +3,7 @@
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Clock } from '@wherry/daemon';
+import { messageOf } from '../host/errors.ts';
 import { dialPod, type ForwardTarget } from './port-forward.ts';
 import { SpdyConnection, type SpdyStream } from './spdy/connection.ts';
 
@@ -92,8 +93,4 @@ const resetCodes: readonly unknown[] = ['ECONNRESET', 'EPIPE', 'ERR_STREAM_PREMA
 
 function isReset(error: unknown): boolean {
   return error instanceof Error && (error.name === 'SpdyError' || ('code' in error && resetCodes.includes(error.code)));
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -3,6 +3,7 @@
 import { spawn } from 'node:child_process';
 import { connect } from 'node:net';
 import { type Duplex, duplexPair } from 'node:stream';
+import { messageOf } from '../host/errors.ts';
 import type { ChannelSocket } from './channel-socket.ts';
 import { HttpError } from './http-error.ts';
 
@@ -102,7 +103,7 @@ async function forwardOne(socket: ChannelSocket, index: number, port: number, op
     const stream = await opening;
     for await (const chunk of stream as AsyncIterable<Buffer>) await socket.send(data, chunk);
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     await socket.send(data + 1, Buffer.from(`error forwarding port ${port} to pod: ${message}`));
   }
 }

@@ -1,6 +1,7 @@
 // Connects an exec or attach session of the runtime to a client. The client's protocol separates the streams: by a
 // channel number in each message (command-channels.ts), or with one stream each (command-spdy.ts).
 import type { Status } from '@wherry/api';
+import { messageOf } from '../host/errors.ts';
 import { RuntimeError, type Session } from '../runtime/runtime.ts';
 
 export interface RemoteStreams {
@@ -69,7 +70,7 @@ function internalError(message: string): Status {
 }
 
 function errorText(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   return error instanceof RuntimeError && error.failure === 'start'
     ? `failed to exec in container: ${message}`
     : message;

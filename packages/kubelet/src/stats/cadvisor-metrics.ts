@@ -1,5 +1,4 @@
 // GET /metrics/cadvisor: those of cAdvisor's metrics that common dashboards and rules use and this kubelet can measure.
-
 import type { Pod } from '@wherry/api';
 import { podCgroupPath } from '../cgroups/plan/pod-cgroup.ts';
 import type { InterfaceCounters, MemoryUsage } from '../cgroups/plan/resource-usage.ts';

@@ -1,5 +1,4 @@
 // Measures the usage of a node, its pods and their containers. All statistics endpoints are built from this snapshot.
-
 import type { Pod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { type InterfaceCounters, type ResourceUsage, sumUsage } from '../cgroups/plan/resource-usage.ts';

@@ -1,5 +1,4 @@
 // Serves one node's statistics endpoints.
-
 import type { Clock } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';

@@ -15,6 +15,7 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { join } from 'node:path';
+import { unlessMissing } from '../host/errors.ts';
 import type { Payload } from './plan/volume-payload.ts';
 
 const dataLink = '..data';
@@ -27,16 +28,6 @@ export interface AtomicWriteOptions {
   readonly group: number | undefined;
   /** Gives the volume's folder the sticky bit, as the root of a tmpfs has. @default false */
   readonly sticky?: boolean;
-}
-
-async function exists(path: string): Promise<boolean> {
-  try {
-    await lstat(path);
-    return true;
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return false;
-    throw error;
-  }
 }
 
 /** With a group the directory gets the setgid bit, so symlinks created in it get the group too. */
@@ -88,7 +79,8 @@ export async function syncLinks(directory: string, payload: Payload): Promise<vo
   const version = await currentVersion(directory);
   const names = new Set([...payload.keys()].map((path) => path.split('/')[0] ?? path));
   for (const name of names) {
-    if (!(await exists(join(directory, name)))) await symlink(join(dataLink, name), join(directory, name));
+    const link = join(directory, name);
+    if (!(await lstat(link).catch(unlessMissing))) await symlink(join(dataLink, name), link);
   }
   for (const entry of await readdir(directory, { withFileTypes: true })) {
     const { name } = entry;
@@ -101,10 +93,5 @@ export async function syncLinks(directory: string, payload: Payload): Promise<vo
 
 /** The directory name of the current version; undefined before the first write. */
 export async function currentVersion(directory: string): Promise<string | undefined> {
-  try {
-    return await readlink(join(directory, dataLink));
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
-    throw error;
-  }
+  return readlink(join(directory, dataLink)).catch(unlessMissing);
 }

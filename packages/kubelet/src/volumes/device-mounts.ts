@@ -3,6 +3,7 @@
 import { mkdir, readdir, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CommandError, type RunCommand } from '../host/commands.ts';
+import { unlessMissing } from '../host/errors.ts';
 import { mountsBelow, mountTable } from './mount/mounts.ts';
 import { podPaths, podsRoot } from './mount/paths.ts';
 import { VolumeError } from './plan/volume-payload.ts';
@@ -45,10 +46,7 @@ export async function mountDevice(
 /** Unmounts the devices that no pod uses. */
 export async function releaseDevices(run: RunCommand, rootDirectory: string): Promise<void> {
   const folder = globalFolder(rootDirectory);
-  const names = await readdir(folder).catch((error: unknown) => {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return [];
-    throw error;
-  });
+  const names = (await readdir(folder).catch(unlessMissing)) ?? [];
   if (names.length === 0) return;
   const table = await mountTable();
   const pods = `${podsRoot(rootDirectory)}/`;

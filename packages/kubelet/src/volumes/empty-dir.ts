@@ -1,10 +1,10 @@
 // emptyDir volumes, on disk or on a tmpfs.
 // Upstream: pkg/volume/emptydir/empty_dir.go.
-
 import { chmod, chown, mkdir, rename, stat } from 'node:fs/promises';
 import { type EmptyDirVolumeSource, type Pod, quantityValue } from '@wherry/api';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import type { RunCommand } from '../host/commands.ts';
+import { unlessMissing } from '../host/errors.ts';
 import { mountsBelow, mountTmpfs } from './mount/mounts.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
@@ -36,7 +36,7 @@ export async function emptyDir(
     const limit = sizeLimit === undefined ? 0 : quantityValue(sizeLimit);
     await mountTmpfs(run, path, memoryBytes(pod, limit, allocatableBytes));
     await setOwnership(path, mode, group);
-  } else if (!(await exists(path))) {
+  } else if (!(await stat(path).catch(unlessMissing))) {
     // Prepared under a temporary name, so that it appears with the right mode or not at all. Volume names have no dots.
     const draft = `${path}.new`;
     await mkdir(draft, { recursive: true });
@@ -48,16 +48,6 @@ export async function emptyDir(
 async function setOwnership(path: string, mode: number, group: number | undefined): Promise<void> {
   if (group !== undefined) await chown(path, 0, group);
   await chmod(path, mode);
-}
-
-async function exists(path: string): Promise<boolean> {
-  try {
-    await stat(path);
-    return true;
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return false;
-    throw error;
-  }
 }
 
 /** The size of the tmpfs. Its contents count as the pod's memory, so it is at most the pod's limit. */

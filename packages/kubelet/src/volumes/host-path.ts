@@ -2,6 +2,7 @@
 // Upstream: pkg/volume/hostpath/host_path.go.
 import { mkdir, open, stat } from 'node:fs/promises';
 import type { HostPathVolumeSource } from '@wherry/api';
+import { hasCode } from '../host/errors.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
 type Kind = 'directory' | 'file' | 'socket' | 'character device' | 'block device' | 'other' | 'nothing';
@@ -15,8 +16,7 @@ async function kindOf(path: string): Promise<Kind> {
     if (stats.isCharacterDevice()) return 'character device';
     return stats.isBlockDevice() ? 'block device' : 'other';
   } catch (error) {
-    if (error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'ENOTDIR'))
-      return 'nothing';
+    if (hasCode(error, 'ENOENT', 'ENOTDIR')) return 'nothing';
     throw error;
   }
 }

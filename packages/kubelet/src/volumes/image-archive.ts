@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { CommandError } from '../host/commands.ts';
+import { hasCode } from '../host/errors.ts';
 
 /** The paths that the engine adds to an exported container, children first. */
 const additions = [
@@ -50,7 +51,6 @@ async function removeEmpty(path: string): Promise<void> {
     if (stats.isDirectory()) await rmdir(path);
     else if (stats.size === 0 || stats.isSymbolicLink()) await rm(path);
   } catch (error) {
-    if (!(error instanceof Error && 'code' in error && ['ENOENT', 'ENOTEMPTY'].includes(String(error.code))))
-      throw error;
+    if (!hasCode(error, 'ENOENT', 'ENOTEMPTY')) throw error;
   }
 }

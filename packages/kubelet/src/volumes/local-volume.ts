@@ -2,6 +2,7 @@
 import { mkdir, stat } from 'node:fs/promises';
 import type { PersistentVolume } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
+import { hasCode } from '../host/errors.ts';
 import type { DeviceVolume } from './device-mounts.ts';
 import { hostPath } from './host-path.ts';
 import { files, type HostVolume } from './mount/host-volume.ts';
@@ -25,7 +26,7 @@ export async function localVolume(
   // Like a pod's own hostPath, it need not exist: the runtime creates a directory.
   if (spec?.hostPath !== undefined && spec.volumeMode !== 'Block') return { ...files(path, readOnly), relabel: false };
   const stats = await stat(path).catch((error: unknown) => {
-    if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) throw error;
+    if (!hasCode(error, 'ENOENT')) throw error;
     throw new VolumeError(`path "${path}" does not exist`, { cause: error });
   });
   if (spec?.volumeMode === 'Block') {

@@ -1,5 +1,4 @@
 // Volumes with external storage: claims, CSI and NFS. Once set up they change only in size.
-
 import { realpath } from 'node:fs/promises';
 import type { PersistentVolume, Pod, Volume } from '@wherry/api';
 import type { Logger } from '@wherry/daemon';

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { type Pod, StatusError, type Volume } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
+import { messageOf } from '../host/errors.ts';
 import { realPath } from '../plugins/node-paths.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { currentVersion, syncLinks, writeAtomically } from './atomic-writer.ts';
@@ -134,7 +135,7 @@ export class DiskVolumes implements PodVolumes {
     try {
       return [volume.name, await this.#make(pod, volume, notOlderThanMs)];
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = messageOf(error);
       // The Node authorizer may learn of a new pod slightly later than its node does.
       const isPending = error instanceof VolumePending || (error instanceof StatusError && error.code === 403);
       const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`;

@@ -1,6 +1,7 @@
 // Finds the directories of a pod's local volumes on disk.
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { unlessMissing } from '../host/errors.ts';
 import { podPaths, secretRoot } from './mount/paths.ts';
 
 export interface VolumeDirectory {
@@ -9,12 +10,7 @@ export interface VolumeDirectory {
 }
 
 async function namesIn(folder: string): Promise<readonly string[]> {
-  try {
-    return await readdir(folder);
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return [];
-    throw error;
-  }
+  return (await readdir(folder).catch(unlessMissing)) ?? [];
 }
 
 /** Volume plugins with external storage. `PodVolumes.persistent` lists those that are measured. */

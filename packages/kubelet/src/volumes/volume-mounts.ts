@@ -3,6 +3,7 @@
 import { resolve } from 'node:path';
 import type { Container, Pod, VolumeMount } from '@wherry/api';
 import type { RunCommand } from '../host/commands.ts';
+import { messageOf } from '../host/errors.ts';
 import { mountAt } from '../host/plan/mount-table.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import { expand } from '../podspec/expand.ts';
@@ -87,8 +88,7 @@ async function hostPathOf(volume: HostVolume, mount: VolumeMount, index: number,
     return await mountSubPath(run, volume.path, sub, paths.subPath(mount.name, container.name, index));
   } catch (error) {
     if (error instanceof ContainerConfigError) throw error;
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ContainerConfigError(`failed to prepare subPath for volumeMount "${mount.name}": ${reason}`, {
+    throw new ContainerConfigError(`failed to prepare subPath for volumeMount "${mount.name}": ${messageOf(error)}`, {
       cause: error,
     });
   }

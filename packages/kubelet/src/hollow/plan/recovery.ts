@@ -1,5 +1,4 @@
 // Rebuilds a hollow node's runtime state from pod statuses, so a restarted process restarts no container.
-
 import type { Container, ContainerStateTerminated, ContainerStatus, Pod } from '@wherry/api';
 import { exponentialBackoffMs, parseApiTime } from '@wherry/formats';
 import { podGraceSeconds } from '../../pods/plan/termination.ts';

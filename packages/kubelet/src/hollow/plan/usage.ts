@@ -1,6 +1,5 @@
 // A simulated container's resource usage: the quantities in `hollow.wherry.io/usage-cpu` and `usage-memory`, optionally
 // with the suffix `.<container>`. The default is half of its requests.
-
 import { milliValue, type Pod, quantityToNumber } from '@wherry/api';
 import type { ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
 import { hollowAnnotation, isUsage } from './behaviour.ts';

@@ -1,6 +1,5 @@
 // Computes container statuses from the runtime's state, the previous status and the last start failure.
 // Upstream: pkg/kubelet/kubelet_pods.go, convertToAPIContainerStatuses.
-
 import type { Container, ContainerState, ContainerStatus, Pod } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';

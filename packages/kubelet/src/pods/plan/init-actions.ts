@@ -1,7 +1,6 @@
 // Decides which init containers and sidecars to start or kill. They are examined from last to first, because earlier
 // ones may have been removed from the runtime.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, computeInitContainerActions.
-
 import type { Container, Pod } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import { containerHash } from '../../podspec/container-hash.ts';

@@ -1,6 +1,5 @@
 // The pod conditions that the kubelet owns.
 // Upstream: pkg/kubelet/status/generate.go.
-
 import type { ContainerStatus, Pod, PodCondition } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';

@@ -1,6 +1,5 @@
 // Computes a pod's phase from its container statuses.
 // Upstream: pkg/kubelet/kubelet_pods.go, getPhase.
-
 import type { Container, ContainerStatus, Pod } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import { restartsAfterExit } from './restart.ts';

@@ -1,6 +1,5 @@
 // Computes a pod's status, and the patch that applies it.
 // Upstream: pkg/kubelet/kubelet_pods.go, generateAPIPodStatus.
-
 import type { Container, ContainerStatus, Pod, PodStatus } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import { jsonEqual, rfc3339 } from '@wherry/formats';

@@ -1,6 +1,5 @@
 // Grace periods, and the order in which a pod's containers stop.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, killContainer.
-
 import type { Container, Pod, Probe } from '@wherry/api';
 import { isSidecar } from '@wherry/api';
 import type { RuntimeContainer, RuntimePod } from '../../runtime/plan/runtime-state.ts';

@@ -11,6 +11,7 @@ import { type CgroupMount, cgroupMounts, cgroupPaths } from '../../cgroups/plan/
 import { cgroupVersion, PodCgroups } from '../../cgroups/pod-cgroups.ts';
 import { Slices } from '../../cgroups/systemd-slices.ts';
 import type { RunCommand } from '../../host/commands.ts';
+import { messageOf } from '../../host/errors.ts';
 import type { NodeSettings } from './create-options.ts';
 import { statusOf } from './errors.ts';
 import { type Ownership, scoutLabels } from './labels.ts';
@@ -45,7 +46,7 @@ export async function setUpPodCgroups(
     await groups.prepare();
     return groups;
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
+    const why = messageOf(error);
     logger.warn({ why }, 'pods get no cgroups of their own: pod limits apply to each container separately');
     return undefined;
   }

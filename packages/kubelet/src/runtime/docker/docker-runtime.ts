@@ -1,5 +1,4 @@
 // The Runtime implementation for a Docker engine.
-
 import type { Readable } from 'node:stream';
 import type { SELinuxOptions } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';

@@ -1,5 +1,4 @@
 // The engine's calls on single containers: queued, and with the statuses that mean "already done" treated as success.
-
 import { type Clock, pause } from '@wherry/daemon';
 import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';

@@ -1,5 +1,4 @@
 // Turns Docker's events about our containers into hints. Their contents are not trusted; the state is read again.
-
 import type { Clock, Logger } from '@wherry/daemon';
 import { pause } from '@wherry/daemon';
 import type Docker from 'dockerode';

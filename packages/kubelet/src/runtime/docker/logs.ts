@@ -5,6 +5,7 @@ import { PassThrough, type Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
+import { hasCode } from '../../host/errors.ts';
 import type { LogOptions } from '../runtime.ts';
 import { logPieces, logText, type UnterminatedCheck } from './log-pieces.ts';
 
@@ -90,8 +91,7 @@ async function tailOf(path: string): Promise<Buffer | undefined> {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(tailBytes), 0, tailBytes, position);
     return buffer.subarray(0, bytesRead);
   } catch (error) {
-    if (error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'EACCES'))
-      return undefined;
+    if (hasCode(error, 'ENOENT', 'EACCES')) return undefined;
     throw error;
   }
 }

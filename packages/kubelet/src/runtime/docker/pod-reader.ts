@@ -1,6 +1,5 @@
 // Reads the state of pods from the engine. Inspections are cached by container ID and state, so reading a pod costs one
 // list call instead of one call for each container.
-
 import type { Clock, Logger } from '@wherry/daemon';
 import type Docker from 'dockerode';
 import type { ContainerInfo, ContainerInspectInfo } from 'dockerode';

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { type Duplex, PassThrough, type Readable, Writable } from 'node:stream';
 import type Docker from 'dockerode';
+import { hasCode } from '../../host/errors.ts';
 import { type ExecOptions, type ExecResult, RuntimeError, type Session } from '../runtime.ts';
 import { type Frame, frames } from './frames.ts';
 
@@ -204,7 +205,6 @@ async function killProcess(pid: number, containerId: string): Promise<void> {
     process.kill(pid, 'SIGKILL');
   } catch (error) {
     // The process exited meanwhile.
-    if (!(error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'ESRCH')))
-      throw error;
+    if (!hasCode(error, 'ENOENT', 'ESRCH')) throw error;
   }
 }

@@ -1,7 +1,6 @@
 // Stages CSI volumes on the node, publishes them to pods, and undoes both. Each step is recorded in a `vol_data.json`
 // at upstream's path, so that a restarted kubelet can undo it.
 // Upstream: pkg/volume/csi/csi_mounter.go.
-
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -10,6 +9,7 @@ import type { Logger } from '@wherry/daemon';
 import type { References } from '../../apiclient/object-cache.ts';
 import { KeyedMutex } from '../../concurrency/keyed-mutex.ts';
 import type { RunCommand } from '../../host/commands.ts';
+import { unlessMissing } from '../../host/errors.ts';
 import { mountAt } from '../../host/plan/mount-table.ts';
 import type { HostVolume } from '../mount/host-volume.ts';
 import { mountsBelow, mountTable } from '../mount/mounts.ts';
@@ -381,9 +381,4 @@ async function removeVolumeData(folder: string, target: string): Promise<void> {
 
 async function namesIn(folder: string): Promise<readonly string[]> {
   return (await readdir(folder).catch(unlessMissing)) ?? [];
-}
-
-function unlessMissing(error: unknown): undefined {
-  if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
-  throw error;
 }

@@ -1,6 +1,7 @@
 // The client for a CSI driver's Node service.
 // Upstream: pkg/volume/csi/csi_client.go.
 import type { Clock } from '@wherry/daemon';
+import { messageOf } from '../../host/errors.ts';
 import { type Method, PluginClient } from '../../plugins/plugin-client.ts';
 import {
   csiMessages,
@@ -102,7 +103,7 @@ export async function registerPlugin(
   try {
     await accept(info);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     await client.call(notify, { pluginRegistered: false, error: reason }, queryMsMax);
     throw error;
   }

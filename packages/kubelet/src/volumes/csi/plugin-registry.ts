@@ -1,6 +1,5 @@
 // Discovers CSI drivers by their sockets in the registration directory.
 // Upstream: pkg/kubelet/pluginmanager/pluginwatcher/plugin_watcher.go.
-
 import { watch } from 'node:fs';
 import { mkdir, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';

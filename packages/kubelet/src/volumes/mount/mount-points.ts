@@ -1,9 +1,10 @@
 // Handles a container's mounts that overlap: at the same path, or nested.
 import { lstat, mkdir, stat, unlink, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { messageOf } from '../../host/errors.ts';
 import { ContainerConfigError } from '../../podspec/environment.ts';
 import type { Mount } from '../../runtime/runtime.ts';
-import { unlessMissing } from './sub-path.ts';
+import { unlessUnresolvable } from './sub-path.ts';
 
 /** Of several mounts at one path (`/x`, `/x/`) only the last is visible. Docker would reject the duplicate. */
 export function visibleMounts(mounts: readonly Mount[]): readonly Mount[] {
@@ -23,8 +24,7 @@ export async function makeMountPoints(outer: Mount, mounts: readonly Mount[]): P
     try {
       await makeMountPoint(outer.hostPath, containerPath.slice(outer.containerPath.length + 1), hostPath);
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause);
-      throw new ContainerConfigError(`unable to create nested volume mountpoints: ${reason}`, { cause });
+      throw new ContainerConfigError(`unable to create nested volume mountpoints: ${messageOf(cause)}`, { cause });
     }
   }
 }
@@ -34,10 +34,10 @@ async function makeMountPoint(volume: string, path: string, source: string): Pro
   if (path.startsWith('..')) return;
   const point = join(volume, path);
   // The runtime creates a missing source as a directory.
-  const isFile = (await stat(source).catch(unlessMissing))?.isDirectory() === false;
-  if (isFile && (await stat(point).catch(unlessMissing))?.isFile() === true) return;
+  const isFile = (await stat(source).catch(unlessUnresolvable))?.isDirectory() === false;
+  if (isFile && (await stat(point).catch(unlessUnresolvable))?.isFile() === true) return;
   const top = join(volume, path.split('/')[0] ?? '');
-  if ((await lstat(top).catch(unlessMissing))?.isSymbolicLink() === true) await unlink(top);
+  if ((await lstat(top).catch(unlessUnresolvable))?.isSymbolicLink() === true) await unlink(top);
   await mkdir(isFile ? dirname(point) : point, { recursive: true, mode: 0o755 });
   if (isFile) await writeFile(point, '');
 }

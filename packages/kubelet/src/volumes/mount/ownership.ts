@@ -1,6 +1,5 @@
 // Applies a pod's fsGroup to the files of a volume.
 // Upstream: pkg/volume/volume_linux.go.
-
 import { constants } from 'node:fs';
 import { chmod, chown, lchown, open, opendir, stat } from 'node:fs/promises';
 import type { PodSecurityContext } from '@wherry/api';

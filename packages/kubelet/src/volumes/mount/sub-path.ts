@@ -5,6 +5,7 @@ import { constants } from 'node:fs';
 import { chmod, type FileHandle, mkdir, open, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
 import type { RunCommand } from '../../host/commands.ts';
+import { hasCode } from '../../host/errors.ts';
 import { ContainerConfigError } from '../../podspec/environment.ts';
 import { unmountBelow } from './mounts.ts';
 
@@ -52,7 +53,7 @@ async function resolveInside(root: string, sub: string): Promise<string> {
   if (!isInside(wanted)) throw leavesVolume(sub);
   const missing: string[] = [];
   for (let path = wanted; ; path = dirname(path)) {
-    const found = await realpath(path).catch(unlessMissing);
+    const found = await realpath(path).catch(unlessUnresolvable);
     if (found === undefined && path !== root) {
       missing.unshift(path.slice(dirname(path).length + 1));
       continue;
@@ -114,11 +115,7 @@ export async function openInside(root: string, names: readonly string[], sub: st
   return handle;
 }
 
-export function unlessMissing(error: unknown): undefined {
-  if (hasCode(error, 'ENOENT') || hasCode(error, 'ENOTDIR')) return undefined;
+export function unlessUnresolvable(error: unknown): undefined {
+  if (hasCode(error, 'ENOENT', 'ENOTDIR')) return undefined;
   throw error;
-}
-
-function hasCode(error: unknown, code: string): boolean {
-  return error instanceof Error && 'code' in error && error.code === code;
 }

@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { open, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ContainerConfigError } from '../../podspec/environment.ts';
-import { namesOf, openInside, unlessMissing } from './sub-path.ts';
+import { namesOf, openInside, unlessUnresolvable } from './sub-path.ts';
 
 const bytesMax = 1 << 20;
 
@@ -13,7 +13,7 @@ const bytesMax = 1 << 20;
  */
 export async function readVolumeFile(volume: string, path: string): Promise<string | undefined> {
   const root = await realpath(volume);
-  const found = await realpath(join(root, path)).catch(unlessMissing);
+  const found = await realpath(join(root, path)).catch(unlessUnresolvable);
   if (found === undefined) return undefined;
   if (!found.startsWith(`${root}/`)) throw readError(path, 'it is outside its volume');
   const handle = await openInside(root, namesOf(found, root), path);
